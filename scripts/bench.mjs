@@ -12,7 +12,7 @@ const liveBenches = new Map([
   ['detector-live', 'e2e/dist/bench/detector/main.js'],
   ['relay', 'e2e/dist/bench/relay.js'],
   ['seek', 'e2e/dist/bench/seek.js'],
-  ['branches', 'e2e/dist/bench/branches.js'],
+  ['playground', 'e2e/dist/bench/playground/main.js'],
 ]);
 
 await runToolMain(async () => {

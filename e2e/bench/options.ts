@@ -101,7 +101,7 @@ Requires the Debian packages etcd-server and zookeeper; their services do not ne
 npm run bench -- detector [--help]: the failure detector, in virtual time
 npm run bench -- detector-live [--help]: the failure detector, in real browsers
 npm run bench -- seek [--help]: seeking within the last ten minutes of a run
-npm run bench -- branches [--help]: seeking and branching in the playground
+npm run bench -- playground [--help]: going back, branching and reloading in the playground
 npm run bench -- server-cluster [--help]: 200 rooms of 25 tabs on two servers with Redis, one of which is killed
 npm run bench -- gossip [--help]: gossip broadcast with up to 10,000 nodes, in virtual time
 npm run bench -- figure-16 [--help]: how long Raft has no leader after a crash, in virtual time`;

@@ -1,11 +1,9 @@
-import { createSimulatedRoomWithNamedTab } from '../cluster/simulated-room/named-room.js';
+import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { Playground } from '../features/playground/playground.js';
 import {
   defaultTabCount,
-  findRemovedFeatureUsedByLink,
-  initialPlaygroundState,
+  hasRunSavedFromClass,
   isIncompatibleLink,
-  parsePlaygroundHash,
 } from '../features/playground/playground-url.js';
 import { createReplayProgressBar } from '../features/playground/replay-progress.js';
 import { branchesText } from '../features/playground/text.js';
@@ -16,7 +14,7 @@ import { mountQuiz } from '../lessons/quiz/views/mount.js';
 import type { QuizState } from '../lessons/quiz/views/QuizPage.js';
 import { formatQuizQuery, parsePlaygroundRoute, parseQuizRoute } from '../lessons/routes.js';
 import { homeText } from '../screens/home/text.js';
-import { createStores, type Stores } from '../stores/index.js';
+import { createStores } from '../stores/index.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { mountCluster } from './mount.js';
@@ -36,10 +34,9 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
   handleDroppedFiles(element);
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
-  const removed = findRemovedFeatureUsedByLink(location.hash);
-  if (removed !== null) {
+  if (hasRunSavedFromClass(location.hash)) {
     await restoreLanguage();
-    element.before(notice(branchesText.peek().removed[removed]));
+    element.before(notice(branchesText.peek().savedFromClass));
   }
   const address = parsePlaygroundRoute(location.search);
   if ('tabs' in address) return startPlayground(address.tabs, element);
@@ -53,32 +50,23 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
   return session.enter();
 }
 
-async function startPlayground(tabs: number, element: Element): Promise<void> {
-  const shown = parsePlaygroundHash(location.hash);
+async function startPlayground(nodeCount: number, element: Element): Promise<void> {
   await restoreLanguage();
-  if (shown === null) {
-    root?.before(notice(branchesText.peek().damaged));
-    // Reset the fragment, because the screen that it names would be empty.
-    history.replaceState(null, '', '#');
-  }
-  // Show a notice first, because replaying a large room or a long run takes a while.
+  // Show a notice first, because replaying a long run takes a while.
   const textContent = homeText.peek().working;
-  root?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
-  await new Promise((resolve) => setTimeout(resolve));
-  const createRoom = () => createSimulatedRoomWithNamedTab('Kim', 0, tabs, true);
+  element.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   let unmount = (): void => element.replaceChildren();
-  const show = (stores: Stores): void => {
-    unmount();
-    unmount = mountCluster(stores, element, { playground });
-    Object.assign(window, { quorate: stores.room?.api });
-  };
-  const playground = new Playground({
-    tabs,
-    createRoom,
-    show,
+  const playground: Playground = new Playground({
+    nodeCount,
     onProgress: createReplayProgressBar(document.body),
+    show: (stores, cluster) => {
+      unmount();
+      unmount = mountCluster(stores, element, { playground });
+      Object.assign(window, { quorate: createSimulationApi(cluster) });
+    },
   });
-  await playground.enter(shown ?? initialPlaygroundState, history.state);
+  const isIntact = await playground.enter();
+  if (!isIntact) element.before(notice(branchesText.peek().damaged));
 }
 
 /** Mounts the quiz. The simulator is loaded lazily while the learner reads the introduction. */

@@ -1,6 +1,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { ProtocolKind } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
+import type { TimedAction } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../api/error.js';
 import type {
@@ -64,20 +65,13 @@ export interface ClusterControl extends RunControlApi {
    * null if this page cannot act as that node, for example because the node runs in another tab.
    */
   clientOf(node: string): ClientApi | null;
+  /** Makes another node the user's own. Null if the own node is fixed, as that of a real tab is. */
+  readonly setOwnNode: ((node: string) => void) | null;
 }
 
-/** A user's action on a simulation, recorded as a call such as `crash` or `faults.add`. */
-export type ClusterAction = {
-  readonly atMs: number;
-  readonly action: string;
-  readonly args: readonly unknown[];
-};
-
-/** One alternative history of a simulated run. Each branch is a cluster of its own. */
+/** One alternative history of a simulated run. */
 export type ClusterBranch = {
   readonly id: number;
-  /** Null if the branch's simulation has been unloaded because it was not viewed recently. */
-  readonly cluster: Cluster | null;
   readonly isShown: boolean;
   /** The id of the parent branch, or null for the original run. */
   readonly from: number | null;
@@ -85,26 +79,34 @@ export type ClusterBranch = {
    * The first difference from the parent branch: an action that this branch adds or, if `isLeftOut` is true,
    * omits. Null if there is no difference yet.
    */
-  readonly change: (ClusterAction & { readonly isLeftOut: boolean }) | null;
+  readonly change: (TimedAction & { readonly isLeftOut: boolean }) | null;
 };
 
-/** The capability to go back to an earlier time and continue from there in a new branch. */
+/** The trace of a branch, up to the time `nowMs` that the branch has reached. */
+export type BranchTrace = {
+  readonly run: string;
+  readonly events: readonly TraceEvent[];
+  readonly nowMs: number;
+};
+
+/**
+ * The capability to go back to an earlier time and continue from there in a new branch. Showing a branch
+ * replaces the page's cluster with a new one.
+ */
 export interface ClusterRewind {
   /** All branches, in order of creation. */
   readonly branches: ReadonlySignal<readonly ClusterBranch[]>;
-  /** Returns the user's actions in the displayed branch's current run, oldest first. */
-  actions(): readonly ClusterAction[];
-  /** Creates and shows a paused branch with the state at `wallMs`, an earlier time on this page's clock. */
-  branchAt(wallMs: number): Promise<void>;
+  /** The user's actions in the displayed branch that can be undone or omitted, oldest first. */
+  readonly actions: ReadonlySignal<readonly TimedAction[]>;
+  /** The trace of the displayed branch's parent. Null if it has none, or if the user stopped its replay. */
+  readonly parentTrace: ReadonlySignal<BranchTrace | null>;
+  /** Creates and shows a paused branch with the state at an earlier time on the cluster's clock. */
+  branchAt(atMs: number): Promise<void>;
   /** Creates and shows a branch in which the action never happened, and runs it to the current time. */
-  branchWithout(action: ClusterAction): Promise<void>;
+  branchWithout(action: TimedAction): Promise<void>;
   /** Creates and shows a branch from just before the user's last action. */
   undo(): Promise<void>;
   show(branch: number): Promise<void>;
-  /** Returns how many ms this branch's clock is behind this page's clock. */
-  behindMs(): number;
-  /** Converts a time on this page's clock to the simulation time that this branch displayed then. */
-  simulationTimeAt(wallMs: number): number;
   /** Whether the simulation pauses at the next invariant violation. */
   readonly pausesOnViolation: ReadonlySignal<boolean>;
   setPauseOnViolation(isWanted: boolean): void;

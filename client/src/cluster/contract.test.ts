@@ -1,11 +1,18 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import type { ClientApi } from '../api/types.js';
 import { RoomSignals } from '../room/index.js';
-import { BranchingSimulation } from './action-log/branching-simulation.js';
-import { type Cluster, type ClusterRewind, canControl, requireControl } from './cluster.js';
+import {
+  type Cluster,
+  type ClusterControl,
+  type ClusterRewind,
+  canControl,
+  requireControl,
+} from './cluster.js';
 import { LiveCluster } from './live-cluster.js';
 import { RecordedCluster } from './recorded-cluster.js';
 import { simulateScenario } from './recordings/simulated-run.js';
+import { BranchingSimulation } from './simulated/branching-simulation.js';
 import { createSimulatedRoom } from './simulated-room/simulated-room.js';
 
 /* The contract of `Cluster`. Each implementation runs the tests of every capability that it has. */
@@ -38,19 +45,13 @@ const implementations: readonly Implementation[] = [
   {
     name: 'SimulatedCluster',
     capabilities: ['control', 'rewind'],
-    open: async () => {
-      const shown: Cluster[] = [];
-      const simulation = new BranchingSimulation({
-        tabs: 3,
-        createRoom: () => createSimulatedRoom(3, 1),
-        onShow: ({ cluster }) => shown.push(cluster),
-      });
-      await simulation.start({ actions: [], nowMs: 0 }, null);
+    open: () => {
+      const simulation = new BranchingSimulation({ names: ['Ada', 'Minji', 'Jun'], onShow: () => undefined });
       return startRaft({
         get cluster() {
-          return shown.at(-1) ?? expect.fail('no branch is shown');
+          return simulation.cluster;
         },
-        advance: (ms) => vi.advanceTimersByTimeAsync(ms),
+        advance: async (ms) => simulation.advance(ms),
       });
     },
   },
@@ -59,7 +60,7 @@ const implementations: readonly Implementation[] = [
     capabilities: [],
     open: async () => ({
       cluster: new RecordedCluster(simulateScenario('cluster 3 raft\nrun until leader\nrun 1s')),
-      advance: (ms) => vi.advanceTimersByTimeAsync(ms),
+      advance: async () => undefined,
     }),
   },
 ];
@@ -94,6 +95,20 @@ async function startRaft(fixture: Fixture): Promise<Fixture> {
   return fixture;
 }
 
+/** Replaces the Raft run with a run of another protocol. */
+async function switchProtocol(fixture: Fixture, protocol: string): Promise<ClusterControl> {
+  const control = requireControl(fixture.cluster);
+  await waitFor(fixture, control.stop());
+  await waitFor(fixture, control.start({ protocol }));
+  await fixture.advance(1_000);
+  return control;
+}
+
+function requireOwnClient(cluster: Cluster): ClientApi {
+  const self = cluster.nodes.value.find((node) => node.self)?.id ?? expect.fail('no node is the user’s');
+  return requireControl(cluster).clientOf(self) ?? expect.fail('the user’s node has no client');
+}
+
 /** Returns a voter that neither leads nor is the user's own node. */
 function findOtherFollower({ status, nodes }: Cluster): string {
   const follower = nodes.value.find(({ id, self }) => !self && id !== status.value.leader);
@@ -107,15 +122,6 @@ function getNodeState({ nodes }: Cluster, node: string) {
 function requireRewind({ rewind }: Cluster): ClusterRewind {
   return rewind ?? expect.fail('the cluster cannot be rewound');
 }
-
-beforeEach(() => {
-  vi.useFakeTimers();
-  vi.stubGlobal('innerWidth', 1_280);
-});
-afterEach(() => {
-  vi.useRealTimers();
-  vi.unstubAllGlobals();
-});
 
 describe.each(implementations)('observing a $name', ({ open, capabilities }) => {
   test('has exactly its declared capabilities', async () => {
@@ -178,13 +184,33 @@ describe.each(having('control'))('controlling a $name', ({ open }) => {
     const fixture = await open();
     const { cluster } = fixture;
     const control = requireControl(cluster);
-    const self = cluster.nodes.value.find((node) => node.self)?.id ?? expect.fail('no node is the user’s');
-    const client = control.clientOf(self) ?? expect.fail('the user’s node has no client');
+    const client = requireOwnClient(cluster);
     for (const node of cluster.status.value.voters) {
       await waitFor(fixture, control.submit(node, { ...put, value: node }));
       const read = await waitFor(fixture, client.submit({ op: 'get', path: put.path }));
       expect(read).toMatchObject({ ok: true, value: node });
     }
+  });
+
+  test('broadcasts from any node', async () => {
+    const fixture = await open();
+    const { cluster } = fixture;
+    const control = await switchProtocol(fixture, 'reliable');
+    const { voters } = cluster.readStatus();
+    for (const node of voters) await waitFor(fixture, control.broadcast(node, 'pizza'));
+    const origins = () => cluster.trace().flatMap((event) => (event.type === 'delivery' ? event.origin : []));
+    await advanceUntil(fixture, () => voters.every((node) => origins().includes(node)));
+  });
+
+  test('proposes at any node, and rejects a request that the protocol does not support', async () => {
+    const fixture = await open();
+    const { cluster } = fixture;
+    const node = findOtherFollower(cluster);
+    const control = await switchProtocol(fixture, 'paxos');
+    await waitFor(fixture, control.propose(node, 'pizza'));
+    const chosen = await waitFor(fixture, requireOwnClient(cluster).propose('bulgogi'));
+    expect(chosen).toEqual({ value: 'pizza', by: node });
+    await expect(control.broadcast(node, 'tea')).rejects.toMatchObject({ code: 'unsupported' });
   });
 
   test('crashes and restarts a node, and rejects an unknown one', async () => {
@@ -239,12 +265,12 @@ describe.each(having('control'))('controlling a $name', ({ open }) => {
 });
 
 describe.each(having('rewind'))('rewinding a $name', ({ open }) => {
-  /** Opens a cluster and crashes a follower. `beforeMs` is a time on the page's clock before the crash. */
+  /** Opens a cluster and crashes a follower. `beforeMs` is a time on the cluster's clock before the crash. */
   async function openAfterCrash() {
     const fixture = await open();
     const original = fixture.cluster;
     const node = findOtherFollower(original);
-    const beforeMs = performance.timeOrigin + performance.now();
+    const beforeMs = original.nowMs();
     await fixture.advance(500);
     await waitFor(fixture, requireControl(original).crash(node));
     await fixture.advance(1_000);
@@ -260,13 +286,13 @@ describe.each(having('rewind'))('rewinding a $name', ({ open }) => {
     const [first, second] = rewind.branches.value;
     expect([first?.isShown, second?.isShown, second?.from]).toEqual([false, true, first?.id]);
     await waitFor(fixture, requireRewind(branch).show(first?.id ?? expect.fail('no first branch')));
-    expect(fixture.cluster).toBe(original);
+    expect(getNodeState(fixture.cluster, node)).toBe('crashed');
   });
 
   test('branches without an action, and names that action as the difference', async () => {
     const { fixture, node, rewind } = await openAfterCrash();
-    const crash = rewind.actions().at(-1) ?? expect.fail('no action was recorded');
-    expect(crash).toMatchObject({ action: 'crash', args: [node] });
+    const crash = rewind.actions.value.at(-1) ?? expect.fail('no action was recorded');
+    expect(crash).toMatchObject({ action: { type: 'crash', node } });
     await waitFor(fixture, rewind.branchWithout(crash));
     expect(getNodeState(fixture.cluster, node)).toBe('running');
     expect(rewind.branches.value.at(-1)?.change).toEqual({ ...crash, isLeftOut: true });
@@ -276,6 +302,6 @@ describe.each(having('rewind'))('rewinding a $name', ({ open }) => {
     const { fixture, node, rewind } = await openAfterCrash();
     await waitFor(fixture, rewind.undo());
     expect(getNodeState(fixture.cluster, node)).toBe('running');
-    expect(requireRewind(fixture.cluster).actions()).toEqual([]);
+    expect(requireRewind(fixture.cluster).actions.value).toEqual([]);
   });
 });

@@ -14,7 +14,7 @@ export class LiveCluster implements Cluster {
   readonly faults: Cluster['faults'];
   readonly byzantineNodes: Cluster['byzantineNodes'];
   readonly evidence: Cluster['evidence'];
-  readonly hasSharedClock = false;
+  readonly hasSharedClock: boolean = false;
   readonly control: ClusterControl;
   readonly rewind = null;
   readonly #room: RoomSignals;
@@ -58,6 +58,7 @@ function createControl({ api, info }: RoomSignals): ClusterControl {
     broadcast: api.broadcastAt,
     propose: api.proposeAt,
     clientOf: (node) => (node === api.nodeId() ? api : null),
+    setOwnNode: null,
     start: api.start.bind(api),
     stop: api.stop.bind(api),
     reconfigure: api.reconfigure.bind(api),

@@ -29,7 +29,7 @@ export type SlotProps = {
   dialog: { readonly name: string };
 
   aboveLobby: NoProps;
-  /** Replaces the invitation in a lobby that no other device can join. */
+  /** Takes the place of the lobby on a page that has no room. */
   standaloneSetup: NoProps;
   inviteButtons: NoProps;
   /** Replaces the mesh diagram. */
@@ -63,6 +63,8 @@ export type SlotProps = {
   pausedHint: NoProps;
   /** In the footer of the cluster view. */
   clusterButtons: NoProps;
+  /** Above the input for commands and messages, in the cluster view and on the user's own node's screen. */
+  aboveCommandInput: NoProps;
   aboveInvariants: NoProps;
   belowEventLog: NoProps;
   /** Below a node's fault buttons. `isOwn` is true on the screen for the user's own node. */

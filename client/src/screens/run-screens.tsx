@@ -1,4 +1,4 @@
-import { type Stores, useNavigation } from '../stores/index.js';
+import { type Stores, useNavigation, useRoom } from '../stores/index.js';
 import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
 import { EventLogPanel } from './cluster/events/EventLogPanel.js';
@@ -46,9 +46,11 @@ export const runScreens: Feature = {
 
 function SelectedScreen() {
   const navigation = useNavigation();
+  const room = useRoom();
   if (navigation.isProjector) return <ProjectorView />;
   switch (navigation.view.value) {
     case 'lobby':
+      if (room === null) return <Slot name="standaloneSetup" />;
       return (
         <>
           <Slot name="aboveLobby" />

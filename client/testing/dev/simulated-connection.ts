@@ -1,13 +1,13 @@
 import { type Signal, signal } from '@preact/signals';
 import { QuorateError } from '../../src/api/error.js';
 import { parseRoomCode } from '../../src/app/connection/validation.js';
+import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { runInRealTime } from '../../src/cluster/real-time.js';
-import { SimulatedCluster } from '../../src/cluster/simulated-cluster.js';
 import {
-  createSimulatedRoomWithNamedTab,
-  exampleNames,
-} from '../../src/cluster/simulated-room/named-room.js';
-import { type SimulatedRoom, simulatedRoomCode } from '../../src/cluster/simulated-room/simulated-room.js';
+  createSimulatedRoom,
+  type SimulatedRoom,
+  simulatedRoomCode,
+} from '../../src/cluster/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
 import { browserPageEnvironment } from '../../src/room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../src/room/index.js';
@@ -15,6 +15,35 @@ import { RoomSignals } from '../../src/room/room-signals.js';
 import type { RoomConnection, RoomError, StoredIdentity } from '../../src/stores/connection.js';
 
 const hostIndex = 0;
+const exampleNames = [
+  'Ada',
+  'Jun',
+  '민지 Minji',
+  'Tomás',
+  'Lea',
+  'Oto',
+  'Sofía',
+  '하준 Hajun',
+  'Nele',
+  'Iris',
+  'Kofi',
+  '서연 Seoyeon',
+];
+
+/** The cluster of a simulated room. All of its tabs share one virtual clock, on which the views are drawn. */
+class VirtualTimeCluster extends LiveCluster {
+  override readonly hasSharedClock = true;
+  readonly #room: RoomSignals;
+
+  constructor(room: RoomSignals) {
+    super(room);
+    this.#room = room;
+  }
+
+  override nowMs(): number {
+    return this.#room.wallMs() ?? 0;
+  }
+}
 
 /**
  * Opens or joins a room that is simulated in this page, so that every screen can be viewed without a server.
@@ -23,7 +52,7 @@ const hostIndex = 0;
 export class SimulatedConnection implements RoomConnection {
   readonly quorate = new Quorate();
   readonly room = new RoomSignals(this.quorate);
-  readonly cluster = new SimulatedCluster(this.room);
+  readonly cluster = new VirtualTimeCluster(this.room);
   readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
   readonly problem: Signal<RoomError | null> = signal(null);
   readonly progress: Signal<string | null> = signal(null);
@@ -111,7 +140,9 @@ export class SimulatedConnection implements RoomConnection {
 
   /** Creates the simulated room and enters it as the tab at `tabIndex`, or as a watcher if that is null. */
   #enter(tabIndex: number | null, name = ''): void {
-    const sim = createSimulatedRoomWithNamedTab(name, tabIndex, this.#tabs);
+    const names = exampleNames.filter((other) => other !== name);
+    if (tabIndex !== null) names.splice(tabIndex, 0, name);
+    const sim = createSimulatedRoom(this.#tabs, 1, { names });
     const tab = tabIndex === null ? sim.openWatcher() : sim.tab(tabIndex);
     this.#sim = sim;
     this.#tab = tab;

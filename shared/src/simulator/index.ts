@@ -28,7 +28,6 @@ export { maxFaultPhaseMs } from './faults/schedule.js';
 export { type SimulationAction, simulationActionSchema } from './history/actions.js';
 export * from './history/history.js';
 export type { InteractiveCluster } from './history/interactive-cluster.js';
-export { maxMessageLatencyMs, TraceBuffer } from './history/trace-buffer.js';
 export { Scheduler } from './scheduler.js';
 export { type CommandCost, listMeasuredProtocols, measureSingleCommandCost } from './scripted/cost.js';
 export { measureCommandCostUnderLoad } from './scripted/load-cost.js';

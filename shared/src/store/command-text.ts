@@ -66,7 +66,11 @@ export function describeEntry(entry: Uint8Array): EntryDescription | null {
 export function formatLogEntryText(entry: Uint8Array): string | null {
   const command = decodeLogCommand(entry);
   const operation = command?.kind === 'command' ? tryDecodeOperation(command.operation) : null;
-  if (operation === null) return null;
-  const chat = extractChatMessageFromCommand(operation);
-  return chat === null ? formatCommandText(operation) : formatValueText(chat.value);
+  return operation === null ? null : formatCommandForDisplay(operation);
+}
+
+/** Formats a command as a user would type it, and a chat message as just its value. */
+export function formatCommandForDisplay(command: Command): string {
+  const chat = extractChatMessageFromCommand(command);
+  return chat === null ? formatCommandText(command) : formatValueText(chat.value);
 }

@@ -25,6 +25,7 @@ export {
 } from './command.js';
 export {
   describeEntry,
+  formatCommandForDisplay,
   formatCommandText,
   formatLogEntryText,
   formatValueText,

@@ -45,6 +45,7 @@ export function createControl(simulation: Simulation): ClusterControl {
     ...createRequestMethods(simulation),
     ...createMembershipMethods(simulation),
     isAllowed: signal(true),
+    setOwnNode: (node) => simulation.setOwnNode(node),
     faults: createFaultsApi(simulation, byzantine),
     breakpoints: createBreakpointsApi(simulation),
     byzantine,

@@ -27,6 +27,8 @@ export type SimulatedClusterOptions = SimulatedNodes & {
   /** True if Byzantine nodes are never shown as secret, as in a challenge. */
   readonly revealsByzantineNodes?: boolean;
   readonly rewind?: ClusterRewind;
+  /** The id of the user's own node. The default is the first node. */
+  readonly ownNode?: string | undefined;
   /** A run to continue from its current state. */
   readonly run?: SimulatedRun | null;
 };
@@ -62,6 +64,11 @@ export class SimulatedCluster implements Cluster {
   /** The latest run, even if it has been stopped. */
   get run(): SimulatedRun | null {
     return this.#simulation.run;
+  }
+
+  /** The id of the user's own node. */
+  get ownNode(): string {
+    return this.#simulation.self;
   }
 
   nowMs(): number {

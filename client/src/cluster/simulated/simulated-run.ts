@@ -19,7 +19,7 @@ export type RunSetup = {
 };
 
 export type SimulatedNodes = {
-  /** The nodes' unique names. The first is the user's own node. */
+  /** The nodes' unique names. */
   readonly names: readonly string[];
   /** Determines election timeouts and network delays. The default is 1. */
   readonly seed?: number;

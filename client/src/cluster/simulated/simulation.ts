@@ -21,6 +21,8 @@ import { type SimulatedNodes, SimulatedRun, simulationStartMs } from './simulate
 const maxTraceEvents = 20_000;
 
 export type SimulationOptions = SimulatedNodes & {
+  /** The id of the user's own node. The default is the first node. */
+  readonly ownNode?: NodeId | undefined;
   /** Whether runs take the checkpoints that make going back in time fast. */
   readonly isRewindable: boolean;
   /** Called after every action and every advance, with the trace events since the previous call. */
@@ -36,7 +38,6 @@ export type ActiveRun = { readonly cluster: InteractiveCluster; readonly observe
  */
 export class Simulation {
   readonly identities: readonly SimulatedIdentity[];
-  readonly self: NodeId;
   /** Number of results and watch notifications so far. Promises of this simulation settle only when it grows. */
   resultCount = 0;
   /** The speed of the next run. */
@@ -44,6 +45,7 @@ export class Simulation {
   readonly #options: SimulationOptions;
   readonly #pending = new Map<SimulationAction, (result: RequestResult) => void>();
   readonly #watches = new Map<NodeId, WatchRegistry>();
+  #self: NodeId;
   #run: SimulatedRun | null = null;
   #observer: RunObserver | null = null;
   #runCount = 0;
@@ -58,9 +60,14 @@ export class Simulation {
     this.identities = options.names.map(createSimulatedIdentity);
     const [self] = this.identities;
     if (self === undefined) throw new RangeError('a simulation needs at least one node');
-    this.self = self.id;
+    this.#self = options.ownNode ?? self.id;
     if (run !== null) this.#attach(run);
     this.#unreportedEvents = [];
+  }
+
+  /** The user's own node. */
+  get self(): NodeId {
+    return this.#self;
   }
 
   /** The latest run, even if it has been stopped. */
@@ -103,6 +110,14 @@ export class Simulation {
   requireNode(given: string): NodeId {
     if (this.identities.some(({ id }) => id === given)) return given;
     throw new QuorateError('unknown-node', `There is no node ${String(given)} in this cluster.`);
+  }
+
+  setOwnNode(node: NodeId): void {
+    this.#self = this.requireNode(node);
+    // The status is that of the own node, so observe the run again.
+    this.#observer = null;
+    this.active?.observer.addEvents(this.#run?.history.trace.all ?? []);
+    this.#report(true);
   }
 
   watchesOf(node: NodeId): WatchRegistry {

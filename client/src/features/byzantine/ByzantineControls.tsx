@@ -1,9 +1,10 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { ByzantineNodeInfo, RoomInfo } from '../../api/types.js';
+import type { ByzantineNodeInfo } from '../../api/types.js';
 import {
   type Cluster,
+  canControl,
   getProtocolKind,
   getRunId,
   isRunActive,
@@ -15,12 +16,17 @@ import { faultsText } from '../../screens/cluster/inspector/text.js';
 import type { ClusterMember } from '../../screens/members.js';
 import { byzantineStateText } from '../../screens/text.js';
 import { type Stores, useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
-import { getRoomInfo } from '../../stores/room.js';
+import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { byzantineText } from './text.js';
 import './byzantine.css';
 
 type Props = { readonly member: ClusterMember; readonly isOwn: boolean };
+
+/** In a room, only the host and co-hosts may. Without a room, whoever controls the cluster may. */
+export function canMakeAnyNodeByzantine({ cluster, room }: Stores<'cluster' | 'room'>): boolean {
+  return room === null ? canControl(cluster) : canManageRoom(room);
+}
 
 /**
  * The controls that make a node Byzantine. The node's own user, the room's host and co-hosts can use them.
@@ -38,8 +44,7 @@ export function ByzantineControls(props: Props) {
     if (isOpen) ref.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   const text = byzantineText.value;
-  const info = getRoomInfo(room);
-  const canManage = info !== null && (info.host || info.coHost);
+  const canManage = canMakeAnyNodeByzantine({ cluster, room });
   if (!isRunActive(cluster) || (!isOwn && !member.isSelf && !canManage)) return null;
   return (
     <div class="byzantine-controls" ref={ref}>
@@ -105,28 +110,28 @@ function StrategyCheckbox(props: {
   readonly isDisabled: boolean;
 }) {
   const cluster = useCluster();
-  const room = useRoom();
   const commands = useCommands();
   const text = byzantineText.value;
   const { member, strategy, isOn, isDisabled } = props;
   const node = member.id;
   /**
-   * The state that the checkbox shows optimistically after a click, until the room's state reflects the
+   * The state that the checkbox shows optimistically after a click, until the cluster reflects the
    * change.
-   * `roomAtCompletion` is the room's state when the request completed, or null while it is in progress.
+   * `listAtCompletion` is the list of Byzantine nodes when the request completed, or null while it is in progress.
    */
   const [pending, setPending] = useState<{
     readonly isOn: boolean;
-    readonly roomAtCompletion: RoomInfo | null;
+    readonly listAtCompletion: readonly ByzantineNodeInfo[] | null;
   } | null>(null);
   const isPending =
-    pending !== null && (pending.roomAtCompletion === null || pending.roomAtCompletion === getRoomInfo(room));
+    pending !== null &&
+    (pending.listAtCompletion === null || pending.listAtCompletion === cluster.byzantineNodes.value);
   const toggle = async (): Promise<void> => {
-    setPending({ isOn: !isOn, roomAtCompletion: null });
+    setPending({ isOn: !isOn, listAtCompletion: null });
     try {
       if (isOn) await requireControl(cluster).byzantine.remove(node, strategy, getRunId(cluster));
       else await requireControl(cluster).byzantine.add(node, strategy, { run: getRunId(cluster) });
-      setPending({ isOn: !isOn, roomAtCompletion: getRoomInfo(room) });
+      setPending({ isOn: !isOn, listAtCompletion: cluster.byzantineNodes.value });
     } catch (error) {
       setPending(null);
       throw error;

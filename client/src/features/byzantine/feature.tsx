@@ -1,7 +1,6 @@
 import { toleratesByzantine } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
-import { canManageRoom } from '../../stores/room.js';
-import { ByzantineControls } from './ByzantineControls.js';
+import { ByzantineControls, canMakeAnyNodeByzantine } from './ByzantineControls.js';
 import { EvidenceBanner } from './EvidenceBanner.js';
 import { EvidenceList } from './EvidenceList.js';
 import { SecretRoleButton } from './SecretRoleButton.js';
@@ -16,7 +15,8 @@ export const byzantine: Feature = {
       const isByzantine = cluster.byzantineNodes.value.some(({ node }) => node === member.id);
       // One Byzantine student could ruin a lesson on a protocol that assumes correct nodes, so there only the
       // host can start Byzantine behaviour.
-      const isShown = !isOwn || toleratesByzantine(cluster) || canManageRoom(room) || isByzantine;
+      const isShown =
+        !isOwn || toleratesByzantine(cluster) || canMakeAnyNodeByzantine({ cluster, room }) || isByzantine;
       return isShown && <ByzantineControls key={member.id} member={member} isOwn={isOwn} />;
     },
   },

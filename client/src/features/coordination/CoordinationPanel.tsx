@@ -1,7 +1,8 @@
 import { computed } from '@preact/signals';
 import { reservedQueuePaths } from '@quorate/shared/store';
 import { useEffect } from 'preact/hooks';
-import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
+import type { ClientApi } from '../../api/types.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
 import { DistributedQueue, type QueueEntry } from '../../model/commands/queue.js';
 import type { RoomSignals } from '../../room/index.js';
 import {
@@ -19,21 +20,22 @@ import './coordination.css';
 
 type Queues = { readonly attendance: DistributedQueue; readonly lock: DistributedQueue };
 
-const queues = new WeakMap<Cluster, Queues>();
+const queues = new WeakMap<ClientApi, Queues>();
 
 /**
  * Returns the two replicated queues that implement this panel's attendance list and distributed lock.
  * They are cached, so that this tab keeps its place in them when the user switches to another view.
  */
 function queuesOf({ cluster, commands }: Stores<'cluster' | 'commands'>): Queues {
-  const known = queues.get(cluster);
+  const client = commands.client();
+  const known = queues.get(client);
   if (known !== undefined) return known;
   const { status } = cluster;
   const made = {
-    attendance: new DistributedQueue(commands.client(), reservedQueuePaths.attendance),
-    lock: new DistributedQueue(commands.client(), reservedQueuePaths.lock),
+    attendance: new DistributedQueue(client, reservedQueuePaths.attendance),
+    lock: new DistributedQueue(client, reservedQueuePaths.lock),
   };
-  queues.set(cluster, made);
+  queues.set(client, made);
   computed(() => status.value.pace).subscribe(() => {
     for (const queue of Object.values(made)) commands.actInBackground(() => queue.onSpeedChange());
   });
@@ -45,7 +47,8 @@ function queuesOf({ cluster, commands }: Stores<'cluster' | 'commands'>): Queues
  * entries expire automatically.
  */
 export function CoordinationPanel() {
-  return useRoster().self === undefined ? null : <Recipes />;
+  const { self } = useRoster();
+  return self === undefined ? null : <Recipes key={self.id} />;
 }
 
 function Recipes() {

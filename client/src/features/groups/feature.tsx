@@ -29,12 +29,13 @@ export const groups: Feature = {
       const plan = getGroupPlan(stores);
       return plan !== null && <GroupPreview plan={plan} />;
     },
-    startOptions: ({ cluster, room }) => (
-      <>
-        {canControl(cluster) && !isRunActive(cluster) && <GroupSizeSelector />}
-        {getGroups(room).length > 0 && <RunningGroups />}
-      </>
-    ),
+    startOptions: ({ cluster, room }) =>
+      room !== null && (
+        <>
+          {canControl(cluster) && !isRunActive(cluster) && <GroupSizeSelector />}
+          {getGroups(room).length > 0 && <RunningGroups />}
+        </>
+      ),
     startControls: (stores) => {
       const { length } = getGroups(stores.room);
       if (length > 0)

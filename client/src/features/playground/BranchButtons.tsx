@@ -1,4 +1,5 @@
-import type { Cluster, ClusterAction, ClusterRewind } from '../../cluster/cluster.js';
+import type { TimedAction } from '@quorate/shared/simulator';
+import type { ClusterRewind } from '../../cluster/cluster.js';
 import type { Action } from '../../screens/actions/action.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
@@ -13,21 +14,15 @@ const maxListedActions = 12;
 export const undoLastAction: Action = {
   label: () => branchesText.value.undo,
   title: (stores) => {
-    const last = getUserActions(stores.cluster).at(-1);
-    return last === undefined ? '' : `${describeAction(stores, last)} (Z)`;
+    const last = stores.cluster.rewind?.actions.value.at(-1);
+    return last === undefined ? '' : `${describeAction(stores, last.action)} (Z)`;
   },
   shortcut: { keys: ['z'], help: () => branchesText.value.undoShortcut },
   isAvailable: ({ cluster }) => cluster.rewind !== null,
   disabledReason: ({ cluster }) =>
-    getUserActions(cluster).length === 0 ? branchesText.value.nothingDone : null,
+    cluster.rewind?.actions.value.length === 0 ? branchesText.value.nothingDone : null,
   perform: ({ cluster, commands }) => commands.act(async () => cluster.rewind?.undo()),
 };
-
-function getUserActions({ rewind }: Cluster): readonly ClusterAction[] {
-  // Subscribe to `branches`, which changes with every action.
-  void rewind?.branches.value;
-  return rewind?.actions() ?? [];
-}
 
 /**
  * The buttons that create a branch (an alternative history) of the simulation, for example by undoing an
@@ -36,18 +31,16 @@ function getUserActions({ rewind }: Cluster): readonly ClusterAction[] {
  * Unavailable buttons are disabled rather than hidden, so that the others do not move between two clicks.
  */
 export function BranchButtons({ rewind }: { readonly rewind: ClusterRewind }) {
-  const cluster = useCluster();
   const viewStore = useViewStore();
   const commands = useCommands();
   const text = branchesText.value;
   const past = viewStore.past.shown.value;
-  const actions = getUserActions(cluster);
   return (
     <div class="buttons">
       <ActionButton action={undoLastAction} />
       <OmitActionSelect
         rewind={rewind}
-        actions={actions.filter(({ action }) => action !== 'start' && action !== 'stop')}
+        actions={rewind.actions.value.filter(({ action }) => action.type !== 'stop')}
       />
       <Button
         disabledReason={past === null ? text.goBackFirst : null}
@@ -65,7 +58,7 @@ function OmitActionSelect({
   actions,
 }: {
   readonly rewind: ClusterRewind;
-  readonly actions: readonly ClusterAction[];
+  readonly actions: readonly TimedAction[];
 }) {
   const cluster = useCluster();
   const roster = useRoster();
@@ -87,7 +80,7 @@ function OmitActionSelect({
       {actions
         .map((each, i) => (
           <option key={i} value={i}>
-            {describeAction({ cluster, roster }, each)}
+            {describeAction({ cluster, roster }, each.action)}
           </option>
         ))
         .slice(-maxListedActions)}

@@ -28,11 +28,12 @@ export function BranchControls() {
   const roster = useRoster();
   const commands = useCommands();
   const navigation = useNavigation();
+  const viewStore = useViewStore();
   const text = branchesText.value;
   const playground = usePlayground();
   const { rewind } = cluster;
   if (playground === null || rewind === null) return null;
-  const comparison = compareWithParentBranch({ cluster, roster }, playground);
+  const comparison = compareWithParentBranch({ cluster, viewStore, roster });
   const branches = rewind.branches.value;
   return (
     <div class="branch-controls">
@@ -77,7 +78,7 @@ function ComparisonLine({ description, position }: BranchComparison) {
 
 /** Marks the position on the timeline at which the displayed branch first differs from its parent. */
 export function BranchDifferenceMark({ first, end }: SlotProps['timelineMarks']) {
-  const position = compareWithParentBranch(useStores(), usePlayground())?.position ?? null;
+  const position = compareWithParentBranch(useStores())?.position ?? null;
   if (position === null || position < first || position > end) return null;
   return (
     <span

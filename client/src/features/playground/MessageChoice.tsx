@@ -75,7 +75,7 @@ function MessageChoice({ message, height, close }: Props) {
   const playground = usePlayground();
   const text = branchesText.value.message;
   const { flight, at } = message;
-  const kind = getRunText(useCluster()).messageNames?.[flight.info.kind] ?? flight.info.kind;
+  const kind = getRunText(cluster).messageNames?.[flight.info.kind] ?? flight.info.kind;
   const name = (node: string): string => markUpNodeName(roster.nameOf(node));
   const description = text.between(kind, name(flight.from), name(flight.to));
   const disabledReason = isNextMessageOnLink(viewStore.panels.value, flight)
@@ -83,8 +83,7 @@ function MessageChoice({ message, height, close }: Props) {
     : errorsText.value['not-first'];
   const choose = (how: 'lose' | 'deliver') => (): void => {
     close();
-    if (playground !== null)
-      commands.act(() => dropOrDeliverMessage({ cluster, viewStore }, playground, message, how));
+    if (playground !== null) commands.act(() => dropOrDeliverMessage(playground, message, how));
   };
   return (
     <>

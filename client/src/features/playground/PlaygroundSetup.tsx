@@ -1,69 +1,111 @@
 import { useState } from 'preact/hooks';
-import { useCommands } from '../../stores/index.js';
+import { isRunActive } from '../../cluster/cluster.js';
+import { getLobbyText } from '../../screens/lobby/protocol-choice.js';
+import { StartPanel } from '../../screens/lobby/StartPanel.js';
+import { getVoterChoice, toggleVoter } from '../../screens/lobby/voter-choice.js';
+import { useCommands, useRoster, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
-import { usePlayground } from './context.js';
 import { maxTabCount, playgroundNavigation } from './playground-url.js';
 import { playgroundSetupText } from './text.js';
-import '../../screens/lobby/invite/invite.css';
+import './playground.css';
 
-/**
- * The setup panel of the simulated cluster. It sets the number of simulated tabs, and has links to the
- * challenges and the quiz.
- */
+/** The screen that sets up a simulated run: its protocol, its nodes and its voters. */
 export function PlaygroundSetup() {
-  const commands = useCommands();
-  const playground = usePlayground();
-  const [typed, setTyped] = useState(String(playground?.tabs ?? 1));
-  const tabs = Number(typed);
-  const disabledReason =
-    Number.isSafeInteger(tabs) && tabs >= 1 && tabs <= maxTabCount
-      ? null
-      : playgroundSetupText.value.tabsRange(maxTabCount);
-  if (playground === null) return null;
+  const text = playgroundSetupText.value;
   return (
-    <section class="invite" aria-label={playgroundSetupText.value.simulatedRoom}>
-      <h1>{playgroundSetupText.value.simulatedRoom}</h1>
-      <p>{playgroundSetupText.value.simulatedRoomText}</p>
-      <form
-        class="buttons"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (disabledReason === null) commands.act(() => playgroundNavigation.openPlayground(tabs));
-        }}
-      >
-        <label>
-          {playgroundSetupText.value.tabs}{' '}
-          <input
-            type="number"
-            min={1}
-            max={maxTabCount}
-            value={typed}
-            onInput={({ currentTarget }) => setTyped(currentTarget.value)}
-          />
-        </label>
-        <Button disabledReason={disabledReason}>{playgroundSetupText.value.again}</Button>
-      </form>
+    <main class="playground-setup">
+      <header class="playground-intro">
+        <h1>{text.title}</h1>
+        <p>{text.intro}</p>
+      </header>
+      <StartPanel />
+      <section class="panel playground-nodes" aria-label={text.nodes}>
+        <h2>{text.nodes}</h2>
+        <VoterList />
+        <NodeCountForm />
+      </section>
+      <OtherPages />
+    </main>
+  );
+}
+
+function VoterList() {
+  const stores = useStores();
+  const text = getLobbyText(stores);
+  const { voters } = getVoterChoice(stores);
+  return (
+    <ul>
+      {stores.roster.tabs.map(({ id, name }) => (
+        <li key={id}>
+          <label>
+            <input
+              type="checkbox"
+              checked={voters.includes(id)}
+              disabled={isRunActive(stores.cluster)}
+              aria-label={text.willVote(name)}
+              onChange={() => toggleVoter(voters, id)}
+            />
+            <strong>{name}</strong>
+            <span class="muted">{voters.includes(id) ? text.votes : text.watches}</span>
+          </label>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Reopens the playground with another number of nodes. */
+function NodeCountForm() {
+  const commands = useCommands();
+  const roster = useRoster();
+  const text = playgroundSetupText.value;
+  const [typed, setTyped] = useState(String(roster.tabs.length));
+  const count = Number(typed);
+  const isValid = Number.isSafeInteger(count) && count >= 1 && count <= maxTabCount;
+  const disabledReason = isValid ? null : text.tabsRange(maxTabCount);
+  return (
+    <form
+      class="buttons"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isValid) commands.act(() => playgroundNavigation.openPlayground(count));
+      }}
+    >
+      <label>
+        {text.nodeCount}{' '}
+        <input
+          type="number"
+          min={1}
+          max={maxTabCount}
+          value={typed}
+          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        />
+      </label>
+      <Button disabledReason={disabledReason}>{text.again}</Button>
       {disabledReason !== null && <p class="hint">{disabledReason}</p>}
-      <div class="buttons">
-        <Button onClick={() => commands.act(() => playgroundNavigation.open(''))}>
-          {playgroundSetupText.value.toChallenges}
-        </Button>
-        <Button
-          title={playgroundSetupText.value.quizTitle}
-          onClick={() => commands.act(() => playgroundNavigation.openQuiz())}
-        >
-          {playgroundSetupText.value.quiz}
-        </Button>
-        <Button
-          title={playgroundSetupText.value.answersTitle}
-          onClick={() => commands.act(() => playgroundNavigation.openAnswers())}
-        >
-          {playgroundSetupText.value.answers}
-        </Button>
-        <a class="button" href="?recording">
-          {playgroundSetupText.value.openRecording}
-        </a>
-      </div>
-    </section>
+    </form>
+  );
+}
+
+/** Links to the challenges, the quiz, grading and the recording viewer. */
+function OtherPages() {
+  const commands = useCommands();
+  const text = playgroundSetupText.value;
+  return (
+    <div class="buttons playground-links">
+      <Button onClick={() => commands.act(() => playgroundNavigation.open(''))}>{text.toChallenges}</Button>
+      <Button title={text.quizTitle} onClick={() => commands.act(() => playgroundNavigation.openQuiz())}>
+        {text.quiz}
+      </Button>
+      <Button
+        title={text.answersTitle}
+        onClick={() => commands.act(() => playgroundNavigation.openAnswers())}
+      >
+        {text.answers}
+      </Button>
+      <a class="button" href="?recording">
+        {text.openRecording}
+      </a>
+    </div>
   );
 }

@@ -1,11 +1,14 @@
+import type { BranchTrace, Cluster } from '../../cluster/cluster.js';
 import type { Narration } from '../../model/narration/narration-state.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
+import { localToClusterTime } from '../../model/view-state/clock.js';
+import { applyEventsToViewState } from '../../model/view-state/reduce.js';
+import { emptyViewState, type ViewState } from '../../model/view-state/state.js';
 import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
-import { getRunText } from '../../screens/run-protocol.js';
+import { getRunProtocol, getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import type { PlaygroundState } from './context.js';
 import { getBranchLabel } from './describe-action.js';
 import {
   type BranchDifference,
@@ -26,25 +29,24 @@ export type BranchComparison = { readonly description: string; readonly position
  * the user has changed nothing yet.
  */
 export function compareWithParentBranch(
-  stores: Stores<'cluster' | 'roster'>,
-  playground: PlaygroundState | null,
+  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
 ): BranchComparison | null {
-  const branches = stores.cluster.rewind?.branches.value ?? [];
+  const { cluster, viewStore } = stores;
+  const branches = cluster.rewind?.branches.value ?? [];
   const shown = branches.find(({ isShown }) => isShown);
   const parent = branches.find(({ id }) => id === shown?.from);
-  if (playground === null || shown?.cluster == null || shown.change === null || parent === undefined)
-    return null;
+  if (shown?.change == null || parent === undefined) return null;
   const text = branchesText.value.comparison;
   const name = markUpNodeName(getBranchLabel(stores, parent));
-  if (parent.cluster === null) return { description: text.notPlayed(name), position: null };
-  const [here, there] = [shown.cluster.status.value, parent.cluster.status.value];
-  if (here.run !== there.run || here.protocol !== there.protocol)
-    return { description: text.otherRun(name), position: null };
-  // The parent's view state needs one frame to catch up with its trace.
-  if (playground.storesOf(parent.cluster).viewStore.now.value.run !== there.run) return null;
+  const trace = cluster.rewind?.parentTrace.value ?? null;
+  if (trace === null) return { description: text.notPlayed(name), position: null };
+  if (trace.run !== cluster.status.value.run) return { description: text.otherRun(name), position: null };
+  const here = viewStore.now.value;
+  // The view state needs one frame to catch up with the trace.
+  if (here.run !== trace.run) return null;
   const difference = findFirstBranchDifference(
-    historyOfBranch(playground.storesOf(shown.cluster)),
-    historyOfBranch(playground.storesOf(parent.cluster)),
+    historyOfBranch(stores, here, cluster.nowMs()),
+    historyOfBranch(stores, getFinalView(cluster, trace), trace.nowMs),
   );
   if (difference === null) return { description: text.same(name), position: null };
   return {
@@ -68,34 +70,33 @@ function describeDifference(difference: BranchDifference): string {
   }
 }
 
-function historyOfBranch(stores: Stores<'cluster' | 'viewStore' | 'roster'>): BranchHistory {
-  const { cluster, viewStore } = stores;
-  const { rewind } = cluster;
-  if (rewind === null) throw new Error('A branch must be a cluster that can be rewound.');
-  const { narration, clock } = viewStore.now.value;
-  // Compare branches in simulation time, because the page's clock keeps running while a slow machine or
-  // hidden tab delays the simulation.
-  const speeds = clock.segments.map(({ localMs, rate }) => ({
-    fromMs: rewind.simulationTimeAt(localMs),
-    rate,
-  }));
-  const clusterMsAt = (wallMs: number): number => {
-    const untilMs = rewind.simulationTimeAt(wallMs);
-    const spans = speeds.map(
-      ({ fromMs, rate }, i) =>
-        rate * Math.max(0, Math.min(untilMs, speeds[i + 1]?.fromMs ?? untilMs) - fromMs),
-    );
-    return spans.reduce((sum, ms) => sum + ms, 0);
-  };
-  const steps = narration.events.flatMap((timelineEvent, position) => {
-    const clusterMs = clusterMsAt(timelineEvent.seenMs);
-    return descriptionsOf(stores, narration, timelineEvent).map((description) => ({
+const finalViews = new WeakMap<BranchTrace, ViewState>();
+
+/** Returns the view state at the end of another branch of the cluster's run. */
+function getFinalView(cluster: Cluster, trace: BranchTrace): ViewState {
+  const view =
+    finalViews.get(trace) ??
+    applyEventsToViewState(getRunProtocol(cluster).trace, emptyViewState(null), {
+      ...trace,
+      hasSharedClock: true,
+    });
+  finalViews.set(trace, view);
+  return view;
+}
+
+function historyOfBranch(
+  stores: Stores<'cluster' | 'roster'>,
+  { narration, clock }: ViewState,
+  nowMs: number,
+): BranchHistory {
+  const steps = narration.events.flatMap((event, position) =>
+    descriptionsOf(stores, narration, event).map((description) => ({
       description,
       position,
-      clusterMs,
-    }));
-  });
-  return { steps, nowMs: clusterMsAt(Number.POSITIVE_INFINITY) };
+      clusterMs: event.atMs,
+    })),
+  );
+  return { steps, nowMs: localToClusterTime(clock, nowMs) };
 }
 
 /**

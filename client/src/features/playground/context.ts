@@ -1,20 +1,17 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { Cluster } from '../../cluster/cluster.js';
 import type { Stores } from '../../stores/index.js';
 
 /** The state of the playground page that is shared by all of its branches. */
 export interface PlaygroundState {
-  /** The number of simulated tabs. */
-  readonly tabs: number;
   /**
    * True if the history of user actions has grown too long to be saved in the page's URL. The URL then keeps
    * the last history that fitted.
    */
   readonly isTooLong: ReadonlySignal<boolean>;
-  /** Returns the UI state of a branch. Each branch keeps its own while another one is shown. */
-  storesOf(cluster: Cluster): Stores;
+  /** The UI state of the displayed branch. Showing another branch replaces it. */
+  readonly stores: Stores;
 }
 
 export const PlaygroundContext = createContext<PlaygroundState | null>(null);

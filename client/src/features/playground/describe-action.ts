@@ -1,6 +1,10 @@
-import { isProtocolName } from '@quorate/shared/manifest';
-import type { ClusterAction, ClusterBranch } from '../../cluster/cluster.js';
-import { getProtocolName } from '../../protocols/registry.js';
+import type { Fault } from '@quorate/shared/faults';
+import type { SimulationAction } from '@quorate/shared/simulator';
+import { formatCommandForDisplay, formatValueText, tryDecodeOperation } from '@quorate/shared/store';
+import { decodePayloadForDisplay } from '@quorate/shared/wire';
+import type { Json } from '../../api/types.js';
+import { listFaultNodes } from '../../api/validation.js';
+import { type Cluster, type ClusterBranch, getProtocolKind } from '../../cluster/cluster.js';
 import { faultsText } from '../../screens/cluster/inspector/text.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
@@ -21,85 +25,69 @@ export function getBranchLabel(
   const text = branchesText.value;
   if (from === null) return text.first;
   if (change === null) return text.another;
-  const description = describeAction(stores, change);
+  const description = describeAction(stores, change.action);
   return change.isLeftOut ? text.leftOut(description) : description;
 }
 
 /** Returns a short description of a user's action in the playground. */
-export function describeAction(
-  stores: Stores<'cluster' | 'roster'>,
-  { action, args: [first, second] }: ClusterAction,
-): string {
-  const { roster } = stores;
+export function describeAction(stores: Stores<'cluster' | 'roster'>, action: SimulationAction): string {
+  const { cluster, roster } = stores;
   const text = branchesText.value.actions;
-  const name = (id: unknown): string => roster.nameOf(typeof id === 'string' ? id : (roster.self?.id ?? ''));
-  switch (action) {
+  switch (action.type) {
     case 'crash':
     case 'restart':
-      return text[action](name(first));
+      return text[action.type](roster.nameOf(action.node));
     case 'transferLeadership':
-      return text.leads(name(first));
-    case 'byzantine.add':
+      return text.leads(roster.nameOf(action.to));
+    case 'addByzantine':
       // Do not name the node, because it may have been chosen secretly for the learner to find.
       return text.byzantine;
     case 'clearFaults':
       return text.clearFaults;
-    case 'faults.remove':
-    case 'faults.clear':
+    case 'removeFaults':
       return text.noFault;
-    case 'start': {
-      // The action may come from a link, so the name is not trusted.
-      const protocol = String(fieldOf(first, 'protocol'));
-      return text.starts(isProtocolName(protocol) ? getProtocolName(protocol) : protocol);
-    }
+    case 'addFaults':
+    case 'setFaults':
+      return describeFault(roster, action.faults[0]?.fault);
     case 'step':
-      return describeStep(stores, first) ?? text.other;
-    case 'faults.add':
-    case 'faults.set':
-      return describeFault(roster, Array.isArray(first) ? first[0] : first) ?? text.other;
-    case 'broadcast':
+      return describeStep(stores, action);
     case 'propose':
-    case 'submit':
-    case 'submitAt':
-      return describeValue(action === 'submitAt' ? second : first) ?? text.other;
+    case 'read':
+      return describeRequest(cluster, action.operation);
     default:
       return text.other;
   }
 }
 
-function describeStep({ cluster, roster }: Stores<'cluster' | 'roster'>, step: unknown): string | null {
+function describeStep(
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
+  { node, step, messageKind }: Extract<SimulationAction, { type: 'step' }>,
+): string {
   const text = branchesText.value.actions;
-  const node = roster.nameOf(String(fieldOf(step, 'node')));
-  if (fieldOf(step, 'fire') !== undefined) return text.fire(node);
-  const how = (['deliver', 'lose'] as const).find((each) => fieldOf(step, each) !== undefined);
-  if (how === undefined) return null;
+  if (step.kind === 'fire') return text.fire(roster.nameOf(node));
   // A message id starts with the id of its sender.
-  const [from = ''] = String(fieldOf(step, how)).split(':');
-  const kind = fieldOf(step, 'kind');
+  const [from = ''] = step.message.split(':');
   const message =
-    typeof kind === 'string'
-      ? (getRunText(cluster).messageNames?.[kind] ?? kind.slice(0, maxLabelLength))
-      : text.message;
-  return text[how](message, roster.nameOf(from), node);
+    messageKind === undefined
+      ? text.message
+      : (getRunText(cluster).messageNames?.[messageKind] ?? messageKind.slice(0, maxLabelLength));
+  return text[step.kind](message, roster.nameOf(from), roster.nameOf(node));
 }
 
-function describeFault(roster: Roster, fault: unknown): string | null {
-  const kind = fieldOf(fault, 'kind');
-  const { marks } = faultsText.value;
-  if (kind !== 'cut' && kind !== 'delay' && kind !== 'drop') return null;
-  const ends = [fieldOf(fault, 'from'), fieldOf(fault, 'to')];
-  const names = roster.tabs.filter(({ id }) => ends.includes(id)).map(({ id }) => roster.nameOf(id));
-  return names.length === 0 ? marks[kind] : `${marks[kind]}: ${names.join(', ')}`;
+function describeFault(roster: Roster, fault: Fault | undefined): string {
+  const text = branchesText.value.actions;
+  if (fault === undefined) return text.noFault;
+  if (fault.kind !== 'cut' && fault.kind !== 'delay' && fault.kind !== 'drop') return text.other;
+  const mark = faultsText.value.marks[fault.kind];
+  const names = listFaultNodes(fault).map((node) => roster.nameOf(node));
+  return names.length === 0 ? mark : `${mark}: ${names.join(', ')}`;
 }
 
-function describeValue(given: unknown): string | null {
-  const value = typeof given === 'object' ? (fieldOf(given, 'value') ?? fieldOf(given, 'path')) : given;
-  return typeof value === 'string' || typeof value === 'number'
-    ? `“${redact(String(value)).slice(0, maxLabelLength)}”`
-    : null;
-}
-
-/** Reads a field from an untrusted value. Actions are decoded from the URL, which can contain anything. */
-function fieldOf(given: unknown, field: string): unknown {
-  return typeof given === 'object' && given !== null ? Reflect.get(given, field) : undefined;
+function describeRequest(cluster: Cluster, operation: Uint8Array): string {
+  const command = getProtocolKind(cluster) === 'log' ? tryDecodeOperation(operation) : null;
+  const text =
+    command === null
+      ? formatValueText(decodePayloadForDisplay(operation, maxLabelLength) as Json)
+      : formatCommandForDisplay(command);
+  return `“${redact(text).slice(0, maxLabelLength)}”`;
 }

@@ -1,14 +1,13 @@
 import { deflate, encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
-import { encodeActionLog } from '../../cluster/action-log/action-log.js';
+import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';
 import { formatQuizQuery, parsePlaygroundRoute, parseQuizRoute } from '../../lessons/routes.js';
-import {
-  findRemovedFeatureUsedByLink,
-  initialPlaygroundState,
-  isIncompatibleLink,
-  parsePlaygroundHash,
-} from './playground-url.js';
+import { hasRunSavedFromClass, isIncompatibleLink, parsePlaygroundHash } from './playground-url.js';
 import { addVersionParam, findMismatchedVersionParam } from './url-version.js';
+
+const setup = { run: 'run', protocol: 'raft', options: {}, voters: ['ada'], speed: 1 };
+const branch = { actions: [{ atMs: 5, action: { type: 'crash', node: 'ada' } }], nowMs: 900 } as const;
+const encoded = encodeSavedRun({ setup, branch });
 
 test('parses challenge and playground URLs and drops invalid values', () => {
   const first = { challenge: 'partialBroadcast', name: '', moves: [], attempts: 1 };
@@ -65,33 +64,38 @@ test('recognises a link in an older format by its query parameters', () => {
     expect(isIncompatibleLink(search, ''), search).toBe(false);
 });
 
-test('distinguishes an action log encoded in an unsupported format from a valid or truncated action log', () => {
-  for (const value of [{ nowMs: 900 }, { format: 3, nowMs: 900, actions: [] }]) {
-    const hash = `#~1.5@${Buffer.from(deflate(encodeValue(value))).toString('base64url')}`;
-    expect(isIncompatibleLink('?tabs=5', hash)).toBe(true);
-    expect(parsePlaygroundHash(hash)).toBeNull();
-  }
-  const encoded = encodeActionLog({ actions: [], nowMs: 900 });
+test('distinguishes a run in an unsupported format from a valid or truncated one', () => {
+  for (const value of [{ nowMs: 900 }, { format: 2, nowMs: 900, actions: [] }, { format: 4, nowMs: 900 }])
+    for (const past of ['', '1.5@', '2:1.5@']) {
+      const hash = `#~${past}${Buffer.from(deflate(encodeValue(value))).toString('base64url')}`;
+      expect(isIncompatibleLink('?tabs=5', hash)).toBe(true);
+      expect(parsePlaygroundHash(hash)).toBe('damaged');
+    }
   for (const text of [encoded, encoded.slice(0, -4)])
     expect(isIncompatibleLink('?tabs=5', `#~${text}`)).toBe(false);
 });
 
-test('recognises links that were made with a removed feature', () => {
-  const log = { actions: [], nowMs: 900 };
-  const encoded = encodeActionLog(log);
-  expect(findRemovedFeatureUsedByLink('#~~abc')).toBe('savedRun');
-  expect(findRemovedFeatureUsedByLink(`#cluster~${encoded}~abc`)).toBe('savedRun');
-  expect(findRemovedFeatureUsedByLink(`#cluster~2:1.5@${encoded}`)).toBe('earlierRun');
-  expect(parsePlaygroundHash(`#cluster~2:1.5@${encoded}`)).toEqual({ log, past: null });
-  for (const hash of ['', '#cluster', `#~${encoded}`, `#~1.5@${encoded}`, `#~0:1.5@${encoded}`])
-    expect(findRemovedFeatureUsedByLink(hash)).toBeNull();
+test('recognises a link with a run that was saved from a class', () => {
+  for (const hash of ['#~~abc', `#cluster~${encoded}~abc`]) expect(hasRunSavedFromClass(hash)).toBe(true);
+  for (const hash of ['', '#cluster', `#~${encoded}`, `#~1.5@${encoded}`])
+    expect(hasRunSavedFromClass(hash)).toBe(false);
 });
 
-test('distinguishes a truncated action log from a URL without one', () => {
-  const log = { actions: [{ atMs: 5, action: 'start', args: [{ protocol: 'raft' }] }], nowMs: 900 };
-  const encoded = encodeActionLog(log);
-  expect(parsePlaygroundHash(`#cluster~1.5@${encoded}`)).toEqual({ log, past: 1.5 });
+test('distinguishes a truncated run from a URL without one', () => {
+  expect(parsePlaygroundHash(`#cluster~1.5@${encoded}`)).toMatchObject({
+    setup,
+    tree: { shown: { branch } },
+    past: 1.5,
+  });
   for (let length = 1; length < encoded.length; length += 1)
-    expect(parsePlaygroundHash(`#~${encoded.slice(0, length)}`)).toBeNull();
-  for (const hash of ['', '#cluster']) expect(parsePlaygroundHash(hash)).toBe(initialPlaygroundState);
+    expect(parsePlaygroundHash(`#~${encoded.slice(0, length)}`)).toBe('damaged');
+  for (const hash of ['', '#cluster']) expect(parsePlaygroundHash(hash)).toBeNull();
+});
+
+test('takes the other branches from the history state only if it belongs to the run in the URL', () => {
+  const stored = (id: number) => ({ id, from: null, inheritedCount: 0, leftOut: null, branch });
+  const state = { encoded, shown: stored(2), others: [stored(1)] };
+  expect(parsePlaygroundHash(`#~${encoded}`, state)).toMatchObject({ tree: { others: [{ id: 1 }] } });
+  for (const other of [{ ...state, encoded: 'abc' }, { ...state, others: [{}] }, 'abc'])
+    expect(parsePlaygroundHash(`#~${encoded}`, other)).toMatchObject({ tree: { others: [] } });
 });

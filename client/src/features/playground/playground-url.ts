@@ -1,43 +1,70 @@
+import * as v from 'valibot';
+import { type BranchTree, createFirstBranch } from '../../cluster/simulated/branching-simulation.js';
 import {
-  type ActionLog,
-  decodeActionLog,
-  encodeActionLog,
-  isUnsupportedActionLogFormat,
-} from '../../cluster/action-log/action-log.js';
+  BranchSchema,
+  decodeSavedRun,
+  encodeSavedRun,
+  isUnsupportedFormat,
+  TimedActionSchema,
+  truncateBranch,
+} from '../../cluster/simulated/saved-run.js';
+import type { RunSetup } from '../../cluster/simulated/simulated-run.js';
 import { playgroundSetupText } from './text.js';
 import { addVersionParam } from './url-version.js';
 
 export const defaultTabCount = 5;
 export const maxTabCount = 40;
 
-/** The character that separates the screen name from the encoded user actions in the URL fragment. */
-const actionLogSeparator = '~';
+/** The character that separates the screen name from the encoded run in the URL fragment. */
+const runSeparator = '~';
 
 /**
  * Matches the part of a playground URL that selects a past point of the run. `2.5@` means halfway between the
  * third and fourth timeline events. Older links put a run number first, as in `1:2.5@`.
  */
-const pastPositionPattern = /^(?:(\d+):)?([\d.]+)@/;
+const pastPositionPattern = /^(?:\d+:)?([\d.]+)@/;
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const StoredBranchSchema = v.object({
+  id: count,
+  from: v.nullable(count),
+  inheritedCount: count,
+  leftOut: v.nullable(TimedActionSchema),
+  branch: BranchSchema,
+});
+/** Schema of `history.state`: all branches, and the encoded run in the URL that they belong to. */
+const HistoryStateSchema = v.object({
+  encoded: v.string(),
+  shown: StoredBranchSchema,
+  others: v.array(StoredBranchSchema),
+});
+
+/** A run with its branches, and the past timeline position being viewed, if any. */
+export type PlaygroundUrlState = {
+  readonly setup: RunSetup;
+  readonly tree: BranchTree;
+  readonly past: number | null;
+};
 
 /**
- * The playground state stored in a URL: the action log, and the past timeline position being viewed, if any.
+ * Parses the run in a URL fragment, and takes its other branches from `history.state`. Returns null if the
+ * fragment has no run.
  */
-export type PlaygroundUrlState = { readonly log: ActionLog; readonly past: number | null };
-
-/**
- * Parses the playground state in a URL fragment. Returns the initial state if the fragment has none, or null
- * if it is corrupt.
- */
-export function parsePlaygroundHash(hash: string): PlaygroundUrlState | null {
-  const [, written = ''] = hash.split(actionLogSeparator);
-  if (written === '') return initialPlaygroundState;
-  const [mark = '', run = '0', place] = pastPositionPattern.exec(written) ?? [];
-  const log = decodeActionLog(written.slice(mark.length));
-  const past = run === '0' && Number(place) >= 0 ? Number(place) : null;
-  return log === null ? null : { log, past };
+export function parsePlaygroundHash(
+  hash: string,
+  state: unknown = null,
+): PlaygroundUrlState | 'damaged' | null {
+  const [, written = ''] = hash.split(runSeparator);
+  if (written === '') return null;
+  const [mark = '', place] = pastPositionPattern.exec(written) ?? [];
+  const encoded = written.slice(mark.length);
+  const saved = decodeSavedRun(encoded);
+  if (saved === null) return 'damaged';
+  // Use the stored objects and not a parsed copy, because branches share checkpoints by sharing actions.
+  const hasBranches = v.is(HistoryStateSchema, state) && state.encoded === encoded;
+  const tree = hasBranches ? (state as BranchTree) : { shown: createFirstBranch(saved.branch), others: [] };
+  return { setup: saved.setup, tree, past: Number(place) >= 0 ? Number(place) : null };
 }
-
-export const initialPlaygroundState: PlaygroundUrlState = { log: { actions: [], nowMs: 0 }, past: null };
 
 /** Query parameters that appear only in links of the old, unsupported format (version 1). */
 const formerParams = ['exercise', 'free', 'node', 'recorded'];
@@ -48,26 +75,30 @@ export function isIncompatibleLink(search: string, hash: string): boolean {
   // Outside a quiz, `answers` used to open the grading view.
   if (params.has('answers') && !params.has('quiz')) return true;
   if (formerParams.some((name) => params.has(name))) return true;
-  const [, written = ''] = hash.split(actionLogSeparator);
-  return isUnsupportedActionLogFormat(written.replace(pastPositionPattern, ''));
+  const [, written = ''] = hash.split(runSeparator);
+  return isUnsupportedFormat(written.replace(pastPositionPattern, ''));
 }
 
-/** Returns which discontinued feature a playground link depends on, or null if it depends on none. */
-export function findRemovedFeatureUsedByLink(hash: string): 'savedRun' | 'earlierRun' | null {
-  const [, written = '', savedRun] = hash.split(actionLogSeparator);
-  if (savedRun !== undefined) return 'savedRun';
-  return (pastPositionPattern.exec(written)?.[1] ?? '0') === '0' ? null : 'earlierRun';
+/** Whether a link contains a run that was saved from a class, which is a discontinued feature. */
+export function hasRunSavedFromClass(hash: string): boolean {
+  return hash.split(runSeparator).length > 2;
 }
 
 /**
- * Writes the current simulation's state to the URL. Its alternative histories (branches) go into
- * `history.state`, so they survive a reload but are not part of a shared link.
+ * Writes the displayed branch to the URL. All branches go into `history.state`, so the others survive a
+ * reload but are not part of a shared link.
  */
-export function savePlaygroundToUrl({ log, past }: PlaygroundUrlState, savedBranches: unknown): void {
+export function savePlaygroundToUrl({ setup, tree, past }: PlaygroundUrlState): void {
+  const encoded = encodeSavedRun({ setup, branch: tree.shown.branch });
+  const [shown, ...others] = [tree.shown, ...tree.others].map((each) => ({
+    ...each,
+    branch: truncateBranch(each.branch),
+  }));
   const mark = past === null ? '' : `${Number(past.toFixed(5))}@`;
-  const [screen = ''] = location.hash.split(actionLogSeparator);
-  const hash = `${screen || '#'}${actionLogSeparator}${mark}${encodeActionLog(log)}`;
-  history.replaceState(savedBranches, '', `${location.pathname}${addVersionParam(location.search)}${hash}`);
+  const [screen = ''] = location.hash.split(runSeparator);
+  const hash = `${screen || '#'}${runSeparator}${mark}${encoded}`;
+  const url = `${location.pathname}${addVersionParam(location.search)}${hash}`;
+  history.replaceState({ encoded, shown, others }, '', url);
 }
 
 /**

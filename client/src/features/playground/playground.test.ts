@@ -1,11 +1,11 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
-import { encodeActionLog } from '../../cluster/action-log/action-log.js';
-import { createSimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
+import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';
+import { createSimulationApi } from '../../cluster/simulated/script-api.js';
+import type { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { reducers } from '../../screens/reducers.js';
 import { createStores, type Stores } from '../../stores/index.js';
-import { requireRoom } from '../../stores/room.js';
 import { loadedReducers } from '../../stores/view-store.js';
 import { compareWithParentBranch } from './branch-comparison.js';
 import { describeAction, getBranchLabel } from './describe-action.js';
@@ -27,45 +27,62 @@ beforeEach(() => {
 });
 afterEach(() => end());
 
-/**
- * Opens a playground with this many tabs at the current URL. Returns helpers to advance time and read the UI.
- */
-async function openPlayground(tabs: number) {
-  const shown: Stores[] = [];
-  const play = new Playground({
-    tabs,
-    createRoom: () => createSimulatedRoom(tabs, 1),
-    show: (each) => shown.push(each),
-  });
+/** Opens a playground at the current URL. Returns helpers to advance time and read the UI. */
+async function openPlayground(nodeCount: number) {
+  const shown: SimulatedCluster[] = [];
+  const play = new Playground({ nodeCount, show: (_stores, cluster) => shown.push(cluster) });
   const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
-  const address = parsePlaygroundHash(location.hash);
-  if (address === null) throw new Error('expected a valid URL');
-  await Promise.all([play.enter(address, history.state), pass(500)]);
+  const isIntact = await play.enter();
+  await pass(500);
   return {
+    isIntact,
     pass,
     now: () => {
-      const stores = shown.at(-1);
-      const controls = stores?.cluster.rewind;
-      if (stores === undefined || controls == null) throw new Error('expected a playground');
-      const { cluster, room } = stores;
+      const cluster = shown.at(-1) ?? expect.fail('no cluster is shown');
+      const { stores } = play;
       return {
         cluster,
-        controls,
+        controls: cluster.rewind ?? expect.fail('the cluster cannot be rewound'),
         stores,
         play,
-        quorate: requireRoom(room).api,
-        compare: () => compareWithParentBranch(stores, play),
+        quorate: createSimulationApi(cluster),
+        compare: () => compareWithParentBranch(stores),
       };
     },
   };
 }
 
-test("stores the user's actions and the elapsed simulation time in the URL", async () => {
+function readUrl() {
+  const saved = parsePlaygroundHash(location.hash);
+  return saved === null || saved === 'damaged' ? expect.fail('the URL has no run') : saved;
+}
+
+test("stores the run, the user's actions and the elapsed simulation time in the URL", async () => {
   const { now, pass } = await openPlayground(3);
-  await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(6_000)]);
-  const log = parsePlaygroundHash(location.hash)?.log;
-  expect(log?.actions).toMatchObject([{ action: 'start', args: [{ protocol: 'raft' }] }]);
-  expect(log?.nowMs).toBeGreaterThan(4_000);
+  await Promise.all([now().quorate.start({ protocol: 'raft' }), now().quorate.crash(), pass(6_000)]);
+  const { setup, tree } = readUrl();
+  expect(setup.protocol).toBe('raft');
+  expect(tree.shown.branch.actions).toMatchObject([{ action: { type: 'crash' } }]);
+  expect(tree.shown.branch.nowMs).toBeGreaterThan(4_000);
+});
+
+test('sends commands from the node that the user has made their own', async () => {
+  const { now, pass } = await openPlayground(3);
+  const { cluster, quorate, stores } = now();
+  const other = quorate.nodes()[2]?.id ?? expect.fail();
+  await Promise.all([quorate.start({ protocol: 'raft' }), quorate.crash(), pass(2_000)]);
+  expect(stores.commands.sendDisabledReason()).not.toBeNull();
+  cluster.control.setOwnNode?.(other);
+  expect([stores.commands.sendDisabledReason(), quorate.status().role]).toEqual([null, expect.any(String)]);
+  stores.commands.sendMessage('tea');
+  await pass(1_000);
+  expect([...stores.viewStore.now.value.narration.committed.values()]).toMatchObject([
+    { author: other, text: 'tea' },
+  ]);
+  expect(now().controls.actions.value.map(({ action }) => describeAction(stores, action))).toEqual([
+    'Kim crashes',
+    '“tea”',
+  ]);
 });
 
 test('branching from a past time creates a paused simulation with the state that was displayed at that time', async () => {
@@ -79,12 +96,7 @@ test('branching from a past time creates a paused simulation with the state that
   expect(now().cluster).not.toBe(first);
   expect(now().quorate.status()).toMatchObject({ paused: true, leader });
   const [one, other] = now().controls.branches.value;
-  expect([one?.cluster === first, one?.isShown, other?.isShown, other?.change]).toEqual([
-    true,
-    false,
-    true,
-    null,
-  ]);
+  expect([one?.isShown, other?.isShown, other?.change]).toEqual([false, true, null]);
 });
 
 test('a new branch of the simulation shows the same timeline as its parent branch, including crashes and restarts', async () => {
@@ -127,7 +139,7 @@ async function afterCrash() {
   await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
   await Promise.all([quorate.broadcast('tea'), pass(1_000)]);
   await Promise.all([quorate.crash(quorate.status().leader ?? ''), pass(2_000)]);
-  const crash = now().controls.actions().at(-1);
+  const crash = now().controls.actions.value.at(-1);
   if (crash === undefined) throw new Error('expected a crash action');
   expect(now().compare()).toBeNull();
   return { ...page, crash };
@@ -148,8 +160,6 @@ test('a simulation branch describes how it differs from its parent branch, even 
   }));
   vi.clearAllTimers();
   const reloaded = (await openPlayground(3)).now();
-  expect(reloaded.compare()).toBeNull();
-  await pass(200);
   expect(reloaded.controls.branches.value).toMatchObject(savedBranches);
   expect(reloaded.compare()).toEqual(comparison);
 });
@@ -176,7 +186,7 @@ test('dropping a message at a past point of the run creates a new branch of the 
   if (sent === undefined) throw new Error('expected a message with an entry');
   stores.timeline.showTime(sent.sentMs + 2);
   await Promise.all([
-    dropOrDeliverMessage(stores, now().play, { flight: sent, at: { x: 0, y: 0 } }, 'lose'),
+    dropOrDeliverMessage(now().play, { flight: sent, at: { x: 0, y: 0 } }, 'lose'),
     pass(1_000),
   ]);
   expect(now().stores.commands.actionError.value).toBeNull();
@@ -224,7 +234,7 @@ test('a new protocol run starts without the history of the previous run', async 
   const summary = ({ controls, stores, compare }: ReturnType<typeof now>) => ({
     timeline: stores.viewStore.now.value.narration.events.map(({ kind }) => kind),
     branches: controls.branches.value.map((branch) => getBranchLabel(stores, branch)),
-    actions: controls.actions(),
+    actions: controls.actions.value,
     comparison: compare(),
   });
   const clean = { timeline: ['elected'], branches: ['First branch'], actions: [], comparison: null };
@@ -243,23 +253,36 @@ test('the list of user actions and the branch names do not disclose which node i
   await Promise.all([quorate.start({ protocol: 'pbft' }), pass(1_000)]);
   const secret = quorate.status().voters.at(-1) ?? expect.fail();
   await Promise.all([quorate.byzantine.add(secret, 'silent'), pass(500)]);
-  const action = controls.actions().at(-1) ?? expect.fail();
+  const action = controls.actions.value.at(-1) ?? expect.fail();
   await Promise.all([controls.branchWithout(action), pass(1_000)]);
   const labels = [
-    describeAction(stores, action),
+    describeAction(stores, action.action),
     ...controls.branches.value.map((branch) => getBranchLabel(stores, branch)),
   ];
   expect(labels).toHaveLength(3);
   expect(labels.join()).not.toContain(stores.roster.nameOf(secret));
 });
 
-test('continues to replay the actions stored in a URL after one of them throws', async () => {
-  const actions = [
-    { atMs: 1_000, action: 'groups.show', args: ['no such run'] },
-    { atMs: 1_500, action: 'start', args: [{ protocol: 'raft' }] },
-  ];
-  location.hash = `#~${encodeActionLog({ actions, nowMs: 2_000 })}`;
-  expect((await openPlayground(3)).now().quorate.status().protocol).toBe('raft');
+test('starts empty if the run in the URL does not fit the nodes', async () => {
+  await afterCrash();
+  const { setup, tree } = readUrl();
+  const unknownNode = {
+    actions: [{ atMs: 1, action: { type: 'crash', node: 'nobody' } }],
+    nowMs: 2,
+  } as const;
+  for (const [nodeCount, branch] of [
+    [2, tree.shown.branch],
+    [3, unknownNode],
+  ] as const) {
+    vi.clearAllTimers();
+    location.hash = `#cluster~${encodeSavedRun({ setup, branch })}`;
+    const { isIntact, now } = await openPlayground(nodeCount);
+    expect([isIntact, now().quorate.status().run, now().stores.navigation.view.value]).toEqual([
+      false,
+      null,
+      'lobby',
+    ]);
+  }
 });
 
 test.each([
@@ -275,10 +298,7 @@ test.each([
     stores.viewStore.onFrame(() => undefined);
     await Promise.all([quorate.start({ protocol: 'raft' }), pass(500)]);
     await Promise.all([quorate.pace.set(1 / 20), pass(300)]);
-    await Promise.all([
-      quorate.crash(quorate.room().tabs.find(({ self }) => self === isSelf)?.id),
-      pass(1_000),
-    ]);
+    await Promise.all([quorate.crash(quorate.nodes().find(({ self }) => self === isSelf)?.id), pass(1_000)]);
     await Promise.all([quorate.stop(), pass(1_210)]);
     // The Start button makes the same two calls.
     await Promise.all([quorate.pace.set(1 / 21).then(() => quorate.start({ protocol: 'zab' })), pass(1_000)]);

@@ -1,26 +1,44 @@
 import { signal } from '@preact/signals';
-import { maxActionLogDurationMs } from '../../cluster/action-log/action-log.js';
+import { QuorateError } from '../../api/error.js';
+import { runInRealTime } from '../../cluster/real-time.js';
 import {
   BranchingSimulation,
-  type BranchingSimulationOptions,
-  type LoadedBranch,
-} from '../../cluster/action-log/branching-simulation.js';
-import type { Cluster } from '../../cluster/cluster.js';
-import { repeatEvery } from '../../cluster/real-time.js';
-import { browserPageEnvironment } from '../../room/browser/page.js';
+  type ReplayProgressListener,
+} from '../../cluster/simulated/branching-simulation.js';
+import { maxSavedDurationMs } from '../../cluster/simulated/saved-run.js';
+import type { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { browserScheduler } from '../../net/index.js';
 import { createStores, type Stores } from '../../stores/index.js';
 import type { PlaygroundState } from './context.js';
-import { type PlaygroundUrlState, savePlaygroundToUrl } from './playground-url.js';
+import { type PlaygroundUrlState, parsePlaygroundHash, savePlaygroundToUrl } from './playground-url.js';
 import { getViewedTimelinePosition, showTimelinePosition } from './viewed-position.js';
 
+/** The names of the first nodes. A node's id depends on its name, so changing one breaks shared links. */
+const exampleNames = [
+  'Kim',
+  'Ada',
+  'Jun',
+  '민지 Minji',
+  'Tomás',
+  'Lea',
+  'Oto',
+  'Sofía',
+  '하준 Hajun',
+  'Nele',
+  'Iris',
+  'Kofi',
+  '서연 Seoyeon',
+];
 /** Interval between URL updates. Browsers allow only about three history updates per second. */
 const urlUpdateIntervalMs = 400;
 /** Interval between URL updates while the user does nothing and only the simulation time changes. */
 const idleUrlUpdateIntervalMs = 2_000;
 
-export type PlaygroundOptions = Omit<BranchingSimulationOptions, 'onShow'> & {
-  /** Renders the displayed branch. It is called whenever another branch is shown. */
-  readonly show: (stores: Stores) => void;
+export type PlaygroundOptions = {
+  readonly nodeCount: number;
+  /** Renders a branch. It is called whenever another branch is shown. */
+  readonly show: (stores: Stores, cluster: SimulatedCluster) => void;
+  readonly onProgress?: ReplayProgressListener;
 };
 
 /**
@@ -28,50 +46,70 @@ export type PlaygroundOptions = Omit<BranchingSimulationOptions, 'onShow'> & {
  * stores the current branch, and `history.state` preserves the other branches across reloads.
  */
 export class Playground implements PlaygroundState {
-  readonly tabs: number;
   readonly isTooLong = signal(false);
   readonly #simulation: BranchingSimulation;
-  readonly #stores = new WeakMap<Cluster, Stores>();
-  #written: { readonly branch: LoadedBranch; readonly what: string; readonly atMs: number } | null = null;
+  readonly #render: PlaygroundOptions['show'];
+  #stores: Stores | null = null;
+  #written = { what: '', atMs: 0 };
 
-  constructor({ show, ...options }: PlaygroundOptions) {
-    this.tabs = options.tabs;
+  constructor({ nodeCount, show, onProgress }: PlaygroundOptions) {
+    const names = Array.from({ length: nodeCount }, (_, i) => exampleNames[i] ?? `node ${i + 1}`);
     this.#simulation = new BranchingSimulation({
-      ...options,
-      onShow: ({ cluster }) => {
-        show(this.storesOf(cluster));
-        this.#updateUrl();
-      },
+      names,
+      onProgress,
+      onShow: (cluster) => this.#show(cluster),
     });
+    this.#render = show;
   }
 
-  /** Replays the action log from the URL and runs on in real time. `savedBranches` is `history.state`. */
-  async enter({ log, past }: PlaygroundUrlState, savedBranches: unknown = null): Promise<void> {
-    await this.#simulation.start(log, savedBranches);
-    const { shown } = this.#simulation;
-    if (past !== null && shown !== null) showTimelinePosition(this.storesOf(shown.cluster), past);
-    repeatEvery(browserPageEnvironment.scheduler, urlUpdateIntervalMs, async () => this.#updateUrl());
+  get stores(): Stores {
+    if (this.#stores === null) throw new Error('The playground has not been entered yet.');
+    return this.#stores;
   }
 
-  storesOf(cluster: Cluster): Stores {
-    const known = this.#stores.get(cluster);
-    if (known !== undefined) return known;
-    const room = this.#simulation.loaded.find((branch) => branch.cluster === cluster)?.room ?? null;
-    const stores = createStores({ cluster, room, connection: null });
-    this.#stores.set(cluster, stores);
-    return stores;
+  /**
+   * Replays the run from the URL, if any, and runs on in real time. Resolves to false if that run is invalid,
+   * in which case the playground starts empty.
+   */
+  async enter(): Promise<boolean> {
+    const saved = parsePlaygroundHash(location.hash, history.state);
+    const isRestored = saved !== null && saved !== 'damaged' && (await this.#restore(saved));
+    const isIntact = isRestored || saved === null;
+    // Reset the fragment, because the screen that it names would be empty.
+    if (!isIntact) history.replaceState(null, '', '#');
+    if (!isRestored) this.#show(this.#simulation.cluster);
+    runInRealTime(browserScheduler, (ms) => this.#simulation.advance(ms));
+    setInterval(() => this.#updateUrl(), urlUpdateIntervalMs);
+    return isIntact;
+  }
+
+  async #restore({ setup, tree, past }: PlaygroundUrlState): Promise<boolean> {
+    try {
+      await this.#simulation.restore(setup, tree);
+    } catch (error) {
+      if (error instanceof QuorateError || error instanceof RangeError) return false;
+      throw error;
+    }
+    if (past !== null) showTimelinePosition(this.stores, past);
+    return true;
+  }
+
+  #show(cluster: SimulatedCluster): void {
+    this.#stores = createStores({ cluster, room: null, connection: null });
+    this.#render(this.#stores, cluster);
+    this.#updateUrl();
   }
 
   #updateUrl(): void {
-    const branch = this.#simulation.shown;
-    if (branch === null) return;
-    const past = getViewedTimelinePosition(this.storesOf(branch.cluster).viewStore);
-    const what = JSON.stringify([branch.log.actions.length, past]);
-    const atMs = browserPageEnvironment.scheduler.now();
-    const last = this.#written;
-    if (last?.branch === branch && last.what === what && atMs - last.atMs < idleUrlUpdateIntervalMs) return;
-    this.#written = { branch, what, atMs };
-    savePlaygroundToUrl({ log: branch.log, past }, this.#simulation.saved);
-    this.isTooLong.value = branch.log.nowMs > maxActionLogDurationMs;
+    const saved = this.#simulation.save();
+    if (saved === null) return;
+    const { id, branch } = saved.tree.shown;
+    const past = getViewedTimelinePosition(this.stores.viewStore);
+    const what = JSON.stringify([saved.setup.run, id, branch.actions.length, past]);
+    const atMs = browserScheduler.now();
+    if (what === this.#written.what && atMs - this.#written.atMs < idleUrlUpdateIntervalMs) return;
+    this.#written = { what, atMs };
+    savePlaygroundToUrl({ ...saved, past });
+    this.isTooLong.value = branch.nowMs > maxSavedDurationMs;
   }
 }

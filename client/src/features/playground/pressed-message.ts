@@ -1,7 +1,6 @@
 import { requireControl } from '../../cluster/cluster.js';
 import type { Point } from '../../model/layout/geometry.js';
 import type { DrawnMessage } from '../../screens/draw/message-markers.js';
-import type { Stores } from '../../stores/index.js';
 import type { PlaygroundState } from './context.js';
 
 /** The hit radius around a message, about half a fingertip. */
@@ -26,17 +25,15 @@ export function findMessageAtPoint(
  * branches the simulation at that time.
  */
 export async function dropOrDeliverMessage(
-  { cluster, viewStore }: Stores<'cluster' | 'viewStore'>,
   playground: PlaygroundState,
   { flight }: DrawnMessage,
   how: 'lose' | 'deliver',
 ): Promise<void> {
-  const { rewind } = cluster;
-  if (rewind === null) return;
+  const { cluster, viewStore } = playground.stores;
   const past = viewStore.past.shown.peek();
-  if (past !== null) await rewind.branchAt(past.localMs);
-  const shown = rewind.branches.peek().find(({ isShown }) => isShown)?.cluster ?? cluster;
+  if (past !== null) await cluster.rewind?.branchAt(past.localMs);
+  const { cluster: shown, commands } = playground.stores;
   const { id, to: node, info } = flight;
   const next = how === 'lose' ? { node, lose: id } : { node, deliver: id };
-  playground.storesOf(shown).commands.act(() => requireControl(shown).step({ ...next, kind: info.kind }));
+  commands.act(() => requireControl(shown).step({ ...next, kind: info.kind }));
 }

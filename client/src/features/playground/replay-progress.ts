@@ -1,12 +1,12 @@
 import { yieldToEventLoop } from '../../browser/next-turn.js';
-import type { ReplayProgressListener } from '../../cluster/action-log/branches.js';
+import type { ReplayProgressListener } from '../../cluster/simulated/branching-simulation.js';
 import { branchesText } from './text.js';
 import './playground.css';
 
 /** How long a replay runs before it yields to the page. Rendering more often would slow the replay down. */
-const yieldIntervalMs = 200;
+const yieldIntervalMs = 100;
 /** The progress bar appears only if a replay takes longer than this. */
-const shownAfterMs = 1_000;
+const shownAfterMs = 300;
 
 /**
  * Returns a replay listener that shows a progress bar in `page` during long replays, with a button to stop

@@ -38,12 +38,8 @@ export const branches: typeof branchesText.value = {
     `Quorate ${version} 버전에서 만든 링크입니다. 이 버전에서는 결과가 다를 수 있습니다.`,
   otherFormat:
     '다른 버전의 Quorate에서 만든 링크라 열 수 없어 처음부터 시작합니다. 그 버전에서 열거나 새 링크를 받으세요.',
-  removed: {
-    savedRun:
-      '수업에서 저장한 실행이나 숙제가 담긴 링크입니다. 이 기능은 더 이상 지원하지 않습니다. 선생님께 실행 기록 파일을 받거나 아래 도전 과제를 풀어 보세요.',
-    earlierRun:
-      '이전 실행의 한 시점을 가리키는 링크입니다. 이 기능은 더 이상 지원하지 않아 마지막 실행을 표시합니다.',
-  },
+  savedFromClass:
+    '수업에서 저장한 실행이나 숙제가 담긴 링크입니다. 이 기능은 더 이상 지원하지 않습니다. 선생님께 실행 기록 파일을 받거나 아래 도전 과제를 풀어 보세요.',
   see: '보기',
   replaying: '실행을 재생하는 중…',
   stopHere: '여기서 멈추기',
@@ -59,7 +55,6 @@ export const branches: typeof branchesText.value = {
     fire: (name) => `${name}의 타이머 먼저 만료`,
     byzantine: '노드 하나에 비잔틴 장애',
     leads: (name) => `${name}에게 리더십 이양`,
-    starts: (protocol) => `${protocol} 시작`,
     clearFaults: '모두 복구',
     noFault: '장애 하나 해제',
     other: '기타 동작',
@@ -68,9 +63,13 @@ export const branches: typeof branchesText.value = {
 
 export const playgroundSetup: typeof playgroundSetupText.value = {
   tabsRange: (most) => `1부터 ${most}까지의 수를 입력하세요.`,
-  simulatedRoom: '시뮬레이션 방',
-  simulatedRoomText: '다른 탭은 모두 시뮬레이션이며 여기서 조작합니다.',
-  tabs: '탭 수',
+  title: '자유 실험',
+  intro:
+    '모든 노드를 이 페이지에서 시뮬레이션합니다. 노드를 다운시키고, 링크를 끊고, 시간을 되돌려 다르게 해 보세요.',
+  nodes: '노드',
+  nodeCount: '노드 수',
+  ownNode: '내 노드',
+  ownNodeTitle: '명령과 메시지를 이 노드에서 보냅니다',
   again: '처음부터',
   toChallenges: '도전 과제',
   answersTitle: '선생님용: 모든 답을 표 하나로',

@@ -38,12 +38,8 @@ export const branchesText = defineText('branches', {
     `This link was made with Quorate ${version}. It may give a different result in this version.`,
   otherFormat:
     'This link was made with another version of Quorate and can’t be opened here, so the page starts from the beginning. Open it in that version, or ask for a new link.',
-  removed: {
-    savedRun:
-      'This link contains a run or homework saved from a class, which Quorate no longer opens. Ask your teacher for a recording, or try the challenges below.',
-    earlierRun:
-      'This link points to a moment in an earlier run, which Quorate no longer shows. The latest run is shown instead.',
-  },
+  savedFromClass:
+    'This link contains a run or homework saved from a class, which Quorate no longer opens. Ask your teacher for a recording, or try the challenges below.',
   see: 'Show',
   replaying: 'Replaying the run…',
   stopHere: 'Stop here',
@@ -58,7 +54,6 @@ export const branchesText = defineText('branches', {
     fire: (name: string) => `${name}’s timer fires first`,
     byzantine: 'a node becomes Byzantine',
     leads: (name: string) => `leadership is transferred to ${name}`,
-    starts: (protocol: string) => `${protocol} starts`,
     clearFaults: 'all faults are cleared',
     noFault: 'a fault is cleared',
     other: 'another action',
@@ -68,9 +63,13 @@ export const branchesText = defineText('branches', {
 /** Text for the panel that sets up the simulated cluster. */
 export const playgroundSetupText = defineText('playgroundSetup', {
   tabsRange: (most: number) => `Enter a number from 1 to ${most}.`,
-  simulatedRoom: 'Simulated room',
-  simulatedRoomText: 'The other tabs are simulated, and you control them all from here.',
-  tabs: 'Tabs',
+  title: 'Playground',
+  intro:
+    'Every node is simulated in this page. Crash nodes, cut links, and go back in time to try something else.',
+  nodes: 'Nodes',
+  nodeCount: 'Number of nodes',
+  ownNode: 'Your node',
+  ownNodeTitle: 'Your commands and messages are sent from this node',
   again: 'Start over',
   toChallenges: 'Challenges',
   answersTitle: 'For teachers: all answers in one table',

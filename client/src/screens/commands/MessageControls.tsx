@@ -41,7 +41,7 @@ export function PresetButtons() {
   const cluster = useCluster();
   const room = useRoom();
   const commands = useCommands();
-  useSession({ cluster, commands });
+  useSession({ cluster, commands, roster: useRoster() });
   const { values } = getPresets(room);
   const sent = commands.visibleLastMessage?.text;
   return (
@@ -68,7 +68,7 @@ export function PresetButtons() {
  * Opening a session needs a quorum. Without one already open, a tab in a minority partition could not submit
  * commands at all.
  */
-function useSession({ cluster, commands }: Stores<'cluster' | 'commands'>): void {
+function useSession({ cluster, commands, roster }: Stores<'cluster' | 'commands' | 'roster'>): void {
   const run =
     getProtocolKind(cluster) === 'log' && commands.sendDisabledReason() === null
       ? getRunId(cluster)
@@ -81,7 +81,7 @@ function useSession({ cluster, commands }: Stores<'cluster' | 'commands'>): void
       .catch((cause: unknown) =>
         console.warn('Could not open a session in advance; the first command will open it:', cause),
       );
-  }, [cluster, run]);
+  }, [cluster, run, roster.self?.id]);
 }
 
 /** A text field that submits a custom message from this tab's node. */

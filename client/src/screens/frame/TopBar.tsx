@@ -49,7 +49,7 @@ export function TopBar() {
       <RejectedUpdatesBadge />
       {!isPageReplaced && <ViewTabs />}
       <span class="space" />
-      {info !== null && <RunControls />}
+      {stores.cluster.control !== null && <RunControls />}
       {canManageRoom(room) && connection !== null && <ProjectorButton />}
       <Menu title="⋯" label={topBarText.value.more}>
         <PreferenceButtons />
@@ -118,12 +118,13 @@ export function showsAllGroups(navigation: NavigationStore): boolean {
 
 function ViewTabs() {
   const navigation = useNavigation();
+  const room = useRoom();
   const text = viewsText.value;
   const views: readonly ViewName[] = ['lobby', 'cluster', 'my-node'];
   return (
     <Tabs
       label={text.label}
-      of={views.map((view) => [view, text[view]])}
+      of={views.map((view) => [view, view === 'lobby' && room === null ? text.setup : text[view]])}
       shown={navigation.view.value}
       show={(view) => navigation.show(view)}
       arePages

@@ -10,6 +10,7 @@ export const themeText = defineText('theme', {
 /** Text for the tabs that switch between the screens. */
 export const viewsText = defineText('views', {
   lobby: 'Room',
+  setup: 'Setup',
   cluster: 'Cluster',
   'my-node': 'My node',
   label: 'Views',

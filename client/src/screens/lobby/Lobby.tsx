@@ -1,5 +1,5 @@
 import { isRunActive } from '../../cluster/cluster.js';
-import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
+import { useCluster, useRoom, useRoster } from '../../stores/index.js';
 import { Slot } from '../feature.js';
 import { InvitePanel } from './invite/InvitePanel.js';
 import { MeshDiagram } from './MeshDiagram.js';
@@ -17,18 +17,17 @@ import './lobby.css';
 export function Lobby() {
   const cluster = useCluster();
   const room = useRoom();
-  const connection = useConnection();
   const roster = useRoster();
   const isPlanning = getVoterChoice({ cluster, room, roster }).isDivided && !isRunActive(cluster);
   return (
     <main class={isPlanning ? 'lobby planning' : 'lobby'}>
-      {connection !== null ? <InvitePanel /> : <Slot name="standaloneSetup" />}
+      <InvitePanel />
       <Slot name="lobbyDiagram">
         <MeshDiagram />
       </Slot>
       {isWaitingForHost({ cluster, room }) ? <WaitingPanel /> : <StartPanel />}
       <TabList />
-      {connection !== null && <PermissionsPanel />}
+      <PermissionsPanel />
     </main>
   );
 }

@@ -40,15 +40,16 @@ export function MyNodeScreen() {
           {self.name}
           {ownGroup !== undefined && <small> {groupText.value.name(ownGroup.number)}</small>}
         </h1>
-        {member !== undefined && <WhereAmI />}
+        {member !== undefined && room !== null && <WhereAmI />}
       </div>
       <PlaybackIndicator />
       <RoleCard member={member} />
       {member !== undefined && !isCrashed && <OwnPhaseIndicator member={member} />}
       {member !== undefined && isCrashed && <OwnFaults member={member} />}
       {takesPart && member === undefined && <Voters />}
+      <Slot name="aboveCommandInput" />
       {takesPart && <MessageSection />}
-      {takesPart && <KeepScreenOnHint />}
+      {takesPart && room !== null && <KeepScreenOnHint />}
       {member !== undefined && <Slot name="aboveOwnState" />}
       {member !== undefined && <OwnNode member={member} />}
       <Slot name="belowOwnState" />

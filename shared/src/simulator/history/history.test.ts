@@ -5,6 +5,7 @@ import { getSupportedStrategies, parseFault } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
 import { encodeOperation } from '../../store/index.js';
+import type { TraceEvent } from '../../trace/index.js';
 import { deriveNodeId, encodeValue } from '../../wire/index.js';
 import { createSimulatedIdentity, verifySimulatedSignature } from '../cluster/crypto.js';
 import { applyAction, type SimulationAction } from './actions.js';
@@ -16,6 +17,7 @@ import {
   undoLastAction,
 } from './history.js';
 import { InteractiveCluster } from './interactive-cluster.js';
+import { maxMessageLatencyMs } from './trace-buffer.js';
 
 const identities = ['Ada', 'Minji', 'Jun', 'Sam', 'Noor'].map(createSimulatedIdentity);
 const ids = identities.map(({ id }) => id);
@@ -195,6 +197,41 @@ describe('ClusterHistory', () => {
     expect(() => history.perform({ type: 'crash', node: 'nobody' })).toThrow(RangeError);
     expect(() => history.perform({ type: 'setSpeed', speed: 0 })).toThrow(RangeError);
     expect([history.branch.actions, history.cluster.speed]).toEqual([[], 1]);
+  });
+});
+
+describe('the stored trace', () => {
+  it('keeps the messages sent just before a pause, however long the pause lasts', () => {
+    const emitted: TraceEvent[] = [];
+    const history = start('raft', { onTrace: (events) => emitted.push(...events) });
+    history.advance(10_000);
+    const sinceMs = history.nowMs - maxMessageLatencyMs;
+    history.perform({ type: 'pause' });
+    history.advance(10_000);
+    const [sent = [], kept = []] = [emitted, history.trace.all].map((events) =>
+      events.filter(({ type }) => type === 'sent'),
+    );
+    expect(kept).toEqual(expect.arrayContaining(sent.filter(({ wallMs }) => wallMs > sinceMs)));
+    expect(kept.length).toBeGreaterThan(0);
+    expect(kept.length).toBeLessThan(sent.length / 2);
+  });
+
+  it('keeps the deliveries of log entries, and of messages that were in flight when slow motion ended', () => {
+    const emitted: TraceEvent[] = [];
+    const history = start('raft', { onTrace: (events) => emitted.push(...events) });
+    const idsOf = (events: readonly TraceEvent[], type: 'arrived' | 'delivered') =>
+      events.flatMap((event) => (event.type === type ? [event.message] : []));
+    const waiting = (events: readonly TraceEvent[]) =>
+      idsOf(events, 'arrived').filter((id) => !idsOf(events, 'delivered').includes(id));
+    const countCopies = (events: readonly TraceEvent[]) =>
+      events.filter((event) => event.type === 'delivered' && event.info.entries > 0).length;
+    history.perform({ type: 'setSpeed', speed: 1 / 20 });
+    while (waiting(emitted).length === 0) history.advance(50);
+    history.perform({ type: 'setSpeed', speed: 1 });
+    history.perform(submit(history.cluster.options.protocol, client, 'tea'));
+    history.advance(8_000);
+    expect(waiting(history.trace.all)).toEqual([]);
+    expect(countCopies(history.trace.all)).toBe(countCopies(emitted));
   });
 });
 

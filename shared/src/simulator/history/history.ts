@@ -180,9 +180,9 @@ export class ClusterHistory {
   }
 }
 
-/** Returns the branch as it was at an earlier time, before the actions at that time. */
+/** Returns the branch as it was at an earlier time. */
 export function rewindBranch({ actions }: Branch, nowMs: number): Branch {
-  return { actions: actions.filter(({ atMs }) => atMs < nowMs), nowMs };
+  return { actions: actions.filter(({ atMs }) => atMs <= nowMs), nowMs };
 }
 
 /**

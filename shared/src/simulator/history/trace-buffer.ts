@@ -36,11 +36,6 @@ export class TraceBuffer {
   private inFlight = new Set<MessageId>();
   private isRealTime = false;
 
-  /** All events except message and timer events, oldest first. */
-  get stateEvents(): readonly TraceEvent[] {
-    return this.otherEvents;
-  }
-
   /** All buffered events, in chronological order. */
   get all(): readonly TraceEvent[] {
     return [...this.otherEvents, ...this.messages, ...this.recentMessages].sort(
@@ -56,15 +51,6 @@ export class TraceBuffer {
     buffer.recentMessages = [...this.recentMessages];
     buffer.inFlight = new Set(this.inFlight);
     buffer.isRealTime = this.isRealTime;
-    return buffer;
-  }
-
-  /** Returns a copy with only the events before `wallMs`, a Unix time on the simulation's clock. */
-  before(wallMs: number): TraceBuffer {
-    const isBefore = (event: TraceEvent): boolean => event.wallMs < wallMs;
-    const buffer = new TraceBuffer();
-    buffer.append(this.otherEvents.filter(isBefore));
-    for (const event of this.messages.filter(isBefore)) buffer.keep(event);
     return buffer;
   }
 

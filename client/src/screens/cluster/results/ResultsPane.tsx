@@ -10,7 +10,7 @@ import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../../comm
 import { ProtocolInput } from '../../commands/ProtocolInput.js';
 import { commandText, submitText } from '../../commands/text.js';
 import type { Panel } from '../../feature.js';
-import { getAvailablePanels } from '../../feature.js';
+import { getAvailablePanels, Slot } from '../../feature.js';
 import { getRunProtocol } from '../../run-protocol.js';
 import { ProtocolPanel } from '../../use-displayed-run.js';
 import { findAgreementViolation } from '../safety/violation.js';
@@ -46,6 +46,7 @@ export function ResultsPane() {
       <ClusterPhaseIndicator />
       <ProtocolResults />
       {getProtocolKind(cluster) === 'log' && <CommittedCommands />}
+      <Slot name="aboveCommandInput" />
       {cluster.control !== null && <CommandInput title={ask} />}
     </div>
   );

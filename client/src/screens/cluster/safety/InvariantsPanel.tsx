@@ -52,7 +52,7 @@ export function summariseInvariants(
 export function InvariantsPanel() {
   const cluster = useCluster();
   const viewStore = useViewStore();
-  const safety = getDisplayedSafetyReport({ cluster, viewStore });
+  const safety = getDisplayedSafetyReport({ viewStore });
   const text = safetyText.value;
   if (safety === null) return null;
   const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
@@ -277,21 +277,17 @@ function reasonOf(
  */
 function jump(
   {
-    cluster,
     viewStore,
     navigation,
     selection,
     timeline,
-  }: Stores<'cluster' | 'viewStore' | 'navigation' | 'selection' | 'timeline'>,
+  }: Stores<'viewStore' | 'navigation' | 'selection' | 'timeline'>,
   event: TraceViolation['sides'][number]['event'],
   description: string,
 ): void {
   const { clock, run } = viewStore.panels.peek();
   if (run === null) return;
-  const atMs = localToClusterTime(
-    clock,
-    eventToLocalTime(clock, event.node, event.wallMs + (cluster.rewind?.behindMs() ?? 0)),
-  );
+  const atMs = localToClusterTime(clock, eventToLocalTime(clock, event.node, event.wallMs));
   timeline.jumpedTo.value = { run, node: event.node, atMs, description };
   selection.chosenNode.value = event.node;
   navigation.showPanel('messages');

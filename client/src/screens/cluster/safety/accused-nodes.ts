@@ -14,9 +14,7 @@ export function getAccusedNodesAtDisplayedTime({
   const { run } = cluster.status.value;
   const past = viewStore.past.shown.value;
   const isThen = (each: EvidencePiece): boolean =>
-    past === null ||
-    eventToLocalTime(past.view.clock, finderOf(each), each.atMs + (cluster.rewind?.behindMs() ?? 0)) <=
-      past.localMs;
+    past === null || eventToLocalTime(past.view.clock, finderOf(each), each.atMs) <= past.localMs;
   return getAccusedNodes(cluster.evidence.value.filter((each) => each.run === run && isThen(each)));
 }
 

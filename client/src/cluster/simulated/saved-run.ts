@@ -1,0 +1,73 @@
+import { type Branch, simulationActionSchema } from '@quorate/shared/simulator';
+import { decodeValue, deflate, encodeValue, inflate, WireError } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import type { RunSetup } from './simulated-run.js';
+
+/** One branch of a simulated run, as plain data. Replaying it on the same nodes reproduces the same state. */
+export type SavedRun = { readonly setup: RunSetup; readonly branch: Branch };
+
+/** Maximum virtual duration of a run in a URL. Longer runs would take too long to replay. */
+export const maxSavedDurationMs = 3_600_000;
+/** Maximum size of a saved run after decompression, which is enough for about 10,000 actions. */
+const maxDecodedBytes = 1024 * 1024;
+/** Version of the encoding. Increase it when `RunSetup` or `SimulationAction` changes incompatibly. */
+const formatVersion = 3;
+
+/** Schema for reading the format version of any version's link. A link without one is version 1. */
+const AnyFormatSchema = v.object({ format: v.optional(v.number(), 1), nowMs: v.number() });
+
+const timeMs = v.pipe(v.number(), v.minValue(0), v.maxValue(maxSavedDurationMs));
+export const TimedActionSchema = v.object({ atMs: timeMs, action: simulationActionSchema });
+export const BranchSchema = v.object({ nowMs: timeMs, actions: v.array(TimedActionSchema) });
+const SavedRunSchema = v.object({
+  ...BranchSchema.entries,
+  format: v.literal(formatVersion),
+  setup: v.object({
+    run: v.pipe(v.string(), v.maxLength(64)),
+    protocol: v.string(),
+    options: v.unknown(),
+    voters: v.array(v.string()),
+    speed: v.number(),
+  }),
+});
+
+/** Returns the part of a branch that can be saved. */
+export function truncateBranch({ actions, nowMs }: Branch): Branch {
+  return {
+    actions: actions.filter(({ atMs }) => atMs <= maxSavedDurationMs),
+    nowMs: Math.min(nowMs, maxSavedDurationMs),
+  };
+}
+
+/** Encodes a run, up to `maxSavedDurationMs`, as compressed, URL-safe Base64. */
+export function encodeSavedRun({ setup, branch }: SavedRun): string {
+  const value = { format: formatVersion, setup, ...truncateBranch(branch) };
+  const encoded = btoa(String.fromCharCode(...deflate(encodeValue(value))));
+  return encoded.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+/** Decodes the output of `encodeSavedRun`. Returns null if the text is not a valid run. */
+export function decodeSavedRun(encoded: string): SavedRun | null {
+  const read = v.safeParse(SavedRunSchema, decodePayload(encoded));
+  if (!read.success) return null;
+  const { setup, actions, nowMs } = read.output;
+  return { setup, branch: { actions, nowMs } };
+}
+
+/** Whether the text is an intact run in a format that this version cannot replay. */
+export function isUnsupportedFormat(encoded: string): boolean {
+  const read = v.safeParse(AnyFormatSchema, decodePayload(encoded));
+  return read.success && read.output.format !== formatVersion;
+}
+
+/** Reverses the Base64 encoding and the compression. Returns null if the text is corrupt. */
+function decodePayload(encoded: string): unknown {
+  try {
+    const binary = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+    const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
+    return decodeValue(inflate(bytes, maxDecodedBytes));
+  } catch (error) {
+    if (error instanceof WireError || error instanceof DOMException) return null;
+    throw error;
+  }
+}

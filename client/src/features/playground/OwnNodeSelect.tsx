@@ -1,0 +1,27 @@
+import { useCluster, useRoster } from '../../stores/index.js';
+import { playgroundSetupText } from './text.js';
+import './playground.css';
+
+/** Lets the user take over any node, and so submit, broadcast or propose there. */
+export function OwnNodeSelect() {
+  const setOwnNode = useCluster().control?.setOwnNode ?? null;
+  const roster = useRoster();
+  const text = playgroundSetupText.value;
+  if (setOwnNode === null) return null;
+  return (
+    <label class="own-node-select" title={text.ownNodeTitle}>
+      {text.ownNode}
+      <select
+        class="button"
+        value={roster.self?.id}
+        onChange={({ currentTarget }) => setOwnNode(currentTarget.value)}
+      >
+        {roster.tabs.map(({ id, name }) => (
+          <option key={id} value={id}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
