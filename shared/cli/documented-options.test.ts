@@ -1,14 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { listProtocolNames } from '../src/manifest.js';
-import { findProtocol } from '../src/registry.js';
+import { protocols } from '../src/registry.js';
 
 describe.each(listProtocolNames())('the README of %s', (protocolName) => {
-  const protocol = findProtocol(protocolName);
-  if (protocol === null) throw new Error(`Unknown protocol ${protocolName}.`);
-  const { parseOptions } = protocol;
+  const { parseOptions } = protocols[protocolName];
   const defaults = parseOptions({}) as { readonly [name: string]: unknown };
-  const rows = readOptionTable(protocolName, defaults);
+  const rows = readOptionTable(protocolName);
 
   test('lists every option with its default', () => {
     const listed = Object.fromEntries(rows.map(({ name, defaultValue }) => [name, defaultValue]));
@@ -34,13 +32,14 @@ describe.each(listProtocolNames())('the README of %s', (protocolName) => {
 type Row = { readonly name: string; readonly defaultValue: string; readonly range: string };
 
 /** Parses the table of options in a protocol's README. */
-function readOptionTable(protocolName: string, defaults: { readonly [name: string]: unknown }): Row[] {
-  const readme = new URL(`../src/protocols/${protocolName}/README.md`, import.meta.url);
-  return readFileSync(readme, 'utf8')
+function readOptionTable(protocolName: string): Row[] {
+  const readme = readFileSync(new URL(`../src/protocols/${protocolName}/README.md`, import.meta.url), 'utf8');
+  const [, section = ''] = /\n## Options\n(.*?)(?:\n## |$)/s.exec(readme) ?? [];
+  return section
     .split('\n')
-    .flatMap((line) => {
+    .filter((line) => line.startsWith('| `'))
+    .map((line) => {
       const [, name = '', defaultValue = '', range = ''] = line.split('|').map((cell) => cell.trim());
-      const option = name.replaceAll('`', '');
-      return option in defaults ? [{ name: option, defaultValue, range }] : [];
+      return { name: name.replaceAll('`', ''), defaultValue, range };
     });
 }

@@ -2,5 +2,4 @@ export type { InFlightMessage, TestStore } from './cluster-node.js';
 export * from './format-effects.js';
 export * from './malformed.js';
 export * from './manual-cluster.js';
-export * from './options-table.js';
 export * from './process-harness.js';

@@ -1,7 +1,7 @@
 import type { Mutant } from '../mutant.js';
 
 const normal = 'protocols/pbft/normal-case';
-const recovery = 'protocols/pbft/recovery';
+const recovery = 'protocols/pbft/extensions/recovery';
 
 /** Mutants of PBFT that send a message before it is durable, or lose state in a restart. */
 export const durabilityMutants: readonly Mutant[] = [

@@ -1,4 +1,3 @@
-import * as v from 'valibot';
 import type { BasicStoreCommand, Json } from '../store/index.js';
 
 /**
@@ -20,50 +19,7 @@ export type HistoryLine = {
   readonly timeMs: number;
 };
 
-/**
- * Thrown for a history that is malformed or inconsistent. The message gives the location and what was
- * expected.
- */
+/** Thrown for a history whose lines are inconsistent. The message names the operation. */
 export class InvalidHistoryError extends Error {
   override readonly name = 'InvalidHistoryError';
-}
-
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const LineSchema = v.object({
-  op: whole,
-  process: v.string(),
-  type: v.picklist(['invoke', 'ok', 'fail', 'info']),
-  f: v.picklist(['get', 'put', 'delete', 'cas', 'list', 'sync']),
-  key: v.string(),
-  // Anything that JSON.parse returns is valid JSON.
-  value: v.custom<Json>(() => true),
-  ifVersion: v.exactOptional(whole),
-  timeMs: v.pipe(v.number(), v.finite()),
-});
-
-/**
- * Parses a history with one JSON object per line, ignoring empty lines. Throws an `InvalidHistoryError` with
- * the line number.
- */
-export function parseHistory(text: string): HistoryLine[] {
-  const lines: HistoryLine[] = [];
-  text.split('\n').forEach((line, at) => {
-    if (line.trim() !== '') lines.push(parseLine(line, at + 1));
-  });
-  return lines;
-}
-
-function parseLine(line: string, number: number): HistoryLine {
-  let given: unknown;
-  try {
-    given = JSON.parse(line);
-  } catch (error) {
-    throw new InvalidHistoryError(
-      `line ${number} is not JSON: ${error instanceof Error ? error.message : String(error)}`,
-    );
-  }
-  const parsed = v.safeParse(LineSchema, given, { abortEarly: true });
-  if (parsed.success) return parsed.output;
-  const [issue] = parsed.issues;
-  throw new InvalidHistoryError(`line ${number}: ${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`);
 }

@@ -1,4 +1,4 @@
-export { type HistoryLine, InvalidHistoryError, parseHistory } from './history.js';
+export type { HistoryLine } from './history.js';
 export {
   checkLinearizability,
   defaultMaxSearchSteps,

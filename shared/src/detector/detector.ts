@@ -1,12 +1,4 @@
-import {
-  compareIds,
-  type Effect,
-  formatNodeList,
-  type NodeId,
-  type Observation,
-  type Process,
-  type ProcessEvent,
-} from '../core/index.js';
+import { compareIds, type Effect, formatNodeList, type NodeId, type Observation, type Process, type ProcessEvent, emptyLogObservation } from '../core/index.js';
 import { startGracePeriod, toTimeExcludingPauses } from './awake-time.js';
 import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, sendPing } from './heartbeat.js';
 import { onIncarnationPersisted, recoverIncarnation, refuteSuspicion } from './incarnation.js';
@@ -157,14 +149,8 @@ function observe(state: DetectorState): Observation {
     return formatNodeList(found.map(([node]) => node).sort(compareIds));
   };
   return {
-    role: 'detector',
-    epoch: 0,
-    leader: null,
-    firstIndex: 1,
-    lastIndex: 0,
-    commitIndex: 0,
-    appliedIndex: 0,
-    logEpochs: [],
+    ...emptyLogObservation,
+role: 'detector',
     detail: {
       incarnation: state.incarnation.current,
       members: Object.keys(state.members).length,

@@ -9,10 +9,10 @@ export type { EquivocationProof, SignedStatement } from './evidence/statements.j
 export { LinkRequests } from './links/link-requests.js';
 export * from './ports.js';
 export { type InputRecording, type InputRecordingLimits, replayInputs } from './record/input-recording.js';
-export { realTimeTraceOptions } from './record/real-time-trace-options.js';
+export { type RuntimeOptions, realTimeTraceOptions } from './options.js';
 export { type CreateRun, createRun, type Run } from './run.js';
 export type { Membership, RunSpec } from './run-spec.js';
-export { Runtime, type RuntimeOptions } from './runtime.js';
+export { Runtime } from './runtime.js';
 export { ClusterClock } from './time/cluster-clock.js';
 export { type ManualStep, type ManualStepError } from './time/stepping.js';
 export type { RequestResult } from './user-requests.js';

@@ -26,22 +26,8 @@ export type UntimedEvent =
  */
 export type LocalSnapshot = { readonly serial: number; readonly index: Index; readonly data: Uint8Array };
 
-/**
- * The services that the node's runtime provides to an `Instance`, the object that runs one protocol process.
- */
-export type ProcessRunnerContext = {
-  readonly self: NodeId;
-  readonly run: string;
-  readonly name: InstanceName;
-  readonly voters: readonly NodeId[];
-  readonly options: unknown;
-  readonly seed: number;
-  readonly clock: ClusterClock;
-  /** The clock that the `Process` reads, including any injected skew. */
-  readonly localClock: ClusterClock;
-  readonly disk: Disk;
-  /** Whether snapshot events passed to the `Process` include the snapshot's digest. */
-  readonly usesSnapshotDigests: boolean;
+/** The callbacks through which a protocol process reports to the node's trace. */
+export type ProcessTraceHooks = {
   /** False in fast simulator runs, where the trace is not read. */
   readonly tracing: boolean;
   readonly trace: (body: TraceEventBody) => void;
@@ -56,6 +42,24 @@ export type ProcessRunnerContext = {
   readonly reportEntries: (entries: readonly WrittenEntry[]) => void;
   /** Called with the process's disk writes while tracing is on. */
   readonly onDiskWrite: (ops: readonly DiskOp[]) => void;
+};
+
+/**
+ * The services that the node's runtime provides to an `Instance`, the object that runs one protocol process.
+ */
+export type InstanceContext = ProcessTraceHooks & {
+  readonly self: NodeId;
+  readonly run: string;
+  readonly name: InstanceName;
+  readonly voters: readonly NodeId[];
+  readonly options: unknown;
+  readonly seed: number;
+  readonly clock: ClusterClock;
+  /** The clock that the `Process` reads, including any injected skew. */
+  readonly localClock: ClusterClock;
+  readonly disk: Disk;
+  /** Whether snapshot events passed to the `Process` include the snapshot's digest. */
+  readonly usesSnapshotDigests: boolean;
   readonly send: (to: NodeId, instance: InstanceName, message: unknown) => void;
   /** Called when an outgoing message is dropped because a queue is full. */
   readonly overflow: (to: NodeId) => void;

@@ -13,7 +13,7 @@ import {
 } from '../core/index.js';
 import type { RunningTimer, TraceEventBody } from '../trace/index.js';
 import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
-import type { ProcessRunnerContext, UntimedEvent } from './instance-context.js';
+import type { InstanceContext, UntimedEvent } from './instance-context.js';
 import { maxEventsBeforeStart } from './limits.js';
 import { SendAfterWriteQueue } from './messages/held-sends.js';
 import type { EncodedDiskOp } from './ports.js';
@@ -42,7 +42,7 @@ type QueuedEvent = {
  */
 export class Instance {
   readonly store: InstanceStore;
-  private readonly context: ProcessRunnerContext;
+  private readonly context: InstanceContext;
   private readonly process: AnyProcess;
   private readonly area: string;
   private readonly events: QueuedEvent[] = [];
@@ -60,7 +60,7 @@ export class Instance {
   /** The process's state as it was last written to the trace, as JSON. */
   private lastTracedState = '';
 
-  constructor(process: AnyProcess, context: ProcessRunnerContext) {
+  constructor(process: AnyProcess, context: InstanceContext) {
     this.process = process;
     this.context = context;
     this.area = `${context.run}/${context.name}`;

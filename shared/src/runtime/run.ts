@@ -1,15 +1,5 @@
-import {
-  type AdminAction,
-  byzantineFaultsTolerated,
-  clientInstanceName,
-  type InstanceName,
-  type NodeId,
-  nextUint32,
-  type RandomState,
-  type RequestId,
-  seedRandom,
-  serverInstanceName,
-} from '../core/index.js';
+import type { RunServices } from './run-services.js';
+import { byzantineFaultsTolerated, type InstanceName, type NodeId, nextUint32, type RandomState, seedRandom, serverInstanceName } from '../core/index.js';
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
 import type { ChatValueCounts } from '../store/index.js';
 import { maxChatValueCounts, maxCommandTextLength } from '../trace/index.js';
@@ -35,7 +25,7 @@ import { ClockFaults } from './time/clock-faults.js';
 import { ClusterClock } from './time/cluster-clock.js';
 import { getClockDriftBound, notifyProtocolOfClockSpeed } from './time/speed.js';
 import type { ManualStep, ManualStepError } from './time/stepping.js';
-import { type RequestResult, UserRequests } from './user-requests.js';
+import { UserRequests } from './user-requests.js';
 
 /** One execution of a protocol on one node. Owns its processes and connects them to the network. */
 export class Run {
@@ -43,6 +33,7 @@ export class Run {
   readonly clock: ClusterClock;
   readonly spec: RunSpec;
   readonly breakpoints: BreakpointTable;
+  readonly requests: UserRequests;
   private readonly context: RuntimeContext;
   private readonly tracer: RunTracer;
   private readonly random: RandomState;
@@ -55,7 +46,6 @@ export class Run {
   private readonly inbound: InboundPipeline;
   private readonly snapshots: SnapshotExchange;
   private readonly equivocationDetector: EquivocationDetector;
-  private readonly requests = new UserRequests();
   private readonly clockFaults: ClockFaults;
   private readonly connectionRequests = new Map<InstanceName, ConnectionRequests>();
   private readonly peersUp = new Set<NodeId>();
@@ -76,7 +66,7 @@ export class Run {
     this.tracer = new RunTracer(spec, context);
     const { trace, lost, onFaultHits } = this.tracer;
     const transitMs = (fullMs: number): number => fullMs * Math.max(0, 1 - context.clock.timeScale);
-    const shared = {
+    const shared: RunServices = {
       runtime: context,
       spec,
       links: this.links,
@@ -108,12 +98,9 @@ export class Run {
       instance: (name) => this.instancesByName.get(name),
       onArrive: (name, from, snapshot) => this.inbound.receiveSnapshot(name, from, snapshot),
     });
-    this.equivocationDetector = new EquivocationDetector({
-      ...shared,
-      colluders: () => this.outbound.colluders,
-      trace: (body) => trace(serverInstanceName, body),
-    });
+    this.equivocationDetector = new EquivocationDetector({ ...shared, colluders: () => this.outbound.colluders });
     this.breakpoints = this.createBreakpoints();
+    this.requests = new UserRequests(this.instancesByName, protocol.voters.canChange);
     for (const name of spec.instances) this.add(name);
   }
 
@@ -195,33 +182,7 @@ export class Run {
     return this.links.counts();
   }
 
-  /**
-   * Submits a local user's request to the client `Process`, or to the server if the protocol has no client.
-   */
-  request(
-    kind: 'propose' | 'read',
-    operation: Uint8Array,
-    done: (answer: RequestResult) => void,
-  ): RequestId | null {
-    return this.requests.submit(this.requestTarget(), done, (target, request) =>
-      target.request({ type: kind, request, operation }),
-    );
-  }
-
-  /** Submits an administrator's request to the client `Process`. A successful result is empty. */
-  control(action: AdminAction, done: (answer: RequestResult) => void): RequestId | null {
-    if (!this.spec.protocol.voters.canChange) {
-      done({ ok: false, error: 'unsupported' });
-      return null;
-    }
-    return this.requests.submit(this.requestTarget(), done, (target, request) =>
-      target.request({ type: 'control', request, action }),
-    );
-  }
-
-  private requestTarget(): Instance | undefined {
-    return this.instancesByName.get(clientInstanceName) ?? this.instancesByName.get(serverInstanceName);
-  }
+  
 
   /** Returns the ids of the queued messages that the `step` method can deliver or drop next. */
   waitingMessages(): readonly string[] {
@@ -332,14 +293,7 @@ export class Run {
       localClock: this.clock,
       disk: context.ports.disk,
       usesSnapshotDigests: this.spec.protocol.signed?.provesSnapshots ?? false,
-      tracing: context.tracing,
-      trace: (body) => this.tracer.trace(name, body),
-      committed: (entries) => this.tracer.recent.commit(entries),
-      entryIn: name === serverInstanceName ? (protocol.entryIn ?? null) : null,
-      reportEntries: (entries) => this.tracer.commandReporter.add(entries),
-      onDiskWrite: (ops) => {
-        if (name === serverInstanceName) this.tracer.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
-      },
+      ...this.tracer.hooksFor(name),
       send: (to, target, message) => this.send(name, to, target, message),
       overflow: (to) => this.transmitter.traceOverflow(name, to),
       sendSnapshot: (to, message, snapshot) => this.sendSnapshot(name, to, message, snapshot),
@@ -352,7 +306,7 @@ export class Run {
       expiry: {
         trustsLeader: !toleratesByzantine,
         claimsNeeded: toleratesByzantine ? byzantineFaultsTolerated(this.spec.voters.length) + 1 : 1,
-        claim: (operation, done) => this.request('propose', operation, ({ ok }) => done(ok)),
+        claim: (operation, done) => this.requests.request('propose', operation, ({ ok }) => done(ok)),
       },
       isRemoved: (node) => this.authorisation.isRemoved(node),
       indicate: (output) => this.indicate(name, output),

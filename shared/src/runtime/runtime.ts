@@ -1,78 +1,20 @@
-import type {
-  AdminAction,
-  ClientNotification,
-  InstanceName,
-  NodeId,
-  RequestId,
-  RunId,
-} from '../core/index.js';
+import type { RuntimeOptions } from './options.js';
+import type { AdminAction, InstanceName, NodeId, RequestId, RunId } from '../core/index.js';
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
-import { type TraceEvent, type TraceEventBody, type TraceLimits, TraceRecorder } from '../trace/index.js';
+import { type TraceEventBody, type TraceLimits, TraceRecorder } from '../trace/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../wire/index.js';
 import type { BreakpointHit, BreakpointWithId } from './breakpoints/breakpoint.js';
-import type { RuntimeContext, RuntimePlatformServices, StepObserver } from './context.js';
-import type { EquivocationProof } from './evidence/statements.js';
+import type { RuntimeContext } from './context.js';
 import type { Instance } from './instance.js';
 import { formatMessageId } from './messages/message-id.js';
-import type { InputRecording, InputRecordingLimits } from './record/input-recording.js';
-import type { CreateRun, Run } from './run.js';
-import type { Membership, RunSpec } from './run-spec.js';
+import type { InputRecording } from './record/input-recording.js';
+import type { Run } from './run.js';
+import type { RunSpec } from './run-spec.js';
 import { type CancelCallback, ClusterClock } from './time/cluster-clock.js';
 import { SleepDetector } from './time/sleep-detector.js';
 import { notifyProtocolOfClockSpeed } from './time/speed.js';
 import type { ManualStep, ManualStepError } from './time/stepping.js';
-import type { RequestResult } from './user-requests.js';
-
-export type RuntimeOptions = {
-  readonly self: NodeId;
-  /**
-   * The code with which tabs join this room. Every signature covers it, so that a signed statement is not
-   * valid in another room.
-   */
-  readonly room?: string;
-  /** The incarnation number, which increases each time this node's runtime starts. */
-  readonly incarnation: number;
-  readonly seed: number;
-  readonly ports: RuntimePlatformServices;
-  /** Creates a `Run`, which executes a protocol. It is injected so that its code can be loaded lazily. */
-  readonly createRun: CreateRun;
-  /** Returns Unix time in ms. Used only for trace timestamps. */
-  readonly wallMs: () => number;
-  /** Receives this node's trace events in batches. Null disables tracing. */
-  readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
-  /** Interval between trace flushes, in real ms. */
-  readonly traceEveryMs: number;
-  /** Rate limits for droppable trace events. Events over the limits are only counted. */
-  readonly traceLimits: TraceLimits;
-  /** Called when the node cannot continue. The owner of the runtime must treat this as a crash. */
-  readonly onFailure: (why: string, cause: Error) => void;
-  /** Called for a frame that is malformed, has another version, or is not a valid message of its protocol. */
-  readonly onViolation: (from: NodeId, error: Error) => void;
-  /** Called when a client `Process` has a notification for its user. */
-  readonly onNotify?: (run: RunId, notice: ClientNotification) => void;
-  /**
-   * Called with a process's output, such as a delivered broadcast, if no other process on this node consumes
-   * it.
-   */
-  readonly onIndicate?: (run: RunId, instance: InstanceName, output: unknown) => void;
-  /** Called when this node holds two conflicting statements from one signer. */
-  readonly onEvidence?: (run: RunId, contradiction: EquivocationProof) => void;
-  /**
-   * Called when a breakpoint has paused or closed this runtime. Its owner pauses the other nodes, or treats
-   * this one as crashed.
-   */
-  readonly onBreakpoint?: (run: RunId, hit: BreakpointHit) => void;
-  readonly onStep?: StepObserver;
-  /** If set, each process's latest inputs are recorded, within these limits, so that they can be replayed. */
-  readonly recordInputs?: InputRecordingLimits;
-  /** Returns whether another node may request a change of voters or leader. By default any node may. */
-  readonly isAdministrator?: (node: NodeId) => boolean;
-  /**
-   * Returns a run's current membership. If there is none, the initial voters are its only servers and any
-   * node may be a client.
-   */
-  readonly membershipOf?: (run: RunId) => Membership | null;
-};
+import type { RequestCallback } from './user-requests.js';
 
 /**
  * Runs protocol processes on one node, and provides their timers, disk and network. It also applies pauses,
@@ -196,17 +138,17 @@ export class Runtime {
     id: RunId,
     kind: 'propose' | 'read',
     operation: Uint8Array,
-    done: (answer: RequestResult) => void,
+    done: RequestCallback,
   ): RequestId | null {
-    return this.findRunOrFail(id, done)?.request(kind, operation, done) ?? null;
+    return this.findRunOrFail(id, done)?.requests.request(kind, operation, done) ?? null;
   }
 
   /** Submits an administrator's request to change the voters or the leader. Calls `done` exactly once. */
-  control(id: RunId, action: AdminAction, done: (answer: RequestResult) => void): RequestId | null {
-    return this.findRunOrFail(id, done)?.control(action, done) ?? null;
+  control(id: RunId, action: AdminAction, done: RequestCallback): RequestId | null {
+    return this.findRunOrFail(id, done)?.requests.control(action, done) ?? null;
   }
 
-  private findRunOrFail(id: RunId, done: (answer: RequestResult) => void): Run | undefined {
+  private findRunOrFail(id: RunId, done: RequestCallback): Run | undefined {
     const run = this.runs.get(id);
     if (run === undefined) done({ ok: false, error: 'stopped' });
     return run;

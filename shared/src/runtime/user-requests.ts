@@ -1,4 +1,4 @@
-import type { RequestError, RequestId } from '../core/index.js';
+import { type RequestError, type RequestId, type AdminAction, type InstanceName, clientInstanceName, serverInstanceName } from '../core/index.js';
 import type { Instance } from './instance.js';
 import { maxPendingRequests } from './limits.js';
 
@@ -6,21 +6,36 @@ export type RequestResult =
   | { readonly ok: true; readonly result: Uint8Array }
   | { readonly ok: false; readonly error: RequestError };
 
+/** Receives the result of a request, exactly once. */
+export type RequestCallback = (answer: RequestResult) => void;
+
 /** Tracks the pending requests that this node's users have submitted to a run. */
 export class UserRequests {
-  private readonly pending = new Map<RequestId, (answer: RequestResult) => void>();
+  private readonly instances: ReadonlyMap<InstanceName, Instance>;
+  private readonly canChangeVoters: boolean;
+  private readonly pending = new Map<RequestId, RequestCallback>();
   private next: RequestId = 1;
   private closed = false;
 
-  /**
-   * Assigns an id to a user's request and calls `dispatch` to pass it to the process `target`. Returns the
-   * id, or null if the request was rejected immediately, for example because there is no `target`.
-   */
-  submit(
-    target: Instance | undefined,
-    done: (answer: RequestResult) => void,
-    dispatch: (target: Instance, request: RequestId) => void,
-  ): RequestId | null {
+  constructor(instances: ReadonlyMap<InstanceName, Instance>, canChangeVoters: boolean) {
+    this.instances = instances;
+    this.canChangeVoters = canChangeVoters;
+  }
+
+  /** Submits a write or a read. Returns the request's id, or null if it was rejected immediately. */
+  request(kind: 'propose' | 'read', operation: Uint8Array, done: RequestCallback): RequestId | null {
+    return this.submit(done, (target, request) => target.request({ type: kind, request, operation }));
+  }
+
+  /** Submits an administrator's request to change the voters or the leader. A successful result is empty. */
+  control(action: AdminAction, done: RequestCallback): RequestId | null {
+    if (!this.canChangeVoters) return refuse(done, 'unsupported');
+    return this.submit(done, (target, request) => target.request({ type: 'control', request, action }));
+  }
+
+  /** Assigns an id to a request and dispatches it to the client process, or to the server if there is none. */
+  private submit(done: RequestCallback, dispatch: (target: Instance, request: RequestId) => void): RequestId | null {
+    const target = this.instances.get(clientInstanceName) ?? this.instances.get(serverInstanceName);
     if (target === undefined || this.closed) return refuse(done, 'stopped');
     if (this.pending.size >= maxPendingRequests) return refuse(done, 'busy');
     const request = this.next++;
@@ -44,7 +59,7 @@ export class UserRequests {
   }
 }
 
-function refuse(done: (answer: RequestResult) => void, error: RequestError): null {
+function refuse(done: RequestCallback, error: RequestError): null {
   done({ ok: false, error });
   return null;
 }

@@ -265,11 +265,7 @@ export const MemberLeftSchema = fields({
   reason: v.picklist(['left', 'disconnected']),
 });
 
-/** Sent by the server before it closes a connection whose node id a newer connection has taken over. */
-export const ConnectionReplacedSchema = v.object({});
 
-/** Sent by the server when it refuses an event that has no acknowledgement callback. */
-export const RefusedEventSchema = RefusalSchema;
 
 /** The response to `GET /config.json`, which a page reads before it connects to the server. */
 export const ServerConfigSchema = v.object({

@@ -1,26 +1,9 @@
-import {
-  type AnyProtocol,
-  type NodeId,
-  type Observation,
-  type Process,
-  toLowerLayerOutputEvent,
-  toSuspicionEvent,
-} from '../../src/core/index.js';
+import { type AnyProtocol, type NodeId, type Observation, type Process, toLowerLayerOutputEvent, toSuspicionEvent, emptyLogObservation } from '../../src/core/index.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProcess, toyProtocol } from './toy-protocol.js';
 
 type DetectorState = { readonly others: readonly NodeId[] };
 
-const shown: Observation = {
-  role: 'toy',
-  epoch: 0,
-  leader: null,
-  firstIndex: 1,
-  lastIndex: 0,
-  commitIndex: 0,
-  appliedIndex: 0,
-  logEpochs: [],
-  detail: {},
-};
+const shown: Observation = { ...emptyLogObservation, role: 'toy', detail: {} };
 
 const suspicion = (type: string, node: NodeId): ToyEffect => ({ type: 'indicate', output: { type, node } });
 

@@ -28,7 +28,7 @@ import {
 } from './normal-case.js';
 import { getLeadershipStatus, summarizePbftState } from './observe.js';
 import type { PbftOptions } from './options.js';
-import { recoverFromDisk } from './recovery.js';
+import { recoverFromDisk } from './extensions/recovery.js';
 import { onRequest } from './requests.js';
 import { getSortedSlots } from './slots.js';
 import { createState, type PbftState } from './state.js';

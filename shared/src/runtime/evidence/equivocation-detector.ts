@@ -1,27 +1,17 @@
+import type { RunServices } from '../run-services.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { NodeId } from '../../core/index.js';
-import type { SignedBytes, TraceEventBody } from '../../trace/index.js';
-import type { RuntimeContext } from '../context.js';
+import { type NodeId, serverInstanceName } from '../../core/index.js';
+import type { SignedBytes } from '../../trace/index.js';
 import { maxEvidenceFrameBytes, maxQueuedEvidenceFrames, slowMotionBulkTransitMs } from '../limits.js';
-import type { FaultyLinks } from '../links/faulty-links.js';
 import { Inbox } from '../messages/inbox.js';
-import type { RunSpec } from '../run-spec.js';
 import { EvidenceCollector, type EvidenceFrame } from './evidence.js';
 import type { EquivocationProof, SignedStatement } from './statements.js';
 import { UnsignedClaimSampler } from './unsigned-claims.js';
 
-export type EquivocationDetectorDependencies = {
-  readonly runtime: RuntimeContext;
-  readonly spec: RunSpec;
-  readonly links: FaultyLinks;
+type EquivocationDetectorDependencies = RunServices & {
   /** Returns the nodes with which this node colludes, including itself. Empty if it is correct. */
   readonly colluders: () => readonly NodeId[];
-  readonly trace: (body: TraceEventBody) => void;
-  /**
-   * Returns the artificial delay that makes a message visible in slow motion, in ms of cluster time. It is 0
-   * at normal speed and approaches `fullMs` as the cluster slows down.
-   */
-  readonly transitMs: (fullMs: number) => number;
+  
 };
 
 /**
@@ -95,7 +85,7 @@ export class EquivocationDetector {
    * they can be compared with what other nodes received.
    */
   flushClaims(): void {
-    for (const body of this.unsignedClaims?.drain() ?? []) this.context.trace(body);
+    for (const body of this.unsignedClaims?.drain() ?? []) this.context.trace(serverInstanceName, body);
   }
 
   close(): void {
@@ -107,7 +97,7 @@ export class EquivocationDetector {
     const { signer, slot, statements } = contradiction;
     const [first, second] = statements;
     const publicKey = bytesToHex(runtime.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
-    trace({
+     trace(serverInstanceName, {
       type: 'evidence',
       signer,
       publicKey,

@@ -1,16 +1,12 @@
+import type { RunServices } from '../run-services.js';
 import type { InstanceName, NodeId } from '../../core/index.js';
-import type { MessageLossReason, TraceEventBody } from '../../trace/index.js';
 import type { Frame } from '../../wire/index.js';
-import type { RuntimeContext } from '../context.js';
 import { maxInboxBytes, maxInboxMessages, slowMotionTransitMs } from '../limits.js';
-import type { AppliedFault, FaultyLinks } from '../links/faulty-links.js';
-import type { RunSpec } from '../run-spec.js';
 import type { ArrivedSnapshot } from '../snapshots/snapshot-exchange.js';
 import type { ManualStepError } from '../time/stepping.js';
 import type { SenderAuthorisation } from './authorisation.js';
 import { Inbox } from './inbox.js';
 import { formatMessageId } from './message-id.js';
-import type { MessageSigner } from './signing.js';
 
 export type MessageFrame = Extract<Frame, { kind: 'message' }>;
 /** An item in an inbox: a message, or a snapshot with the message that announced it. */
@@ -18,26 +14,8 @@ export type InboundItem =
   | { readonly message: unknown; readonly id: string; readonly snapshot: null; readonly frame: Uint8Array }
   | { readonly message: unknown; readonly id: null; readonly snapshot: Uint8Array };
 
-export type InboundPipelineDependencies = {
-  readonly runtime: RuntimeContext;
-  readonly spec: RunSpec;
+type InboundPipelineDependencies = RunServices & {
   readonly authorisation: SenderAuthorisation;
-  readonly links: FaultyLinks;
-  readonly signing: MessageSigner;
-  readonly trace: (name: InstanceName, body: TraceEventBody) => void;
-  readonly onFaultHits: (name: InstanceName, message: string, hits: readonly AppliedFault[]) => void;
-  readonly lost: (
-    name: InstanceName,
-    message: string,
-    from: NodeId,
-    to: NodeId,
-    reason: MessageLossReason,
-  ) => void;
-  /**
-   * Returns the artificial delay that makes a message visible in slow motion, in ms of cluster time. It is 0
-   * at normal speed and approaches `fullMs` as the cluster slows down.
-   */
-  readonly transitMs: (fullMs: number) => number;
   readonly deliver: (name: InstanceName, from: NodeId, arrived: InboundItem) => void;
   /** Called when a snapshot leaves the inbox, whether it was delivered or dropped. */
   readonly onSnapshotDequeued: (name: InstanceName, from: NodeId) => void;

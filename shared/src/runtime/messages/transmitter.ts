@@ -1,33 +1,16 @@
+import type { RunServices } from '../run-services.js';
 import type { InstanceName, NodeId } from '../../core/index.js';
-import type { MessageLossReason, TraceEventBody } from '../../trace/index.js';
-import type { RuntimeContext } from '../context.js';
-import type { AppliedFault, FaultyLinks } from '../links/faulty-links.js';
-import type { RunSpec } from '../run-spec.js';
 import type { MessageFrame } from './inbound.js';
 import { formatMessageId } from './message-id.js';
 
-export type TransmitterDependencies = {
-  readonly runtime: RuntimeContext;
-  readonly spec: RunSpec;
-  readonly links: FaultyLinks;
-  readonly trace: (name: InstanceName, body: TraceEventBody) => void;
-  readonly onFaultHits: (name: InstanceName, message: string, hits: readonly AppliedFault[]) => void;
-  readonly lost: (
-    name: InstanceName,
-    message: string,
-    from: NodeId,
-    to: NodeId,
-    reason: MessageLossReason,
-  ) => void;
-};
 
 /**
  * The last stage of the outbound path: frames a message, applies the sender's network faults and sends it.
  */
 export class Transmitter {
-  private readonly context: TransmitterDependencies;
+  private readonly context: RunServices;
 
-  constructor(context: TransmitterDependencies) {
+  constructor(context: RunServices) {
     this.context = context;
   }
 

@@ -1,3 +1,4 @@
+import type { ProcessTraceHooks } from '../instance-context.js';
 import {
   type DeliveredBroadcast,
   type InstanceName,
@@ -20,8 +21,8 @@ type CutLinks = Extract<TraceEventBody, { type: 'cuts' }>['links'];
 /** Writes one run's events to the node's trace, and buffers the commands that the UI shows. */
 export class RunTracer {
   readonly recent = new RecentCommands();
-  readonly commandReporter = new CommandReporter();
-  readonly proposalReporter = new ProposalReporter();
+  private readonly commandReporter = new CommandReporter();
+  private readonly proposalReporter = new ProposalReporter();
   private readonly spec: RunSpec;
   private readonly runtime: RuntimeContext;
 
@@ -47,6 +48,21 @@ export class RunTracer {
   readonly onFaultHits = (name: InstanceName, message: string, hits: readonly AppliedFault[]): void => {
     for (const { by, fault } of hits) this.trace(name, { type: 'faultApplied', message, by, fault });
   };
+
+  /** Returns the callbacks through which one process reports to the trace. */
+  hooksFor(name: InstanceName): ProcessTraceHooks {
+    const { protocol } = this.spec;
+    return {
+      tracing: this.runtime.tracing,
+      trace: (body) => this.trace(name, body),
+      committed: (entries) => this.recent.commit(entries),
+      entryIn: name === serverInstanceName ? (protocol.entryIn ?? null) : null,
+      reportEntries: (entries) => this.commandReporter.add(entries),
+      onDiskWrite: (ops) => {
+        if (name === serverInstanceName) this.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
+      },
+    };
+  }
 
   /** Traces the cut links if they have changed. */
   traceCuts(before: CutLinks, links: CutLinks): void {

@@ -1,3 +1,4 @@
+import type { RunServices } from '../run-services.js';
 import {
   type InstanceName,
   type NodeId,
@@ -6,9 +7,7 @@ import {
   seedRandom,
   serverInstanceName,
 } from '../../core/index.js';
-import type { TraceEventBody } from '../../trace/index.js';
 import type { Frame } from '../../wire/index.js';
-import type { RuntimeContext } from '../context.js';
 import type { Instance } from '../instance.js';
 import type { LocalSnapshot } from '../instance-context.js';
 import {
@@ -19,10 +18,7 @@ import {
   snapshotAbandonTimeoutMs,
   snapshotRetryMs,
 } from '../limits.js';
-import type { FaultyLinks } from '../links/faulty-links.js';
 import { Inbox } from '../messages/inbox.js';
-import type { MessageSigner } from '../messages/signing.js';
-import type { RunSpec } from '../run-spec.js';
 import type { CancelCallback } from '../time/cluster-clock.js';
 import { SnapshotReceiver, SnapshotSender } from './snapshot-transfer.js';
 
@@ -44,18 +40,8 @@ type UnfinishedTransfer = { readonly transfer: number; readonly serial: number }
 export type ArrivedSnapshot = { readonly message: unknown; readonly data: Uint8Array };
 
 /** The services that a `SnapshotExchange` needs from its run. */
-export type SnapshotExchangeDependencies = {
-  readonly runtime: RuntimeContext;
-  readonly spec: RunSpec;
-  readonly links: FaultyLinks;
-  readonly signing: MessageSigner;
+type SnapshotExchangeDependencies = RunServices & {
   readonly instance: (name: InstanceName) => Instance | undefined;
-  readonly trace: (name: InstanceName, body: TraceEventBody) => void;
-  /**
-   * Returns the artificial delay that makes a message visible in slow motion, in ms of cluster time. It is 0
-   * at normal speed and approaches `fullMs` as the cluster slows down.
-   */
-  readonly transitMs: (fullMs: number) => number;
   /** Queues a complete snapshot behind its sender's messages. Returns false if the inbox is full. */
   readonly onArrive: (name: InstanceName, from: NodeId, snapshot: ArrivedSnapshot) => boolean;
 };

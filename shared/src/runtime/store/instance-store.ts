@@ -9,7 +9,7 @@ import {
 import { type ChatValueCounts, extractChatMessageFromEntry, type Store } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { encodeDiskOps } from '../disk/disk-codec.js';
-import type { LocalSnapshot, ProcessRunnerContext, UntimedEvent } from '../instance-context.js';
+import type { LocalSnapshot, InstanceContext, UntimedEvent } from '../instance-context.js';
 import { maxPendingQueries } from '../limits.js';
 import type { DiskAreaContents, EncodedDiskOp } from '../ports.js';
 import { toDeliveryEvent } from '../record/delivery-event.js';
@@ -37,7 +37,7 @@ export type StoreOwner = {
 /** The replicated store of one protocol process. Performs its commit, query and snapshot effects. */
 export class InstanceStore {
   readonly sessionExpiry: SessionExpiry;
-  private readonly context: ProcessRunnerContext;
+  private readonly context: InstanceContext;
   private readonly owner: StoreOwner;
   private readonly stores: StoreWithTentativeCopy;
   private queries: Query[] = [];
@@ -45,7 +45,7 @@ export class InstanceStore {
   /** The stores restored from snapshots that are still being written, kept here for simulator checkpoints. */
   private readonly installing = new Set<Store>();
 
-  constructor(context: ProcessRunnerContext, owner: StoreOwner) {
+  constructor(context: InstanceContext, owner: StoreOwner) {
     this.context = context;
     this.owner = owner;
     this.stores = new StoreWithTentativeCopy(context.expiry.claimsNeeded);

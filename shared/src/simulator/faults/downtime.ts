@@ -1,8 +1,8 @@
+import { protocols } from '../../registry.js';
 import { majority, nextFloat, seedRandom } from '../../core/index.js';
 import { encodeOperation } from '../../store/index.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
-import { findSimulatedProtocol } from '../simulated.js';
 
 export type LeaderlessTimeOptions = {
   /** The lower end of the range from which election timeouts are sampled, in ms. */
@@ -64,8 +64,7 @@ export function measureLeaderlessTime(downtime: LeaderlessTimeOptions, seed: num
 
 /** Configures Raft as in the paper, without PreVote or CheckQuorum. */
 function openCluster({ minMs, maxMs, messageMs }: LeaderlessTimeOptions, seed: number): SeedCluster {
-  const protocol = findSimulatedProtocol('raft');
-  if (protocol === null) throw new Error('Raft is not registered');
+  const protocol = protocols.raft;
   const nodes = createSimulatedNodeIds(servers);
   const options = protocol.parseOptions({ preVote: false, checkQuorum: false, inflightMessagesMax: 1 });
   // Bypass option parsing, because these timeouts are below the minimum for real disks.

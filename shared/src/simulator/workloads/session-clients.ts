@@ -1,3 +1,4 @@
+import { decodeResultOrNull } from './store-clients.js';
 import {
   type ClientNotification,
   type NodeId,
@@ -5,14 +6,7 @@ import {
   pickRandom,
   type RandomState,
 } from '../../core/index.js';
-import {
-  type Command,
-  CommandError,
-  type CommandResult,
-  decodeResult,
-  encodeOperation,
-} from '../../store/index.js';
-import { WireError } from '../../wire/index.js';
+import { type Command, type CommandResult, encodeOperation } from '../../store/index.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { sampleExponential } from '../faults/sampling.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
@@ -149,7 +143,7 @@ export class WatchAndEphemeralClients {
     const isOwn = command.path.startsWith('/owned/');
     const kind = command.op === 'get' && !isOwn ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
-      const result = answer.ok ? resultIn(answer.result) : null;
+      const result = answer.ok ? decodeResultOrNull(answer.result) : null;
       if (incarnationName !== null && node.incarnation === incarnationName && result?.ok)
         this.checkResult(node.id, this.stateOf(incarnationName), result, wasFaultFree);
       done();
@@ -244,12 +238,3 @@ function entryOf(name: string, sessionMs: number): Command {
   return { op: 'create', path: `${name}n`, value: 0, ephemeral: true, sequential: true, sessionMs };
 }
 
-/** Decodes a result, or returns null for invalid bytes, which only a Byzantine node sends. */
-function resultIn(bytes: Uint8Array): CommandResult | null {
-  try {
-    return decodeResult(bytes);
-  } catch (error) {
-    if (error instanceof WireError || error instanceof CommandError) return null;
-    throw error;
-  }
-}

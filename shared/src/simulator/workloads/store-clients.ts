@@ -106,7 +106,7 @@ export class StoreClients {
     done: () => void,
   ): void {
     node.request('propose', encodeOperation({ op: 'list', path }), simulatedRunId, (answer) => {
-      const result = answer.ok ? resultIn(answer.result) : null;
+      const result = answer.ok ? decodeResultOrNull(answer.result) : null;
       if (result?.ok && result.op === 'list' && predicate(result.paths)) return done();
       this.cluster.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
     });
@@ -245,7 +245,7 @@ export class StoreClients {
         line('info', written);
         return done(false);
       }
-      const result = resultIn(answer.result);
+      const result = decodeResultOrNull(answer.result);
       // Only a Byzantine node produces such bytes, and the client has accepted them.
       if (result === null) {
         line('info', written);
@@ -289,8 +289,8 @@ export class StoreClients {
   }
 }
 
-/** Decodes a result, or returns null if the bytes are invalid or reject a valid command. */
-function resultIn(bytes: Uint8Array): CommandResult | null {
+/** Decodes a result. Returns null for bytes that only a Byzantine node sends, such as a malformed result. */
+export function decodeResultOrNull(bytes: Uint8Array): CommandResult | null {
   try {
     return decodeResult(bytes);
   } catch (error) {

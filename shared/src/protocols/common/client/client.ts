@@ -1,14 +1,4 @@
-import type {
-  AdminAction,
-  Effect,
-  Index,
-  NodeId,
-  Observation,
-  Process,
-  ProcessEvent,
-  ProcessInit,
-  RequestId,
-} from '../../../core/index.js';
+import { type AdminAction, type Effect, type Index, type NodeId, type Observation, type Process, type ProcessEvent, type ProcessInit, type RequestId, emptyLogObservation } from '../../../core/index.js';
 import { isSessionExpiryClaim } from '../../../store/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 import { initialClusterConfigurationId } from './configuration-id.js';
@@ -328,14 +318,8 @@ function scheduleNextWake(step: ClientStepContext): void {
 
 function observe(state: ClientState): Observation {
   return {
-    role: 'client',
-    epoch: 0,
-    leader: state.leader,
-    firstIndex: 1,
-    lastIndex: 0,
-    commitIndex: 0,
-    appliedIndex: 0,
-    logEpochs: [],
+    ...emptyLogObservation,
+role: 'client', leader: state.leader,
     detail: { session: state.session, requests: state.requests.length, messages: state.batches.length },
   };
 }

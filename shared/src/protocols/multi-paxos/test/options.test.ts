@@ -1,18 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseOptionsTable } from '../../../../testing/index.js';
 import { seedRandom } from '../../../core/index.js';
 import { parseOptions, sampleMultiPaxosOptions } from '../options.js';
 
-test('the README lists each option with its default and its range', () => {
-  const rows = parseOptionsTable(readFileSync(new URL('../README.md', import.meta.url), 'utf8'));
-  const defaults = Object.entries(parseOptions({})).map(([name, value]) => [name, String(value)]);
-  expect(rows.map(({ name, defaultValue }) => [name, defaultValue])).toEqual(defaults);
-  for (const { name, min, max } of rows.filter(({ min }) => !Number.isNaN(min)))
-    expect(() => parseOptions({ [name]: max + 1 })).toThrow(
-      `${name} must be a whole number from ${min} to ${max}`,
-    );
-});
 
 test.each([
   [{ electionTimeoutMinMs: 300 }, { electionTimeoutMinMs: 301 }, 'must not be above electionTimeoutMaxMs'],

@@ -1,22 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseOptionsTable } from '../../../../testing/index.js';
 import { seedRandom } from '../../../core/index.js';
-import { defaultOptions, parseOptions, samplePaxosOptions } from '../options.js';
+import { parseOptions, samplePaxosOptions } from '../options.js';
 import { assignRoles } from '../roles.js';
 
-test('the README lists each option with its default and range', () => {
-  const rows = parseOptionsTable(readFileSync(new URL('../README.md', import.meta.url), 'utf8'));
-  expect(Object.fromEntries(rows.map(({ name, defaultValue }) => [name, Number(defaultValue)]))).toEqual(
-    defaultOptions,
-  );
-  for (const { name, min, max } of rows) {
-    for (const beyond of [min - 1, max + 1])
-      expect(() => parseOptions({ [name]: beyond }), name).toThrow(
-        `${name} must be a whole number from ${min} to ${max}`,
-      );
-  }
-});
 
 test('keeps at least one acceptor however many proposers are configured', () => {
   expect(assignRoles(['a', 'b', 'c'], parseOptions({ proposers: 8 }))).toEqual({

@@ -1,4 +1,4 @@
-import type { Effect, Observation, Process, ProcessEvent, RequestId } from '../../../core/index.js';
+import { type Effect, type Observation, type Process, type ProcessEvent, type RequestId, emptyLogObservation } from '../../../core/index.js';
 import { isSessionExpiryClaim } from '../../../store/index.js';
 import { updateSessionRenewalForCommand } from '../../common/client/index.js';
 import { getPrimaryForView } from '../certificates.js';
@@ -112,14 +112,8 @@ function submitOperation(
 function observe(state: ClientState): Observation {
   const view = findHighestConfirmedView(state.group, state.views);
   return {
-    role: 'client',
-    epoch: view,
-    leader: getPrimaryForView(state.group, view),
-    firstIndex: 1,
-    lastIndex: 0,
-    commitIndex: 0,
-    appliedIndex: 0,
-    logEpochs: [],
+    ...emptyLogObservation,
+role: 'client', epoch: view, leader: getPrimaryForView(state.group, view),
     detail: { session: state.session, waiting: state.waiting.length, messages: state.inFlight.length },
   };
 }

@@ -1,24 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseOptionsTable } from '../../../../testing/index.js';
 import { OptionsError, seedRandom } from '../../../core/index.js';
 import { defaultOptions, type PbftOptions, parseOptions } from '../options.js';
 import { samplePbftOptions } from '../verification/sample-options.js';
 
-const rows = parseOptionsTable(readFileSync(new URL('../README.md', import.meta.url), 'utf8'));
 
-test('the README lists each option with its default and its range', () => {
-  const listed = Object.fromEntries(rows.map(({ name, defaultValue }) => [name, defaultValue]));
-  expect(listed).toEqual(
-    Object.fromEntries(Object.entries(defaultOptions).map(([name, value]) => [name, String(value)])),
-  );
-  for (const { name, min, max } of rows.filter((row) => Number.isFinite(row.min))) {
-    for (const beyond of [min - 1, max + 1])
-      expect(() => parseOptions({ [name]: beyond }), name).toThrow(
-        `${name} must be a whole number from ${min} to ${max}`,
-      );
-  }
-});
 
 test.each<[string, Partial<PbftOptions>]>([
   ['a window smaller than two checkpoint intervals', { checkpointInterval: 16, window: 16 }],

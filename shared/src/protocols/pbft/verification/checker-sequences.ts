@@ -1,5 +1,5 @@
 import { type Epoch, evictOldest, type NodeId } from '../../../core/index.js';
-import type { Digest, ProposalBody, SequenceNumber } from '../messages.js';
+import type { Digest, ProposalBody, SequenceNumber, CheckpointBody } from '../messages.js';
 import { abbreviateDigest, type InvariantFinding, maxTrackedSlots } from './checker-replica.js';
 
 /** What the checker has observed at one sequence number, across all correct replicas. */
@@ -27,6 +27,39 @@ export class SequenceRecords {
       evictOldest(this.records, maxTrackedSlots);
     }
     return record;
+  }
+
+  /** Checks that no other batch has prepared at the proposal's view and sequence number. */
+  checkOnePrepared({ view, sequence, digest }: ProposalBody): InvariantFinding | null {
+    const known = this.recordOf(sequence).prepared.get(view);
+    if (known === undefined || known.digest === digest) return null;
+    return [
+      'one-prepared',
+      `${abbreviateDigest(known.digest)} and ${abbreviateDigest(digest)} prepared at ${sequence} in view ${view}`,
+    ];
+  }
+
+  /** Records that a replica has persisted a prepared certificate. The batch commits once a quorum has. */
+  recordPrepared(node: NodeId, proposal: ProposalBody, quorum: number): InvariantFinding | null {
+    const conflict = this.checkOnePrepared(proposal);
+    if (conflict !== null) return conflict;
+    const { view, sequence, digest } = proposal;
+    const { prepared } = this.recordOf(sequence);
+    const known = prepared.get(view) ?? { digest, holders: new Set() };
+    prepared.set(view, known);
+    known.holders.add(node);
+    return known.holders.size < quorum ? null : this.commit(sequence, view, digest);
+  }
+
+  /** Records a replica's CHECKPOINT, and checks that other replicas announced the same digest. */
+  recordCheckpoint(node: NodeId, { sequence, digest }: CheckpointBody): InvariantFinding | null {
+    const record = this.recordOf(sequence);
+    record.checkpoint ??= digest;
+    if (record.checkpoint === digest) return null;
+    return [
+      'equal-checkpoints',
+      `${node} announces ${abbreviateDigest(digest)} at ${sequence}, but another replica announced ${abbreviateDigest(record.checkpoint)}`,
+    ];
   }
 
   /** Records that a batch has committed, and checks that no other batch commits or is accepted in a later view. */

@@ -1,26 +1,5 @@
-import {
-  byzantineFaultsTolerated,
-  byzantineQuorumSize,
-  type Effect,
-  type Epoch,
-  getDurableValueAfterWrite,
-  type Invariant,
-  type InvariantChecker,
-  type NodeId,
-  type ProcessEvent,
-  recordCompletedWrites,
-  recordStartedWrites,
-  type Violation,
-} from '../../../core/index.js';
-import type {
-  CheckpointStateMetadata,
-  Digest,
-  PbftMessage,
-  PreparedCertificate,
-  SequenceNumber,
-  SignedPrePrepare,
-  StableCheckpoint,
-} from '../messages.js';
+import { byzantineFaultsTolerated, byzantineQuorumSize, type Effect, getDurableValueAfterWrite, type Invariant, type InvariantChecker, type NodeId, type ProcessEvent, recordCompletedWrites, recordStartedWrites, type Violation } from '../../../core/index.js';
+import type { CheckpointStateMetadata, PbftMessage, PreparedCertificate, SignedPrePrepare, StableCheckpoint } from '../messages.js';
 import type { PbftOptions } from '../options.js';
 import type { NewViewRecord, PbftState } from '../state.js';
 import {
@@ -144,14 +123,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     if (kind === 'newView' && value !== null)
       return checkNewViewProposals(node, memory, (value as NewViewRecord).newView);
     if (kind !== 'prepared') return null;
-    const { view, sequence, digest } = (value as PreparedCertificate).prePrepare.body;
-    const record = this.sequences.recordOf(sequence);
-    const known = record.prepared.get(view) ?? { digest, holders: new Set() };
-    record.prepared.set(view, known);
-    if (known.digest !== digest) return conflictingPrepared(view, sequence, known.digest, digest);
-    known.holders.add(node);
-    if (known.holders.size < this.group.quorum) return null;
-    return this.sequences.commit(sequence, view, digest);
+    return this.sequences.recordPrepared(node, (value as PreparedCertificate).prePrepare.body, this.group.quorum);
   }
 
   private checkEffect(
@@ -230,10 +202,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
           `prepared ${sequence} in view ${view} with a statement that ${signer} never made`,
         ];
     }
-    const known = this.sequences.recordOf(sequence).prepared.get(view);
-    return known === undefined || known.digest === digest
-      ? null
-      : conflictingPrepared(view, sequence, known.digest, digest);
+    return this.sequences.checkOnePrepared(certificate.prePrepare.body);
   }
 
   private checkNewView(node: NodeId, newViewRecord: NewViewRecord): InvariantFinding | null {
@@ -319,13 +288,8 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
       if ((getSnapshotMetadata(mirror)?.sequence ?? 0) < body.sequence) {
         return ['durable-before-send', `announces a checkpoint at ${body.sequence} before persisting it`];
       }
-      const record = this.sequences.recordOf(body.sequence);
-      record.checkpoint ??= body.digest;
-      if (record.checkpoint === body.digest) continue;
-      return [
-        'equal-checkpoints',
-        `${node} announces ${abbreviateDigest(body.digest)} at ${body.sequence}, but another replica announced ${abbreviateDigest(record.checkpoint)}`,
-      ];
+      const found = this.sequences.recordCheckpoint(node, body);
+      if (found !== null) return found;
     }
     return null;
   }
@@ -388,14 +352,3 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
   }
 }
 
-function conflictingPrepared(
-  view: Epoch,
-  sequence: SequenceNumber,
-  one: Digest,
-  other: Digest,
-): InvariantFinding {
-  return [
-    'one-prepared',
-    `${abbreviateDigest(one)} and ${abbreviateDigest(other)} prepared at ${sequence} in view ${view}`,
-  ];
-}

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { assert, type DiskContents } from '../../core/index.js';
-import { recordOwnCheckpoint } from './checkpoints.js';
-import { computeBatchDigest, computeStateDigest } from './digests.js';
-import type { SignedPrePrepare } from './messages.js';
-import { findBatchInSlot } from './new-view.js';
-import { maxBatchesPerSlot } from './normal-case.js';
+import { assert, type DiskContents } from '../../../core/index.js';
+import { recordOwnCheckpoint } from '../checkpoints.js';
+import { computeBatchDigest, computeStateDigest } from '../digests.js';
+import type { SignedPrePrepare } from '../messages.js';
+import { findBatchInSlot } from '../new-view.js';
+import { maxBatchesPerSlot } from '../normal-case.js';
 import {
   batchSchema,
   certificateSchema,
@@ -13,9 +13,9 @@ import {
   stableCheckpointSchema,
   stateMetaSchema,
   viewChangeSchema,
-} from './schemas.js';
-import { getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
-import type { PbftState, SequenceSlot, StoredBatch } from './state.js';
+} from '../schemas.js';
+import { getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from '../slots.js';
+import type { PbftState, SequenceSlot, StoredBatch } from '../state.js';
 import {
   createUnsignedStatement,
   getSlotStorageKey,
@@ -23,7 +23,7 @@ import {
   type SlotStorageKeyPrefix,
   stableCheckpointStorageKey,
   viewStorageKey,
-} from './step.js';
+} from '../step.js';
 
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const viewSchema = v.strictObject({ view: nonNegativeInteger, isActive: v.boolean() });
