@@ -1,4 +1,13 @@
-import { compareIds, type Effect, formatNodeList, type NodeId, type Observation, type Process, type ProcessEvent, emptyLogObservation } from '../core/index.js';
+import {
+  compareIds,
+  type Effect,
+  emptyLogObservation,
+  formatNodeList,
+  type NodeId,
+  type Observation,
+  type Process,
+  type ProcessEvent,
+} from '../core/index.js';
 import { startGracePeriod, toTimeExcludingPauses } from './awake-time.js';
 import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, sendPing } from './heartbeat.js';
 import { onIncarnationPersisted, recoverIncarnation, refuteSuspicion } from './incarnation.js';
@@ -150,7 +159,7 @@ function observe(state: DetectorState): Observation {
   };
   return {
     ...emptyLogObservation,
-role: 'detector',
+    role: 'detector',
     detail: {
       incarnation: state.incarnation.current,
       members: Object.keys(state.members).length,

@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import {
-  createFakeCrypto,
+  commitCommands,
+  createStatement,
+  encodePut,
   type HarnessNode,
-  type HarnessOptions,
   harnessRunId,
+  openSession,
   RuntimeHarness,
+  sendText,
+  slowCrypto,
   type ToyEffect,
 } from '../../testing/runtime/index.js';
-import type { Signed } from '../core/index.js';
 import { Checkpoint } from '../simulator/index.js';
-import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
+import { encodeOperation } from '../store/index.js';
 
 /**
  * Takes a checkpoint every millisecond for 40 ms, and expects the run to end in the same way from each of
@@ -36,27 +39,13 @@ function expectSameEndFromEveryCheckpoint(
   }
 }
 
-const slowCrypto: NonNullable<HarnessOptions['crypto']> = (node, scheduler) => {
-  const { sign, verify } = createFakeCrypto(node);
-  return {
-    sign: (...args) => void scheduler.schedule(3, () => sign(...args)),
-    verify: (...args) => void scheduler.schedule(3, () => verify(...args)),
-  };
-};
-
 /** Starts sending a snapshot of several chunks from the first node to the second, which then commits more. */
 function startSnapshotTransfer(harness: RuntimeHarness): void {
-  const put = (sequence: number): Uint8Array => {
-    const operation = encodeOperation({ op: 'put', path: `/a${sequence}`, value: 'x'.repeat(14_000) });
-    return encodeEnvelope({ client: 'client', session: 1, sequence, firstUnanswered: sequence, operation });
-  };
-  const commands = [encodeOpenSession('client', 'a client'), ...[1, 2, 3, 4, 5, 6, 7, 8].map(put)];
+  const put = (sequence: number): Uint8Array => encodePut(`/a${sequence}`, 'x'.repeat(14_000), sequence);
+  const commands = [openSession, ...[1, 2, 3, 4, 5, 6, 7, 8].map(put)];
   const index = commands.length;
-  const [sender, receiver] = [harness.node(1), harness.node(2)];
-  sender.performEffects([
-    { type: 'commit', entries: commands.map((command, i) => ({ index: i + 1, epoch: 1, command })) },
-    { type: 'takeSnapshot', index, meta: null, ops: [] },
-  ]);
+  const [sender, receiver] = [harness.n1, harness.n2];
+  sender.performEffects([commitCommands(commands), { type: 'takeSnapshot', index, meta: null, ops: [] }]);
   harness.run(20);
   const install: ToyEffect = { type: 'installSnapshot', index, meta: null, ops: [] };
   sender.performEffects([{ type: 'sendSnapshot', to: 'n2', message: { type: 'do', effects: [install] } }]);
@@ -68,7 +57,7 @@ function startSnapshotTransfer(harness: RuntimeHarness): void {
 describe('a runtime restored from a checkpoint', () => {
   it('finishes opening its disk', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
-    const node = harness.node(1);
+    const node = harness.n1;
     node.boot();
     harness.startRun(node, {}, () => node.indications.push('ready'));
     expectSameEndFromEveryCheckpoint(harness);
@@ -77,49 +66,42 @@ describe('a runtime restored from a checkpoint', () => {
 
   it('sends a held message once its pending write is durable', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 10 }).start();
-    harness.node(1).performEffects([
+    harness.n1.performEffects([
       { type: 'persist', write: 1, ops: [{ kind: 'set', key: 'a', value: 1 }] },
-      { type: 'send', to: 'n2', message: { type: 'say', text: 'promise' }, after: 1 },
+      sendText('n2', 'promise', 1),
     ]);
     expectSameEndFromEveryCheckpoint(harness);
-    expect(harness.node(2).texts()).toEqual(['promise']);
+    expect(harness.n2.texts()).toEqual(['promise']);
   });
 
   it('completes pending signatures and verifications', () => {
-    const harness = new RuntimeHarness({ nodes: 2, crypto: slowCrypto }).start();
-    const unsigned = <Body>(body: Body): Signed<Body> => ({
-      signer: 'n1',
-      instance: 'server',
-      statement: 'claim',
-      body,
-      signature: null,
-    });
-    const claim = unsigned({ text: 'outer', inner: unsigned({ text: 'inner', inner: null }) });
-    harness.node(1).performEffects([{ type: 'send', to: 'n2', message: { type: 'claim', claim } }]);
+    const harness = new RuntimeHarness({ nodes: 2, crypto: slowCrypto([], 3) }).start();
+    const claim = createStatement('n1', 'outer', createStatement('n1', 'inner'));
+    harness.n1.performEffects([{ type: 'send', to: 'n2', message: { type: 'claim', claim } }]);
     // Times may differ, because signatures stay cached across a restore. The simulator's own signing takes no time.
     expectSameEndFromEveryCheckpoint(harness, (node) => node.texts());
-    expect(harness.node(2).texts()).toEqual(['outer']);
+    expect(harness.n2.texts()).toEqual(['outer']);
   });
 
   it('completes a snapshot transfer', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 5 }).start();
     startSnapshotTransfer(harness);
     expectSameEndFromEveryCheckpoint(harness);
-    expect(harness.node(1).eventsOfType('snapshotSent')).toMatchObject([{ ok: true }]);
-    expect(harness.node(2).eventsOfType('snapshotInstalled')).toHaveLength(1);
-    expect(harness.node(2).failures).toEqual([]);
+    expect(harness.n1.eventsOfType('snapshotSent')).toMatchObject([{ ok: true }]);
+    expect(harness.n2.eventsOfType('snapshotInstalled')).toHaveLength(1);
+    expect(harness.n2.failures).toEqual([]);
   });
 
   it('keeps its faults, and does not apply a clock jump twice', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     const faults = [
       { id: 'slow', fault: { kind: 'delay', from: 'n2', to: 'n1', ms: 20, rate: 1 } },
       { id: 'clock', fault: { kind: 'clock', node: 'n1', clockOffsetMs: 900, rate: 1 } },
     ] as const;
     for (const afterMs of [0, 10, 20, 30])
       harness.scheduler.schedule(afterMs, () => node.runtime.setFaults(harnessRunId, afterMs ? faults : []));
-    harness.scheduler.schedule(15, () => harness.node(2).sendText(node, 'late'));
+    harness.scheduler.schedule(15, () => harness.n2.sendText(node, 'late'));
     expectSameEndFromEveryCheckpoint(harness);
     expect(node.runtime.run(harnessRunId)?.clock.nowMs()).toBe(harness.scheduler.nowMs + 900);
     expect(node.runtime.run(harnessRunId)?.faultCounts()).toEqual({ slow: 1 });
@@ -127,7 +109,7 @@ describe('a runtime restored from a checkpoint', () => {
 
   it('answers a request that was submitted during a pause', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     node.runtime.setTimeScale(1, true);
     const operation = encodeOperation({ op: 'put', path: '/a', value: 1 });
     node.runtime.request(harnessRunId, 'propose', operation, ({ ok }) => node.indications.push(ok));

@@ -29,12 +29,10 @@ const stack: AnyProtocol = {
 };
 
 function startStack(): RuntimeHarness {
-  const harness = new RuntimeHarness({ nodes: 3 });
-  for (const node of harness.nodes) {
-    node.boot();
-    harness.startRun(node, { protocol: stack, instances: getProcessNamesForNode(stack, true) });
-  }
-  harness.run(1_000);
+  const harness = new RuntimeHarness({ nodes: 3 }).start(
+    { protocol: stack, instances: getProcessNamesForNode(stack, true) },
+    1_000,
+  );
   return harness;
 }
 
@@ -53,7 +51,7 @@ function waitUntil(harness: RuntimeHarness, condition: () => boolean): void {
 
 it('a protocol gets `suspect` from the failure detector when a peer crashes, and `trust` when it restarts', () => {
   const harness = startStack();
-  const [watcher, other, victim] = [harness.node(1), harness.node(2), harness.node(3)];
+  const [watcher, other, victim] = [harness.n1, harness.n2, harness.n3];
   expect(suspected(watcher)).toEqual([]);
   victim.crash();
   waitUntil(harness, () => suspected(watcher).length > 0 && suspected(other).length > 0);
@@ -69,7 +67,7 @@ it('a protocol gets `suspect` from the failure detector when a peer crashes, and
 
 it('the failure detector suspects no running node when the cluster runs in slow motion', () => {
   const harness = startStack();
-  for (const { runtime } of harness.nodes) runtime.setTimeScale(1 / 40, false);
+  harness.setTimeScale(1 / 40, false);
   harness.run(120_000);
   for (const node of harness.nodes) expect(suspected(node)).toEqual([]);
   expect(harness.nodes.flatMap(({ failures, violations }) => [...failures, ...violations])).toEqual([]);

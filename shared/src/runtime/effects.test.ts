@@ -1,16 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import {
-  harnessRunId,
+  commitCommands,
+  encodePut,
+  openSession,
   RuntimeHarness,
+  sendText,
   type ToyEffect,
-  type ToyMessage,
 } from '../../testing/runtime/index.js';
-import { decodeResult, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
+import { decodeResult, encodeOperation } from '../store/index.js';
 
-const send = (to: string, text: string, after?: number): ToyEffect => {
-  const message: ToyMessage = { type: 'say', text };
-  return after === undefined ? { type: 'send', to, message } : { type: 'send', to, message, after };
-};
 const persist = (write: number): ToyEffect => ({
   type: 'persist',
   write,
@@ -20,194 +18,178 @@ const persist = (write: number): ToyEffect => ({
 describe('performing effects', () => {
   it('performs effects in order', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness
-      .node(1)
-      .performEffects([
-        send('n2', 'a'),
-        { type: 'indicate', output: 'x' },
-        send('n2', 'b'),
-        { type: 'indicate', output: 'y' },
-      ]);
+    harness.n1.performEffects([
+      sendText('n2', 'a'),
+      { type: 'indicate', output: 'x' },
+      sendText('n2', 'b'),
+      { type: 'indicate', output: 'y' },
+    ]);
     harness.run(10);
-    expect(harness.node(2).texts()).toEqual(['a', 'b']);
-    expect(harness.node(1).indications).toEqual(['x', 'y']);
+    expect(harness.n2.texts()).toEqual(['a', 'b']);
+    expect(harness.n1.indications).toEqual(['x', 'y']);
   });
 
   it('passes a `notify` effect to the `onNotify` callback', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const notice = { kind: 'fired', watch: 7, index: 9 } as const;
-    harness.node(1).performEffects([{ type: 'notify', notice }]);
-    expect(harness.node(1).notices).toEqual([notice]);
+    harness.n1.performEffects([{ type: 'notify', notice }]);
+    expect(harness.n1.notices).toEqual([notice]);
   });
 
   it('stamps events with monotonic cluster time', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     for (let i = 0; i < 5; i++) {
-      harness.node(1).sendText(harness.node(2), `${i}`);
+      harness.n1.sendText(harness.n2, `${i}`);
       harness.run(3);
     }
-    const times = harness.node(2).steps.map(({ event }) => event.now);
+    const times = harness.n2.steps.map(({ event }) => event.now);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
     expect(times.at(-1)).toBeGreaterThan(times[0] ?? 0);
   });
 
   it('delivers a message that a process sends to itself only after the other effects of the same step', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([send('n1', 'to myself'), { type: 'indicate', output: 'same step' }]);
-    const [step, next] = harness.node(1).steps.slice(-2);
+    harness.n1.performEffects([sendText('n1', 'to myself'), { type: 'indicate', output: 'same step' }]);
+    const [step, next] = harness.n1.steps.slice(-2);
     expect(step?.effects).toHaveLength(2);
     expect(next?.event).toMatchObject({ type: 'deliver', from: 'n1', message: { text: 'to myself' } });
-    expect(harness.node(1).indications).toEqual(['same step']);
+    expect(harness.n1.indications).toEqual(['same step']);
   });
 });
 
 it("a local query reads the store as of the node's applied index", () => {
   const harness = new RuntimeHarness({ nodes: 1 }).start();
-  const put = encodeOperation({ op: 'put', path: '/x', value: 7 });
-  const commands = [
-    encodeOpenSession('client', 'a client'),
-    encodeEnvelope({ client: 'client', session: 1, sequence: 1, firstUnanswered: 1, operation: put }),
-  ];
+
   const held = () => {
-    const result = harness.node(1).runtime.run(harnessRunId)?.instance('server')?.store.queryLocal(get);
+    const result = harness.n1.server?.store.queryLocal(get);
     return result === undefined ? undefined : decodeResult(result);
   };
   const get = encodeOperation({ op: 'get', path: '/x' });
   expect(held()).toMatchObject({ ok: true, value: null, version: 0 });
-  const entries = commands.map((command, i) => ({ index: i + 1, epoch: 1, command }));
-  harness.node(1).performEffects([{ type: 'commit', entries }]);
+  harness.n1.performEffects([commitCommands([openSession, encodePut('/x', 7)])]);
   expect(held()).toMatchObject({ ok: true, value: 7, version: 1 });
 });
 
 describe('a send that depends on a write', () => {
   it('is sent only once the write is durable', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 50 }).start();
-    harness.node(1).performEffects([persist(1), send('n2', 'promise', 1), send('n2', 'no promise')]);
+    harness.n1.performEffects([persist(1), sendText('n2', 'promise', 1), sendText('n2', 'no promise')]);
     harness.run(45);
-    expect(harness.node(2).texts()).toEqual(['no promise']);
+    expect(harness.n2.texts()).toEqual(['no promise']);
     harness.run(10);
-    expect(harness.node(2).texts()).toEqual(['no promise', 'promise']);
+    expect(harness.n2.texts()).toEqual(['no promise', 'promise']);
   });
 
   it('is sent immediately if the write is already durable', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 5 }).start();
-    harness.node(1).performEffects([persist(1)]);
+    harness.n1.performEffects([persist(1)]);
     harness.run(20);
-    harness.node(1).performEffects([send('n2', 'late promise', 1)]);
+    harness.n1.performEffects([sendText('n2', 'late promise', 1)]);
     harness.run(2);
-    expect(harness.node(2).texts()).toEqual(['late promise']);
+    expect(harness.n2.texts()).toEqual(['late promise']);
   });
 
   it('is sent before any messages that the completion of the write triggers', () => {
     const harness = new RuntimeHarness({
       nodes: 2,
-      toy: { on: { persisted: [send('n2', 'second')] } },
+      toy: { on: { persisted: [sendText('n2', 'second')] } },
     }).start();
-    harness.node(1).performEffects([persist(1), send('n2', 'first', 1)]);
+    harness.n1.performEffects([persist(1), sendText('n2', 'first', 1)]);
     harness.run(20);
-    expect(harness.node(2).texts()).toEqual(['first', 'second']);
+    expect(harness.n2.texts()).toEqual(['first', 'second']);
   });
 
   it('is never sent if the node crashes first', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 50 }).start();
-    harness.node(1).performEffects([persist(1), send('n2', 'promise', 1)]);
+    harness.n1.performEffects([persist(1), sendText('n2', 'promise', 1)]);
     harness.run(20);
-    harness.node(1).crash(1);
+    harness.n1.crash(1);
     harness.run(500);
-    expect(harness.node(2).texts()).toEqual([]);
+    expect(harness.n2.texts()).toEqual([]);
   });
 
   it('waits only for its own disk write, not for later ones', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 10 }).start();
-    harness
-      .node(1)
-      .performEffects([persist(1), persist(2), send('n2', 'after 2', 2), send('n2', 'after 1', 1)]);
+    harness.n1.performEffects([
+      persist(1),
+      persist(2),
+      sendText('n2', 'after 2', 2),
+      sendText('n2', 'after 1', 1),
+    ]);
     harness.run(100);
-    expect(harness.node(2).texts()).toEqual(['after 1', 'after 2']);
-    expect(
-      harness
-        .node(1)
-        .eventsOfType('persisted')
-        .map(({ write }) => write),
-    ).toEqual([1, 2]);
+    expect(harness.n2.texts()).toEqual(['after 1', 'after 2']);
+    expect(harness.n1.eventsOfType('persisted').map(({ write }) => write)).toEqual([1, 2]);
   });
 });
 
 describe('fatal node failures', () => {
   it('the node crashes without sending its waiting messages when a disk write fails', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.node(1).disk.failNext();
-    harness.node(1).performEffects([persist(1), persist(2), send('n2', 'promise', 1)]);
+    harness.n1.disk.failNext();
+    harness.n1.performEffects([persist(1), persist(2), sendText('n2', 'promise', 1)]);
     harness.run(100);
-    expect(harness.node(1).failures).toEqual([expect.stringContaining('its disk could not write')]);
-    expect(harness.node(2).texts()).toEqual([]);
-    expect(harness.node(1).traced('crashed')).toHaveLength(1);
+    expect(harness.n1.failures).toEqual([expect.stringContaining('its disk could not write')]);
+    expect(harness.n2.texts()).toEqual([]);
+    expect(harness.n1.traced('crashed')).toHaveLength(1);
   });
 
   it('the node crashes and handles no more events when an assertion in the process fails', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.node(1).injectMessage('n2', { type: 'break', rule: 'toys never break' });
-    const steps = harness.node(1).steps.length;
-    harness.node(2).sendText(harness.node(1), 'anyone there?');
+    harness.n1.injectMessage('n2', { type: 'break', rule: 'toys never break' });
+    const steps = harness.n1.steps.length;
+    harness.n2.sendText(harness.n1, 'anyone there?');
     harness.run(100);
-    expect(harness.node(1).failures).toEqual([expect.stringContaining('toys never break')]);
-    expect(harness.node(1).violations).toEqual([]);
-    expect(harness.node(1).steps.length).toBe(steps);
+    expect(harness.n1.failures).toEqual([expect.stringContaining('toys never break')]);
+    expect(harness.n1.violations).toEqual([]);
+    expect(harness.n1.steps.length).toBe(steps);
   });
 
   it('the node crashes once when the process’s `observe` method throws', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).injectMessage('puppeteer', { type: 'say', text: 'be unshowable' });
+    harness.n1.injectMessage('puppeteer', { type: 'say', text: 'be unshowable' });
     harness.run(50);
-    expect(harness.node(1).failures).toEqual([expect.stringContaining('a toy can be shown')]);
+    expect(harness.n1.failures).toEqual([expect.stringContaining('a toy can be shown')]);
   });
 
   it('the node crashes when a process reuses the id of a disk write', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([persist(3)]);
+    harness.n1.performEffects([persist(3)]);
     harness.run(10);
-    harness.node(1).performEffects([persist(3)]);
-    expect(harness.node(1).failures).toEqual([expect.stringContaining('write ids increase')]);
+    harness.n1.performEffects([persist(3)]);
+    expect(harness.n1.failures).toEqual([expect.stringContaining('write ids increase')]);
   });
 
   it('the node performs no further effects after one that crashes it', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const to = 'n2';
-    harness
-      .node(1)
-      .performEffects([
-        { type: 'sendSnapshot', to, message: { type: 'say', text: 's' } },
-        send(to, 'after the end'),
-      ]);
+    harness.n1.performEffects([
+      { type: 'sendSnapshot', to, message: { type: 'say', text: 's' } },
+      sendText(to, 'after the end'),
+    ]);
     harness.run(20);
-    expect(harness.node(1).failures).toHaveLength(1);
-    expect(harness.node(2).texts()).toEqual([]);
+    expect(harness.n1.failures).toHaveLength(1);
+    expect(harness.n2.texts()).toEqual([]);
   });
 });
 
 describe('timers', () => {
   const set = (timer: string, afterMs: number): ToyEffect => ({ type: 'setTimer', timer, afterMs });
   const fired = (harness: RuntimeHarness): string[] =>
-    harness
-      .node(1)
-      .eventsOfType('timeout')
-      .map(({ timer }) => timer);
+    harness.n1.eventsOfType('timeout').map(({ timer }) => timer);
 
   it('fires a timer once, at its due time', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const setAtMs = harness.scheduler.nowMs;
-    harness.node(1).performEffects([set('t', 30)]);
+    harness.n1.performEffects([set('t', 30)]);
     harness.run(200);
-    expect(harness.node(1).eventsOfType('timeout')).toEqual([
-      { type: 'timeout', timer: 't', now: setAtMs + 30 },
-    ]);
+    expect(harness.n1.eventsOfType('timeout')).toEqual([{ type: 'timeout', timer: 't', now: setAtMs + 30 }]);
   });
 
   it('replaces a timer that is set again', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([set('t', 30)]);
+    harness.n1.performEffects([set('t', 30)]);
     harness.run(20);
-    harness.node(1).performEffects([set('t', 30)]);
+    harness.n1.performEffects([set('t', 30)]);
     harness.run(20);
     expect(fired(harness)).toEqual([]);
     harness.run(10);
@@ -216,22 +198,22 @@ describe('timers', () => {
 
   it('does not fire a cancelled timer', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([set('t', 30), set('u', 30), { type: 'cancelTimer', timer: 't' }]);
+    harness.n1.performEffects([set('t', 30), set('u', 30), { type: 'cancelTimer', timer: 't' }]);
     harness.run(100);
     expect(fired(harness)).toEqual(['u']);
   });
 
   it('fires timers with the same due time in the order they were set', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([set('b', 30), set('a', 30), set('c', 10)]);
+    harness.n1.performEffects([set('b', 30), set('a', 30), set('c', 10)]);
     harness.run(100);
     expect(fired(harness)).toEqual(['c', 'b', 'a']);
   });
 
   it('fires a timer early on request, and only once', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([set('t', 30), set('u', 40)]);
-    const server = harness.node(1).runtime.run(harnessRunId)?.instance('server');
+    harness.n1.performEffects([set('t', 30), set('u', 40)]);
+    const server = harness.n1.server;
     expect(server?.fireTimer('t')).toBe(true);
     expect(fired(harness)).toEqual(['t']);
     expect(server?.fireTimer('t')).toBe(false);
@@ -241,9 +223,9 @@ describe('timers', () => {
 
   it('cancels timers when the run stops', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([set('t', 30)]);
-    harness.node(1).runtime.stopRun('run1');
+    harness.n1.performEffects([set('t', 30)]);
+    harness.n1.runtime.stopRun('run1');
     harness.run(100);
-    expect([fired(harness), harness.node(1).traced('timerFired')]).toEqual([[], []]);
+    expect([fired(harness), harness.n1.traced('timerFired')]).toEqual([[], []]);
   });
 });

@@ -1,47 +1,44 @@
 import { describe, expect, it } from 'vitest';
 import {
-  type HarnessNode,
-  harnessRunId,
   layeredToyProtocol,
+  openSession,
   RuntimeHarness,
+  sendText,
   type ToyEffect,
 } from '../../testing/runtime/index.js';
-import { encodeChatCommand, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
+import { encodeChatCommand, encodeEnvelope, encodeOperation } from '../store/index.js';
 import { maxEventsBeforeStart, maxMessagesAwaitingDiskWrite } from './limits.js';
 
-const openSession = encodeOpenSession('client', 'a client');
 const commit = (index: number, command: Uint8Array | null = null, isTentative = false): ToyEffect => ({
   type: 'commit',
   entries: [{ index, epoch: 1, command }],
   ...(isTentative ? { isTentative } : {}),
 });
-const digest = (node: HarnessNode): string | undefined =>
-  node.runtime.run(harnessRunId)?.instance('server')?.digest;
 
 describe('executing entries', () => {
   it('leaves the committed store unchanged while an entry is executed only tentatively', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
-    const before = digest(node);
+    const node = harness.n1;
+    const before = node.server?.digest;
     node.performEffects([commit(1, openSession, true)]);
-    expect(digest(node)).toBe(before);
+    expect(node.server?.digest).toBe(before);
     node.performEffects([commit(1, openSession)]);
     const [tentative, final] = node.eventsOfType('executed');
     expect(tentative).toMatchObject({ isTentative: true, outcomes: final?.outcomes, digest: final?.digest });
-    expect([final?.isTentative, digest(node)]).toEqual([undefined, final?.digest]);
+    expect([final?.isTentative, node.server?.digest]).toEqual([undefined, final?.digest]);
   });
 
   it('rolls back a tentative entry so that another can replace it', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([commit(1, openSession, true), { type: 'rollback' }, commit(1)]);
-    expect(harness.node(1).eventsOfType('executed')).toHaveLength(2);
-    expect(harness.node(1).failures).toEqual([]);
+    harness.n1.performEffects([commit(1, openSession, true), { type: 'rollback' }, commit(1)]);
+    expect(harness.n1.eventsOfType('executed')).toHaveLength(2);
+    expect(harness.n1.failures).toEqual([]);
   });
 
   it('emits no `executed` event for a commit without entries', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([{ type: 'commit', entries: [] }]);
-    expect([harness.node(1).eventsOfType('executed'), harness.node(1).failures]).toEqual([[], []]);
+    harness.n1.performEffects([{ type: 'commit', entries: [] }]);
+    expect([harness.n1.eventsOfType('executed'), harness.n1.failures]).toEqual([[], []]);
   });
 
   it('records a `delivery` trace event when a broadcast command is committed', () => {
@@ -54,9 +51,9 @@ describe('executing entries', () => {
       firstUnanswered: 1,
       operation,
     });
-    harness.node(1).performEffects([commit(1, openSession), commit(2, envelope)]);
+    harness.n1.performEffects([commit(1, openSession), commit(2, envelope)]);
     harness.run(20);
-    expect(harness.node(1).traced('delivery')).toMatchObject([
+    expect(harness.n1.traced('delivery')).toMatchObject([
       { origin: 'client', sequence: 2, isRecovered: true },
     ]);
   });
@@ -66,14 +63,11 @@ it('answers a query once, as soon as the store has applied its index', () => {
   const harness = new RuntimeHarness({ nodes: 1 }).start();
   const operation = encodeOperation({ op: 'get', path: '/a' });
   const query = (atIndex: number): ToyEffect => ({ type: 'query', query: atIndex, operation, atIndex });
-  harness.node(1).performEffects([query(0), query(1), query(3), query(2)]);
+  harness.n1.performEffects([query(0), query(1), query(3), query(2)]);
   const answered = (): string[] =>
-    harness
-      .node(1)
-      .eventsOfType('queried')
-      .map(({ query: at, index }) => `${at} at ${index}`);
+    harness.n1.eventsOfType('queried').map(({ query: at, index }) => `${at} at ${index}`);
   expect(answered()).toEqual(['0 at 0']);
-  for (const index of [1, 2, 3, 4]) harness.node(1).performEffects([commit(index)]);
+  for (const index of [1, 2, 3, 4]) harness.n1.performEffects([commit(index)]);
   expect(answered()).toEqual(['0 at 0', '1 at 1', '2 at 2', '3 at 3']);
 });
 
@@ -83,20 +77,17 @@ describe('the runner of one protocol process', () => {
     ['a snapshot', { type: 'takeSnapshot', index: 0, meta: null, ops: [] }],
   ])('reports the process as recovered when its disk holds only %s', (_what, effect) => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([effect]);
+    harness.n1.performEffects([effect]);
     harness.run(20);
-    harness.startRun(harness.node(1));
+    harness.startRun(harness.n1);
     harness.run(20);
-    const servers = harness
-      .node(1)
-      .traced('started')
-      .filter(({ instance }) => instance === 'server');
+    const servers = harness.n1.traced('started').filter(({ instance }) => instance === 'server');
     expect(servers.map(({ recovered }) => recovered)).toEqual([false, true]);
   });
 
   it('defers user requests while the cluster is paused', () => {
     const harness = new RuntimeHarness({ nodes: 2 });
-    const node = harness.node(1);
+    const node = harness.n1;
     node.boot();
     harness.startRun(node, { protocol: layeredToyProtocol, instances: ['detector', 'server', 'client'] });
     node.runtime.setTimeScale(1, true);
@@ -117,30 +108,25 @@ describe('the runner of one protocol process', () => {
   ])(
     'fails the node only if too many events arrive before the process starts (%i over the limit)',
     (more, failures) => {
-      const hello: ToyEffect = {
-        type: 'send',
-        to: 'n1',
-        instance: 'client',
-        message: { type: 'say', text: '' },
-      };
+      const hello = { ...sendText('n1', ''), instance: 'client' };
       const start = Array.from({ length: maxEventsBeforeStart + more }, () => hello);
       const harness = new RuntimeHarness({ nodes: 1 });
-      harness.node(1).boot();
-      harness.startRun(harness.node(1), { options: { on: { start } }, instances: ['server', 'client'] });
+      harness.n1.boot();
+      harness.startRun(harness.n1, { options: { on: { start } }, instances: ['server', 'client'] });
       // The server's disk area opens first.
-      while (harness.node(1).steps.length === 0) harness.scheduler.runNext(Number.POSITIVE_INFINITY);
-      expect(harness.node(1).failures).toHaveLength(failures);
+      while (harness.n1.steps.length === 0) harness.scheduler.runNext(Number.POSITIVE_INFINITY);
+      expect(harness.n1.failures).toHaveLength(failures);
     },
   );
 });
 
 it('drops outgoing messages when too many are waiting for a slow disk write', () => {
   const harness = new RuntimeHarness({ nodes: 2, flushMs: 1_000 });
-  const node = harness.node(1);
+  const node = harness.n1;
   node.boot();
   harness.startRun(node);
   harness.run(10);
-  const promise: ToyEffect = { type: 'send', to: 'n2', message: { type: 'say', text: '' }, after: 1 };
+  const promise: ToyEffect = sendText('n2', '', 1);
   const promises = Array.from({ length: maxMessagesAwaitingDiskWrite / 2 + 1 }, () => promise);
   node.performEffects([{ type: 'persist', write: 1, ops: [] }, ...promises]);
   harness.run(20);
@@ -152,10 +138,10 @@ it('drops outgoing messages when too many are waiting for a slow disk write', ()
 it('fails the node on a `sendSnapshot` effect if no snapshot has been taken yet', () => {
   const harness = new RuntimeHarness({ nodes: 1 }).start();
   const message = { type: 'say', text: 's' } as const;
-  harness.node(1).performEffects([
+  harness.n1.performEffects([
     { type: 'sendSnapshot', to: 'n2', message },
     { type: 'indicate', output: 'more' },
   ]);
-  expect(harness.node(1).failures).toEqual([expect.stringContaining('only after one was taken')]);
-  expect(harness.node(1).indications).toEqual([]);
+  expect(harness.n1.failures).toEqual([expect.stringContaining('only after one was taken')]);
+  expect(harness.n1.indications).toEqual([]);
 });

@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type HarnessNode,
-  harnessRunId,
-  layeredToyProtocol,
-  RuntimeHarness,
-} from '../../testing/runtime/index.js';
+import { type HarnessNode, layeredToyProtocol, RuntimeHarness } from '../../testing/runtime/index.js';
 import { getProcessNamesForNode } from '../core/index.js';
 
 const names = getProcessNamesForNode(layeredToyProtocol, true);
@@ -18,7 +13,7 @@ function stackedNode(
   instances: readonly string[] = names,
 ): { harness: RuntimeHarness; node: HarnessNode } {
   const harness = new RuntimeHarness({ nodes });
-  const node = harness.node(1);
+  const node = harness.n1;
   node.boot();
   harness.startRun(node, { protocol: layeredToyProtocol, instances });
   harness.run(20);
@@ -47,11 +42,9 @@ describe('a protocol that consists of several processes', () => {
     const { server } = layeredToyProtocol.instances;
     const protocol = { ...layeredToyProtocol, instances: { server } };
     const harness = new RuntimeHarness({ nodes: 1 });
-    harness.node(1).boot();
-    expect(() => harness.startRun(harness.node(1), { protocol })).toThrow('has the instance detector');
-    expect(() => harness.startRun(harness.node(1), { instances: ['oracle'] })).toThrow(
-      'has an instance oracle',
-    );
+    harness.n1.boot();
+    expect(() => harness.startRun(harness.n1, { protocol })).toThrow('has the instance detector');
+    expect(() => harness.startRun(harness.n1, { instances: ['oracle'] })).toThrow('has an instance oracle');
   });
 
   it('a message that is invalid for its target process is reported as the sender’s protocol violation', () => {
@@ -123,11 +116,11 @@ it('a message to a local process that has not started yet is delivered once that
     message: { type: 'say', text: 'hello' },
   } as const;
   const harness = new RuntimeHarness({ nodes: 1, toy: { on: { start: [hello] } } });
-  const node = harness.node(1);
+  const node = harness.n1;
   node.boot();
   harness.startRun(node, { instances: ['client', 'server'] });
   harness.run(20);
-  expect(node.runtime.run(harnessRunId)?.instance('server')?.running).toBe(true);
+  expect(node.server?.running).toBe(true);
   expect(node.texts()).toEqual(['hello', 'hello']);
   expect(node.eventsOfType('deliver')).toHaveLength(2);
 });

@@ -1,5 +1,12 @@
-import type { RunServices } from './run-services.js';
-import { byzantineFaultsTolerated, type InstanceName, type NodeId, nextUint32, type RandomState, seedRandom, serverInstanceName } from '../core/index.js';
+import {
+  byzantineFaultsTolerated,
+  type InstanceName,
+  type NodeId,
+  nextUint32,
+  type RandomState,
+  seedRandom,
+  serverInstanceName,
+} from '../core/index.js';
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
 import type { ChatValueCounts } from '../store/index.js';
 import { maxChatValueCounts, maxCommandTextLength } from '../trace/index.js';
@@ -19,6 +26,7 @@ import { OutboundPipeline } from './messages/outbound.js';
 import { MessageSigner } from './messages/signing.js';
 import { Transmitter } from './messages/transmitter.js';
 import { RunTracer } from './record/run-tracer.js';
+import type { RunServices } from './run-services.js';
 import { getProcessDefinition, parseFrameMessage, type RunSpec } from './run-spec.js';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { ClockFaults } from './time/clock-faults.js';
@@ -98,7 +106,10 @@ export class Run {
       instance: (name) => this.instancesByName.get(name),
       onArrive: (name, from, snapshot) => this.inbound.receiveSnapshot(name, from, snapshot),
     });
-    this.equivocationDetector = new EquivocationDetector({ ...shared, colluders: () => this.outbound.colluders });
+    this.equivocationDetector = new EquivocationDetector({
+      ...shared,
+      colluders: () => this.outbound.colluders,
+    });
     this.breakpoints = this.createBreakpoints();
     this.requests = new UserRequests(this.instancesByName, protocol.voters.canChange);
     for (const name of spec.instances) this.add(name);
@@ -181,8 +192,6 @@ export class Run {
   faultCounts(): { readonly [fault: string]: number } {
     return this.links.counts();
   }
-
-  
 
   /** Returns the ids of the queued messages that the `step` method can deliver or drop next. */
   waitingMessages(): readonly string[] {

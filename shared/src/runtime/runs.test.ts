@@ -1,12 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import {
+  commitCommands,
+  commitNoOps,
+  encodePut,
+  encodeSnapshotChunk,
   encodeTestMessageFrame,
   harnessRunId,
+  openSession,
   RuntimeHarness,
-  type ToyEffect,
+  sendText,
 } from '../../testing/runtime/index.js';
-import { decodeResult, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
-import { encodeFrame, maxFrameBytes } from '../wire/index.js';
+import { decodeResult, encodeOperation } from '../store/index.js';
+import { maxFrameBytes } from '../wire/index.js';
 import { maxPendingRequests } from './limits.js';
 
 const say = (text: string): unknown => ({ type: 'say', text });
@@ -15,7 +20,7 @@ const get = (path: string): Uint8Array => encodeOperation({ op: 'get', path });
 describe('starting a run', () => {
   it('calls the `ready` callback only after the disk is open and all processes have started', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
-    const node = harness.node(1);
+    const node = harness.n1;
     node.boot();
     let isReady = false;
     harness.startRun(node, {}, () => {
@@ -35,14 +40,12 @@ describe('starting a run', () => {
       { kind: 'append', index: 1, value: 'one' },
       { kind: 'append', index: 2, value: 'two' },
     ] as const;
-    harness.node(1).performEffects([{ type: 'persist', write: 1, ops }]);
+    harness.n1.performEffects([{ type: 'persist', write: 1, ops }]);
     harness.run(20);
-    harness.node(1).crash();
-    harness.node(1).steps = [];
-    harness.node(1).boot();
-    harness.startRun(harness.node(1));
+    harness.n1.steps = [];
+    harness.n1.restart();
     harness.run(20);
-    expect(harness.node(1).eventsOfType('start')[0]?.disk).toEqual({
+    expect(harness.n1.eventsOfType('start')[0]?.disk).toEqual({
       values: { term: { epoch: 3 } },
       log: [
         { index: 1, value: 'one' },
@@ -50,33 +53,26 @@ describe('starting a run', () => {
       ],
       snapshot: null,
     });
-    expect(
-      harness
-        .node(1)
-        .eventsOfType('peerUp')
-        .map(({ peer }) => peer),
-    ).toEqual(['n2']);
-    expect(harness.node(1).steps[0]?.event.type).toBe('start');
+    expect(harness.n1.eventsOfType('peerUp').map(({ peer }) => peer)).toEqual(['n2']);
+    expect(harness.n1.steps[0]?.event.type).toBe('start');
   });
 
   it('restores the store from the snapshot on disk and immediately traces the store’s hash', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     node.performEffects([
-      { type: 'commit', entries: [{ index: 1, epoch: 1, command: encodeOpenSession('client', 'a client') }] },
+      commitCommands([openSession]),
       { type: 'takeSnapshot', index: 1, meta: { epoch: 1 }, ops: [] },
     ]);
     harness.run(20);
     expect(node.eventsOfType('snapshotTaken')).toHaveLength(1);
-    const digest = node.runtime.run(harnessRunId)?.instance('server')?.digest;
-    node.crash();
+    const digest = node.server?.digest;
     node.trace = [];
-    node.boot();
-    harness.startRun(node);
+    node.restart();
     harness.run(20);
     expect(node.traced('applied')).toMatchObject([{ first: 1, last: 1, digest }]);
     expect(node.eventsOfType('start')[1]?.disk.snapshot).toEqual({ index: 1, meta: { epoch: 1 } });
-    expect(node.runtime.run(harnessRunId)?.instance('server')?.digest).toBe(digest);
+    expect(node.server?.digest).toBe(digest);
     node.performEffects([{ type: 'query', query: 1, operation: get('/a'), atIndex: 1 }]);
     expect(node.eventsOfType('queried')).toHaveLength(1);
   });
@@ -85,128 +81,94 @@ describe('starting a run', () => {
 describe('several protocol processes on one node', () => {
   it('exchange messages without the network', () => {
     const harness = new RuntimeHarness({ nodes: 1, passes: () => false }).start();
-    const hello: ToyEffect = {
-      type: 'send',
-      to: 'n1',
-      instance: 'client',
-      message: { type: 'say', text: 'hello' },
-    };
-    harness.node(1).performEffects([hello]);
-    expect(harness.node(1).eventsOfType('deliver', 'client')).toMatchObject([
+    const hello = { ...sendText('n1', 'hello'), instance: 'client' };
+    harness.n1.performEffects([hello]);
+    expect(harness.n1.eventsOfType('deliver', 'client')).toMatchObject([
       { from: 'n1', message: { text: 'hello' } },
     ]);
   });
 
   it('have separate disk storage', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness
-      .node(1)
-      .performEffects([{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 'server' }] }]);
-    harness
-      .node(1)
-      .performEffects(
-        [{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 'client' }] }],
-        'client',
-      );
+    harness.n1.performEffects([
+      { type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 'server' }] },
+    ]);
+    harness.n1.performEffects(
+      [{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 'client' }] }],
+      'client',
+    );
     harness.run(20);
-    harness.node(1).crash();
-    harness.node(1).steps = [];
-    harness.node(1).boot();
-    harness.startRun(harness.node(1));
+    harness.n1.steps = [];
+    harness.n1.restart();
     harness.run(20);
-    expect(harness.node(1).eventsOfType('start')[0]?.disk.values).toEqual({ k: 'server' });
-    expect(harness.node(1).eventsOfType('start', 'client')[0]?.disk.values).toEqual({ k: 'client' });
+    expect(harness.n1.eventsOfType('start')[0]?.disk.values).toEqual({ k: 'server' });
+    expect(harness.n1.eventsOfType('start', 'client')[0]?.disk.values).toEqual({ k: 'client' });
   });
 });
 
 describe('messages without a recipient', () => {
   it('drops frames of unknown and stopped runs', () => {
     const harness = new RuntimeHarness({ nodes: 2, transitMs: 20 }).start();
-    harness.node(2).sendText(harness.node(1), 'of the old run');
-    harness.node(1).runtime.stopRun(harnessRunId);
-    harness.startRun(harness.node(1), { run: 'run2' });
+    harness.n2.sendText(harness.n1, 'of the old run');
+    harness.n1.runtime.stopRun(harnessRunId);
+    harness.startRun(harness.n1, { run: 'run2' });
     harness.run(15);
-    harness.node(1).injectMessage('n2', say('of no run'), 'server', 'run3');
-    harness.node(1).injectMessage('n2', say('of the new run'), 'server', 'run2');
+    harness.n1.injectMessage('n2', say('of no run'), 'server', 'run3');
+    harness.n1.injectMessage('n2', say('of the new run'), 'server', 'run2');
     harness.run(50);
-    expect(harness.node(1).texts()).toEqual(['of the new run']);
-    expect(harness.node(1).violations).toEqual([]);
-    expect(
-      harness
-        .node(1)
-        .traced('lost')
-        .map(({ reason, run }) => `${run} ${reason}`),
-    ).toEqual(['run3 stale-run', 'run1 stale-run']);
+    expect(harness.n1.texts()).toEqual(['of the new run']);
+    expect(harness.n1.violations).toEqual([]);
+    expect(harness.n1.traced('lost').map(({ reason, run }) => `${run} ${reason}`)).toEqual([
+      'run3 stale-run',
+      'run1 stale-run',
+    ]);
   });
 
   it('drops a message for a process that is not running', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.node(1).injectMessage('n2', say('x'), 'detector');
+    harness.n1.injectMessage('n2', say('x'), 'detector');
     harness.run(20);
-    expect(harness.node(1).traced('lost')).toMatchObject([{ reason: 'no-instance', from: 'n2' }]);
-    expect(harness.node(1).violations).toEqual([]);
+    expect(harness.n1.traced('lost')).toMatchObject([{ reason: 'no-instance', from: 'n2' }]);
+    expect(harness.n1.violations).toEqual([]);
   });
 
   it('does not send messages that were waiting for a disk write once the run has stopped', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 50 }).start();
-    harness.node(1).performEffects([
-      { type: 'persist', write: 1, ops: [] },
-      { type: 'send', to: 'n2', message: { type: 'say', text: 'promise' }, after: 1 },
-    ]);
-    harness.node(1).runtime.stopRun(harnessRunId);
+    harness.n1.performEffects([{ type: 'persist', write: 1, ops: [] }, sendText('n2', 'promise', 1)]);
+    harness.n1.runtime.stopRun(harnessRunId);
     harness.run(200);
-    expect(harness.node(2).texts()).toEqual([]);
+    expect(harness.n2.texts()).toEqual([]);
   });
 });
 
 describe('invalid frames', () => {
   const wrongVersion = encodeTestMessageFrame(say('x'));
   wrongVersion[0] = 99;
-  const chunk = {
-    kind: 'snapshotChunk',
-    run: harnessRunId,
-    to: 'server',
-    transfer: 1,
-    offset: 0,
-    total: 1,
-  } as const;
+
   it.each([
     ['is malformed', Uint8Array.of(1, 255, 255)],
     ['is empty', new Uint8Array()],
     ['has another version', wrongVersion],
     ['is oversized', new Uint8Array(maxFrameBytes + 1).fill(1)],
     ['is not a message of the protocol', encodeTestMessageFrame({ type: 'nonsense' })],
-    [
-      'has an invalid snapshot announcement',
-      encodeFrame({ ...chunk, data: Uint8Array.of(1), announcement: 'nonsense' }),
-    ],
+    ['has an invalid snapshot announcement', encodeSnapshotChunk({ announcement: 'nonsense' })],
   ])('reports a frame that %s as a violation by its sender and keeps running', (_why, frame) => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.node(1).receive('n2', frame);
-    harness.node(2).sendText(harness.node(1), 'good');
+    harness.n1.receive('n2', frame);
+    harness.n2.sendText(harness.n1, 'good');
     harness.run(20);
-    expect(harness.node(1).violations).toEqual([expect.stringMatching(/^n2: ./)]);
-    expect(harness.node(1).failures).toEqual([]);
-    expect(harness.node(1).texts()).toEqual(['good']);
+    expect(harness.n1.violations).toEqual([expect.stringMatching(/^n2: ./)]);
+    expect(harness.n1.failures).toEqual([]);
+    expect(harness.n1.texts()).toEqual(['good']);
   });
 });
 
 describe('user requests', () => {
-  const openSession = encodeOpenSession('client', 'a client');
-  const put = (session: number): Uint8Array =>
-    encodeEnvelope({
-      client: 'client',
-      session,
-      sequence: 1,
-      firstUnanswered: 1,
-      operation: encodeOperation({ op: 'put', path: '/a', value: 5 }),
-    });
-
   it('a write is applied to the store, answered once and visible to a later read', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const opened = harness.node(1).request('propose', openSession);
-    const written = harness.node(1).request('propose', put(1));
-    const read = harness.node(1).request('read', get('/a'));
+    const opened = harness.n1.request('propose', openSession);
+    const written = harness.n1.request('propose', encodePut('/a', 5));
+    const read = harness.n1.request('read', get('/a'));
     harness.run(50);
     expect([opened.length, written.length]).toEqual([1, 1]);
     expect(read.map((answer) => (answer.ok ? decodeResult(answer.result) : answer))).toMatchObject([
@@ -222,12 +184,12 @@ describe('user requests', () => {
       ],
     } as const;
     const harness = new RuntimeHarness({ nodes: 1, toy: { on } }).start();
-    expect(harness.node(1).request('propose', openSession)).toEqual([{ ok: false, error: 'timeout' }]);
+    expect(harness.n1.request('propose', openSession)).toEqual([{ ok: false, error: 'timeout' }]);
   });
 
   it('defers a request until the disk is open', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     harness.startRun(node, {});
     const opened = node.request('propose', openSession);
     expect(opened).toEqual([]);
@@ -269,34 +231,27 @@ describe('user requests', () => {
 });
 
 describe('the store', () => {
-  const commit = (...indexes: number[]): ToyEffect => ({
-    type: 'commit',
-    entries: indexes.map((index) => ({ index, epoch: 1, command: null })),
-  });
-
   it('responds to a `commit` effect with one result per entry and the store’s hash after the last entry', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    for (const node of harness.nodes) node.performEffects([commit(1, 2), commit(3)]);
-    const [first, second] = harness.node(1).eventsOfType('executed');
+    for (const node of harness.nodes) node.performEffects([commitNoOps(1, 2), commitNoOps(3)]);
+    const [first, second] = harness.n1.eventsOfType('executed');
     expect(first?.outcomes.map(({ index }) => index)).toEqual([1, 2]);
     expect(second?.outcomes.map(({ index }) => index)).toEqual([3]);
     expect(first?.digest).not.toBe(second?.digest);
-    expect(harness.node(2).eventsOfType('executed')[1]?.digest).toBe(second?.digest);
+    expect(harness.n2.eventsOfType('executed')[1]?.digest).toBe(second?.digest);
   });
 
   it('answers a query only after it has applied the log index that the query specifies', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness
-      .node(1)
-      .performEffects([{ type: 'query', query: 1, operation: get('/a'), atIndex: 2 }, commit(1)]);
-    expect(harness.node(1).eventsOfType('queried')).toEqual([]);
-    harness.node(1).performEffects([commit(2)]);
-    expect(harness.node(1).eventsOfType('queried')).toMatchObject([{ query: 1, index: 2 }]);
+    harness.n1.performEffects([
+      { type: 'query', query: 1, operation: get('/a'), atIndex: 2 },
+      commitNoOps(1),
+    ]);
+    expect(harness.n1.eventsOfType('queried')).toEqual([]);
+    harness.n1.performEffects([commitNoOps(2)]);
+    expect(harness.n1.eventsOfType('queried')).toMatchObject([{ query: 1, index: 2 }]);
     expect(
-      harness
-        .node(1)
-        .steps.filter(({ event }) => event.type !== 'deliver')
-        .map(({ event }) => event.type),
+      harness.n1.steps.filter(({ event }) => event.type !== 'deliver').map(({ event }) => event.type),
     ).toEqual([...['start', 'start', 'executed', 'executed', 'queried']]);
   });
 });

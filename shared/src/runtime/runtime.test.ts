@@ -3,6 +3,7 @@ import {
   type HarnessNode,
   harnessRunId,
   RuntimeHarness,
+  sendText,
   type ToyEffect,
   toyProtocol,
   withPatchedProtocolRole,
@@ -12,26 +13,25 @@ import { parseFault } from '../faults/index.js';
 import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
 import { encodeFrame } from '../wire/index.js';
 
-const send = (to: string, text: string): ToyEffect => ({ type: 'send', to, message: { type: 'say', text } });
 const note: ToyEffect = { type: 'note', code: 'a-note', data: {} };
 const started = (node: HarnessNode, instance: string): number => node.eventsOfType('start', instance).length;
 
 describe('a closed runtime', () => {
   it('starts no runs, ignores frames and can be closed twice', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const { runtime } = harness.node(1);
+    const { runtime } = harness.n1;
     runtime.close();
     runtime.close();
-    harness.startRun(harness.node(1), { run: 'run2' });
+    harness.startRun(harness.n1, { run: 'run2' });
     expect(runtime.run('run2')).toBeUndefined();
     runtime.receive('n2', new Uint8Array());
-    expect(harness.node(1).violations).toEqual([]);
+    expect(harness.n1.violations).toEqual([]);
   });
 
   it('fails a request with a `stopped` error, even when the request is retried from its callback', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const { runtime } = harness.node(1);
-    harness.startRun(harness.node(1), { instances: ['client'] });
+    const { runtime } = harness.n1;
+    harness.startRun(harness.n1, { instances: ['client'] });
     harness.run(10);
     const answers: unknown[] = [];
     const ask = (): void => {
@@ -49,18 +49,18 @@ describe('a closed runtime', () => {
 describe('managing protocol runs', () => {
   it('ignores calls for an unknown run', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const { runtime } = harness.node(1);
+    const { runtime } = harness.n1;
     runtime.stopRun('none');
     runtime.extendRun('none', ['server']);
     runtime.setFaults('none', []);
     runtime.setByzantine('none', null);
     runtime.setBreakpoints('none', []);
-    expect([harness.node(1).failures, runtime.run('none')]).toEqual([[], undefined]);
+    expect([harness.n1.failures, runtime.run('none')]).toEqual([[], undefined]);
   });
 
   it('adds processes to a run in progress without restarting the existing ones', () => {
     const harness = new RuntimeHarness({ nodes: 3 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     harness.startRun(node, { run: 'run2', instances: ['client'] });
     harness.run(10);
     node.steps = [];
@@ -75,7 +75,7 @@ describe('managing protocol runs', () => {
 
   it('calls the `ready` callback once, after the last process has started', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
-    const node = harness.node(1);
+    const node = harness.n1;
     node.boot();
     const startedBy: unknown[] = [];
     harness.startRun(node, {}, () => startedBy.push([started(node, 'server'), started(node, 'client')]));
@@ -85,7 +85,7 @@ describe('managing protocol runs', () => {
 
   it('rejects user requests if the node runs no process that can handle them', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
-    const node = harness.node(1);
+    const node = harness.n1;
     node.boot();
     harness.startRun(node, { instances: [] });
     expect(node.request('read', new Uint8Array())).toEqual([{ ok: false, error: 'stopped' }]);
@@ -100,11 +100,11 @@ describe('managing protocol runs', () => {
   it("passes an administrator's request to the client if the protocol supports changing voters", () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const protocol = { ...toyProtocol, voters: { ...toyProtocol.voters, canChange: true } };
-    harness.startRun(harness.node(1), { protocol });
+    harness.startRun(harness.n1, { protocol });
     harness.run(10);
     const action = { kind: 'transferLeadership', to: 'n2' } as const;
-    harness.node(1).runtime.control(harnessRunId, action, () => undefined);
-    expect(harness.node(1).eventsOfType('control', 'client')).toMatchObject([{ action }]);
+    harness.n1.runtime.control(harnessRunId, action, () => undefined);
+    expect(harness.n1.eventsOfType('control', 'client')).toMatchObject([{ action }]);
   });
 });
 
@@ -114,20 +114,20 @@ describe('fatal node failures', () => {
       nodes: 1,
       runtime: {
         onIndicate: () => {
-          harness.node(1).runtime.stopRun(harnessRunId);
+          harness.n1.runtime.stopRun(harnessRunId);
           throw new Error('the page has failed');
         },
       },
     }).start();
-    harness.node(1).performEffects([{ type: 'indicate', output: 'x' }]);
-    expect(harness.node(1).failures).toEqual([expect.stringContaining('the page has failed')]);
-    expect(harness.node(1).traced('crashed')).toMatchObject([{ run: '' }]);
+    harness.n1.performEffects([{ type: 'indicate', output: 'x' }]);
+    expect(harness.n1.failures).toEqual([expect.stringContaining('the page has failed')]);
+    expect(harness.n1.traced('crashed')).toMatchObject([{ run: '' }]);
   });
 
   it('the runtime dispatches no further events after a process fails on a `clockJumped` event', () => {
     const broken: ToyEffect = { type: 'takeSnapshot', index: 9, meta: null, ops: [] };
     const harness = new RuntimeHarness({ nodes: 1, toy: { on: { clockJumped: [broken] } } }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     harness.startRun(node, { run: 'run2' });
     harness.sleep(5_000);
     node.steps = [];
@@ -140,7 +140,7 @@ describe('fatal node failures', () => {
   it('a process whose disk was still opening when the node failed is never started', () => {
     const broken: ToyEffect = { type: 'takeSnapshot', index: 9, meta: null, ops: [] };
     const harness = new RuntimeHarness({ nodes: 1, toy: { on: { clockJumped: [broken] } } }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     node.steps = [];
     harness.startRun(node, { run: 'run2' });
     harness.sleep(5_000);
@@ -150,7 +150,7 @@ describe('fatal node failures', () => {
 
   it('the node fails when the disk cannot be opened or cannot write a snapshot', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    const [opening, writing] = [harness.node(1), harness.node(2)];
+    const [opening, writing] = [harness.n1, harness.n2];
     for (const { disk } of harness.nodes) disk.failNext();
     opening.disk.open('elsewhere', () => undefined);
     opening.disk.write('elsewhere', [{ kind: 'compactTo', index: 1 }], () => undefined);
@@ -170,11 +170,11 @@ describe('fatal node failures', () => {
     ['snapshot', { type: 'takeSnapshot', index: 0, meta: null, ops: [] }],
   ])('ignores the failure of a %s that a stopped run had started', (_what, effect) => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).disk.failNext();
-    harness.node(1).performEffects([effect]);
-    harness.node(1).runtime.stopRun(harnessRunId);
+    harness.n1.disk.failNext();
+    harness.n1.performEffects([effect]);
+    harness.n1.runtime.stopRun(harnessRunId);
     harness.run(50);
-    expect(harness.node(1).failures).toEqual([]);
+    expect(harness.n1.failures).toEqual([]);
   });
 
   it('the node fails at the next trace flush if the process’s `observe` method throws', () => {
@@ -183,12 +183,12 @@ describe('fatal node failures', () => {
       observe,
     }));
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.startRun(harness.node(1), { protocol });
+    harness.startRun(harness.n1, { protocol });
     harness.run(20);
-    harness.node(1).injectMessage('n2', { type: 'say', text: 'be unshowable' });
-    expect(harness.node(1).failures).toEqual([]);
+    harness.n1.injectMessage('n2', { type: 'say', text: 'be unshowable' });
+    expect(harness.n1.failures).toEqual([]);
     harness.run(20);
-    expect(harness.node(1).failures).toEqual([expect.stringContaining('its state could not be observed')]);
+    expect(harness.n1.failures).toEqual([expect.stringContaining('its state could not be observed')]);
   });
 });
 
@@ -197,7 +197,7 @@ describe('tracing', () => {
   function batching(protocol: AnyProtocol = toyProtocol) {
     const batches: (readonly TraceEvent[])[] = [];
     const harness = new RuntimeHarness({ nodes: 2, runtime: { onTrace: (batch) => batches.push(batch) } });
-    const node = harness.node(1);
+    const node = harness.n1;
     node.boot();
     harness.startRun(node, { protocol });
     harness.run(50);
@@ -252,10 +252,8 @@ describe('tracing', () => {
   it('traces link changes, and messages that are lost to an injected fault or a missing link', () => {
     const { harness, node, traced } = batching();
     node.runtime.peerDown('n2');
-    node.runtime.setFaults(harnessRunId, [
-      { id: 'f', fault: parseFault({ kind: 'drop', from: 'n1', to: 'n2' }) },
-    ]);
-    node.performEffects([send('n2', 'dropped'), send('n9', 'no such node')]);
+    node.setFaults({ kind: 'drop', from: 'n1', to: 'n2' });
+    node.performEffects([sendText('n2', 'dropped'), sendText('n9', 'no such node')]);
     harness.run(20);
     expect(traced('peer')).toMatchObject(
       ['server', 'client'].map((instance) => ({ instance, peer: 'n2', up: false })),

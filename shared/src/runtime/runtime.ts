@@ -1,4 +1,3 @@
-import type { RuntimeOptions } from './options.js';
 import type { AdminAction, InstanceName, NodeId, RequestId, RunId } from '../core/index.js';
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
 import { type TraceEventBody, type TraceLimits, TraceRecorder } from '../trace/index.js';
@@ -7,6 +6,7 @@ import type { BreakpointHit, BreakpointWithId } from './breakpoints/breakpoint.j
 import type { RuntimeContext } from './context.js';
 import type { Instance } from './instance.js';
 import { formatMessageId } from './messages/message-id.js';
+import type { RuntimeOptions } from './options.js';
 import type { InputRecording } from './record/input-recording.js';
 import type { Run } from './run.js';
 import type { RunSpec } from './run-spec.js';

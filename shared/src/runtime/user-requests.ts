@@ -1,4 +1,11 @@
-import { type RequestError, type RequestId, type AdminAction, type InstanceName, clientInstanceName, serverInstanceName } from '../core/index.js';
+import {
+  type AdminAction,
+  clientInstanceName,
+  type InstanceName,
+  type RequestError,
+  type RequestId,
+  serverInstanceName,
+} from '../core/index.js';
 import type { Instance } from './instance.js';
 import { maxPendingRequests } from './limits.js';
 
@@ -34,7 +41,10 @@ export class UserRequests {
   }
 
   /** Assigns an id to a request and dispatches it to the client process, or to the server if there is none. */
-  private submit(done: RequestCallback, dispatch: (target: Instance, request: RequestId) => void): RequestId | null {
+  private submit(
+    done: RequestCallback,
+    dispatch: (target: Instance, request: RequestId) => void,
+  ): RequestId | null {
     const target = this.instances.get(clientInstanceName) ?? this.instances.get(serverInstanceName);
     if (target === undefined || this.closed) return refuse(done, 'stopped');
     if (this.pending.size >= maxPendingRequests) return refuse(done, 'busy');

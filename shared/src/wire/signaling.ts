@@ -265,8 +265,6 @@ export const MemberLeftSchema = fields({
   reason: v.picklist(['left', 'disconnected']),
 });
 
-
-
 /** The response to `GET /config.json`, which a page reads before it connects to the server. */
 export const ServerConfigSchema = v.object({
   /** The server's `signalingVersion`. */

@@ -1,3 +1,4 @@
+export * from './builders.js';
 export * from './runtime-harness.js';
 export * from './small-group.js';
 export * from './toy-protocol.js';

@@ -1,4 +1,5 @@
 import type { ClientNotification, Effect, NodeId, ProcessEvent } from '../../src/core/index.js';
+import { type FaultInput, parseFault } from '../../src/faults/index.js';
 import type {
   Clock,
   Crypto,
@@ -8,12 +9,13 @@ import type {
   Runtime,
   RuntimeOptions,
 } from '../../src/runtime/index.js';
+import type { Instance } from '../../src/runtime/instance.js';
 import type { VirtualNode } from '../../src/simulator/cluster/node.js';
 import { VirtualCluster } from '../../src/simulator/cluster/virtual-cluster.js';
 import type { MemoryDisk } from '../../src/simulator/disk/memory-disk.js';
 import type { Scheduler } from '../../src/simulator/scheduler.js';
 import type { TraceEvent } from '../../src/trace/index.js';
-import { encodeFrame } from '../../src/wire/index.js';
+import { createFakeCrypto, encodeTestMessageFrame, harnessRunId, sendText } from './builders.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProtocol } from './toy-protocol.js';
 
 export type RecordedStep = {
@@ -33,23 +35,6 @@ export type HarnessOptions = {
   /** Called for each frame. Returning false drops it. */
   readonly passes?: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
 };
-
-/**
- * Synchronous test crypto whose signature is the signer's name and the signed bytes, so that any change is
- * detected.
- */
-export function createFakeCrypto(self: NodeId): Crypto {
-  const signatureOf = (signer: NodeId, bytes: Uint8Array): string => `${signer}:${bytes.join()}`;
-  const encode = (text: string): Uint8Array => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
-  const decode = (bytes: Uint8Array): string =>
-    Array.from(bytes, (code) => String.fromCharCode(code)).join('');
-  return {
-    sign: (bytes, done) => done(encode(signatureOf(self, bytes))),
-    verify: (signer, bytes, signature, done) => done(decode(signature) === signatureOf(signer, bytes)),
-  };
-}
-
-export const harnessRunId = 'run1';
 
 /**
  * One node of a `RuntimeHarness`. Its disk survives crashes, and it records every step, trace event and
@@ -84,6 +69,11 @@ export class HarnessNode {
 
   get disk(): MemoryDisk {
     return this.node.disk;
+  }
+
+  /** The running server process, or undefined if there is none. */
+  get server(): Instance | undefined {
+    return this.runtime.run(harnessRunId)?.instance('server');
   }
 
   get isUp(): boolean {
@@ -141,6 +131,19 @@ export class HarnessNode {
     this.node.crash(survivingWrites);
   }
 
+  /** Crashes the node and starts the run again. The node's disk opens once time advances. */
+  restart(spec: Partial<RunSpec> = {}): void {
+    this.crash();
+    this.boot();
+    this.harness.startRun(this, spec);
+  }
+
+  /** Replaces the faults that this node applies. Their ids are f1, f2 and so on. */
+  setFaults(...faults: readonly FaultInput[]): void {
+    const entries = faults.map((fault, i) => ({ id: `f${i + 1}`, fault: parseFault(fault) }));
+    this.runtime.setFaults(harnessRunId, entries);
+  }
+
   receive(from: NodeId, frame: Uint8Array): void {
     this.node.receive(from, frame);
   }
@@ -159,7 +162,7 @@ export class HarnessNode {
 
   /** Sends a text from this node's server to another node's server. */
   sendText(to: HarnessNode, text: string): void {
-    this.performEffects([{ type: 'send', to: to.id, message: { type: 'say', text } }]);
+    this.performEffects([sendText(to.id, text)]);
   }
 
   request(kind: 'propose' | 'read', operation: Uint8Array): RequestResult[] {
@@ -192,25 +195,6 @@ export class HarnessNode {
   traced<Type extends TraceEvent['type']>(type: Type): Extract<TraceEvent, { type: Type }>[] {
     return this.trace.filter((event) => event.type === type) as Extract<TraceEvent, { type: Type }>[];
   }
-}
-
-/** Encodes a message frame for a test to inject. `message` is the number in its id. */
-export function encodeTestMessageFrame(
-  body: unknown,
-  to = 'server',
-  run = harnessRunId,
-  message = 1,
-): Uint8Array {
-  return encodeFrame({
-    kind: 'message',
-    run,
-    from: to,
-    to,
-    message,
-    incarnation: 1,
-    clock: 0,
-    body,
-  });
 }
 
 /**
@@ -247,19 +231,31 @@ export class RuntimeHarness {
     this.nodes = this.cluster.nodes.map((node) => new HarnessNode(node, this));
   }
 
+  get n1(): HarnessNode {
+    return this.node(1);
+  }
+
+  get n2(): HarnessNode {
+    return this.node(2);
+  }
+
+  get n3(): HarnessNode {
+    return this.node(3);
+  }
+
   node(number: number): HarnessNode {
     const node = this.nodes[number - 1];
     if (node === undefined) throw new RangeError(`there is no node ${number}`);
     return node;
   }
 
-  /** Boots every node, starts the run on each, and waits until all have opened their disks. */
-  start(spec: Partial<RunSpec> = {}): this {
+  /** Boots every node, starts the run on each, and advances time so that all open their disks. */
+  start(spec: Partial<RunSpec> = {}, forMs = 100): this {
     for (const node of this.nodes) {
       node.boot();
       this.startRun(node, spec);
     }
-    this.run(100);
+    this.run(forMs);
     return this;
   }
 
@@ -270,6 +266,15 @@ export class RuntimeHarness {
       { run: harnessRunId, protocol: toyProtocol, voters, options, instances, ...spec },
       ready,
     );
+  }
+
+  /** Replaces the faults of every node. */
+  setFaults(...faults: readonly FaultInput[]): void {
+    for (const node of this.nodes) node.setFaults(...faults);
+  }
+
+  setTimeScale(timeScale: number, paused = false): void {
+    for (const { runtime } of this.nodes) runtime.setTimeScale(timeScale, paused);
   }
 
   /** Advances virtual time. */

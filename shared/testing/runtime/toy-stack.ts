@@ -1,4 +1,12 @@
-import { type AnyProtocol, type NodeId, type Observation, type Process, toLowerLayerOutputEvent, toSuspicionEvent, emptyLogObservation } from '../../src/core/index.js';
+import {
+  type AnyProtocol,
+  emptyLogObservation,
+  type NodeId,
+  type Observation,
+  type Process,
+  toLowerLayerOutputEvent,
+  toSuspicionEvent,
+} from '../../src/core/index.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProcess, toyProtocol } from './toy-protocol.js';
 
 type DetectorState = { readonly others: readonly NodeId[] };

@@ -3,6 +3,7 @@ import { onCheckpoint, onSnapshotTaken } from './checkpoints.js';
 import { executeCommittedBatches, executeTentatively, onExecuted, takeCheckpointIfDue } from './execution.js';
 import { onSnapshotInstalled, onSnapshotRejected, onStateTransfer } from './extensions/install.js';
 import { onReadOnlyRequest, onStoreQueryResult } from './extensions/reads.js';
+import { recoverFromDisk } from './extensions/recovery.js';
 import {
   createStatusMessage,
   onStatus,
@@ -28,7 +29,6 @@ import {
 } from './normal-case.js';
 import { getLeadershipStatus, summarizePbftState } from './observe.js';
 import type { PbftOptions } from './options.js';
-import { recoverFromDisk } from './extensions/recovery.js';
 import { onRequest } from './requests.js';
 import { getSortedSlots } from './slots.js';
 import { createState, type PbftState } from './state.js';

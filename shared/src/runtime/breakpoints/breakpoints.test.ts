@@ -1,6 +1,12 @@
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import { harnessRunId, RuntimeHarness, toyProtocol } from '../../../testing/runtime/index.js';
+import {
+  commitNoOps,
+  harnessRunId,
+  RuntimeHarness,
+  sendText,
+  toyProtocol,
+} from '../../../testing/runtime/index.js';
 import { Checkpoint } from '../../simulator/index.js';
 import { maxHeldMessages } from '../limits.js';
 import { type Breakpoint, type BreakpointEvent, type BreakpointHit, breakpointSchema } from './breakpoint.js';
@@ -8,19 +14,18 @@ import { type Breakpoint, type BreakpointEvent, type BreakpointHit, breakpointSc
 /** Starts three nodes and sets the same breakpoints on all of them. Their ids are `b0`, `b1` and so on. */
 function startWith(...breakpoints: readonly Breakpoint[]) {
   const hits: BreakpointHit[] = [];
-  const harness = new RuntimeHarness({ nodes: 3, runtime: { onBreakpoint: (_run, hit) => hits.push(hit) } });
-  harness.start({ protocol: { ...toyProtocol, kind: 'decision' } });
+  const harness = new RuntimeHarness({
+    nodes: 3,
+    runtime: { onBreakpoint: (_run, hit) => hits.push(hit) },
+  }).start({ protocol: { ...toyProtocol, kind: 'decision' } });
   const set = (next: readonly Breakpoint[]): void => {
     const entries = next.map((breakpoint, i) => ({ id: `b${i}`, breakpoint }));
     for (const { runtime } of harness.nodes) runtime.setBreakpoints(harnessRunId, entries);
   };
   set(breakpoints);
-  return { harness, hits, set, one: harness.node(1), two: harness.node(2), three: harness.node(3) };
+  return { harness, hits, set, one: harness.n1, two: harness.n2, three: harness.n3 };
 }
 
-const say = (to: string, text: string) => ({ type: 'send', to, message: { type: 'say', text } }) as const;
-const commit = (index: number) =>
-  ({ type: 'commit', entries: [{ index, epoch: 1, command: null }] }) as const;
 const setTimer = { type: 'setTimer', timer: 't', afterMs: 100 } as const;
 const holdTimer = { action: 'hold', on: { event: 'timeout', timer: 't' } } as const;
 const holdAllMessages = { action: 'hold', on: { event: 'send' } } as const;
@@ -31,7 +36,7 @@ describe('a hold breakpoint', () => {
       action: 'hold',
       on: { event: 'send', to: ['n2'] },
     });
-    one.performEffects([say('n2', 'a'), say('n3', 'b'), say('n2', 'c')]);
+    one.performEffects([sendText('n2', 'a'), sendText('n3', 'b'), sendText('n2', 'c')]);
     harness.run(10_000);
     expect([two.texts(), three.texts()]).toEqual([[], ['b']]);
     expect(one.traced('breakpoint')).toMatchObject([{ breakpoint: 'b0' }, { breakpoint: 'b0' }]);
@@ -101,7 +106,7 @@ describe('a hold breakpoint', () => {
 
   it('keeps what it holds across a checkpoint', () => {
     const { harness, set, one, two } = startWith(holdAllMessages, holdTimer);
-    one.performEffects([say('n2', 'a'), setTimer]);
+    one.performEffects([sendText('n2', 'a'), setTimer]);
     harness.run(500);
     const checkpoint = new Checkpoint(harness);
     set([]);
@@ -126,7 +131,7 @@ describe('a pause breakpoint', () => {
     const { hits, one, two } = startWith({ action: 'pause', on });
     one.injectMessage('n3', { type: 'say', text: 'unrelated' });
     expect(one.runtime.paused).toBe(false);
-    one.performEffects([say('n2', 'a'), { type: 'note', code: 'here', data: {} }, commit(1)]);
+    one.performEffects([sendText('n2', 'a'), { type: 'note', code: 'here', data: {} }, commitNoOps(1)]);
     expect([one.runtime.paused, two.runtime.paused]).toEqual([true, false]);
     expect(hits).toEqual([{ id: 'b0', action: 'pause' }]);
   });
@@ -141,17 +146,17 @@ describe('a pause breakpoint', () => {
   it('is hit only once, even if the same breakpoints are set again', () => {
     const breakpoint = { action: 'pause', on: { event: 'commit' } } as const;
     const { hits, set, one } = startWith(breakpoint);
-    one.performEffects([commit(1)]);
+    one.performEffects([commitNoOps(1)]);
     set([breakpoint]);
     one.runtime.setTimeScale(1, false);
-    one.performEffects([commit(2)]);
+    one.performEffects([commitNoOps(2)]);
     expect([one.runtime.paused, hits.length]).toEqual([false, 1]);
   });
 
   it('has no effect once it is removed', () => {
     const { set, one } = startWith({ action: 'pause', on: { event: 'commit' } });
     set([]);
-    one.performEffects([commit(1)]);
+    one.performEffects([commitNoOps(1)]);
     expect(one.runtime.paused).toBe(false);
   });
 });
@@ -162,7 +167,7 @@ describe('a crash breakpoint', () => {
       action: 'crash',
       on: { event: 'send', to: ['n2'] },
     });
-    one.performEffects([say('n2', 'a'), say('n3', 'a'), setTimer]);
+    one.performEffects([sendText('n2', 'a'), sendText('n3', 'a'), setTimer]);
     harness.run(500);
     expect([two.texts(), three.texts(), one.eventsOfType('timeout')]).toEqual([[], ['a'], []]);
     expect(hits).toEqual([{ id: 'b0', action: 'crash' }]);

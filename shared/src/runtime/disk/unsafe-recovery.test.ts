@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type HarnessNode, RuntimeHarness, toyProtocol } from '../../../testing/runtime/index.js';
 import type { AnyProtocol, DiskContents, UnsafeRecoveryResult } from '../../core/index.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import { createMemoryDisk, type MemoryDisk } from '../../simulator/disk/memory-disk.js';
 import { Scheduler } from '../../simulator/scheduler.js';
 import { decodeResult, encodeOperation } from '../../store/index.js';
@@ -11,9 +11,7 @@ import type { Disk, DiskAreaContents, EncodedDiskOp } from '../ports.js';
 import type { RequestResult } from '../user-requests.js';
 import { recoverRunUnsafely, type UnsafeRecoverySummary } from './unsafe-recovery.js';
 
-const raft = findProtocol('raft');
-if (raft === null) throw new Error('Raft is not registered');
-const protocol = raft;
+const protocol = protocols.raft;
 
 function start(node: HarnessNode, run: string, voters: readonly string[], options = {}): void {
   const instances = ['server', 'client'];
@@ -62,7 +60,7 @@ function clusterWithLostQuorum(options = {}): RuntimeHarness {
   for (const node of harness.nodes.slice(0, 3)) start(node, 'old', voters, options);
   harness.run(2_000);
   for (let i = 1; i <= 8; i++) {
-    expect(submit(harness, harness.node(3), 'old', { op: 'put', path: `/k${i}`, value: i })).toMatchObject({
+    expect(submit(harness, harness.n3, 'old', { op: 'put', path: `/k${i}`, value: i })).toMatchObject({
       ok: true,
     });
   }
@@ -70,7 +68,7 @@ function clusterWithLostQuorum(options = {}): RuntimeHarness {
     harness.node(number).crash();
     harness.node(number).disk.lose();
   }
-  harness.node(3).runtime.stopRun('old');
+  harness.n3.runtime.stopRun('old');
   return harness;
 }
 
@@ -80,18 +78,18 @@ describe('unsafe recovery of a run from one surviving node', () => {
     ['a snapshot and later entries', { snapshotEveryEntries: 4, snapshotTrailingEntries: 1 }],
   ])('recovers every value from %s, accepts writes and lets other nodes join', (_what, options) => {
     const harness = clusterWithLostQuorum(options);
-    expect(recover(harness, harness.node(3), 'old')).toMatchObject({
+    expect(recover(harness, harness.n3, 'old')).toMatchObject({
       lastIndex: 10,
       lastEpoch: expect.any(Number),
     });
-    start(harness.node(3), 'new', ['n3'], options);
+    start(harness.n3, 'new', ['n3'], options);
     start(harness.node(4), 'new', ['n3'], options);
     harness.run(2_000);
     expect(submit(harness, harness.node(4), 'new', { op: 'get', path: '/k8' })).toMatchObject({
       ok: true,
       value: 8,
     });
-    expect(submit(harness, harness.node(3), 'new', { op: 'put', path: '/k9', value: 9 })).toMatchObject({
+    expect(submit(harness, harness.n3, 'new', { op: 'put', path: '/k9', value: 9 })).toMatchObject({
       ok: true,
     });
     const done: RequestResult[] = [];
@@ -107,21 +105,21 @@ describe('unsafe recovery of a run from one surviving node', () => {
 
   it('does nothing when repeated, so later writes are kept', () => {
     const harness = clusterWithLostQuorum();
-    expect(recover(harness, harness.node(3), 'old')).toMatchObject({ lastIndex: 10 });
-    start(harness.node(3), 'new', ['n3']);
+    expect(recover(harness, harness.n3, 'old')).toMatchObject({ lastIndex: 10 });
+    start(harness.n3, 'new', ['n3']);
     harness.run(2_000);
-    expect(submit(harness, harness.node(3), 'new', { op: 'put', path: '/since', value: 1 })).toMatchObject({
+    expect(submit(harness, harness.n3, 'new', { op: 'put', path: '/since', value: 1 })).toMatchObject({
       ok: true,
     });
-    harness.node(3).runtime.stopRun('new');
-    expect(recover(harness, harness.node(3), 'old')).toBeNull();
-    start(harness.node(3), 'new', ['n3']);
+    harness.n3.runtime.stopRun('new');
+    expect(recover(harness, harness.n3, 'old')).toBeNull();
+    start(harness.n3, 'new', ['n3']);
     harness.run(2_000);
-    expect(submit(harness, harness.node(3), 'new', { op: 'get', path: '/since' })).toMatchObject({
+    expect(submit(harness, harness.n3, 'new', { op: 'get', path: '/since' })).toMatchObject({
       ok: true,
       value: 1,
     });
-    expect(submit(harness, harness.node(3), 'new', { op: 'get', path: '/k1' })).toMatchObject({
+    expect(submit(harness, harness.n3, 'new', { op: 'get', path: '/k1' })).toMatchObject({
       ok: true,
       value: 1,
     });
@@ -130,7 +128,7 @@ describe('unsafe recovery of a run from one surviving node', () => {
   it('returns null if there is no data or the protocol does not support recovery', () => {
     const harness = clusterWithLostQuorum();
     expect(recover(harness, harness.node(4), 'old')).toBeNull();
-    expect(recover(harness, harness.node(3), 'old', toyProtocol)).toBeNull();
+    expect(recover(harness, harness.n3, 'old', toyProtocol)).toBeNull();
   });
 });
 
@@ -286,8 +284,8 @@ describe('administrator requests', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const answers: RequestResult[] = [];
     const action = { kind: 'transferLeadership', to: 'n1' } as const;
-    harness.node(1).runtime.control('run1', action, (answer) => answers.push(answer));
-    harness.node(1).runtime.control('no such run', action, (answer) => answers.push(answer));
+    harness.n1.runtime.control('run1', action, (answer) => answers.push(answer));
+    harness.n1.runtime.control('no such run', action, (answer) => answers.push(answer));
     expect(answers).toEqual([
       { ok: false, error: 'unsupported' },
       { ok: false, error: 'stopped' },

@@ -1,9 +1,9 @@
-import type { RunServices } from '../run-services.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { type NodeId, serverInstanceName } from '../../core/index.js';
 import type { SignedBytes } from '../../trace/index.js';
 import { maxEvidenceFrameBytes, maxQueuedEvidenceFrames, slowMotionBulkTransitMs } from '../limits.js';
 import { Inbox } from '../messages/inbox.js';
+import type { RunServices } from '../run-services.js';
 import { EvidenceCollector, type EvidenceFrame } from './evidence.js';
 import type { EquivocationProof, SignedStatement } from './statements.js';
 import { UnsignedClaimSampler } from './unsigned-claims.js';
@@ -11,7 +11,6 @@ import { UnsignedClaimSampler } from './unsigned-claims.js';
 type EquivocationDetectorDependencies = RunServices & {
   /** Returns the nodes with which this node colludes, including itself. Empty if it is correct. */
   readonly colluders: () => readonly NodeId[];
-  
 };
 
 /**
@@ -97,7 +96,7 @@ export class EquivocationDetector {
     const { signer, slot, statements } = contradiction;
     const [first, second] = statements;
     const publicKey = bytesToHex(runtime.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
-     trace(serverInstanceName, {
+    trace(serverInstanceName, {
       type: 'evidence',
       signer,
       publicKey,

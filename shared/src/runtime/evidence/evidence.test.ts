@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
+  createStatement,
   harnessRunId,
   RuntimeHarness,
   type ToyMessage,
@@ -63,11 +64,7 @@ class Cluster {
         return !this.silent.has(from);
       },
     });
-    for (const node of this.harness.nodes) {
-      node.boot();
-      this.harness.startRun(node, { protocol: exclusiveToys });
-    }
-    this.harness.run(100);
+    this.harness.start({ protocol: exclusiveToys });
   }
 
   /** Sends a statement with the given text from node `from` to node `to`, signed with the sender's key. */
@@ -75,7 +72,7 @@ class Cluster {
     this.harness
       .node(from)
       .performEffects([
-        { type: 'send', to: `n${to}`, message: { type: 'claim', claim: claim(`n${from}`, text) } },
+        { type: 'send', to: `n${to}`, message: { type: 'claim', claim: createStatement(`n${from}`, text) } },
       ]);
     this.harness.run(runMs);
   }
@@ -89,16 +86,6 @@ class Cluster {
   }
 }
 
-function claim(signer: NodeId, text: string): Signed<ToySignedStatement> {
-  return {
-    signer,
-    instance: 'server',
-    statement: 'claim',
-    body: { text, inner: null },
-    signature: null,
-  };
-}
-
 describe('collecting evidence of equivocation', () => {
   it('reports two conflicting statements of one signer with their signed bytes', () => {
     const cluster = new Cluster();
@@ -110,7 +97,7 @@ describe('collecting evidence of equivocation', () => {
     ]);
     expect(cluster.found).toEqual([`${harnessRunId} n1 a`]);
     const [found] = cluster.evidence(2);
-    const expected = encodeStatement('', harnessRunId, claim('n1', 'a=x'));
+    const expected = encodeStatement('', harnessRunId, createStatement('n1', 'a=x'));
     expect(found?.statements[0].bytes).toBe(Buffer.from(expected).toString('hex'));
     let holds = false;
     createIdealisedCrypto('n3').verify(
@@ -224,13 +211,13 @@ describe('collecting evidence of equivocation', () => {
 
 describe('exchanging signed messages as evidence of equivocation', () => {
   const sendStatement = (cluster: Cluster, from: NodeId, text: string, by: NodeId): void => {
-    const bytes = encodeStatement('', harnessRunId, claim(from, text));
+    const bytes = encodeStatement('', harnessRunId, createStatement(from, text));
     let signature = new Uint8Array();
     createIdealisedCrypto(by).sign(bytes, (made) => {
       signature = new Uint8Array(made);
     });
     const frame = encodeFrame({ kind: 'statements', run: harnessRunId, statements: [[bytes, signature]] });
-    cluster.harness.node(2).runtime.receive('n3', frame);
+    cluster.harness.n2.runtime.receive('n3', frame);
     cluster.harness.run(20);
   };
 
@@ -250,7 +237,7 @@ describe('exchanging signed messages as evidence of equivocation', () => {
   it('requests for evidence are subject to slow motion, pauses and partitions', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 3, 'a=x');
-    const { runtime } = cluster.harness.node(3);
+    const { runtime } = cluster.harness.n3;
     const question = encodeFrame({ kind: 'statementRequest', run: harnessRunId, slots: [['n1', 'a']] });
     const answersAfter = (ms: number): number => {
       cluster.harness.run(ms);
@@ -270,7 +257,7 @@ describe('exchanging signed messages as evidence of equivocation', () => {
   it('a node still replies to one peer while another floods it with requests', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 3, 'a=x');
-    const { runtime } = cluster.harness.node(3);
+    const { runtime } = cluster.harness.n3;
     const ask = (node: NodeId, slot: string): void =>
       runtime.receive(
         node,
@@ -295,14 +282,13 @@ describe('exchanging signed messages as evidence of equivocation', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 2, 'a=x');
     cluster.sendClaim(1, 3, 'a=y');
-    cluster.harness
-      .node(3)
-      .runtime.setFaults(harnessRunId, [{ id: 'f', fault: { kind: 'cut', from: 'n3', to: 'n4' } }]);
+    cluster.harness.n3.setFaults({ kind: 'cut', from: 'n3', to: 'n4' });
     const ask = (node: NodeId): void => {
       const slots = [['n1', 'a']] as const;
-      cluster.harness
-        .node(3)
-        .runtime.receive(node, encodeFrame({ kind: 'statementRequest', run: harnessRunId, slots }));
+      cluster.harness.n3.runtime.receive(
+        node,
+        encodeFrame({ kind: 'statementRequest', run: harnessRunId, slots }),
+      );
       cluster.harness.run(20);
     };
     const answers = () =>
@@ -311,14 +297,18 @@ describe('exchanging signed messages as evidence of equivocation', () => {
     expect(answers()).toEqual([]);
     ask('n2');
     expect(answers()).toEqual(['n2']);
-    cluster.harness
-      .node(3)
-      .runtime.setByzantine(harnessRunId, { strategies: ['equivocating'], plan: 1, colluders: ['n1', 'n3'] });
+    cluster.harness.n3.runtime.setByzantine(harnessRunId, {
+      strategies: ['equivocating'],
+      plan: 1,
+      colluders: ['n1', 'n3'],
+    });
     ask('n2');
     expect(answers()).toEqual(['n2']);
-    cluster.harness
-      .node(3)
-      .runtime.setByzantine(harnessRunId, { strategies: ['equivocating'], plan: 1, colluders: ['n3'] });
+    cluster.harness.n3.runtime.setByzantine(harnessRunId, {
+      strategies: ['equivocating'],
+      plan: 1,
+      colluders: ['n3'],
+    });
     ask('n2');
     expect(answers()).toEqual(['n2', 'n2']);
   });

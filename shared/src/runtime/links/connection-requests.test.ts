@@ -7,7 +7,6 @@ import {
   toyProtocol,
 } from '../../../testing/runtime/index.js';
 import type { NodeId } from '../../core/index.js';
-import { parseFault } from '../../faults/index.js';
 import type { VirtualNode } from '../../simulator/cluster/node.js';
 import { VirtualCluster } from '../../simulator/cluster/virtual-cluster.js';
 import type { Scheduler } from '../../simulator/scheduler.js';
@@ -21,53 +20,53 @@ const failed = (node: HarnessNode, instance = 'server'): NodeId[] =>
 describe('connection requests', () => {
   it('sends the `connectFailed` event only to the process that requested the link', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.node(2).crash();
-    harness.node(1).performEffects([connect('n2')]);
-    expect(failed(harness.node(1))).toEqual([]);
+    harness.n2.crash();
+    harness.n1.performEffects([connect('n2')]);
+    expect(failed(harness.n1)).toEqual([]);
     harness.run(10);
-    expect(failed(harness.node(1))).toEqual(['n2']);
-    expect(failed(harness.node(1), 'client')).toEqual([]);
+    expect(failed(harness.n1)).toEqual(['n2']);
+    expect(failed(harness.n1, 'client')).toEqual([]);
   });
 
   it('reports no failure if the link comes up or is already up', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.node(1).performEffects([connect('n2')]);
+    harness.n1.performEffects([connect('n2')]);
     harness.run(10);
-    expect(failed(harness.node(1))).toEqual([]);
+    expect(failed(harness.n1)).toEqual([]);
   });
 
   it('reports a connection failure if the link exists but injected faults cut both of its directions', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    const cut = (from: string, to: string) => ({ id: from, fault: parseFault({ kind: 'cut', from, to }) });
-    harness.node(1).runtime.setFaults(harnessRunId, [cut('n1', 'n2')]);
-    harness.node(1).performEffects([connect('n2')]);
+    const cut = (from: string, to: string) => ({ kind: 'cut', from, to }) as const;
+    harness.n1.setFaults(cut('n1', 'n2'));
+    harness.n1.performEffects([connect('n2')]);
     harness.run(10);
-    expect(failed(harness.node(1))).toEqual([]);
-    harness.node(1).runtime.setFaults(harnessRunId, [cut('n1', 'n2'), cut('n2', 'n1')]);
-    harness.node(1).performEffects([connect('n2')]);
+    expect(failed(harness.n1)).toEqual([]);
+    harness.n1.setFaults(cut('n1', 'n2'), cut('n2', 'n1'));
+    harness.n1.performEffects([connect('n2')]);
     harness.run(10);
-    expect(failed(harness.node(1))).toEqual(['n2']);
+    expect(failed(harness.n1)).toEqual(['n2']);
   });
 
   it('reports no failure for a request that was withdrawn', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([connect('p'), disconnect('p')]);
+    harness.n1.performEffects([connect('p'), disconnect('p')]);
     harness.run(10);
-    expect(failed(harness.node(1))).toEqual([]);
+    expect(failed(harness.n1)).toEqual([]);
   });
 
   it('reports only one failure when a pending request is repeated', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([connect('p'), connect('p')]);
+    harness.n1.performEffects([connect('p'), connect('p')]);
     harness.run(10);
-    harness.node(1).performEffects([connect('p')]);
+    harness.n1.performEffects([connect('p')]);
     harness.run(10);
-    expect(failed(harness.node(1))).toEqual(['p', 'p']);
+    expect(failed(harness.n1)).toEqual(['p', 'p']);
   });
 
   it('keeps a link that one process releases while another process still needs it', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     node.performEffects([connect('p')]);
     node.performEffects([connect('p')], 'client');
     expect([...node.requestedLinks]).toEqual([`${harnessRunId}/server p`, `${harnessRunId}/client p`]);
@@ -81,7 +80,7 @@ describe('connection requests', () => {
     ['a failed assertion', (node: HarnessNode) => node.injectMessage('n2', { type: 'break', rule: 'x' })],
   ])("releases all of a run's links on %s", (_what, end) => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     harness.startRun(node, { run: 'run2' });
     harness.run(20);
     node.performEffects([connect('p'), connect('q')]);
@@ -96,9 +95,9 @@ describe('connection requests', () => {
 
   it('fails the node if an instance requests too many links', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects(Array.from({ length: maxRequestedLinks + 1 }, (_, i) => connect(`p${i}`)));
-    expect(harness.node(1).failures).toEqual([expect.stringContaining('few links')]);
-    expect(harness.node(1).requestedLinks.size).toBe(0);
+    harness.n1.performEffects(Array.from({ length: maxRequestedLinks + 1 }, (_, i) => connect(`p${i}`)));
+    expect(harness.n1.failures).toEqual([expect.stringContaining('few links')]);
+    expect(harness.n1.requestedLinks.size).toBe(0);
   });
 });
 

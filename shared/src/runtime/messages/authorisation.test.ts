@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
+  encodeSnapshotChunk,
   encodeTestMessageFrame,
-  harnessRunId,
   RuntimeHarness,
   toyProtocol,
 } from '../../../testing/runtime/index.js';
-import { encodeFrame } from '../../wire/index.js';
 import type { Membership } from '../run-spec.js';
 
 const say = { type: 'say', text: 'hello' };
@@ -20,7 +19,7 @@ function start(canChange: boolean, membership: { current: Membership | null }): 
 
 function acceptedSenders(harness: RuntimeHarness): readonly string[] {
   harness.run(100);
-  return harness.node(1).steps.flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
+  return harness.n1.steps.flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
 }
 
 const all: Membership = { servers: ['n1', 'n2', 'n3'], isGroup: false, removed: [] };
@@ -34,35 +33,28 @@ describe('a message that only servers may send', () => {
     ['no voter that has left its group', true, { ...all, servers: ['n1', 'n3'], isGroup: true }, ['n3']],
   ])('is accepted from %s', (_, canChange, current, accepted) => {
     const harness = start(canChange, { current });
-    for (const from of ['n2', 'n3', 'n4']) harness.node(1).receive(from, encodeTestMessageFrame(say));
+    for (const from of ['n2', 'n3', 'n4']) harness.n1.receive(from, encodeTestMessageFrame(say));
     expect(acceptedSenders(harness)).toEqual(accepted);
   });
 
   test('is dropped if its sender is removed from the room while the message waits for delivery', () => {
     const membership = { current: all };
     const harness = start(true, membership);
-    harness.node(1).runtime.setTimeScale(1, true);
-    for (const from of ['n2', 'n3']) harness.node(1).receive(from, encodeTestMessageFrame(say));
+    harness.n1.runtime.setTimeScale(1, true);
+    for (const from of ['n2', 'n3']) harness.n1.receive(from, encodeTestMessageFrame(say));
     membership.current = { ...all, removed: ['n2'] };
-    harness.node(1).runtime.setTimeScale(1, false);
+    harness.n1.runtime.setTimeScale(1, false);
     expect(acceptedSenders(harness)).toEqual(['n3']);
-    expect(harness.node(1).traced('lost')).toMatchObject([{ from: 'n2', reason: 'unauthorised' }]);
+    expect(harness.n1.traced('lost')).toMatchObject([{ from: 'n2', reason: 'unauthorised' }]);
   });
 });
 
 test('snapshots from clients cannot crowd out a snapshot from a newly added server', () => {
   const harness = start(true, { current: all });
-  const chunk = {
-    kind: 'snapshotChunk',
-    run: harnessRunId,
-    to: 'server',
-    transfer: 1,
-    offset: 0,
-    announcement: say,
-  } as const;
+
   for (const from of ['c1', 'c2', 'c3', 'c4'])
-    harness.node(1).receive(from, encodeFrame({ ...chunk, total: 1_000_000, data: new Uint8Array(1) }));
+    harness.n1.receive(from, encodeSnapshotChunk({ total: 1_000_000 }));
   harness.run(10);
-  harness.node(1).receive('n3', encodeFrame({ ...chunk, total: 1, data: new Uint8Array(1) }));
+  harness.n1.receive('n3', encodeSnapshotChunk());
   expect(acceptedSenders(harness)).toEqual(['n3']);
 });

@@ -1,23 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import {
+  commitNoOps,
+  createStatement,
   harnessRunId,
   RuntimeHarness,
+  sendSnapshot,
+  type ToyEffect,
   type ToyMessage,
   type ToyOptions,
-  type ToySignedStatement,
   toyProtocol,
 } from '../../../testing/runtime/index.js';
-import type { MessageMutator, Protocol, Signed } from '../../core/index.js';
+import type { MessageMutator, Protocol } from '../../core/index.js';
 import { type ByzantineSpec, type ByzantineStrategy, byzantineStrategies } from '../../faults/index.js';
 import { computeSnapshotDigest } from '../snapshots/snapshot-digest.js';
-
-const claim = (signer: string, text: string): Signed<ToySignedStatement> => ({
-  signer,
-  instance: 'server',
-  statement: 'claim',
-  body: { text, inner: null },
-  signature: null,
-});
 
 /**
  * A message mutator for the toy protocol. It classifies signed messages as votes and plain text messages as
@@ -28,13 +23,13 @@ const mutator: MessageMutator<ToyMessage> = {
   recordProposal: () => undefined,
   mutate: (message, mutation, { self }) =>
     message.type === 'claim' && mutation !== 'alter-result'
-      ? { type: 'claim', claim: claim(self, mutation) }
+      ? { type: 'claim', claim: createStatement(self, mutation) }
       : null,
   voteFor: (message, { self }) =>
-    message.type === 'claim' ? [{ type: 'claim', claim: claim(self, 'so say I') }] : [],
+    message.type === 'claim' ? [{ type: 'claim', claim: createStatement(self, 'so say I') }] : [],
   impersonate: (message, as) =>
     message.type === 'claim'
-      ? { type: 'claim', claim: { ...claim(as, 'forged'), signature: Uint8Array.of(1) } }
+      ? { type: 'claim', claim: { ...createStatement(as, 'forged'), signature: Uint8Array.of(1) } }
       : null,
 };
 type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
@@ -42,88 +37,68 @@ const forgeable = { ...(toyProtocol as unknown as Toy), mutator };
 
 /** Creates three nodes, the first of which is Byzantine. */
 function harnessWith(strategy: ByzantineStrategy): RuntimeHarness {
-  const harness = new RuntimeHarness({ nodes: 3 });
-  for (const node of harness.nodes) {
-    node.boot();
-    harness.startRun(node, { protocol: forgeable });
-  }
-  harness.run(100);
+  const harness = new RuntimeHarness({
+    nodes: 3,
+    runtime: { recordInputs: { maxEvents: 100, maxBytes: 100_000 } },
+  }).start({ protocol: forgeable });
   const spec: ByzantineSpec = { strategies: [strategy], plan: 1, colluders: ['n1'] };
-  harness.node(1).runtime.setByzantine(harnessRunId, spec);
+  harness.n1.runtime.setByzantine(harnessRunId, spec);
   return harness;
 }
 
-const claimTo = (harness: RuntimeHarness, instance = 'server'): void =>
-  harness
-    .node(1)
-    .performEffects(
-      [{ type: 'send', to: 'n2', message: { type: 'claim', claim: claim('n1', 'the truth') } }],
-      instance,
-    );
+const sendStatement = (to: string, signer: string, text: string): ToyEffect => ({
+  type: 'send',
+  to,
+  message: { type: 'claim', claim: createStatement(signer, text) },
+});
+const sendTruth = (harness: RuntimeHarness, instance = 'server'): void =>
+  harness.n1.performEffects([sendStatement('n2', 'n1', 'the truth')], instance);
 
 describe('a Byzantine node', () => {
   it('signs mutated messages with its own key', () => {
     const harness = harnessWith('corrupt-checkpoint');
-    claimTo(harness);
+    sendTruth(harness);
     harness.run(20);
-    expect(harness.node(2).texts()).toEqual(['alter-state']);
-    expect(harness.node(2).traced('lost')).toEqual([]);
+    expect(harness.n2.texts()).toEqual(['alter-state']);
+    expect(harness.n2.traced('lost')).toEqual([]);
   });
 
   it("cannot get a message delivered in another node's name", () => {
     const harness = harnessWith('forge-votes');
-    claimTo(harness);
+    sendTruth(harness);
     harness.run(20);
-    expect(harness.node(2).texts()).toEqual(['the truth']);
-    expect(
-      harness
-        .node(2)
-        .traced('lost')
-        .map(({ reason }) => reason),
-    ).toEqual(['forged', 'forged']);
+    expect(harness.n2.texts()).toEqual(['the truth']);
+    expect(harness.n2.traced('lost').map(({ reason }) => reason)).toEqual(['forged', 'forged']);
   });
 
   it('can withhold or delay messages', () => {
     const silent = harnessWith('silent');
-    claimTo(silent);
+    sendTruth(silent);
     const late = harnessWith('delaying');
-    claimTo(late);
+    sendTruth(late);
     const stopped = harnessWith('delaying');
-    claimTo(stopped);
+    sendTruth(stopped);
     for (const harness of [silent, late, stopped]) harness.run(5);
     expect(late.node(2).texts()).toEqual([]);
     stopped.node(1).runtime.stopRun(harnessRunId);
     for (const harness of [silent, late, stopped]) harness.run(2_100);
-    expect([silent, late, stopped].map((harness) => harness.node(2).texts())).toEqual([
-      [],
-      ['the truth'],
-      [],
-    ]);
+    expect([silent, late, stopped].map((harness) => harness.n2.texts())).toEqual([[], ['the truth'], []]);
   });
 
   it('can delay a snapshot, or withhold it so that the transfer appears to have failed', () => {
     const send = (strategy: ByzantineStrategy): RuntimeHarness => {
       const harness = harnessWith(strategy);
-      harness.node(1).performEffects([
-        { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
-        { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
-      ]);
+      harness.n1.performEffects([commitNoOps(1), { type: 'takeSnapshot', index: 1, meta: {}, ops: [] }]);
       harness.run(20);
-      harness
-        .node(1)
-        .performEffects([{ type: 'sendSnapshot', to: 'n2', message: { type: 'say', text: 'a snapshot' } }]);
+      harness.n1.performEffects([sendSnapshot('n2')]);
       harness.run(20);
       return harness;
     };
     const [silent, late, repeating] = [send('silent'), send('delaying'), send('replay')];
-    expect([silent, late, repeating].map((harness) => harness.node(2).texts())).toEqual([
-      [],
-      [],
-      ['a snapshot'],
-    ]);
+    expect([silent, late, repeating].map((harness) => harness.n2.texts())).toEqual([[], [], ['a snapshot']]);
     for (const harness of [silent, late]) harness.run(20_000);
-    expect([silent, late].map((harness) => harness.node(2).texts())).toEqual([[], ['a snapshot']]);
-    expect([silent, late].map((harness) => harness.node(1).eventsOfType('snapshotSent')[0]?.ok)).toEqual([
+    expect([silent, late].map((harness) => harness.n2.texts())).toEqual([[], ['a snapshot']]);
+    expect([silent, late].map((harness) => harness.n1.eventsOfType('snapshotSent')[0]?.ok)).toEqual([
       false,
       true,
     ]);
@@ -131,32 +106,28 @@ describe('a Byzantine node', () => {
 
   it('can send extra messages in response to those that it receives', () => {
     const harness = harnessWith('vote-for-all');
-    harness
-      .node(2)
-      .performEffects([
-        { type: 'send', to: 'n1', message: { type: 'claim', claim: claim('n2', 'so it is') } },
-      ]);
+    harness.n2.performEffects([sendStatement('n1', 'n2', 'so it is')]);
     harness.run(20);
-    expect([harness.node(2).texts(), harness.node(3).texts()]).toEqual([['so say I'], ['so say I']]);
-    const toClient = { type: 'claim', claim: claim('n2', 'and so on') } as const;
-    harness.node(2).performEffects([{ type: 'send', to: 'n1', instance: 'client', message: toClient }]);
+    expect([harness.n2.texts(), harness.n3.texts()]).toEqual([['so say I'], ['so say I']]);
+    const toClient = { type: 'claim', claim: createStatement('n2', 'and so on') } as const;
+    harness.n2.performEffects([{ type: 'send', to: 'n1', instance: 'client', message: toClient }]);
     harness.run(20);
-    expect(harness.node(2).texts()).toHaveLength(1);
+    expect(harness.n2.texts()).toHaveLength(1);
   });
 
   it('does not alter the messages that it sends as a client', () => {
     const harness = harnessWith('silent');
-    claimTo(harness, 'client');
+    sendTruth(harness, 'client');
     harness.run(20);
-    expect(harness.node(2).eventsOfType('deliver', 'client')).toHaveLength(1);
+    expect(harness.n2.eventsOfType('deliver', 'client')).toHaveLength(1);
   });
 
   it('behaves correctly again once its Byzantine behaviour is cleared', () => {
     const harness = harnessWith('silent');
-    harness.node(1).runtime.setByzantine(harnessRunId, null);
-    claimTo(harness);
+    harness.n1.runtime.setByzantine(harnessRunId, null);
+    sendTruth(harness);
     harness.run(20);
-    expect(harness.node(2).texts()).toEqual(['the truth']);
+    expect(harness.n2.texts()).toEqual(['the truth']);
     const plain = new RuntimeHarness({ nodes: 1 }).start();
     const setStrategy = (strategy: ByzantineStrategy): void =>
       plain.node(1).runtime.setByzantine(harnessRunId, { strategies: [strategy], plan: 1, colluders: [] });
@@ -172,18 +143,11 @@ describe('secrecy of Byzantine behaviour', () => {
     'does not reveal the strategy %s in the trace or the input recording',
     (strategy) => {
       const harness = harnessWith(strategy);
-      claimTo(harness);
-      harness
-        .node(2)
-        .performEffects([
-          { type: 'send', to: 'n1', message: { type: 'claim', claim: claim('n2', 'it is') } },
-        ]);
-      harness.node(1).runtime.emitKeyframes();
+      sendTruth(harness);
+      harness.n2.performEffects([sendStatement('n1', 'n2', 'it is')]);
+      harness.n1.runtime.emitKeyframes();
       harness.run(3_000);
-      const exported = JSON.stringify([
-        harness.node(1).trace,
-        harness.node(1).runtime.inputs(harnessRunId, 'server'),
-      ]);
+      const exported = JSON.stringify([harness.n1.trace, harness.n1.runtime.inputs(harnessRunId, 'server')]);
       expect(exported).not.toMatch(new RegExp(`"${strategy}"|adversary|colluders|byzantine`, 'i'));
       expect(exported.length).toBeGreaterThan(100);
     },
@@ -193,45 +157,27 @@ describe('secrecy of Byzantine behaviour', () => {
 describe('snapshot digests', () => {
   it('accompany a snapshot that is taken, received or loaded, if the protocol asks for them', () => {
     const protocol = { ...toyProtocol, signed: { statementsIn: () => [], provesSnapshots: true } };
-    const harness = new RuntimeHarness({ nodes: 2 });
-    for (const node of harness.nodes) {
-      node.boot();
-      harness.startRun(node, { protocol });
-    }
+    const harness = new RuntimeHarness({ nodes: 2 }).start({ protocol });
+    harness.n1.performEffects([commitNoOps(1), { type: 'takeSnapshot', index: 1, meta: {}, ops: [] }]);
     harness.run(100);
-    harness.node(1).performEffects([
-      { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
-      { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
-    ]);
-    harness.run(100);
-    const [taken] = harness.node(1).eventsOfType('snapshotTaken');
+    const [taken] = harness.n1.eventsOfType('snapshotTaken');
     expect(taken?.digest).toMatch(/^[0-9a-f]{64}$/);
-    harness
-      .node(1)
-      .performEffects([{ type: 'sendSnapshot', to: 'n2', message: { type: 'say', text: 'here' } }]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(500);
-    expect(
-      harness
-        .node(2)
-        .eventsOfType('deliver')
-        .map(({ snapshot }) => snapshot?.digest),
-    ).toContain(taken?.digest);
-    harness.node(1).crash();
-    harness.node(1).boot();
-    harness.startRun(harness.node(1), { protocol });
+    expect(harness.n2.eventsOfType('deliver').map(({ snapshot }) => snapshot?.digest)).toContain(
+      taken?.digest,
+    );
+    harness.n1.restart({ protocol });
     harness.run(100);
-    expect(harness.node(1).eventsOfType('start').at(-1)?.disk.snapshot?.digest).toBe(taken?.digest);
+    expect(harness.n1.eventsOfType('start').at(-1)?.disk.snapshot?.digest).toBe(taken?.digest);
   });
 
   it('are omitted if the protocol does not ask for them', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([
-      { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
-      { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
-    ]);
+    harness.n1.performEffects([commitNoOps(1), { type: 'takeSnapshot', index: 1, meta: {}, ops: [] }]);
     harness.run(100);
-    expect(harness.node(1).eventsOfType('snapshotTaken')).toMatchObject([{ index: 1 }]);
-    expect(harness.node(1).eventsOfType('snapshotTaken')[0]?.digest).toBeUndefined();
+    expect(harness.n1.eventsOfType('snapshotTaken')).toMatchObject([{ index: 1 }]);
+    expect(harness.n1.eventsOfType('snapshotTaken')[0]?.digest).toBeUndefined();
     expect(computeSnapshotDigest(Uint8Array.of(1))).not.toBe(computeSnapshotDigest(Uint8Array.of(2)));
   });
 });

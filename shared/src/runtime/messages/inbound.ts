@@ -1,7 +1,7 @@
-import type { RunServices } from '../run-services.js';
 import type { InstanceName, NodeId } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
 import { maxInboxBytes, maxInboxMessages, slowMotionTransitMs } from '../limits.js';
+import type { RunServices } from '../run-services.js';
 import type { ArrivedSnapshot } from '../snapshots/snapshot-exchange.js';
 import type { ManualStepError } from '../time/stepping.js';
 import type { SenderAuthorisation } from './authorisation.js';

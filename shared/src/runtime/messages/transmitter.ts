@@ -1,8 +1,7 @@
-import type { RunServices } from '../run-services.js';
 import type { InstanceName, NodeId } from '../../core/index.js';
+import type { RunServices } from '../run-services.js';
 import type { MessageFrame } from './inbound.js';
 import { formatMessageId } from './message-id.js';
-
 
 /**
  * The last stage of the outbound path: frames a message, applies the sender's network faults and sends it.

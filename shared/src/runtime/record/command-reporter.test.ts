@@ -1,16 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { encodePut } from '../../../testing/runtime/index.js';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
 import { maxLogEntriesPerEvent } from '../../trace/index.js';
 import { CommandReporter } from './command-reporter.js';
 
-const put = (value: string, client = 'n2'): Uint8Array =>
-  encodeEnvelope({
-    client,
-    session: 1,
-    sequence: 1,
-    firstUnanswered: 1,
-    operation: encodeOperation({ op: 'put', path: '/lunch', value }),
-  });
+const put = (value: string, client = 'n2'): Uint8Array => encodePut('/lunch', value, 1, client);
 
 describe('CommandReporter', () => {
   it('traces a log entry only once, unless an entry of another epoch replaces it', () => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { harnessRunId, RuntimeHarness, type ToyEffect, toyProcess } from '../../../testing/runtime/index.js';
+import { commitNoOps, harnessRunId, RuntimeHarness, toyProcess } from '../../../testing/runtime/index.js';
 import type { ProcessEvent } from '../../core/index.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import { encodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { type InputRecording, replayInputs } from '../index.js';
@@ -29,14 +29,9 @@ function recordingHarness(maxEvents: number): {
     nodes: 1,
     runtime: { recordInputs: { maxEvents, maxBytes }, onStep },
   }).start();
-  const inputs = (): InputRecording => harness.node(1).runtime.inputs(harnessRunId, 'server') ?? fail();
+  const inputs = (): InputRecording => harness.n1.runtime.inputs(harnessRunId, 'server') ?? fail();
   return { harness, state: () => state, inputs };
 }
-
-const commit = (index: number): ToyEffect => ({
-  type: 'commit',
-  entries: [{ index, epoch: 1, command: null }],
-});
 
 describe('input recording', () => {
   it('reproduces the current state of the process when replayed, for any inputs and any size limit', () => {
@@ -48,7 +43,7 @@ describe('input recording', () => {
     fc.assert(
       fc.property(fc.array(action, { maxLength: 40 }), fc.integer({ min: 2, max: 30 }), (actions, max) => {
         const { harness, state, inputs } = recordingHarness(max);
-        const node = harness.node(1);
+        const node = harness.n1;
         let index = 0;
         for (const one of actions) {
           if (one.kind === 'say') node.injectMessage(one.from, { type: 'say', text: one.text });
@@ -56,7 +51,7 @@ describe('input recording', () => {
             node.performEffects([{ type: 'setTimer', timer: 't', afterMs: one.afterMs }]);
           else {
             index += 1;
-            node.performEffects([commit(index)]);
+            node.performEffects([commitNoOps(index)]);
           }
           harness.run(5);
         }
@@ -71,10 +66,10 @@ describe('input recording', () => {
 
   it('can be replayed twice and is not affected by later events', () => {
     const { harness, state, inputs } = recordingHarness(10);
-    harness.node(1).injectMessage('a', { type: 'say', text: 'one' });
+    harness.n1.injectMessage('a', { type: 'say', text: 'one' });
     const recording = inputs();
     const then = structuredClone(state());
-    harness.node(1).injectMessage('a', { type: 'say', text: 'two' });
+    harness.n1.injectMessage('a', { type: 'say', text: 'two' });
     expect(replayInputs(toyProcess, recording)).toEqual(then);
     expect(replayInputs(toyProcess, recording)).toEqual(then);
     expect(state()).not.toEqual(then);
@@ -137,14 +132,14 @@ describe('input recording', () => {
 
   it('is off by default', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    expect(harness.node(1).runtime.inputs(harnessRunId, 'server')).toBeNull();
+    expect(harness.n1.runtime.inputs(harnessRunId, 'server')).toBeNull();
   });
 
   it('is available only for running processes', () => {
     const { harness } = recordingHarness(10);
-    expect(harness.node(1).runtime.inputs(harnessRunId, 'client')?.events[0]?.type).toBe('start');
-    expect(harness.node(1).runtime.inputs(harnessRunId, 'detector')).toBeNull();
-    expect(harness.node(1).runtime.inputs('run2', 'server')).toBeNull();
+    expect(harness.n1.runtime.inputs(harnessRunId, 'client')?.events[0]?.type).toBe('start');
+    expect(harness.n1.runtime.inputs(harnessRunId, 'detector')).toBeNull();
+    expect(harness.n1.runtime.inputs('run2', 'server')).toBeNull();
   });
 
   it('rejects invalid limits and state that is not plain data', () => {
@@ -158,16 +153,13 @@ describe('input recording', () => {
 });
 
 describe('a recording of Raft', () => {
-  const protocol = findProtocol('raft');
-  if (protocol === null) throw new Error('raft is not in the registry');
+  const protocol = protocols.raft;
 
   it('reproduces byte-identical events, effects and state when replayed, for every process', () => {
-    const harness = new RuntimeHarness({ nodes: 3, runtime: { recordInputs: { maxEvents: 150, maxBytes } } });
-    for (const node of harness.nodes) {
-      node.boot();
-      harness.startRun(node, { protocol, options: protocol.parseOptions({ snapshotEveryEntries: 10 }) });
-    }
-    harness.run(3_000);
+    const harness = new RuntimeHarness({
+      nodes: 3,
+      runtime: { recordInputs: { maxEvents: 150, maxBytes } },
+    }).start({ protocol, options: protocol.parseOptions({ snapshotEveryEntries: 10 }) }, 3_000);
     for (let i = 0; i < 60; i++) {
       harness
         .node(1 + (i % 3))

@@ -1,16 +1,10 @@
 import { expect, test } from 'vitest';
-import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { encodePut } from '../../../testing/runtime/index.js';
+import { encodeOpenSession } from '../../store/index.js';
 import { maxProposedCommandsPerEvent } from '../../trace/index.js';
 import { ProposalReporter } from './proposal-reporter.js';
 
-const putCommand = (value: string, client = 'n2'): Uint8Array =>
-  encodeEnvelope({
-    client,
-    session: 1,
-    sequence: 1,
-    firstUnanswered: 1,
-    operation: encodeOperation({ op: 'put', path: '/lunch', value }),
-  });
+const putCommand = (value: string, client = 'n2'): Uint8Array => encodePut('/lunch', value, 1, client);
 const proposal = (sequence: number, ...commands: readonly Uint8Array[]) => ({
   sequence,
   epoch: 0,

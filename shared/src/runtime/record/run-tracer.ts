@@ -1,4 +1,3 @@
-import type { ProcessTraceHooks } from '../instance-context.js';
 import {
   type DeliveredBroadcast,
   type InstanceName,
@@ -9,6 +8,7 @@ import {
 } from '../../core/index.js';
 import type { MessageLossReason, TraceEventBody } from '../../trace/index.js';
 import type { RuntimeContext } from '../context.js';
+import type { ProcessTraceHooks } from '../instance-context.js';
 import type { AppliedFault } from '../links/faulty-links.js';
 import type { RunSpec } from '../run-spec.js';
 import { CommandReporter } from './command-reporter.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
+import { commitNoOps, harnessRunId, RuntimeHarness, sendText } from '../../../testing/runtime/index.js';
 import { unlimitedTraceLimits } from '../../trace/index.js';
 
 /** Trace rate limits that allow only ten rate-limited events in total. */
@@ -8,9 +8,9 @@ const tenAtOnce = { ...unlimitedTraceLimits, eventsBurst: 10, eventsPerSecond: 0
 describe('runtime tracing', () => {
   it('numbers a node’s trace events consecutively and in time order until it restarts', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    for (let i = 0; i < 20; i++) harness.node(1).sendText(harness.node(2), `${i}`);
+    for (let i = 0; i < 20; i++) harness.n1.sendText(harness.n2, `${i}`);
     harness.run(100);
-    const { trace } = harness.node(2);
+    const { trace } = harness.n2;
     expect(trace.map(({ seq }) => seq)).toEqual(trace.map((_, i) => i + 1));
     expect(trace.map(({ atMs }) => atMs)).toEqual(trace.map(({ atMs }) => atMs).toSorted((a, b) => a - b));
     expect(new Set(trace.map(({ incarnation }) => incarnation))).toEqual(new Set([1]));
@@ -18,10 +18,10 @@ describe('runtime tracing', () => {
 
   it('gives a message’s `sent` and `delivered` events the same message id and increasing Lamport clocks', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.node(1).sendText(harness.node(2), 'a');
+    harness.n1.sendText(harness.n2, 'a');
     harness.run(50);
-    const [sent] = harness.node(1).traced('sent');
-    const [delivered] = harness.node(2).traced('delivered');
+    const [sent] = harness.n1.traced('sent');
+    const [delivered] = harness.n2.traced('delivered');
     expect(sent).toMatchObject({
       to: 'n2',
       info: { kind: 'say', summary: { text: 'a' } },
@@ -35,17 +35,15 @@ describe('runtime tracing', () => {
 
   it('never reuses a message id across processes, runs or restarts', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    const node = harness.node(1);
-    const send = { type: 'send', to: 'n2', message: { type: 'say', text: 'x' } } as const;
+    const node = harness.n1;
+    const send = sendText('n2', 'x');
     node.performEffects([send]);
     node.performEffects([send], 'client');
     harness.startRun(node, { run: 'run2' });
     harness.run(20);
     node.injectMessage('puppeteer', { type: 'do', effects: [send] }, 'server', 'run2');
     harness.run(20);
-    node.crash();
-    node.boot();
-    harness.startRun(node);
+    node.restart();
     harness.run(20);
     node.performEffects([send]);
     harness.run(20);
@@ -56,7 +54,7 @@ describe('runtime tracing', () => {
 
   it('traces when a process starts, whether it recovered state from disk, and when it stops', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     node.performEffects([{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 1 }] }]);
     harness.run(20);
     node.runtime.stopRun(harnessRunId);
@@ -69,7 +67,7 @@ describe('runtime tracing', () => {
 
   it('traces a role change once, at the time it happens', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     node.trace = [];
     const atMs = harness.scheduler.nowMs;
     for (const text of ['be leader', 'hello', 'be leader']) node.injectMessage('n2', { type: 'say', text });
@@ -79,7 +77,7 @@ describe('runtime tracing', () => {
 
   it('ends each batch of trace events with every process’s current state and timers', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     const setAtMs = harness.scheduler.nowMs;
     node.performEffects([{ type: 'setTimer', timer: 't', afterMs: 500 }]);
     harness.run(20);
@@ -92,17 +90,14 @@ describe('runtime tracing', () => {
 
   it('includes everything that the UI shows of a node in a full-state (keyframe) event', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
-    node.performEffects([
-      { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
-      { type: 'setTimer', timer: 't', afterMs: 500 },
-    ]);
+    const node = harness.n1;
+    node.performEffects([commitNoOps(1), { type: 'setTimer', timer: 't', afterMs: 500 }]);
     node.runtime.setTimeScale(1 / 2, true);
     node.runtime.emitKeyframes();
     harness.run(20);
     expect(node.traced('keyframe').find(({ instance }) => instance === 'server')).toMatchObject({
       observation: { role: 'toy', lastIndex: 1 },
-      digest: node.runtime.run(harnessRunId)?.instance('server')?.digest,
+      digest: node.server?.digest,
       timers: { t: { dueAtMs: expect.any(Number) } },
       timeScale: 1 / 2,
       paused: true,
@@ -112,7 +107,7 @@ describe('runtime tracing', () => {
 
   it('traces the speed of a run that starts in slow motion', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
-    const node = harness.node(1);
+    const node = harness.n1;
     node.boot();
     node.runtime.setTimeScale(1 / 20, false);
     harness.startRun(node);
@@ -122,11 +117,10 @@ describe('runtime tracing', () => {
 
   it('still traces every applied log entry when the rate limit drops other events', () => {
     const harness = new RuntimeHarness({ nodes: 1, runtime: { traceLimits: tenAtOnce } }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     node.trace = [];
     node.runtime.configureTrace(10, tenAtOnce);
-    for (let i = 1; i <= 50; i++)
-      node.performEffects([{ type: 'commit', entries: [{ index: i, epoch: 1, command: null }] }]);
+    for (let i = 1; i <= 50; i++) node.performEffects([commitNoOps(i)]);
     harness.run(50);
     expect(node.traced('applied').map(({ last }) => last)).toEqual(
       Array.from({ length: 50 }, (_, i) => i + 1),
@@ -137,7 +131,7 @@ describe('runtime tracing', () => {
 
   it('never drops a diagnostic event that the protocol marks as proof of an invariant violation', () => {
     const harness = new RuntimeHarness({ nodes: 1, runtime: { traceLimits: tenAtOnce } }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     for (let i = 0; i < 40; i++) {
       node.performEffects([
         { type: 'note', code: 'a-note', data: { i } },
@@ -154,7 +148,7 @@ describe('runtime tracing', () => {
 
   it('sends leftover trace events in later batches even while the node is idle', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.node(1);
+    const node = harness.n1;
     for (let i = 0; i < 3_000; i++) node.performEffects([{ type: 'note', code: 'a-vote', data: { i } }]);
     harness.run(200);
     expect(node.traced('note').map(({ data }) => data['i'])).toEqual(
@@ -164,11 +158,11 @@ describe('runtime tracing', () => {
 
   it('traces the crash reason as the last event of every run', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.startRun(harness.node(1), { run: 'run2' });
+    harness.startRun(harness.n1, { run: 'run2' });
     harness.run(20);
-    harness.node(1).injectMessage('n2', { type: 'break', rule: 'toys never break' });
+    harness.n1.injectMessage('n2', { type: 'break', rule: 'toys never break' });
     const why = expect.stringContaining('toys never break');
-    expect(harness.node(1).trace.slice(-2)).toMatchObject([
+    expect(harness.n1.trace.slice(-2)).toMatchObject([
       { type: 'crashed', why, run: harnessRunId },
       { type: 'crashed', why, run: 'run2' },
     ]);
@@ -176,23 +170,23 @@ describe('runtime tracing', () => {
 
   it('traces nothing when tracing is off', () => {
     const harness = new RuntimeHarness({ nodes: 2, runtime: { onTrace: null } }).start();
-    harness.node(1).sendText(harness.node(2), 'a');
-    harness.node(1).runtime.emitKeyframes();
+    harness.n1.sendText(harness.n2, 'a');
+    harness.n1.runtime.emitKeyframes();
     harness.run(50);
-    expect(harness.node(2).texts()).toEqual(['a']);
-    expect(harness.node(1).trace).toEqual([]);
+    expect(harness.n2.texts()).toEqual(['a']);
+    expect(harness.n1.trace).toEqual([]);
   });
 
   it('traces a process’s diagnostic notes, disk writes and timers', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([
+    harness.n1.performEffects([
       { type: 'note', code: 'a-note', data: { why: 1 } },
       { type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 1 }] },
       { type: 'setTimer', timer: 't', afterMs: 5 },
     ]);
     harness.run(50);
-    expect(harness.node(1).traced('note')).toMatchObject([{ code: 'a-note', data: { why: 1 } }]);
-    expect(harness.node(1).traced('persisted')).toMatchObject([{ write: 1, ops: 1 }]);
-    expect(harness.node(1).traced('timerFired')).toMatchObject([{ timer: 't' }]);
+    expect(harness.n1.traced('note')).toMatchObject([{ code: 'a-note', data: { why: 1 } }]);
+    expect(harness.n1.traced('persisted')).toMatchObject([{ write: 1, ops: 1 }]);
+    expect(harness.n1.traced('timerFired')).toMatchObject([{ timer: 't' }]);
   });
 });

@@ -1,4 +1,3 @@
-import type { RunServices } from '../run-services.js';
 import {
   type InstanceName,
   type NodeId,
@@ -19,6 +18,7 @@ import {
   snapshotRetryMs,
 } from '../limits.js';
 import { Inbox } from '../messages/inbox.js';
+import type { RunServices } from '../run-services.js';
 import type { CancelCallback } from '../time/cluster-clock.js';
 import { SnapshotReceiver, SnapshotSender } from './snapshot-transfer.js';
 

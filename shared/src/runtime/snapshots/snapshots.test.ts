@@ -1,17 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import {
+  commitCommands,
+  encodePut,
+  encodeSnapshotChunk,
   type HarnessNode,
   type HarnessOptions,
-  harnessRunId,
+  openSession,
   RuntimeHarness,
+  type SnapshotChunkFields,
+  sendSnapshot,
+  snapshotAnnouncement,
   type ToyEffect,
   type ToyMessage,
   toyProtocol,
 } from '../../../testing/runtime/index.js';
 import { nextBoolean, seedRandom } from '../../core/index.js';
-import { parseFault } from '../../faults/index.js';
-import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
-import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
+import { encodeOperation } from '../../store/index.js';
+import { decodeFrame, type Frame } from '../../wire/index.js';
 import {
   maxSnapshotRetries,
   minConcurrentIncomingSnapshots,
@@ -22,25 +27,13 @@ import {
 } from '../limits.js';
 
 const entries = 13;
-const announcement = { type: 'say', text: 'here is a snapshot' } as const;
-const sendTo = (to: string, message: ToyMessage = announcement): ToyEffect => ({
-  type: 'sendSnapshot',
-  to,
-  message,
-});
 
 /** Writes twelve large values to the node's store and takes a snapshot of four chunks. */
 function fill(node: HarnessNode, letter = 'x'): void {
   const value = letter.repeat(14_000);
-  const put = (sequence: number): Uint8Array => {
-    const operation = encodeOperation({ op: 'put', path: `/a${sequence}`, value });
-    return encodeEnvelope({ client: 'client', session: 1, sequence, firstUnanswered: sequence, operation });
-  };
-  const commands = Array.from({ length: entries }, (_, i) =>
-    i === 0 ? encodeOpenSession('client', 'a client') : put(i),
-  );
+  const puts = Array.from({ length: entries - 1 }, (_, i) => encodePut(`/a${i + 1}`, value, i + 1));
   node.performEffects([
-    { type: 'commit', entries: commands.map((command, i) => ({ index: i + 1, epoch: 1, command })) },
+    commitCommands([openSession, ...puts]),
     { type: 'takeSnapshot', index: entries, meta: { epoch: 1 }, ops: [] },
   ]);
 }
@@ -53,8 +46,6 @@ const install = (index = entries): ToyEffect => ({
 });
 /** Builds a message that accompanies a snapshot and makes the receiver install it immediately. */
 const toInstall = (effect = install()): ToyMessage => ({ type: 'do', effects: [effect] });
-const digest = (node: HarnessNode): string | undefined =>
-  node.runtime.run(harnessRunId)?.instance('server')?.digest;
 /** Returns the number of complete snapshots delivered to the node. */
 const arrived = (node: HarnessNode): number =>
   node.eventsOfType('deliver').filter(({ snapshot }) => snapshot !== undefined).length;
@@ -76,103 +67,99 @@ function transferHarness(
     },
   });
   harness.start();
-  fill(harness.node(1));
+  fill(harness.n1);
   harness.run(20);
   const offsets = (): number[] =>
     frames.flatMap((frame) => (frame.kind === 'snapshotChunk' ? [frame.offset] : []));
   return { harness, frames, offsets };
 }
 
+/** Returns a filter that drops frames from the middle of the first transfer until `untilMs`. */
+const interruptedUntil =
+  (untilMs: number) =>
+  (_frame: Frame, { scheduler }: RuntimeHarness) =>
+    scheduler.nowMs < 124.5 || scheduler.nowMs > untilMs;
+
 describe('a snapshot transfer', () => {
   it('makes the receiver’s store equal to the sender’s once all chunks are installed', () => {
     const { harness, offsets } = transferHarness();
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(100);
     expect(offsets().length).toBeGreaterThan(2);
-    expect(harness.node(2).eventsOfType('deliver')).toMatchObject([
-      { from: 'n1', message: announcement, snapshot: {} },
+    expect(harness.n2.eventsOfType('deliver')).toMatchObject([
+      { from: 'n1', message: snapshotAnnouncement, snapshot: {} },
     ]);
-    expect(sent(harness.node(1))).toEqual([true]);
-    harness
-      .node(2)
-      .performEffects([
-        { type: 'query', query: 1, operation: encodeOperation({ op: 'list', path: '/' }), atIndex: entries },
-      ]);
-    harness.node(1).performEffects([sendTo('n2', toInstall())]);
+    expect(sent(harness.n1)).toEqual([true]);
+    harness.n2.performEffects([
+      { type: 'query', query: 1, operation: encodeOperation({ op: 'list', path: '/' }), atIndex: entries },
+    ]);
+    harness.n1.performEffects([sendSnapshot('n2', toInstall())]);
     harness.run(100);
-    expect(harness.node(2).eventsOfType('snapshotInstalled')).toMatchObject([{ index: entries }]);
-    expect(harness.node(2).eventsOfType('queried')).toMatchObject([{ query: 1, index: entries }]);
-    expect(digest(harness.node(2))).toBe(digest(harness.node(1)));
+    expect(harness.n2.eventsOfType('snapshotInstalled')).toMatchObject([{ index: entries }]);
+    expect(harness.n2.eventsOfType('queried')).toMatchObject([{ query: 1, index: entries }]);
+    expect(harness.n2.server?.digest).toBe(harness.n1.server?.digest);
   });
 
   it('is persisted together with the accompanying writes when installed', () => {
     const { harness } = transferHarness();
     const withValue = { ...install(), ops: [{ kind: 'set', key: 'k', value: 1 }] } as ToyEffect;
-    harness.node(1).performEffects([sendTo('n2', toInstall(withValue))]);
+    harness.n1.performEffects([sendSnapshot('n2', toInstall(withValue))]);
     harness.run(100);
-    const before = digest(harness.node(2));
-    harness.node(2).crash();
-    harness.node(2).boot();
-    harness.startRun(harness.node(2));
+    const before = harness.n2.server?.digest;
+    harness.n2.restart();
     harness.run(20);
-    expect(harness.node(2).eventsOfType('start')[1]?.disk).toEqual({
+    expect(harness.n2.eventsOfType('start')[1]?.disk).toEqual({
       values: { k: 1 },
       log: [],
       snapshot: { index: entries, meta: { epoch: 1 } },
     });
-    expect(digest(harness.node(2))).toBe(before);
+    expect(harness.n2.server?.digest).toBe(before);
   });
 
   it.each([1, 2, 3, 4, 5, 6])('completes although a quarter of the frames are lost (seed %i)', (seed) => {
     const random = seedRandom(seed);
     const { harness } = transferHarness(() => !nextBoolean(random, 0.25));
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(60_000);
-    expect(arrived(harness.node(2))).toBe(1);
-    expect(sent(harness.node(1))).toEqual([true]);
+    expect(arrived(harness.n2)).toBe(1);
+    expect(sent(harness.n1)).toEqual([true]);
   });
 
   it("resumes from the receiver's offset after an interruption", () => {
-    const { harness, offsets } = transferHarness(
-      (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 3_000,
-    );
-    harness.node(1).performEffects([sendTo('n2')]);
+    const { harness, offsets } = transferHarness(interruptedUntil(3_000));
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(10_000);
-    expect(arrived(harness.node(2))).toBe(1);
+    expect(arrived(harness.n2)).toBe(1);
     expect(offsets().filter((offset) => offset === 0)).toHaveLength(1);
     expect(offsets()).toEqual(offsets().toSorted((a, b) => a - b));
   });
 
   it("resumes from the receiver's offset if the link recovers before the sender gives up", () => {
-    const { harness, offsets } = transferHarness(
-      (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 3_000,
-    );
-    harness.node(1).performEffects([sendTo('n2')]);
+    const { harness, offsets } = transferHarness(interruptedUntil(3_000));
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(10);
-    harness.node(2).runtime.peerDown('n1');
+    harness.n2.runtime.peerDown('n1');
     harness.run(3_000);
-    harness.node(2).runtime.peerUp('n1');
+    harness.n2.runtime.peerUp('n1');
     harness.run(10_000);
-    expect(arrived(harness.node(2))).toBe(1);
+    expect(arrived(harness.n2)).toBe(1);
     expect(offsets().filter((offset) => offset === 0)).toHaveLength(1);
   });
 
   it("resumes from the receiver's offset when the process resends it after a failure", () => {
-    const { harness, offsets } = transferHarness(
-      (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 30_000,
-    );
-    harness.node(1).performEffects([sendTo('n2')]);
+    const { harness, offsets } = transferHarness(interruptedUntil(30_000));
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(10);
-    harness.node(2).runtime.peerDown('n1');
+    harness.n2.runtime.peerDown('n1');
     harness.run(30_000);
-    expect(sent(harness.node(1))).toEqual([false]);
+    expect(sent(harness.n1)).toEqual([false]);
     const before = offsets().length;
-    harness.node(2).runtime.peerUp('n1');
-    const renewed = { ...announcement, text: 'renewed' };
-    harness.node(1).performEffects([{ ...sendTo('n2'), message: renewed } as ToyEffect]);
+    harness.n2.runtime.peerUp('n1');
+    const renewed = { ...snapshotAnnouncement, text: 'renewed' };
+    harness.n1.performEffects([sendSnapshot('n2', renewed)]);
     harness.run(1_000);
-    expect(sent(harness.node(1))).toEqual([false, true]);
-    expect(harness.node(2).eventsOfType('deliver')).toMatchObject([{ message: renewed, snapshot: {} }]);
+    expect(sent(harness.n1)).toEqual([false, true]);
+    expect(harness.n2.eventsOfType('deliver')).toMatchObject([{ message: renewed, snapshot: {} }]);
     // Only the last acknowledgement was lost, which the reply to the first chunk reveals.
     const acknowledged = offsets()[before - 1] ?? 0;
     expect(acknowledged).toBeGreaterThan(0);
@@ -180,109 +167,95 @@ describe('a snapshot transfer', () => {
   });
 
   it("starts again if the receiver's partial copy has expired", () => {
-    const { harness, offsets } = transferHarness(
-      (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 30_000,
-    );
-    harness.node(1).performEffects([sendTo('n2')]);
+    const { harness, offsets } = transferHarness(interruptedUntil(30_000));
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(10);
-    harness.node(2).runtime.peerDown('n1');
+    harness.n2.runtime.peerDown('n1');
     harness.run(partialSnapshotRetentionMs + 1_000);
-    harness.node(2).runtime.peerUp('n1');
+    harness.n2.runtime.peerUp('n1');
     const before = offsets().length;
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(1_000);
     expect(offsets().slice(before, before + 2)).toEqual([0, snapshotChunkBytes]);
-    expect(arrived(harness.node(2))).toBe(1);
+    expect(arrived(harness.n2)).toBe(1);
   });
 
   it('starts again if the sender has taken a newer snapshot', () => {
-    const { harness, offsets } = transferHarness(
-      (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 30_000,
-    );
-    harness.node(1).performEffects([sendTo('n2')]);
+    const { harness, offsets } = transferHarness(interruptedUntil(30_000));
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(30_000);
-    harness.node(1).performEffects([{ type: 'takeSnapshot', index: entries, meta: { epoch: 1 }, ops: [] }]);
+    harness.n1.performEffects([{ type: 'takeSnapshot', index: entries, meta: { epoch: 1 }, ops: [] }]);
     harness.run(20);
     const before = offsets().length;
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(1_000);
     expect(offsets().slice(before, before + 2)).toEqual([0, snapshotChunkBytes]);
   });
 
   it('starts again if the receiver has restarted', () => {
     const { harness, offsets } = transferHarness();
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(3);
-    harness.node(2).crash();
-    harness.node(2).boot();
-    harness.startRun(harness.node(2));
+    harness.n2.restart();
     harness.run(5_000);
     expect(offsets().filter((offset) => offset === 0)).toHaveLength(2);
-    expect(arrived(harness.node(2))).toBe(1);
-    expect(sent(harness.node(1))).toEqual([true]);
+    expect(arrived(harness.n2)).toBe(1);
+    expect(sent(harness.n1)).toEqual([true]);
   });
 
   it("is not confused with a transfer from the sender's previous incarnation", () => {
     const { harness } = transferHarness();
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(3);
-    harness.node(1).crash();
-    harness.node(1).disk.lose();
-    harness.node(1).boot();
-    harness.startRun(harness.node(1));
+    harness.n1.crash();
+    harness.n1.disk.lose();
+    harness.n1.boot();
+    harness.startRun(harness.n1);
     harness.run(20);
-    fill(harness.node(1), 'y');
+    fill(harness.n1, 'y');
     harness.run(20);
-    harness.node(1).performEffects([sendTo('n2', toInstall())]);
+    harness.n1.performEffects([sendSnapshot('n2', toInstall())]);
     harness.run(5_000);
-    expect(digest(harness.node(2))).toBe(digest(harness.node(1)));
+    expect(harness.n2.server?.digest).toBe(harness.n1.server?.digest);
   });
 
   it('fails and notifies the process if no acknowledgement arrives', () => {
     const { harness, offsets } = transferHarness(() => false);
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(snapshotRetryMs * maxSnapshotRetries);
-    expect(sent(harness.node(1))).toEqual([]);
+    expect(sent(harness.n1)).toEqual([]);
     harness.run(2 * snapshotRetryMs);
-    expect(sent(harness.node(1))).toEqual([false]);
+    expect(sent(harness.n1)).toEqual([false]);
     expect(offsets()).toHaveLength(maxSnapshotRetries + 1);
   });
 
   it('does not multiply its traffic when frames are duplicated', () => {
     const { harness, offsets } = transferHarness();
-    for (const node of harness.nodes) {
-      node.runtime.setFaults(harnessRunId, [
-        { id: 'f', fault: parseFault({ kind: 'duplicate', from: '*', to: '*' }) },
-      ]);
-    }
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.setFaults({ kind: 'duplicate', from: '*', to: '*' });
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(5_000);
-    expect(arrived(harness.node(2))).toBe(1);
+    expect(arrived(harness.n2)).toBe(1);
     expect(offsets().length).toBe(2 * new Set(offsets()).size);
   });
 
   it('is replaced by a newer transfer to the same node', () => {
     const { harness } = transferHarness();
-    harness.node(1).performEffects([sendTo('n2'), sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2'), sendSnapshot('n2')]);
     harness.run(5_000);
-    expect(arrived(harness.node(2))).toBe(1);
-    expect(sent(harness.node(1))).toEqual([true]);
+    expect(arrived(harness.n2)).toBe(1);
+    expect(sent(harness.n1)).toEqual([true]);
   });
 
   it('is delayed by a pause and dropped by a cut link', () => {
     const { harness } = transferHarness();
-    harness.node(2).runtime.setTimeScale(1, true);
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n2.runtime.setTimeScale(1, true);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(500);
-    expect(arrived(harness.node(2))).toBe(0);
-    harness
-      .node(2)
-      .runtime.setFaults(harnessRunId, [
-        { id: 'f', fault: parseFault({ kind: 'cut', from: 'n1', to: 'n2' }) },
-      ]);
-    harness.node(2).runtime.setTimeScale(1, false);
+    expect(arrived(harness.n2)).toBe(0);
+    harness.n2.setFaults({ kind: 'cut', from: 'n1', to: 'n2' });
+    harness.n2.runtime.setTimeScale(1, false);
     harness.run(500);
-    expect(arrived(harness.node(2))).toBe(0);
+    expect(arrived(harness.n2)).toBe(0);
   });
 
   it.each([
@@ -291,7 +264,7 @@ describe('a snapshot transfer', () => {
     ['both are', [1, 2]],
   ])('makes no progress while %s paused, and completes afterwards', (_who, paused) => {
     const { harness, frames, offsets } = transferHarness(undefined, { transitMs: 5 });
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(12);
     for (const number of paused) harness.node(number).runtime.setTimeScale(1, true);
     // Frames already in transit reach the other node, where they wait or are answered once.
@@ -304,75 +277,57 @@ describe('a snapshot transfer', () => {
       paused.includes(1) ? 0 : 1,
     );
     expect(frames.slice(moved).filter(({ kind }) => kind === 'snapshotAck')).toEqual([]);
-    expect(arrived(harness.node(2))).toBe(0);
+    expect(arrived(harness.n2)).toBe(0);
     for (const number of paused) harness.node(number).runtime.setTimeScale(1, false);
-    if (!paused.includes(1)) harness.node(1).performEffects([sendTo('n2')]);
+    if (!paused.includes(1)) harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(500);
-    expect(arrived(harness.node(2))).toBe(1);
-    expect(sent(harness.node(1)).at(-1)).toBe(true);
+    expect(arrived(harness.n2)).toBe(1);
+    expect(sent(harness.n1).at(-1)).toBe(true);
   });
 
   it('slows down in slow motion', () => {
     const { harness } = transferHarness();
-    for (const node of harness.nodes) node.runtime.setTimeScale(1 / 40, false);
-    harness.node(1).performEffects([sendTo('n2')]);
-    const begun = harness.node(1).eventsOfType('snapshotSent').length;
+    harness.setTimeScale(1 / 40, false);
+    harness.n1.performEffects([sendSnapshot('n2')]);
+    const begun = harness.n1.eventsOfType('snapshotSent').length;
     harness.run(40 * 25 + 40 * 6);
-    expect(harness.node(1).eventsOfType('snapshotSent')).toHaveLength(begun);
-    expect(arrived(harness.node(2))).toBe(0);
+    expect(harness.n1.eventsOfType('snapshotSent')).toHaveLength(begun);
+    expect(arrived(harness.n2)).toBe(0);
     harness.run(10_000);
-    expect(arrived(harness.node(2))).toBe(1);
+    expect(arrived(harness.n2)).toBe(1);
   });
 
   it.each([100, 60_000])('is delayed per chunk and completes despite a delay of %i ms', (ms) => {
     const { harness } = transferHarness();
-    const there = parseFault({ kind: 'delay', from: 'n1', to: 'n2', ms });
-    const back = parseFault({ kind: 'delay', from: 'n2', to: 'n1', ms });
-    const faults = [
-      { id: 'there', fault: there },
-      { id: 'back', fault: back },
-    ];
-    for (const node of harness.nodes) node.runtime.setFaults(harnessRunId, faults);
-    harness.node(1).performEffects([sendTo('n2')]);
+    harness.setFaults(
+      { kind: 'delay', from: 'n1', to: 'n2', ms },
+      { kind: 'delay', from: 'n2', to: 'n1', ms },
+    );
+    harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(7 * Math.min(ms, snapshotRetryMs));
-    expect(arrived(harness.node(2))).toBe(0);
+    expect(arrived(harness.n2)).toBe(0);
     harness.run(2 * snapshotRetryMs);
-    expect(arrived(harness.node(2))).toBe(1);
+    expect(arrived(harness.n2)).toBe(1);
   });
 
   it('is discarded if the receiving process does not install the snapshot on delivery', () => {
     const { harness } = transferHarness();
     const count = 2 * minConcurrentIncomingSnapshots;
     for (let i = 0; i < count; i++) {
-      harness.node(1).performEffects([sendTo('n2')]);
+      harness.n1.performEffects([sendSnapshot('n2')]);
       harness.run(500);
     }
-    expect(sent(harness.node(1))).toEqual(Array.from({ length: count }, () => true));
-    harness.node(2).performEffects([install()]);
-    expect(harness.node(2).failures).toEqual([expect.stringContaining('in the step that receives it')]);
+    expect(sent(harness.n1)).toEqual(Array.from({ length: count }, () => true));
+    harness.n2.performEffects([install()]);
+    expect(harness.n2.failures).toEqual([expect.stringContaining('in the step that receives it')]);
   });
 });
 
 describe('unfinished snapshot transfers', () => {
-  const begin = (
-    harness: RuntimeHarness,
-    from: string,
-    fields: Partial<Extract<Frame, { kind: 'snapshotChunk' }>> = {},
-  ) =>
-    harness.node(1).receive(
-      from,
-      encodeFrame({
-        kind: 'snapshotChunk',
-        run: harnessRunId,
-        to: 'server',
-        transfer: 1,
-        offset: 0,
-        total: 2 * snapshotChunkBytes,
-        data: new Uint8Array(snapshotChunkBytes),
-        announcement,
-        ...fields,
-      }),
-    );
+  const begin = (harness: RuntimeHarness, from: string, fields: SnapshotChunkFields = {}): void => {
+    const first = { total: 2 * snapshotChunkBytes, data: new Uint8Array(snapshotChunkBytes) };
+    harness.n1.receive(from, encodeSnapshotChunk({ ...first, ...fields }));
+  };
   const others = Array.from({ length: minConcurrentIncomingSnapshots + 1 }, (_, i) => `n${i + 2}`);
   /**
    * Creates a harness that records node 1's acknowledgements: the recipient, and whether the transfer is
@@ -393,12 +348,7 @@ describe('unfinished snapshot transfers', () => {
       nodes: minConcurrentIncomingSnapshots + 2,
       passes,
       runtime: { membershipOf },
-    });
-    for (const node of harness.nodes) {
-      node.boot();
-      harness.startRun(node, { protocol });
-    }
-    harness.run(100);
+    }).start({ protocol });
     return { harness, answers, received };
   };
 
@@ -421,7 +371,7 @@ describe('unfinished snapshot transfers', () => {
   it('can be evicted once the link to their sender is down', () => {
     const { harness, answers } = ackHarness();
     for (const from of others.slice(0, minConcurrentIncomingSnapshots)) begin(harness, from);
-    harness.node(1).runtime.peerDown('n3');
+    harness.n1.runtime.peerDown('n3');
     begin(harness, 'n6');
     expect(answers.at(-1)).toEqual(['n6', true]);
   });
@@ -457,7 +407,7 @@ describe('unfinished snapshot transfers', () => {
 
   it("cannot start while the sender's previous snapshot awaits delivery", () => {
     const { harness, received } = ackHarness();
-    harness.node(1).runtime.setTimeScale(1 / 40, false);
+    harness.n1.runtime.setTimeScale(1 / 40, false);
     const whole = { total: 1, data: Uint8Array.of(1) };
     begin(harness, 'n2', { ...whole, transfer: 1 });
     harness.run(80);
@@ -483,29 +433,24 @@ describe('unfinished snapshot transfers', () => {
 describe('an invalid snapshot', () => {
   it('is rejected without changing the store if its index differs from the announced one', () => {
     const { harness } = transferHarness();
-    const before = digest(harness.node(2));
-    harness.node(1).performEffects([sendTo('n2', toInstall(install(entries + 1)))]);
+    const before = harness.n2.server?.digest;
+    harness.n1.performEffects([sendSnapshot('n2', toInstall(install(entries + 1)))]);
     harness.run(100);
-    expect(harness.node(2).eventsOfType('snapshotRejected')).toHaveLength(1);
-    expect(harness.node(2).eventsOfType('snapshotInstalled')).toEqual([]);
-    expect(digest(harness.node(2))).toBe(before);
-    expect(harness.node(2).failures).toEqual([]);
+    expect(harness.n2.eventsOfType('snapshotRejected')).toHaveLength(1);
+    expect(harness.n2.eventsOfType('snapshotInstalled')).toEqual([]);
+    expect(harness.n2.server?.digest).toBe(before);
+    expect(harness.n2.failures).toEqual([]);
   });
 
   it('is rejected if it cannot be decoded', () => {
     const { harness } = transferHarness();
-    const chunk = {
-      kind: 'snapshotChunk',
-      run: harnessRunId,
-      to: 'server',
-      transfer: 1,
-      offset: 0,
-      announcement: toInstall(),
-    } as const;
-    harness.node(2).receive('n1', encodeFrame({ ...chunk, total: 3, data: Uint8Array.of(1, 2, 3) }));
+    harness.n2.receive(
+      'n1',
+      encodeSnapshotChunk({ announcement: toInstall(), total: 3, data: Uint8Array.of(1, 2, 3) }),
+    );
     harness.run(10);
-    expect(harness.node(2).eventsOfType('snapshotRejected')[0]?.reason).toMatch(/./);
-    expect(harness.node(2).failures).toEqual([]);
+    expect(harness.n2.eventsOfType('snapshotRejected')[0]?.reason).toMatch(/./);
+    expect(harness.n2.failures).toEqual([]);
   });
 
   it.each([
@@ -515,16 +460,9 @@ describe('an invalid snapshot', () => {
     ['lacks its first chunk', { offset: 5, total: 9, data: Uint8Array.of(1) }],
   ])('is never delivered if it %s', (_what, fields) => {
     const { harness } = transferHarness();
-    const chunk = {
-      kind: 'snapshotChunk',
-      run: harnessRunId,
-      to: 'server',
-      transfer: 1,
-      announcement,
-    } as const;
-    harness.node(2).receive('n1', encodeFrame({ ...chunk, ...fields }));
+    harness.n2.receive('n1', encodeSnapshotChunk(fields));
     harness.run(10);
-    expect(arrived(harness.node(2))).toBe(0);
-    expect(harness.node(2).failures).toEqual([]);
+    expect(arrived(harness.n2)).toBe(0);
+    expect(harness.n2.failures).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
+import { RuntimeHarness } from '../../../testing/runtime/index.js';
 import { pickRandom, seedRandom } from '../../core/index.js';
 import { generateMalformedBytes } from '../../fuzz/index.js';
 import { encodeChatCommand, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
@@ -42,11 +42,11 @@ describe('malformed log entries from a client', () => {
     }
     const digests = [harness, untraced].map((each) => {
       expect(each.node(1).failures).toEqual([]);
-      return each.node(1).runtime.run(harnessRunId)?.instance('server')?.digest;
+      return each.node(1).server?.digest;
     });
     expect(digests[0]).toBe(digests[1]);
     harness.run(20);
     // Some entries are still valid broadcasts, which shows that parsing reached the end.
-    expect(harness.node(1).traced('delivery').length).toBeGreaterThan(0);
+    expect(harness.n1.traced('delivery').length).toBeGreaterThan(0);
   });
 });

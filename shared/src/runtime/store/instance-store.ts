@@ -9,7 +9,7 @@ import {
 import { type ChatValueCounts, extractChatMessageFromEntry, type Store } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { encodeDiskOps } from '../disk/disk-codec.js';
-import type { LocalSnapshot, InstanceContext, UntimedEvent } from '../instance-context.js';
+import type { InstanceContext, LocalSnapshot, UntimedEvent } from '../instance-context.js';
 import { maxPendingQueries } from '../limits.js';
 import type { DiskAreaContents, EncodedDiskOp } from '../ports.js';
 import { toDeliveryEvent } from '../record/delivery-event.js';

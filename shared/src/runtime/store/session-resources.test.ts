@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type HarnessNode, harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import { type ClientNotification, findLeader, type NodeId } from '../../core/index.js';
-import { listProtocolNames } from '../../manifest.js';
-import { findProtocol } from '../../registry.js';
+import { listProtocolNames, type ProtocolName } from '../../manifest.js';
+import { protocols } from '../../registry.js';
 import { createIdealisedCrypto } from '../../simulator/cluster/crypto.js';
 import {
   type Command,
@@ -21,9 +21,9 @@ class Cluster {
   /** Nodes that are partitioned from all others. */
   readonly cut = new Set<NodeId>();
   readonly harness: RuntimeHarness;
-  readonly #name: string;
+  readonly #name: ProtocolName;
 
-  constructor(name: string) {
+  constructor(name: ProtocolName) {
     this.#name = name;
     const passes = (from: NodeId, to: NodeId): boolean => !this.cut.has(from) && !this.cut.has(to);
     this.harness = new RuntimeHarness({ nodes: 6, passes, crypto: createIdealisedCrypto });
@@ -40,8 +40,7 @@ class Cluster {
   }
 
   start(node: HarnessNode): void {
-    const protocol = findProtocol(this.#name);
-    if (protocol === null) throw new Error(`unknown protocol ${this.#name}`);
+    const protocol = protocols[this.#name];
     node.boot();
     const instances = voters.includes(node.id) ? ['server', 'client'] : ['client'];
     node.runtime.startRun({
@@ -252,7 +251,7 @@ describe.each(listProtocolNames('log'))('ephemeral entries and watches under %s'
 });
 
 /** PBFT is not tested here. Its primary stays in office during the outage, so it does expire the sessions. */
-it.each(['raft', 'multi-paxos', 'zab'])(
+it.each(['raft', 'multi-paxos', 'zab'] as const)(
   'under %s, does not expire a session because the cluster had no leader for a while',
   (name) => {
     const cluster = new Cluster(name);

@@ -8,86 +8,82 @@ const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as
 
 function paused(): RuntimeHarness {
   const harness = new RuntimeHarness({ nodes: 3 }).start();
-  for (const node of harness.nodes) node.runtime.setTimeScale(1, true);
+  harness.setTimeScale(1, true);
   return harness;
 }
 
 /** Returns the ids of the messages waiting at the second node, in arrival order. */
 function waiting(harness: RuntimeHarness): string[] {
   harness.run(20);
-  return harness
-    .node(2)
-    .traced('arrived')
-    .map(({ message }) => message);
+  return harness.n2.traced('arrived').map(({ message }) => message);
 }
 
 describe('stepping a paused cluster', () => {
   it('delivers only the chosen message', () => {
     const harness = paused();
-    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
-    harness.node(2).injectMessage('n3', { type: 'say', text: 'b' });
+    harness.n2.injectMessage('n1', { type: 'say', text: 'a' });
+    harness.n2.injectMessage('n3', { type: 'say', text: 'b' });
     const [, second] = waiting(harness);
-    expect(harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message: second ?? '' })).toBeNull();
+    expect(harness.n2.runtime.step(harnessRunId, { kind: 'deliver', message: second ?? '' })).toBeNull();
     harness.run(1_000);
-    expect(harness.node(2).texts()).toEqual(['b']);
+    expect(harness.n2.texts()).toEqual(['b']);
   });
 
   it('drops only the chosen message and traces the loss', () => {
     const harness = paused();
-    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
-    harness.node(2).injectMessage('n3', { type: 'say', text: 'b' });
+    harness.n2.injectMessage('n1', { type: 'say', text: 'a' });
+    harness.n2.injectMessage('n3', { type: 'say', text: 'b' });
     const [message = ''] = waiting(harness);
-    expect(harness.node(2).runtime.step(harnessRunId, { kind: 'lose', message })).toBeNull();
-    harness.node(2).runtime.setTimeScale(1, false);
+    expect(harness.n2.runtime.step(harnessRunId, { kind: 'lose', message })).toBeNull();
+    harness.n2.runtime.setTimeScale(1, false);
     harness.run(1_000);
-    expect(harness.node(2).texts()).toEqual(['b']);
-    expect(harness.node(2).traced('lost')).toMatchObject([{ message, from: 'n1', reason: 'drop' }]);
+    expect(harness.n2.texts()).toEqual(['b']);
+    expect(harness.n2.traced('lost')).toMatchObject([{ message, from: 'n1', reason: 'drop' }]);
   });
 
   it('never lets a message overtake an earlier one from the same sender', () => {
     const harness = paused();
-    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
-    harness.node(2).injectMessage('n1', { type: 'say', text: 'b' });
+    harness.n2.injectMessage('n1', { type: 'say', text: 'a' });
+    harness.n2.injectMessage('n1', { type: 'say', text: 'b' });
     const [first, second] = waiting(harness);
-    const deliver = (message = '') =>
-      harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message });
+    const deliver = (message = '') => harness.n2.runtime.step(harnessRunId, { kind: 'deliver', message });
     expect(deliver(second)).toBe('not-first');
     expect(deliver(first)).toBeNull();
     expect(deliver(second)).toBeNull();
     expect(deliver(second)).toBe('not-pending');
-    expect(harness.node(2).texts()).toEqual(['a', 'b']);
+    expect(harness.n2.texts()).toEqual(['a', 'b']);
   });
 
   it('fires the chosen timer exactly once', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([
+    harness.n1.performEffects([
       { type: 'setTimer', timer: 's', afterMs: 10 },
       { type: 'setTimer', timer: 't', afterMs: 5_000 },
     ]);
-    harness.node(1).runtime.setTimeScale(1, true);
-    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBeNull();
-    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBe('not-pending');
+    harness.n1.runtime.setTimeScale(1, true);
+    expect(harness.n1.runtime.step(harnessRunId, fire('t'))).toBeNull();
+    expect(harness.n1.runtime.step(harnessRunId, fire('t'))).toBe('not-pending');
     harness.run(9_000);
-    expect(harness.node(1).eventsOfType('timeout')).toMatchObject([{ timer: 't' }]);
+    expect(harness.n1.eventsOfType('timeout')).toMatchObject([{ timer: 't' }]);
   });
 
   it('rejects a manual step if the cluster is not paused or the run id is unknown', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 5_000 }]);
-    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBe('not-paused');
-    harness.node(1).runtime.setTimeScale(1, true);
-    expect(harness.node(1).runtime.step('another', fire('t'))).toBe('not-pending');
-    expect(harness.node(1).eventsOfType('timeout')).toEqual([]);
+    harness.n1.performEffects([{ type: 'setTimer', timer: 't', afterMs: 5_000 }]);
+    expect(harness.n1.runtime.step(harnessRunId, fire('t'))).toBe('not-paused');
+    harness.n1.runtime.setTimeScale(1, true);
+    expect(harness.n1.runtime.step('another', fire('t'))).toBe('not-pending');
+    expect(harness.n1.eventsOfType('timeout')).toEqual([]);
   });
 
   it('delivers the remaining messages in order on resume', () => {
     const harness = paused();
-    for (const text of ['a', 'b', 'c']) harness.node(2).injectMessage('n1', { type: 'say', text });
+    for (const text of ['a', 'b', 'c']) harness.n2.injectMessage('n1', { type: 'say', text });
     const [first] = waiting(harness);
-    harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message: first ?? '' });
-    for (const node of harness.nodes) node.runtime.setTimeScale(1, false);
+    harness.n2.runtime.step(harnessRunId, { kind: 'deliver', message: first ?? '' });
+    harness.setTimeScale(1, false);
     harness.run(100);
-    expect(harness.node(2).texts()).toEqual(['a', 'b', 'c']);
+    expect(harness.n2.texts()).toEqual(['a', 'b', 'c']);
   });
 });
 

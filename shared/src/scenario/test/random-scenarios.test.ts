@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import type { AnyProtocol } from '../../core/index.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import {
   type BasicScenarioStep,
   formatScenarioFile,
@@ -116,22 +116,16 @@ function findViolation(steps: readonly ScenarioStep[], protocol: AnyProtocol): s
   return null;
 }
 
-function known(): AnyProtocol {
-  const raft = findProtocol('raft');
-  if (raft === null) throw new Error('there is no raft');
-  return raft;
-}
-
 describe('random scenarios', () => {
   test('violate no invariant and end with equal stores after healing', () => {
     const property = fc.property(scenario, (steps) => {
-      expect(findViolation(steps, known())).toBeNull();
+      expect(findViolation(steps, protocols.raft)).toBeNull();
     });
     fc.assert(property, { numRuns: runs, seed: 20 });
   });
 
   test('find a deliberately injected protocol bug and print a scenario that reproduces it', () => {
-    const protocol = withPatchedProtocolRole(known(), 'server', (server) => ({
+    const protocol = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
       // Terms and votes never reach the disk.
       step: (state, event) =>
         server.step(state, event).map((effect) => {

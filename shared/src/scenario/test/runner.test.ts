@@ -1,15 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { type AnyProtocol, AssertionFailed, type Effect } from '../../core/index.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import { parseScenarioFile, runScenario, type ScenarioResult, ScenarioRunner } from '../index.js';
 
-const raft = findProtocol('raft');
-if (raft === null) throw new Error('there is no raft');
-const known: AnyProtocol = raft;
-
 /** Runs commands, one per line. */
-function runCommands(commands: string, protocol: AnyProtocol = known): ScenarioResult {
+function runCommands(commands: string, protocol: AnyProtocol = protocols.raft): ScenarioResult {
   const steps = parseScenarioFile(commands).map(({ step }) => step);
   return runScenario(
     steps,
@@ -34,7 +30,7 @@ function lastTranscript(commands: string): readonly string[] {
  * Returns a faulty version of Raft in which `change` rewrites the actions (effects) that a server requests.
  */
 function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
-  return withPatchedProtocolRole(known, 'server', (server) => ({
+  return withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
@@ -63,7 +59,7 @@ describe('scenario failures', () => {
   });
 
   test('reports stores that differ after applying the same entries', () => {
-    const forgetting = withPatchedProtocolRole(known, 'server', (server) => ({
+    const forgetting = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
       create: (init) => ({ ...Object(server.create(init)), me: init.self }),
       step: (state, event) =>
         server.step(state, event).map((effect) => {

@@ -6,7 +6,7 @@ import {
 } from '../../../testing/runtime/index.js';
 import { type AnyProtocol, type NodeId, seedRandom } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { LogWorkload } from '../workloads/log-workload.js';
@@ -24,12 +24,6 @@ const idle = {
   usesHomeNode: false,
 };
 const seeds = Array.from({ length: 12 }, (_, i) => i + 1);
-
-function known(name: string): AnyProtocol {
-  const protocol = findProtocol(name);
-  if (protocol === null) throw new Error(`there is no ${name}`);
-  return protocol;
-}
 
 /** A workload that submits nothing. */
 const noOpWorkload: Workload = {
@@ -72,7 +66,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   test('keeps a quorum fully connected and cuts other links in one or both directions', () => {
     let oneWay = 0;
     for (const seed of seeds) {
-      const { cluster, cuts } = begin(known('raft'), seed, ['node1', 'node2']);
+      const { cluster, cuts } = begin(protocols.raft, seed, ['node1', 'node2']);
       const isWhole = (group: readonly NodeId[]): boolean =>
         group.every((a) => cluster.node(a).up && group.every((b) => cluster.network.isConnected(a, b)));
       const trios = createSimulatedNodeIds(5).flatMap((a) =>
@@ -89,7 +83,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   test.each(listProtocolNames('log'))(
     '%s: ends once every node of the quorum has answered its test requests',
     (name) => {
-      const { cluster, run } = begin(known(name), 3, ['node4'], true);
+      const { cluster, run } = begin(protocols[name], 3, ['node4'], true);
       expect(run()).toBe(true);
       expect(cluster.violation).toBeNull();
       for (const from of createSimulatedNodeIds(5))
@@ -98,7 +92,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   );
 
   test('reports a progress violation if the quorum never answers', () => {
-    const mute = withPatchedProtocolRole(known('raft'), 'server', (server) => ({
+    const mute = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'commit'),
     }));
     const { cluster, run, isOver } = begin(mute, 1);
@@ -109,7 +103,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   });
 
   test('reports a validity violation if a node accepts broadcasts but never sends them', () => {
-    const selfish = withPatchedProtocolRole(known('best-effort'), 'server', (server) => ({
+    const selfish = withPatchedProtocolRole(protocols['best-effort'], 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'send'),
     }));
     const payloads = (cluster: SeedCluster): Workload =>
@@ -129,7 +123,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   });
 
   test('does not start if too few nodes remain', () => {
-    const protocol = known('raft');
+    const protocol = protocols.raft;
     const { cluster } = begin(protocol, 1);
     for (const id of ['node1', 'node2', 'node3']) cluster.remove(cluster.node(id), false);
     const rest = {

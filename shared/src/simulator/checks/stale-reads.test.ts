@@ -1,13 +1,13 @@
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
+import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { checkLinearizability, type HistoryLine } from '../../check/index.js';
 import type { AnyProtocol } from '../../core/index.js';
 import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import { raft } from '../../protocols/raft/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
-import { perfectNetwork } from '../cluster/network.js';
 import type { VirtualNode } from '../cluster/node.js';
-import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
+import { simulatedRunId } from '../seeds/seed-cluster.js';
 
 const path = '/lunch';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
@@ -17,18 +17,8 @@ const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
  * keeps reading at the holder.
  */
 function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
-  const nodes = createSimulatedNodeIds(5);
-  const cluster = new SeedCluster({
-    protocol,
-    nodes,
-    voters: nodes,
-    seed,
-    network: perfectNetwork,
-    diskLatencyMaxMs: 1,
-    protocolOptions: protocol.parseOptions({ leaseReads: true, clockDriftPercent: 100 }),
-    transcript: null,
-    respectsClockBound: false,
-  });
+  const protocolOptions = protocol.parseOptions({ leaseReads: true, clockDriftPercent: 100 });
+  const cluster = startSeedCluster(protocol, 5, { seed, protocolOptions, respectsClockBound: false });
   const lines: HistoryLine[] = [];
   const ask = (
     node: VirtualNode,
@@ -51,7 +41,7 @@ function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale'
   };
   const run = (ms: number, done = (): boolean => false): boolean =>
     cluster.run(cluster.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, done);
-  for (const node of cluster.nodes) node.start();
+
   run(5_000, () => cluster.leader !== null);
   const holder = cluster.leader;
   if (holder === null) throw new Error('there is no leader');

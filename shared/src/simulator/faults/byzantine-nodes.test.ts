@@ -1,22 +1,15 @@
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { smallPbftOptions } from '../../../testing/runtime/index.js';
-import type { AnyProtocol } from '../../core/index.js';
 import { byzantineStrategies } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import { standaloneDetector } from '../detector/standalone.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import type { ByzantineNodes } from './byzantine-nodes.js';
 import { faultKinds } from './fault-kinds.js';
 
-function known(name: string): AnyProtocol {
-  const protocol = findProtocol(name);
-  if (protocol === null) throw new Error(`there is no ${name}`);
-  return protocol;
-}
-
-const found = known('pbft');
+const found = protocols.pbft;
 const protocol = {
   ...found,
   faultModel: { ...found.faultModel, sampleOptions: () => found.parseOptions(smallPbftOptions) },
@@ -164,7 +157,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
       const hasViolation = seeds.some((seed) => {
         const byzantineNodes = byzantineNodesWith(strategy, byzantineNode);
         const report = runSeedSimulation({
-          protocol: known(name),
+          protocol: protocols[name],
           nodes: 3,
           seed,
           steps,
@@ -181,7 +174,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
   test('a Paxos acceptor that grants every request lets two values be chosen', () => {
     const byzantineNodes = byzantineNodesWith('vote-for-all', 'node2');
     const report = runSeedSimulation({
-      protocol: known('paxos'),
+      protocol: protocols.paxos,
       nodes: 3,
       seed: 71,
       steps,
@@ -191,13 +184,13 @@ describe('a protocol without Byzantine fault tolerance', () => {
     expect(report).toMatchObject({ verdict: 'too-many-byzantine', invariant: 'one-value-chosen' });
   });
 
-  test.each(listProtocolNames().filter((name) => known(name).faultModel.maxByzantineNodes === undefined))(
+  test.each(listProtocolNames().filter((name) => protocols[name].faultModel.maxByzantineNodes === undefined))(
     '%s: random fault selection never makes a node Byzantine',
     (name) => {
       for (const seed of seeds) {
         const faults = new Set(faultKinds);
         expect(
-          runSeedSimulation({ protocol: known(name), nodes: 3, seed, steps: 50, faults }).byzantineNodes,
+          runSeedSimulation({ protocol: protocols[name], nodes: 3, seed, steps: 50, faults }).byzantineNodes,
         ).toEqual({});
       }
     },

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { type AnyProtocol, assert, serverInstanceName } from '../../core/index.js';
 import { parseFault } from '../../faults/index.js';
 import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import { raft } from '../../protocols/raft/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
-import { perfectNetwork } from '../cluster/network.js';
 import type { VirtualNode } from '../cluster/node.js';
-import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
+import { SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { PlaybackFaultInjector } from './controls.js';
 
 const slow = 1 / 20;
@@ -25,18 +25,9 @@ class Cluster {
   readonly client: VirtualNode;
 
   constructor(protocol: AnyProtocol, speed = 1) {
-    const nodes = createSimulatedNodeIds(3);
-    this.world = new SeedCluster({
-      protocol,
-      nodes,
-      voters: nodes,
-      seed: 1,
-      network: perfectNetwork,
-      diskLatencyMaxMs: 1,
+    this.world = startSeedCluster(protocol, 3, {
       protocolOptions: protocol.parseOptions({ leaseReads: true }),
-      transcript: null,
     });
-    for (const node of this.world.nodes) node.start();
     this.client = this.world.addGuest('client', (to, frame) => this.world.network.send('client', to, frame));
     this.run(2_000);
     const { leader } = this.world;

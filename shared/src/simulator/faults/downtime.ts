@@ -1,5 +1,5 @@
-import { protocols } from '../../registry.js';
 import { majority, nextFloat, seedRandom } from '../../core/index.js';
+import { protocols } from '../../registry.js';
 import { encodeOperation } from '../../store/index.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';

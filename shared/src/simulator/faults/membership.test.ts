@@ -1,19 +1,13 @@
 import { expect, test } from 'vitest';
+import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { seedRandom } from '../../core/index.js';
-import { findProtocol } from '../../registry.js';
-import { perfectNetwork } from '../cluster/network.js';
-import { createSimulatedNodeIds, SeedCluster } from '../seeds/seed-cluster.js';
+import { protocols } from '../../registry.js';
+import { createSimulatedNodeIds } from '../seeds/seed-cluster.js';
 import { MembershipChangeDriver } from './membership.js';
 
 test('a simulated administrator removes voters one at a time until one is left, and then adds them back', () => {
-  const protocol = findProtocol('raft');
-  if (protocol === null) throw new Error('there is no raft');
-  const nodes = createSimulatedNodeIds(4);
-  const protocolOptions = protocol.parseOptions({});
-  const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs: 1, transcript: null };
-  const cluster = new SeedCluster({ ...common, nodes, seed: 1, network: perfectNetwork });
-  for (const node of cluster.nodes) node.start();
-  const plan = { voters: nodes, changeEveryMs: 300, transferChance: 0, isStepwise: true };
+  const cluster = startSeedCluster(protocols.raft, 4);
+  const plan = { voters: createSimulatedNodeIds(4), changeEveryMs: 300, transferChance: 0, isStepwise: true };
   const changes = new MembershipChangeDriver(cluster, plan, seedRandom(1));
   const sizes: number[] = [];
   cluster.run(20_000, Number.POSITIVE_INFINITY, () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import type { ProcessEvent } from '../../core/index.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import { encodeOperation } from '../../store/index.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
@@ -13,8 +13,7 @@ type Seen = { readonly node: string; readonly atMs: number; readonly event: Proc
 
 /** Creates three Raft nodes, a record of their servers' events, and a nemesis with the given schedule. */
 function cluster(faults: readonly (readonly [atMs: number, fault: InjectedFault])[]) {
-  const raft = findProtocol('raft');
-  if (raft === null) throw new Error('there is no raft');
+  const { raft } = protocols;
   const seen: Seen[] = [];
   const transcript = new TranscriptLog();
   let nodeOf = new WeakMap<object, string>();

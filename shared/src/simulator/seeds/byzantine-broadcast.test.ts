@@ -1,30 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import { TraceInvariantChecker } from '../../check/index.js';
-import { type AnyProtocol, getProcessNamesForNode } from '../../core/index.js';
+import { getProcessNamesForNode } from '../../core/index.js';
 import { UnsignedEquivocationDetector } from '../../evidence/index.js';
 import type { ByzantineStrategy } from '../../faults/index.js';
-import { findManifest, listProtocolNames } from '../../manifest.js';
-import { findProtocol } from '../../registry.js';
+import { findManifest, listProtocolNames, type ProtocolName } from '../../manifest.js';
+import { protocols } from '../../registry.js';
 import { encodeValue } from '../../wire/index.js';
 
-function known(name: string): AnyProtocol {
-  const protocol = findProtocol(name);
-  if (protocol === null) throw new Error(`there is no ${name}`);
-  return protocol;
-}
-
 /** Runs four nodes, the first of which is Byzantine and broadcasts a message. */
-function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
-  const protocol = known(name);
+function broadcastFromByzantine(name: ProtocolName, strategy: ByzantineStrategy) {
+  const protocol = protocols[name];
   const options = protocol.parseOptions({});
-  const harness = new RuntimeHarness({ nodes: 4 });
-  for (const node of harness.nodes) {
-    node.boot();
-    harness.startRun(node, { protocol, options, instances: getProcessNamesForNode(protocol, true) });
-  }
-  harness.run(2_000);
-  const byzantineNode = harness.node(1);
+  const harness = new RuntimeHarness({ nodes: 4 }).start(
+    { protocol, options, instances: getProcessNamesForNode(protocol, true) },
+    2_000,
+  );
+  const byzantineNode = harness.n1;
   byzantineNode.runtime.setByzantine(harnessRunId, {
     strategies: [strategy],
     plan: 1,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { AnyProtocol, InvariantChecker, NodeId, Signed } from '../../core/index.js';
 import type { ByzantineStrategy } from '../../faults/index.js';
 import { pbft } from '../../protocols/pbft/index.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import { faultKinds, runSeedSimulation, type SeedSimulationReport } from '../index.js';
 
 function run(
@@ -112,9 +112,8 @@ describe('unsigned messages from one sender', () => {
     ['best-effort', 'node1'],
     ['reliable', 'node1'],
     ['gossip', 'node1'],
-  ])('never contradict each other in %s unless the sender is Byzantine', (name, byzantineNode) => {
-    const protocol = findProtocol(name);
-    if (protocol === null) throw new Error(`there is no ${name}`);
+  ] as const)('never contradict each other in %s unless the sender is Byzantine', (name, byzantineNode) => {
+    const protocol = protocols[name];
     const contradictions: string[] = [];
     for (const seed of seeds(5)) run(listeningTo(protocol, contradictions), seed, 3);
     expect(contradictions).toEqual([]);

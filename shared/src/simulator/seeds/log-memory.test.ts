@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { listProtocolNames } from '../../manifest.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import type { DiskAreaContents } from '../../runtime/index.js';
-import { perfectNetwork } from '../cluster/network.js';
-import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from './seed-cluster.js';
+import { simulatedRunId } from './seed-cluster.js';
 
 const commandBytes = 250 * 1024;
 const commands = 100;
@@ -12,20 +12,9 @@ const commands = 100;
 test.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
   '%s: keeps the log below 20 MiB even with large commands',
   (name) => {
-    const protocol = findProtocol(name);
-    if (protocol === null) throw new Error(`there is no ${name}`);
-    const nodes = createSimulatedNodeIds(3);
-    const cluster = new SeedCluster({
-      protocol,
-      nodes,
-      voters: nodes,
-      seed: 1,
-      network: perfectNetwork,
-      diskLatencyMaxMs: 1,
-      protocolOptions: protocol.parseOptions({ commandBytesMax: 256 * 1024 }),
-      transcript: null,
-    });
-    for (const node of cluster.nodes) node.start();
+    const protocol = protocols[name];
+    const protocolOptions = protocol.parseOptions({ commandBytesMax: 256 * 1024 });
+    const cluster = startSeedCluster(protocol, 3, { protocolOptions });
     let answered = 0;
     const put = (): void =>
       cluster.nodes[0]?.request('propose', new Uint8Array(commandBytes), simulatedRunId, (answer) => {
@@ -40,11 +29,11 @@ test.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
     expect(cluster.violation).toBeNull();
     expect(answered).toBe(commands);
     for (const node of cluster.nodes) {
-      const images: DiskAreaContents[] = [];
+      const areas: DiskAreaContents[] = [];
       node.crash();
-      node.disk.open(`${simulatedRunId}/server`, (_error, image) => images.push(image));
+      node.disk.open(`${simulatedRunId}/server`, (_error, area) => areas.push(area));
       cluster.run(61_000, Number.POSITIVE_INFINITY);
-      const kept = images[0]?.log.length ?? 0;
+      const kept = areas[0]?.log.length ?? 0;
       expect(kept).toBeGreaterThan(0);
       // Up to 16 MiB since the last snapshot, plus 4 MiB of trailing entries.
       expect(kept * commandBytes).toBeLessThan(20 * 1024 * 1024);

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { smallPbftOptions } from '../../../testing/runtime/index.js';
 import { type SafetyReport, TraceInvariantChecker } from '../../check/index.js';
-import { findProtocol } from '../../registry.js';
+import type { ProtocolName } from '../../manifest.js';
+import { protocols } from '../../registry.js';
 import type { TraceEvent } from '../../trace/index.js';
 import type { ByzantineNodes } from '../faults/byzantine-nodes.js';
 import { faultKinds } from '../faults/fault-kinds.js';
@@ -10,14 +11,13 @@ import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 const steps = 800;
 
 function run(
-  name: string,
+  name: ProtocolName,
   nodes: number,
   seed: number,
   byzantineNodes: ByzantineNodes | 'beyond',
   faulty: boolean,
 ) {
-  const found = findProtocol(name);
-  if (found === null) throw new Error(`there is ${name}`);
+  const found = protocols[name];
   // Disable the simulator's own checker, which would end the run at the first violation before any node could
   // report it.
   const blind = {
@@ -60,7 +60,7 @@ const colluding = (...colluders: string[]): ByzantineNodes =>
 const violated = ({ invariants }: SafetyReport): string[] =>
   invariants.filter(({ verdict }) => verdict === 'violated').map(({ invariant }) => invariant);
 
-test.each(['raft', 'pbft', 'paxos'])(
+test.each(['raft', 'pbft', 'paxos'] as const)(
   '%s: the traces of correct nodes show no invariant violation under any kind of fault',
   (name) => {
     for (const seed of [1, 2]) {

@@ -2,7 +2,7 @@ import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { type AnyProtocol, type Effect, nextInt, seedRandom } from '../../core/index.js';
-import { findProtocol } from '../../registry.js';
+import { protocols } from '../../registry.js';
 import { decodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { sampleFaultBudget } from '../faults/budget.js';
@@ -15,14 +15,8 @@ const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const none: ReadonlySet<FaultKind> = new Set();
 const steps = 1500;
 
-function known(name: string): AnyProtocol {
-  const protocol = findProtocol(name);
-  if (protocol === null) throw new Error(`there is no ${name}`);
-  return protocol;
-}
-
-const raft = known('raft');
-const pbft = known('pbft');
+const raft = protocols.raft;
+const pbft = protocols.pbft;
 
 /**
  * Returns a faulty version of Raft in which `change` rewrites the actions (effects) that a server requests.
@@ -226,7 +220,7 @@ describe('the invariant checkers', () => {
         return send;
       }),
     );
-    expect(firstViolation(eager, 20)?.violation).not.toBeNull();
+    expect(firstViolation(eager, 20)?.invariant).toBe('durable-before-send');
   });
 
   test('detect a node that does not persist its term and vote', () => {

@@ -10,7 +10,8 @@ import {
   type NodeId,
   type Violation,
 } from '../../core/index.js';
-import { findProtocol } from '../../registry.js';
+import type { ProtocolName } from '../../manifest.js';
+import { protocols } from '../../registry.js';
 import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import { shrinkFailingFaults } from '../seeds/shrink.js';
@@ -18,12 +19,6 @@ import { TranscriptLog } from '../seeds/transcript-log.js';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const steps = 800;
-
-function known(name: string): AnyProtocol {
-  const protocol = findProtocol(name);
-  if (protocol === null) throw new Error(`there is no ${name}`);
-  return protocol;
-}
 
 /** Checks only agreement: a message delivered by one remaining node is delivered by all of them. */
 class AgreementChecker implements InvariantChecker<unknown, unknown> {
@@ -63,8 +58,8 @@ class AgreementChecker implements InvariantChecker<unknown, unknown> {
  * Returns the named broadcast protocol with agreement as its only checked invariant. All three nodes are
  * initial members (voters), because a node that joins later may miss messages.
  */
-function withAgreementChecker(name: string): AnyProtocol {
-  const protocol = known(name);
+function withAgreementChecker(name: ProtocolName): AnyProtocol {
+  const protocol = protocols[name];
   return {
     ...protocol,
     voters: { min: 3, max: 9, canChange: false },
@@ -101,8 +96,8 @@ describe('senders that crash during a broadcast', () => {
   });
 });
 
-describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => {
-  const protocol = known(name);
+describe.each(['best-effort', 'reliable'] as const)('simulating %s broadcast', (name) => {
+  const protocol = protocols[name];
 
   test('keeps its invariants under all fault kinds', () => {
     const verdicts = new Set<string>();
@@ -169,7 +164,7 @@ describe('a liveness property that stops holding after it was met', () => {
           : { invariant: 'agreement', node: 'node1', reason: 'it lacks something' };
       },
     };
-    const found = known('best-effort');
+    const found = protocols['best-effort'];
     const protocol = { ...found, invariants: { ...found.invariants, createChecker: () => checker } };
     return runSeedSimulation({ protocol, nodes: 3, seed: 1, steps: 100, faults: new Set() }).verdict;
   };

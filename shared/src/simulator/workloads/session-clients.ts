@@ -1,4 +1,3 @@
-import { decodeResultOrNull } from './store-clients.js';
 import {
   type ClientNotification,
   type NodeId,
@@ -10,6 +9,7 @@ import { type Command, type CommandResult, encodeOperation } from '../../store/i
 import type { VirtualNode } from '../cluster/node.js';
 import { sampleExponential } from '../faults/sampling.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
+import { decodeResultOrNull } from './store-clients.js';
 
 /** Maximum number of simulated users of watches and ephemeral entries in a run. */
 const maxUsers = 3;
@@ -237,4 +237,3 @@ export class WatchAndEphemeralClients {
 function entryOf(name: string, sessionMs: number): Command {
   return { op: 'create', path: `${name}n`, value: 0, ephemeral: true, sequential: true, sessionMs };
 }
-

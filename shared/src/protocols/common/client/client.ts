@@ -1,4 +1,15 @@
-import { type AdminAction, type Effect, type Index, type NodeId, type Observation, type Process, type ProcessEvent, type ProcessInit, type RequestId, emptyLogObservation } from '../../../core/index.js';
+import {
+  type AdminAction,
+  type Effect,
+  emptyLogObservation,
+  type Index,
+  type NodeId,
+  type Observation,
+  type Process,
+  type ProcessEvent,
+  type ProcessInit,
+  type RequestId,
+} from '../../../core/index.js';
 import { isSessionExpiryClaim } from '../../../store/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 import { initialClusterConfigurationId } from './configuration-id.js';
@@ -319,7 +330,8 @@ function scheduleNextWake(step: ClientStepContext): void {
 function observe(state: ClientState): Observation {
   return {
     ...emptyLogObservation,
-role: 'client', leader: state.leader,
+    role: 'client',
+    leader: state.leader,
     detail: { session: state.session, requests: state.requests.length, messages: state.batches.length },
   };
 }

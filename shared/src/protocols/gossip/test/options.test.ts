@@ -3,7 +3,6 @@ import { seedRandom } from '../../../core/index.js';
 import { optionSpecs } from '../options.js';
 import { sampleOptions } from '../verification/sample-options.js';
 
-
 test('randomly sampled options include the minimum, default and maximum of every option', () => {
   const sampled = Array.from({ length: 400 }, (_, seed) => sampleOptions(seedRandom(seed, 'options')));
   for (const [name, option] of Object.entries(optionSpecs)) {

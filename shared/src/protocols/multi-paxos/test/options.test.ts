@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { seedRandom } from '../../../core/index.js';
 import { parseOptions, sampleMultiPaxosOptions } from '../options.js';
 
-
 test.each([
   [{ electionTimeoutMinMs: 300 }, { electionTimeoutMinMs: 301 }, 'must not be above electionTimeoutMaxMs'],
   [{ heartbeatMs: 75 }, { heartbeatMs: 76 }, 'twice heartbeatMs'],

@@ -3,7 +3,6 @@ import { seedRandom } from '../../../core/index.js';
 import { parseOptions, samplePaxosOptions } from '../options.js';
 import { assignRoles } from '../roles.js';
 
-
 test('keeps at least one acceptor however many proposers are configured', () => {
   expect(assignRoles(['a', 'b', 'c'], parseOptions({ proposers: 8 }))).toEqual({
     proposers: ['a', 'b'],

@@ -1,4 +1,11 @@
-import { type Effect, type Observation, type Process, type ProcessEvent, type RequestId, emptyLogObservation } from '../../../core/index.js';
+import {
+  type Effect,
+  emptyLogObservation,
+  type Observation,
+  type Process,
+  type ProcessEvent,
+  type RequestId,
+} from '../../../core/index.js';
 import { isSessionExpiryClaim } from '../../../store/index.js';
 import { updateSessionRenewalForCommand } from '../../common/client/index.js';
 import { getPrimaryForView } from '../certificates.js';
@@ -113,7 +120,9 @@ function observe(state: ClientState): Observation {
   const view = findHighestConfirmedView(state.group, state.views);
   return {
     ...emptyLogObservation,
-role: 'client', epoch: view, leader: getPrimaryForView(state.group, view),
+    role: 'client',
+    epoch: view,
+    leader: getPrimaryForView(state.group, view),
     detail: { session: state.session, waiting: state.waiting.length, messages: state.inFlight.length },
   };
 }

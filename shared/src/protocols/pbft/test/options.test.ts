@@ -3,8 +3,6 @@ import { OptionsError, seedRandom } from '../../../core/index.js';
 import { defaultOptions, type PbftOptions, parseOptions } from '../options.js';
 import { samplePbftOptions } from '../verification/sample-options.js';
 
-
-
 test.each<[string, Partial<PbftOptions>]>([
   ['a window smaller than two checkpoint intervals', { checkpointInterval: 16, window: 16 }],
   ['a window that is not a multiple of the checkpoint interval', { checkpointInterval: 16, window: 40 }],

@@ -1,5 +1,5 @@
 import { type Epoch, evictOldest, type NodeId } from '../../../core/index.js';
-import type { Digest, ProposalBody, SequenceNumber, CheckpointBody } from '../messages.js';
+import type { CheckpointBody, Digest, ProposalBody, SequenceNumber } from '../messages.js';
 import { abbreviateDigest, type InvariantFinding, maxTrackedSlots } from './checker-replica.js';
 
 /** What the checker has observed at one sequence number, across all correct replicas. */

@@ -1,5 +1,23 @@
-import { byzantineFaultsTolerated, byzantineQuorumSize, type Effect, getDurableValueAfterWrite, type Invariant, type InvariantChecker, type NodeId, type ProcessEvent, recordCompletedWrites, recordStartedWrites, type Violation } from '../../../core/index.js';
-import type { CheckpointStateMetadata, PbftMessage, PreparedCertificate, SignedPrePrepare, StableCheckpoint } from '../messages.js';
+import {
+  byzantineFaultsTolerated,
+  byzantineQuorumSize,
+  type Effect,
+  getDurableValueAfterWrite,
+  type Invariant,
+  type InvariantChecker,
+  type NodeId,
+  type ProcessEvent,
+  recordCompletedWrites,
+  recordStartedWrites,
+  type Violation,
+} from '../../../core/index.js';
+import type {
+  CheckpointStateMetadata,
+  PbftMessage,
+  PreparedCertificate,
+  SignedPrePrepare,
+  StableCheckpoint,
+} from '../messages.js';
 import type { PbftOptions } from '../options.js';
 import type { NewViewRecord, PbftState } from '../state.js';
 import {
@@ -123,7 +141,11 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     if (kind === 'newView' && value !== null)
       return checkNewViewProposals(node, memory, (value as NewViewRecord).newView);
     if (kind !== 'prepared') return null;
-    return this.sequences.recordPrepared(node, (value as PreparedCertificate).prePrepare.body, this.group.quorum);
+    return this.sequences.recordPrepared(
+      node,
+      (value as PreparedCertificate).prePrepare.body,
+      this.group.quorum,
+    );
   }
 
   private checkEffect(
@@ -351,4 +373,3 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     return this.sequences.commit(sequence, view, digest);
   }
 }
-
