@@ -12,6 +12,11 @@ import { maxConsecutiveSteps, type TestEvent } from './process-harness.js';
 /** Returns whether a message reaches its receiver. If not, it is dropped. */
 export type MessageFilter<Message> = (flight: InFlightMessage<Message>) => boolean;
 
+/** Returns a filter that drops all messages from and to the given nodes. */
+export function isolating(...nodes: readonly NodeId[]): MessageFilter<unknown> {
+  return ({ from, to }) => !nodes.includes(from) && !nodes.includes(to);
+}
+
 export type ManualClusterInit<State, Message, NodeStore> = {
   readonly ids: readonly NodeId[];
   /** The initial voters. Defaults to all nodes. */
@@ -144,12 +149,14 @@ export class ManualCluster<State, Message, NodeStore extends TestStore = TestSto
     });
   }
 
-  /** Stops a node's process and exempts it from the invariants, so that the test can send messages in its name. */
-  markByzantine(id: NodeId): void {
+  /** Stops nodes and exempts them from the invariants, so that the test can send messages in their names. */
+  markByzantine(...ids: readonly NodeId[]): void {
     if (this.#checker?.markByzantine === undefined)
       throw new Error('the protocol tolerates no Byzantine nodes');
-    this.#checker.markByzantine(id);
-    this.node(id).isUp = false;
+    for (const id of ids) {
+      this.#checker.markByzantine(id);
+      this.node(id).isUp = false;
+    }
   }
 
   step(id: NodeId, event: TestEvent<Message>): readonly Effect<Message>[] {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type MutationContext, seedRandom } from '../../../core/index.js';
+import { createMutationContext } from '../../../../testing/index.js';
 import type { GossipMessage } from '../messages.js';
 import { extractEquivocationClaims } from '../verification/claims.js';
 import { gossipMutator } from '../verification/mutator.js';
@@ -11,13 +11,7 @@ import {
   makeTestBroadcastMessage,
 } from './node.js';
 
-const context: MutationContext = {
-  self: 'b',
-  voters: ['a', 'b', 'c'],
-  random: seedRandom(1),
-  reorderedDigests: new Map(),
-  savedMessages: new Map<string, never>(),
-};
+const context = createMutationContext('b');
 
 it('a delivered forgery makes a node ignore the real broadcast with the same id', () => {
   const own = makeGossipMessage(makeTestBroadcastMessage('b', 1));

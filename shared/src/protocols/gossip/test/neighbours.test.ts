@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { maxNeighbourRefusals, maxNeighbourRequests } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { GossipTestNode, getRecipients, getSentGossipMessages } from './node.js';
+import { createLinkedNode, getRecipients, getSentGossipMessages } from './node.js';
 
 const yes: GossipMessage = { type: 'neighborReply', accepted: true };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };
@@ -11,26 +11,16 @@ const high: GossipMessage = { type: 'neighbor', priority: 'high' };
 const lastHop = (newNode: string): GossipMessage => ({ type: 'forwardJoin', newNode, timeToLive: 0 });
 const peers = (count: number): string[] => Array.from({ length: count }, (_, i) => `p${i}`);
 
-/**
- * Creates a test node with the given active view. It also has links to the `linked` peers, which it may ask
- * to become neighbours.
- */
-function nodeWith(neighbours: string, linked: readonly string[], options = {}): GossipTestNode {
-  const node = GossipTestNode.withNeighbours([...neighbours], options);
-  for (const peer of linked) node.peerUp(peer);
-  return node;
-}
-
 describe('sending NEIGHBOR requests', () => {
   it('sends no request to a peer that is already a neighbour or has a request outstanding', () => {
-    const node = nodeWith('bc', []);
+    const node = createLinkedNode('bc', []);
     expect(node.deliver('b', lastHop('c'))).toEqual([]);
     expect(node.deliver('b', lastHop('n'))).toEqual([{ type: 'connect', peer: 'n' }]);
     expect(node.deliver('b', lastHop('n'))).toEqual([]);
   });
 
   it('keeps at most eight requests outstanding and sends one more after each reply', () => {
-    const node = nodeWith('b', peers(20), { activeViewMax: 32 });
+    const node = createLinkedNode('b', peers(20), { activeViewMax: 32 });
     expect(getRecipients(node.fire('repair'), 'neighbor')).toHaveLength(maxNeighbourRequests);
     const [first = '', second = ''] = node.state.membership.requests.map(({ peer }) => peer);
     expect(getRecipients(node.deliver(first, yes), 'neighbor')).toHaveLength(1);
@@ -40,7 +30,7 @@ describe('sending NEIGHBOR requests', () => {
   });
 
   it("restarts a request's timeout when the link to the peer opens", () => {
-    const node = nodeWith('b', [], { neighborTimeoutMs: 2_000 });
+    const node = createLinkedNode('b', [], { neighborTimeoutMs: 2_000 });
     node.deliver('b', lastHop('n'));
     const failed = { type: 'note', code: 'candidate-failed', data: { node: 'n' } };
     const repairAfter = (afterMs: number): unknown => {
@@ -55,7 +45,7 @@ describe('sending NEIGHBOR requests', () => {
   });
 
   it('releases the link to a peer when the request to that peer fails', () => {
-    const node = nodeWith('b', []);
+    const node = createLinkedNode('b', []);
     for (const peer of ['o', 'n', 'm']) node.deliver('b', lastHop(peer));
     const effects = node.step({ type: 'connectFailed', peer: 'm' });
     expect(effects).toEqual([
@@ -69,7 +59,7 @@ describe('sending NEIGHBOR requests', () => {
   });
 
   it('treats DISCONNECT as a refusal only if the NEIGHBOR request has already been sent', () => {
-    const node = nodeWith('b', []);
+    const node = createLinkedNode('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peerUp('m');
     node.deliver('n', disconnect);
@@ -81,7 +71,7 @@ describe('sending NEIGHBOR requests', () => {
 
   it('asks the next peer in the passive view after a refusal or a DISCONNECT', () => {
     for (const answer of [no, disconnect]) {
-      const node = nodeWith('bcde', peers(3));
+      const node = createLinkedNode('bcde', peers(3));
       const [asked = ''] = getRecipients(node.fire('repair'), 'neighbor');
       const [next] = getRecipients(node.deliver(asked, answer), 'neighbor');
       expect(peers(3).filter((peer) => peer !== asked)).toContain(next);
@@ -89,7 +79,7 @@ describe('sending NEIGHBOR requests', () => {
   });
 
   it('sends DISCONNECT to a peer that accepts a low-priority request after the active view has filled up', () => {
-    const node = nodeWith('bcde', ['p']);
+    const node = createLinkedNode('bcde', ['p']);
     expect(getSentGossipMessages(node.fire('repair'))).toEqual([{ to: 'p', message: low }]);
     node.deliver('f', { type: 'join' });
     expect(getSentGossipMessages(node.deliver('p', yes))).toEqual([{ to: 'p', message: disconnect }]);
@@ -100,21 +90,21 @@ describe('sending NEIGHBOR requests', () => {
 
 describe('receiving NEIGHBOR requests and replies', () => {
   it('accepts a low-priority request if the view has space or the sender is already a neighbour', () => {
-    const node = nodeWith('bcd', []);
+    const node = createLinkedNode('bcd', []);
     for (const peer of ['e', 'f', 'f'])
       expect(getSentGossipMessages(node.deliver(peer, low))).toContainEqual({ to: peer, message: yes });
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
   });
 
   it('ignores a NEIGHBOR reply or keepalive that does not change the active view', () => {
-    const node = nodeWith('b', []);
+    const node = createLinkedNode('b', []);
     expect(node.deliver('b', yes)).toEqual([]);
     expect(node.deliver('stranger', no)).toEqual([]);
     expect(node.deliver('b', { type: 'keepalive' })).toEqual([]);
   });
 
   it('treats a keepalive as acceptance only if a request was sent to that peer', () => {
-    const node = nodeWith('b', []);
+    const node = createLinkedNode('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peerUp('m');
     expect(getSentGossipMessages(node.deliver('n', { type: 'keepalive' }))).toEqual([
@@ -127,12 +117,12 @@ describe('receiving NEIGHBOR requests and replies', () => {
 
 describe('losing a neighbour', () => {
   it('asks a peer from the passive view to replace a neighbour as soon as that neighbour sends DISCONNECT', () => {
-    const node = nodeWith('bcdef', ['p']);
+    const node = createLinkedNode('bcdef', ['p']);
     expect(getRecipients(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
   });
 
   it('does not ask for a replacement until a silent neighbour has been removed', () => {
-    const node = nodeWith('bcd', ['p'], { keepaliveMs: 700 });
+    const node = createLinkedNode('bcd', ['p'], { keepaliveMs: 700 });
     for (let round = 1; round <= 4; round++) {
       const effects = node.fire('keepalive');
       expect(getRecipients(effects, 'neighbor')).toEqual([]);
@@ -150,7 +140,7 @@ describe('losing a neighbour', () => {
   });
 
   it('limits the list of peers that recently refused or disconnected', () => {
-    const node = nodeWith('b', []);
+    const node = createLinkedNode('b', []);
     for (const peer of peers(10)) {
       node.deliver(peer, { type: 'join' });
       node.deliver(peer, disconnect);
@@ -161,20 +151,20 @@ describe('losing a neighbour', () => {
 
 describe('link changes', () => {
   it('does nothing when the link to a non-neighbour closes', () => {
-    const node = nodeWith('bcdef', ['p']);
+    const node = createLinkedNode('bcdef', ['p']);
     expect(node.peerDown('p')).toEqual([]);
     expect(node.state.membership.lost).toEqual([]);
   });
 
   it('records a link only once when it is reported twice', () => {
-    const node = nodeWith('b', ['p', 'p']);
+    const node = createLinkedNode('b', ['p', 'p']);
     expect(node.state.membership.linked).toEqual(['b', 'p']);
     node.peerDown('p');
     expect(node.state.membership.linked).toEqual(['b']);
   });
 
   it('retries a failed peer first when the link to it comes back', () => {
-    const node = nodeWith('bcdef', []);
+    const node = createLinkedNode('bcdef', []);
     for (const peer of ['b', 'c', 'd']) node.peerDown(peer);
     for (let i = 0; i < 12; i++) {
       node.nowMs += 3_000;
@@ -189,7 +179,7 @@ describe('link changes', () => {
   });
 
   it('does not reset the backoff for retrying failed peers when an unrelated peer connects or joins', () => {
-    const node = nodeWith('bcdef', []);
+    const node = createLinkedNode('bcdef', []);
     node.peerDown('b');
     for (let i = 0; i < 12; i++) {
       node.nowMs += 3_000;
@@ -208,7 +198,7 @@ describe('link changes', () => {
 
 describe('the passive view', () => {
   it('stays within its maximum size by first evicting the nodes that were sent in a shuffle', () => {
-    const node = nodeWith('b', [], { passiveViewMax: 8 });
+    const node = createLinkedNode('b', [], { passiveViewMax: 8 });
     for (const peer of peers(40)) node.deliver(peer, { type: 'join' });
     const { membership } = node.state;
     expect(membership.passive).toHaveLength(8);

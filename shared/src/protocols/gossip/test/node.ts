@@ -76,6 +76,17 @@ export class GossipTestNode<State extends GossipState = OverlayNodeState> extend
   }
 }
 
+/** Creates a node with one neighbour per letter of `neighbours`, and further links to the peers in `linked`. */
+export function createLinkedNode(
+  neighbours: string,
+  linked: readonly NodeId[],
+  options = {},
+): GossipTestNode {
+  const node = GossipTestNode.withNeighbours([...neighbours], options);
+  for (const peer of linked) node.peerUp(peer);
+  return node;
+}
+
 /** Builds a test broadcast with the given origin and sequence number. */
 export function makeTestBroadcastMessage(
   origin: NodeId,

@@ -1,17 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { maxJoinAttempts } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { GossipTestNode, getRecipients, getSentGossipMessages } from './node.js';
+import { createLinkedNode, GossipTestNode, getRecipients, getSentGossipMessages } from './node.js';
 
 const join: GossipMessage = { type: 'join' };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };
 const peers = (count: number): string[] => Array.from({ length: count }, (_, i) => `p${i}`);
-
-function nodeWith(neighbours: string, linked: readonly string[], options = {}): GossipTestNode {
-  const node = GossipTestNode.withNeighbours([...neighbours], options);
-  for (const peer of linked) node.peerUp(peer);
-  return node;
-}
 
 /** Refuses every NEIGHBOR request until the node stops sending them. Returns the number of requests. */
 function refuseAll(node: GossipTestNode, effects: ReturnType<GossipTestNode['fire']>): number {
@@ -22,7 +16,7 @@ function refuseAll(node: GossipTestNode, effects: ReturnType<GossipTestNode['fir
 
 describe('active view repair', () => {
   it('runs periodically, with random jitter in its interval', () => {
-    const node = nodeWith('b', [], { repairMs: 2_000 });
+    const node = createLinkedNode('b', [], { repairMs: 2_000 });
     const timers = node.fire('repair').filter(({ type }) => type === 'setTimer');
     expect(timers).toMatchObject([{ timer: 'repair' }]);
     const [timer] = timers;
@@ -31,13 +25,13 @@ describe('active view repair', () => {
   });
 
   it('sends only as many NEIGHBOR requests as are needed to fill the active view', () => {
-    const node = nodeWith('bcd', peers(9));
+    const node = createLinkedNode('bcd', peers(9));
     expect(getRecipients(node.fire('repair'), 'neighbor')).toHaveLength(2);
     expect(getRecipients(node.fire('repair'), 'neighbor')).toEqual([]);
   });
 
   it('stops after five refusals and backs off exponentially while attempts fail', () => {
-    const node = nodeWith('b', peers(20));
+    const node = createLinkedNode('b', peers(20));
     const rounds = Array.from({ length: 64 }, (_, i) => [i + 1, refuseAll(node, node.fire('repair'))]);
     // Four requests at first, and one more after each of the first four refusals.
     expect(rounds.filter(([, asked]) => asked !== 0)).toEqual(
@@ -49,7 +43,7 @@ describe('active view repair', () => {
   });
 
   it('skips the backoff when the node has no neighbours', () => {
-    const node = nodeWith('b', ['p']);
+    const node = createLinkedNode('b', ['p']);
     node.peerDown('b');
     node.state.membership.requests.length = 0;
     node.state.membership.fillIn = 9;
@@ -94,7 +88,7 @@ describe('a node that has never had a neighbour', () => {
 
 describe('reconnecting to failed peers', () => {
   it('retries failed peers in round-robin order, skipping those with an outstanding request', () => {
-    const node = nodeWith('bcdef', []);
+    const node = createLinkedNode('bcdef', []);
     for (const peer of ['b', 'c', 'd']) node.peerDown(peer);
     const asked = (): readonly string[] => {
       node.state.membership.probeIn = 1;

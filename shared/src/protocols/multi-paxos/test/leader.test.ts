@@ -9,17 +9,12 @@ import {
   getMessagesSentTo,
   makeAcceptedMessage,
   makeClientRequests,
+  makeHeartbeatAck,
   makeHeartbeatMessage,
   makePromiseMessage,
   type SentMessages,
   TestServer,
 } from './server.js';
-
-const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({
-  type: 'heartbeatAck',
-  ballot,
-  round,
-});
 
 /** Returns the slots of each accept message sent to `node`. */
 function slotsSent(node: string, messages: SentMessages): number[][] {
@@ -192,7 +187,7 @@ describe('the heartbeat timer', () => {
     ]);
   });
 
-  test.each([heartbeatAck(0), makeAcceptedMessage(1, 1)])(
+  test.each([makeHeartbeatAck(0), makeAcceptedMessage(1, 1)])(
     'keeps a leader in office for an election timeout after a $type response',
     (message) => {
       const a = createElectedLeader();
@@ -219,7 +214,7 @@ describe('a read without a lease', () => {
       ['b', makeHeartbeatMessage(1, 1, 1)],
       ['c', makeHeartbeatMessage(1, 1, 1)],
     ]);
-    expect(formatEffectLines(a.deliver('b', heartbeatAck(1)))).toEqual([
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatAck(1)))).toEqual([
       'query, query 1, operation "r", atIndex 1',
     ]);
     expect(
@@ -232,31 +227,31 @@ describe('a read without a lease', () => {
   test('is confirmed only by other servers’ acknowledgements of the current heartbeat', () => {
     const a = createElectedLeader(noLease);
     a.fireAndSettle('heartbeat', 50);
-    a.receive('b', heartbeatAck(1_000));
+    a.receive('b', makeHeartbeatAck(1_000));
     expect(queries(a.deliver('z', makeClientRequests('read', 1, 'r')))).toEqual([]);
-    for (const message of [heartbeatAck(1), heartbeatAck(2, 4), makeAcceptedMessage(1, 1)])
+    for (const message of [makeHeartbeatAck(1), makeHeartbeatAck(2, 4), makeAcceptedMessage(1, 1)])
       expect(a.deliver('b', message)).toEqual([]);
-    expect(a.deliver('a', heartbeatAck(2))).toEqual([]);
+    expect(a.deliver('a', makeHeartbeatAck(2))).toEqual([]);
   });
 
   test('needs up-to-date confirmations from three of five servers', () => {
     const a = leaderOfFive(noLease);
     a.fireAndSettle('heartbeat', 50);
     a.receive('z', makeClientRequests('read', 1, 'r'));
-    for (const round of [2, 2, 1]) expect(a.deliver('b', heartbeatAck(round))).toEqual([]);
-    expect(queries(a.deliver('c', heartbeatAck(2)))).toHaveLength(1);
+    for (const round of [2, 2, 1]) expect(a.deliver('b', makeHeartbeatAck(round))).toEqual([]);
+    expect(queries(a.deliver('c', makeHeartbeatAck(2)))).toHaveLength(1);
   });
 
   test('waits for the next heartbeat round if one is already in progress', () => {
     const a = createElectedLeader(noLease);
     a.receive('z', makeClientRequests('read', 1, 'first'));
     expect(a.deliver('z', makeClientRequests('read', 2, 'second'))).toEqual([]);
-    expect(formatEffectLines(a.deliver('b', heartbeatAck(1)))).toEqual([
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatAck(1)))).toEqual([
       'query, query 1, operation "first", atIndex 0',
       'b <- heartbeat, ballot 1, chosenIndex 0, round 2',
       'c <- heartbeat, ballot 1, chosenIndex 0, round 2',
     ]);
-    expect(queries(a.deliver('b', heartbeatAck(2)))).toEqual([
+    expect(queries(a.deliver('b', makeHeartbeatAck(2)))).toEqual([
       'query, query 2, operation "second", atIndex 0',
     ]);
   });
@@ -285,7 +280,7 @@ describe('a read without a lease', () => {
 test('the heartbeat round that confirms a read also gives the leader a lease', () => {
   const a = createElectedLeader();
   a.receive('z', makeClientRequests('read', 1, 'r'));
-  a.receive('b', heartbeatAck(1));
+  a.receive('b', makeHeartbeatAck(1));
   expect(a.deliver('z', makeClientRequests('read', 2, 'r'))).toContainEqual(
     expect.objectContaining({ type: 'query' }),
   );
@@ -295,7 +290,7 @@ test('a deposed leader ignores late replies and results', () => {
   const a = createElectedLeader();
   a.receive('z', makeClientRequests('write', 1, 'x'));
   a.receive('b', makeHeartbeatMessage(2));
-  for (const message of [makeAcceptedMessage(1, 1), heartbeatAck(1), makeAcceptedMessage(2, 1)])
+  for (const message of [makeAcceptedMessage(1, 1), makeHeartbeatAck(1), makeAcceptedMessage(2, 1)])
     expect(a.deliver('c', message)).toEqual([]);
   expect(a.step({ type: 'queried', query: 1, index: 0, result: encodeTestPayload('v') })).toEqual([]);
 });
@@ -303,7 +298,7 @@ test('a deposed leader ignores late replies and results', () => {
 test('a lease read waits for the store to apply all chosen values', () => {
   const a = createElectedLeader();
   a.fireAndSettle('heartbeat', 50);
-  a.receive('b', heartbeatAck(1));
+  a.receive('b', makeHeartbeatAck(1));
   a.receive('z', makeClientRequests('write', 1, 'x'));
   a.receive('b', makeAcceptedMessage(1, 1));
   expect(formatEffectLines(a.deliver('z', makeClientRequests('read', 2, 'r')))).toContain(
@@ -327,5 +322,5 @@ test('two of four servers are not a majority for an election, a write or a read'
   a.receive('z', makeClientRequests('write', 1, 'x'));
   expect(afterReplies(makeAcceptedMessage(1, 1), () => a.state.commitIndex)).toEqual([0, 1]);
   a.receive('z', makeClientRequests('read', 2, 'r'));
-  expect(['b', 'c'].map((from) => a.deliver(from, heartbeatAck(1)).length)).toEqual([0, 1]);
+  expect(['b', 'c'].map((from) => a.deliver(from, makeHeartbeatAck(1)).length)).toEqual([0, 1]);
 });

@@ -1,7 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { encodeTestPayload } from '../../../../testing/index.js';
+import { encodeTestPayload, makeClientMessage } from '../../../../testing/index.js';
 import type { MultiPaxosMessage } from '../messages.js';
-import { getMessagesSentTo, makeAcceptedMessage, makePromiseMessage, TestServer } from './server.js';
+import {
+  createElectedLeader,
+  getMessagesSentTo,
+  makeAcceptedMessage,
+  makeHeartbeatAck,
+  makeHeartbeatMessage,
+  makePromiseMessage,
+  TestServer,
+} from './server.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
 /**
@@ -10,34 +18,16 @@ const leases = { leaseReads: true, clockDriftPercent: 25 };
  */
 const leaseMs = 150 / 1.25;
 
-const read: MultiPaxosMessage = {
-  type: 'clientRequests',
-  client: 'b',
-  hops: 0,
-  configuration: { term: 0, index: 0 },
-  requests: [{ request: 1, mode: 'read', body: encodeTestPayload('r') }],
-};
-const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({
-  type: 'heartbeatAck',
-  ballot,
-  round,
-});
+const read = makeClientMessage([{ request: 1, mode: 'read', body: encodeTestPayload('r') }]);
 const prepare = (ballot: number): MultiPaxosMessage => ({ type: 'prepare', ballot, after: 0 });
-const heartbeat = (ballot: number): MultiPaxosMessage => ({
-  type: 'heartbeat',
-  ballot,
-  chosenIndex: 0,
-  round: 1,
-});
+const heartbeat = (ballot: number): MultiPaxosMessage => makeHeartbeatMessage(ballot, 0, 1);
 
 /**
  * Creates server `a` as the leader of three servers, with ballot 1, just after it has sent its first
  * heartbeat round.
  */
 function leading(options: object = leases): TestServer {
-  const a = new TestServer(options);
-  a.fireAndSettle('election', 300);
-  a.receive('b', makePromiseMessage(1));
+  const a = createElectedLeader(options);
   a.fireAndSettle('heartbeat', 50);
   return a;
 }
@@ -57,7 +47,7 @@ describe('the leader’s lease', () => {
     expect(servesReadLocally(a, 0)).toBe(false);
     const b = leading();
     b.nowMs += 20;
-    b.receive('b', heartbeatAck(1));
+    b.receive('b', makeHeartbeatAck(1));
     expect(servesReadLocally(b, leaseMs - 21)).toBe(true);
     expect(servesReadLocally(b, 1)).toBe(false);
   });
@@ -65,15 +55,15 @@ describe('the leader’s lease', () => {
   test('is not acquired if a heartbeat is acknowledged more than a lease duration after it was sent', () => {
     const a = leading();
     a.nowMs += leaseMs;
-    a.receive('b', heartbeatAck(1));
+    a.receive('b', makeHeartbeatAck(1));
     expect(servesReadLocally(a, 0)).toBe(false);
   });
 
   test('is renewed by each acknowledged heartbeat', () => {
     const a = leading();
-    a.receive('b', heartbeatAck(1));
+    a.receive('b', makeHeartbeatAck(1));
     a.fireAndSettle('heartbeat', 50);
-    a.receive('c', heartbeatAck(2));
+    a.receive('c', makeHeartbeatAck(2));
     expect(servesReadLocally(a, leaseMs - 1)).toBe(true);
   });
 
@@ -83,7 +73,7 @@ describe('the leader’s lease', () => {
     a.fireAndSettle('election', 300);
     a.receive('b', makePromiseMessage(4, 0, [{ slot: 1, ballot: 2, value: encodeTestPayload('old') }]));
     a.fireAndSettle('heartbeat', 50);
-    a.receive('b', heartbeatAck(1, 4));
+    a.receive('b', makeHeartbeatAck(1, 4));
     expect(servesReadLocally(a, 1)).toBe(false);
     a.receive('b', makeAcceptedMessage(4, 1));
     expect(servesReadLocally(a, 1)).toBe(true);
@@ -91,31 +81,31 @@ describe('the leader’s lease', () => {
 
   test('ends when the leader learns of a higher ballot', () => {
     const a = leading();
-    a.receive('b', heartbeatAck(1));
+    a.receive('b', makeHeartbeatAck(1));
     expect(servesReadLocally(a, 1)).toBe(true);
     a.receive('c', { type: 'refused', ballot: 1, promised: 3 });
     expect(servesReadLocally(a, 1)).toBe(false);
     a.receive('b', makePromiseMessage(4));
     a.fireAndSettle('heartbeat', 50);
     // An acknowledgement for the previous ballot no longer grants a lease.
-    a.receive('b', heartbeatAck(1));
+    a.receive('b', makeHeartbeatAck(1));
     expect([a.state.role.name, servesReadLocally(a, 1)]).toEqual(['leading', false]);
-    a.receive('b', heartbeatAck(1, 4));
+    a.receive('b', makeHeartbeatAck(1, 4));
     expect(servesReadLocally(a, 1)).toBe(true);
   });
 
   test('ends on a clock jump, and is not renewed by heartbeats sent before it', () => {
     const a = leading();
-    a.receive('b', heartbeatAck(1));
+    a.receive('b', makeHeartbeatAck(1));
     a.fireAndSettle('heartbeat', 50);
     a.step({ type: 'clockJumped', byMs: 0 });
-    a.receive('b', heartbeatAck(2));
+    a.receive('b', makeHeartbeatAck(2));
     expect(servesReadLocally(a, 1)).toBe(false);
   });
 
   test('is not used when lease reads are off', () => {
     const a = leading({ leaseReads: false });
-    a.receive('b', heartbeatAck(1));
+    a.receive('b', makeHeartbeatAck(1));
     expect(servesReadLocally(a, 1)).toBe(false);
   });
 });
@@ -150,7 +140,7 @@ describe('an acceptor that has granted a lease', () => {
   test('transfers the lease to a leader with a higher ballot', () => {
     const a = new TestServer(leases);
     a.receive('b', heartbeat(2));
-    expect(a.receive('c', heartbeat(3))).toEqual([['c', heartbeatAck(1, 3)]]);
+    expect(a.receive('c', heartbeat(3))).toEqual([['c', makeHeartbeatAck(1, 3)]]);
     expect(a.receive('b', heartbeat(2))).toEqual([['b', { type: 'refused', ballot: 2, promised: 3 }]]);
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
@@ -173,7 +163,7 @@ describe('an acceptor that has granted a lease', () => {
   test('grants a lease to an established leader immediately after a restart', () => {
     const a = new TestServer(leases);
     a.restart('b', 'c');
-    expect(a.receive('c', heartbeat(3))).toEqual([['c', heartbeatAck(1, 3)]]);
+    expect(a.receive('c', heartbeat(3))).toEqual([['c', makeHeartbeatAck(1, 3)]]);
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
 

@@ -3,6 +3,7 @@ import { encodeTestPayload } from '../../../../testing/index.js';
 import type { Effect } from '../../../core/index.js';
 import type { MultiPaxosMessage } from '../messages.js';
 import {
+  createElectedLeader,
   getMessagesSentTo,
   makeAcceptedMessage,
   makeAcceptMessage,
@@ -73,9 +74,7 @@ describe('a new leader', () => {
   });
 
   test('ignores chosen values that arrive in answer to a request made before its election', () => {
-    const a = new TestServer();
-    a.fireAndSettle('election', 300);
-    a.receive('b', makePromiseMessage(1));
+    const a = createElectedLeader();
     a.receive('c', {
       type: 'learn',
       from: 1,
@@ -131,9 +130,7 @@ describe('a new leader', () => {
 
 describe('slots', () => {
   function leading(options: object = {}): TestServer {
-    const a = new TestServer(options);
-    a.fireAndSettle('election', 300);
-    a.receive('b', makePromiseMessage(1));
+    const a = createElectedLeader(options);
     return a;
   }
   const request = (number: number, body: string): MultiPaxosMessage => ({

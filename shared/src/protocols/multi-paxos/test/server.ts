@@ -2,6 +2,7 @@ import {
   encodeTestPayload,
   extractSentMessages,
   formatEffects,
+  makeClientMessage,
   ProcessHarness,
 } from '../../../../testing/index.js';
 import type { Effect } from '../../../core/index.js';
@@ -81,19 +82,21 @@ export const makeHeartbeatMessage = (ballot: number, chosenIndex = 0, round = 0)
   round,
 });
 
+export const makeHeartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({
+  type: 'heartbeatAck',
+  ballot,
+  round,
+});
+
 /** Returns a message in which client `z` sends these commands, numbered from `first`. */
 export function makeClientRequests(
   mode: 'read' | 'write',
   first: number,
   ...bodies: readonly string[]
 ): ClientRequests {
-  return {
-    type: 'clientRequests',
-    client: 'z',
-    hops: 0,
-    configuration: { term: 0, index: 0 },
-    requests: bodies.map((body, i) => ({ request: first + i, mode, body: encodeTestPayload(body) })),
-  };
+  return makeClientMessage(
+    bodies.map((body, i) => ({ request: first + i, mode, body: encodeTestPayload(body) })),
+  );
 }
 
 /** Returns a test server `a` that has been elected leader of three servers with ballot 1. */

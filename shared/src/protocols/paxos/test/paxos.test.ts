@@ -28,14 +28,20 @@ function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object
   });
 }
 
+/** Starts node `a`, connected to the other two voters. */
+function startNode() {
+  const a = createNode();
+  a.start('b', 'c');
+  return a;
+}
+
 function typesTo(effects: ReturnType<typeof extractSentMessages<PaxosMessage>>, to: string): string[] {
   return effects.filter(([node]) => node === to).map(([, { type }]) => type);
 }
 
 describe('an acceptor (phase 1b, 2b)', () => {
   test('persists a promise before sending it, and reports its highest accepted proposal', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     const [promise] = a.deliver('b', { type: 'prepare', ballot: 2 }).filter(({ type }) => type === 'send');
     expect(promise).toMatchObject({ after: 1, message: { type: 'promise', ballot: 2, accepted: null } });
     a.flush();
@@ -47,8 +53,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
   });
 
   test('rejects a ballot below its promise and reports the promised ballot', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     a.deliver('c', { type: 'prepare', ballot: 3 });
     const refusal = [['b', { type: 'refused', ballot: 2, promised: 3 }]];
     expect(extractSentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual(refusal);
@@ -56,15 +61,13 @@ describe('an acceptor (phase 1b, 2b)', () => {
   });
 
   test('ignores a ballot that the sender does not own', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     expect(a.deliver('b', { type: 'prepare', ballot: 3 })).toEqual([]);
     expect(a.deliver('b', { type: 'accept', ballot: 3, value: red })).toEqual([]);
   });
 
   test('answers a repeated Prepare or Accept without another disk write', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     const requests: readonly PaxosMessage[] = [
       { type: 'prepare', ballot: 2 },
       { type: 'accept', ballot: 2, value: red },
@@ -80,8 +83,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
   });
 
   test('accepts a proposal without a prior Prepare and treats that as a promise', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     a.deliver('c', { type: 'accept', ballot: 3, value: blue });
     a.flush();
     expect(extractSentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual([
@@ -90,8 +92,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
   });
 
   test('remembers its promise and accepted proposal across a restart', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     a.deliver('b', { type: 'accept', ballot: 2, value: red });
     a.deliver('c', { type: 'prepare', ballot: 6 });
     a.flush();
@@ -138,8 +139,7 @@ describe('a proposer (phase 1a, 2a)', () => {
   });
 
   test('uses a new ballot after a restart, even if the last one got no response', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     a.propose(1, 'mine');
     a.flush();
     a.restart('b', 'c');
@@ -169,8 +169,7 @@ describe('a proposer (phase 1a, 2a)', () => {
   });
 
   test('ignores messages whose ballot is implausibly far ahead', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     a.propose(1, 'mine');
     const far = 3 * 2 ** 40 + 2;
     expect(a.deliver('b', { type: 'refused', ballot: 1, promised: far })).toEqual([]);
@@ -179,8 +178,7 @@ describe('a proposer (phase 1a, 2a)', () => {
   });
 
   test('an implausibly high ballot is accepted as genuine once its proposer has repeated it several times', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     const ballot = 3 * maxCounterJump + 2;
     for (let times = 0; times < 4; times++) a.deliver('b', { type: 'prepare', ballot });
     expect(a.state.acceptor.promised).toBe(ballot);
@@ -241,8 +239,7 @@ describe('a learner', () => {
   });
 
   test('delivers the chosen value once and sends it to learners that ask', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     expect(extractDeliveredBroadcasts(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual([
       'b/1 red',
     ]);
@@ -263,8 +260,7 @@ describe('a node that handles user requests', () => {
     });
 
   test('replies with the chosen value, even if the user proposed another', () => {
-    const a = createNode();
-    a.start('b', 'c');
+    const a = startNode();
     a.propose(1, 'mine');
     a.propose(2, 'other');
     const learned = a.deliver('b', { type: 'chosen', ballot: 2, value: red });
@@ -298,8 +294,7 @@ describe('a node that handles user requests', () => {
 });
 
 test('ignores a forwarded value whose submitter is not the node that sent it', () => {
-  const a = createNode();
-  a.start('b', 'c');
+  const a = startNode();
   expect(a.deliver('b', { type: 'propose', value: blue })).toEqual([]);
   expect(typesTo(extractSentMessages(a.deliver('b', { type: 'propose', value: red })), 'c')).toEqual([
     'prepare',
@@ -307,8 +302,7 @@ test('ignores a forwarded value whose submitter is not the node that sent it', (
 });
 
 test('keeps displaying the chosen value’s ballot after it promises a lower one', () => {
-  const a = createNode();
-  a.start('b', 'c');
+  const a = startNode();
   a.deliver('b', { type: 'chosen', ballot: 5, value: red });
   a.deliver('c', { type: 'prepare', ballot: 3 });
   expect(a.state.acceptor.promised).toBe(3);

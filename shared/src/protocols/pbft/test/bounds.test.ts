@@ -21,7 +21,7 @@ const [a, b] = [makeRequest('a', 1), makeRequest('b', 1)];
  */
 function backup(given: ConstructorParameters<typeof PbftCluster>[1] = {}): PbftCluster {
   const group = new PbftCluster(4, given);
-  for (const id of ['r0', 'r2', 'r3']) group.markByzantine(id);
+  group.markByzantine('r0', 'r2', 'r3');
   return group;
 }
 
@@ -35,12 +35,7 @@ const entered = (sequences: readonly number[]): PbftCluster => {
   const certificates = sequences.map((sequence) =>
     makeCertificate('r0', ['r2', 'r3'], makeProposal(0, sequence, [a])),
   );
-  const viewChanges = [
-    makeViewChange('r0', 1),
-    makeViewChange('r1', 1),
-    makeViewChange('r3', 1, certificates),
-  ];
-  for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+  const viewChanges = group.forwardViewChanges(certificates);
   group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
   return group;
 };
@@ -96,12 +91,7 @@ describe('a missing batch referenced by a NEW-VIEW', () => {
     const group = new PbftCluster();
     group.markByzantine('r1');
     const prepared = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [a]));
-    const viewChanges = [
-      makeViewChange('r0', 1),
-      makeViewChange('r1', 1),
-      makeViewChange('r3', 1, [prepared]),
-    ];
-    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    const viewChanges = group.forwardViewChanges([prepared]);
     group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     expect(group.notes.filter(({ code }) => code === 'batch-missing')).toEqual([
       { node: 'r2', code: 'batch-missing', data: { view: 1, sequence: 1 } },
@@ -235,7 +225,7 @@ describe('a replica that receives messages from other views', () => {
 describe('a slot (a replica’s state for one sequence number)', () => {
   it('keeps its prepared batch when it evicts others to stay within five stored batches', () => {
     const group = new PbftCluster(4);
-    for (const id of ['r0', 'r1', 'r3']) group.markByzantine(id);
+    group.markByzantine('r0', 'r1', 'r3');
     const state = group.state('r2');
     const batches = Array.from({ length: 9 }, (_, i) => [makeRequest('c', i + 1)]);
     const digests = batches.map(computeBatchDigest);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
 import type { SignedCheckpoint } from '../messages.js';
 import {
   makeNewView,
@@ -13,10 +14,6 @@ import {
 const all = ['r0', 'r1', 'r2', 'r3'];
 const lowWatermarks = (group: PbftCluster): readonly number[] =>
   all.map((id) => group.state(id).stable.sequence);
-const without =
-  (id: string) =>
-  ({ from, to }: PbftFlight): boolean =>
-    from !== id && to !== id;
 
 describe('checkpoints (section 4.3)', () => {
   it('a replica that has a quorum of CHECKPOINT messages marks the checkpoint stable and discards earlier slots', () => {
@@ -63,7 +60,7 @@ describe('checkpoints (section 4.3)', () => {
   it('a CHECKPOINT with a different digest does not count towards making a checkpoint stable', () => {
     const group = new PbftCluster();
     group.markByzantine('r3');
-    group.orderRequests(4, 'r0', without('r2'));
+    group.orderRequests(4, 'r0', isolating('r2'));
     const wrongCheckpoint = makeSignedStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
     for (let i = 0; i < 3; i++)
       group.sendFrom('r3', { type: 'checkpoint', checkpoints: [wrongCheckpoint] }, 'r0', 'r1');

@@ -3,10 +3,11 @@ import { encodeAnswer } from '../../../store/index.js';
 import {
   createClientWithSession,
   encodeTestResult,
-  firstRequestNumberOffset,
   getRequestOutcomes,
+  getSentCommands,
   getSentRequests,
   getSessionSequenceNumbers,
+  requestNumber,
   sessionOpenedResult,
   TestClient,
   testReplicaIds,
@@ -14,7 +15,6 @@ import {
 
 const peerDown = (client: TestClient, peer: string): readonly string[] =>
   getSentRequests(client.peerDown(peer)).map(({ to }) => to);
-const peerUp = (client: TestClient, peer: string): unknown => client.peerUp(peer);
 
 describe('a client that receives no replies', () => {
   it('retransmits with exponential backoff up to the maximum delay', () => {
@@ -33,7 +33,7 @@ describe('a client that receives no replies', () => {
     const effects = client.advanceTime(1);
     expect(getRequestOutcomes(effects)).toEqual([[2, 'timeout']]);
     // The second command is sent now.
-    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual([[1, 3, 3]]);
+    expect(getSentCommands(effects)).toEqual([[1, 3, 3]]);
     expect(getRequestOutcomes(client.advanceTime(999))).toEqual([]);
     expect(getRequestOutcomes(client.advanceTime(1))).toEqual([[3, 'timeout']]);
     expect(client.advanceTime(60_000)).toEqual([]);
@@ -43,7 +43,7 @@ describe('a client that receives no replies', () => {
     const client = createClientWithSession({ requestTimeoutMs: 5_000 });
     client.write();
     client.write();
-    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(1));
+    client.receiveReply('r0', 3, 1);
     expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([
       [3, 'timeout'],
       [2, 'timeout'],
@@ -56,7 +56,7 @@ describe('a client that receives no replies', () => {
     expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([[1, 'timeout']]);
     expect(client.advanceTime(60_000)).toEqual([]);
     const [second] = getSentRequests(client.write());
-    expect(second?.request.body.number).toBe(firstRequestNumberOffset + 2);
+    expect(second?.request.body.number).toBe(requestNumber(2));
     expect(getSessionSequenceNumbers(second?.request)).toEqual(['openSession']);
     expect(second?.request.body.operations).not.toEqual(first?.request.body.operations);
   });
@@ -80,22 +80,19 @@ describe('a PBFT client whose connections change', () => {
     expect(peerDown(client, 'r2')).toEqual([]);
     expect(peerDown(client, 'r0')).toEqual(testReplicaIds);
     expect(peerDown(client, 'r0')).toEqual([]);
-    for (const from of ['r1', 'r2'])
-      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
-    peerUp(client, 'r0');
-    peerUp(client, 'r0');
+    client.receiveReply(['r1', 'r2'], 3, 1);
+    client.peerUp('r0');
+    client.peerUp('r0');
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r0']);
     expect(peerDown(client, 'r0')).toEqual(testReplicaIds);
-    for (const from of ['r1', 'r2'])
-      client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(1));
+    client.receiveReply(['r1', 'r2'], 4, 1);
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(testReplicaIds);
   });
 
   it('ignores a repeated disconnect from the same peer', () => {
     const client = createClientWithSession();
     for (let i = 0; i < 2; i++) peerDown(client, 'r2');
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0), { view: 3 });
+    client.receiveReply(['r0', 'r1'], 2, 0, { view: 3 });
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r3']);
   });
 
@@ -118,16 +115,15 @@ describe('a PBFT client that builds requests', () => {
    */
   const following = (client: TestClient): readonly (readonly unknown[])[] => {
     const sizes: number[][] = [];
-    for (let number = firstRequestNumberOffset + 3; number < firstRequestNumberOffset + 10; number++) {
-      client.receiveReply('r0', number, encodeTestResult(1));
-      const effects = client.receiveReply('r1', number, encodeTestResult(1));
+    for (let number = 3; number < 10; number++) {
+      client.receiveReply('r0', number, 1);
+      const effects = client.receiveReply('r1', number, 1);
       const { request } = getSentRequests(effects)[0] ?? {};
       if (request === undefined) break;
       const { operations } = request.body;
       sizes.push(operations.map(({ length }) => Math.floor(length / 1_024)));
       // Answer the remaining commands of the request.
-      for (let at = 1; at < operations.length; at++)
-        for (const from of ['r0', 'r1']) client.receiveReply(from, number + 1, encodeTestResult(1), { at });
+      for (let at = 1; at < operations.length; at++) client.receiveReply(['r0', 'r1'], number + 1, 1, { at });
     }
     return sizes;
   };
@@ -148,14 +144,9 @@ describe('a PBFT client that builds requests', () => {
   it('accepts partial replies and keeps a request in flight until every command has a result', () => {
     const client = createClientWithSession();
     for (let i = 0; i < 3; i++) client.write();
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    client.receiveReply(['r0', 'r1'], 3, 1);
     const receive = (at: number): unknown =>
-      getRequestOutcomes(
-        ['r0', 'r1'].flatMap((from) =>
-          client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(at), { at }),
-        ),
-      );
+      getRequestOutcomes(client.receiveReply(['r0', 'r1'], 4, at, { at }));
     expect(receive(1)).toEqual([[4, [1]]]);
     expect(receive(1)).toEqual([]);
     expect(receive(2)).toEqual([]);
@@ -167,13 +158,13 @@ describe('a PBFT client that builds requests', () => {
   it('fails a command with a `bad-command` error when the agreed result is a rejection or cannot be decoded', () => {
     const client = createClientWithSession();
     for (const [number, answer] of [
-      [firstRequestNumberOffset + 3, encodeAnswer({ kind: 'bad-command', why: 'so' })],
-      [firstRequestNumberOffset + 4, Uint8Array.of(255)],
+      [3, encodeAnswer({ kind: 'bad-command', why: 'so' })],
+      [4, Uint8Array.of(255)],
     ] as const) {
       client.write();
       client.receiveReply('r0', number, answer);
       expect(getRequestOutcomes(client.receiveReply('r1', number, answer))).toEqual([
-        [number - firstRequestNumberOffset - 1, 'bad-command'],
+        [number - 1, 'bad-command'],
       ]);
     }
   });
@@ -183,36 +174,24 @@ describe('a PBFT client that manages its session', () => {
   it('tries again to open a session if the replicas’ result contains no session', () => {
     const client = new TestClient();
     client.write();
-    client.receiveReply('r0', firstRequestNumberOffset + 1, encodeTestResult(1));
-    const [again] = getSentRequests(
-      client.receiveReply('r1', firstRequestNumberOffset + 1, encodeTestResult(1)),
-    );
+    client.receiveReply('r0', 1, 1);
+    const [again] = getSentRequests(client.receiveReply('r1', 1, 1));
     expect(getSessionSequenceNumbers(again?.request)).toEqual(['openSession']);
-    expect(again?.request.body.number).toBe(firstRequestNumberOffset + 2);
-    client.receiveReply('r0', firstRequestNumberOffset + 2, sessionOpenedResult);
-    expect(
-      getSessionSequenceNumbers(
-        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 2, sessionOpenedResult))[0]
-          ?.request,
-      ),
-    ).toEqual([[1, 1, 1]]);
+    expect(again?.request.body.number).toBe(requestNumber(2));
+    client.receiveReply('r0', 2, sessionOpenedResult);
+    expect(getSentCommands(client.receiveReply('r1', 2, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 
   it('opens a new session for the next command after an expiry, and restarts sequence numbers at 1', () => {
     const client = createClientWithSession();
     client.write();
     const expired = encodeAnswer({ kind: 'session-expired' });
-    client.receiveReply('r0', firstRequestNumberOffset + 3, expired);
-    const effects = client.receiveReply('r1', firstRequestNumberOffset + 3, expired);
+    client.receiveReply('r0', 3, expired);
+    const effects = client.receiveReply('r1', 3, expired);
     expect([getRequestOutcomes(effects), getSentRequests(effects)]).toEqual([[[2, 'session-expired']], []]);
-    expect(getSessionSequenceNumbers(getSentRequests(client.write())[0]?.request)).toEqual(['openSession']);
-    client.receiveReply('r0', firstRequestNumberOffset + 4, sessionOpenedResult);
-    expect(
-      getSessionSequenceNumbers(
-        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 4, sessionOpenedResult))[0]
-          ?.request,
-      ),
-    ).toEqual([[1, 1, 1]]);
+    expect(getSentCommands(client.write())).toEqual(['openSession']);
+    client.receiveReply('r0', 4, sessionOpenedResult);
+    expect(getSentCommands(client.receiveReply('r1', 4, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 });
 
@@ -227,10 +206,10 @@ describe('a PBFT client with read-only requests', () => {
 
   it('sends a read-only request without opening a session or waiting for earlier commands', () => {
     const client = new TestClient({ readOnlyOptimisation: true });
-    expect(readsIn(client.read())).toEqual([firstRequestNumberOffset + 1]);
+    expect(readsIn(client.read())).toEqual([requestNumber(1)]);
     expect(client.state).toMatchObject({ waiting: [], isOpening: false });
     client.write();
-    expect(readsIn(client.read())).toEqual([firstRequestNumberOffset + 2]);
+    expect(readsIn(client.read())).toEqual([requestNumber(2)]);
   });
 
   it('keeps at most 64 read-only requests in flight', () => {
@@ -239,22 +218,16 @@ describe('a PBFT client with read-only requests', () => {
     const numbers = Array.from({ length: 66 }, () => readsIn(client.read())).flat();
     expect(numbers).toHaveLength(64);
     // The remaining reads stay queued, and none of them is ordered yet.
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
-    expect(
-      getSentRequests(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(1))),
-    ).toEqual([]);
-    client.receiveReadReply('r0', firstRequestNumberOffset + 5, encodeTestResult(1));
-    client.receiveReadReply('r1', firstRequestNumberOffset + 5, encodeTestResult(1));
-    expect(readsIn(client.receiveReadReply('r2', firstRequestNumberOffset + 5, encodeTestResult(1)))).toEqual(
-      [firstRequestNumberOffset + 65],
-    );
+    client.receiveReply(['r0', 'r1'], 3, 1);
+    expect(getSentRequests(client.receiveReply('r2', 3, 1))).toEqual([]);
+    client.receiveReadReply(['r0', 'r1'], 5, 1);
+    expect(readsIn(client.receiveReadReply('r2', 5, 1))).toEqual([requestNumber(65)]);
   });
 
   it('acknowledges earlier command results even while a read-only request is pending', () => {
     const client = reader();
     client.read();
-    expect(getSessionSequenceNumbers(getSentRequests(client.write())[0]?.request)).toEqual([[1, 2, 2]]);
+    expect(getSentCommands(client.write())).toEqual([[1, 2, 2]]);
   });
 
   it('does not confuse replies to a command with replies to a read that has the same number', () => {
@@ -262,47 +235,27 @@ describe('a PBFT client with read-only requests', () => {
     for (let i = 0; i < 3; i++) client.read();
     client.write();
     const replicas = ['r0', 'r1', 'r2'];
-    expect(
-      getRequestOutcomes(
-        replicas.flatMap((from) =>
-          client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(7)),
-        ),
-      ),
-    ).toEqual([[5, [7]]]);
-    expect(
-      getRequestOutcomes(
-        replicas.flatMap((from) =>
-          client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(7)),
-        ),
-      ),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(
-        replicas.flatMap((from) =>
-          client.receiveReadReply(from, firstRequestNumberOffset + 3, encodeTestResult(8)),
-        ),
-      ),
-    ).toEqual([[4, [...encodeTestResult(8)]]]);
+    expect(getRequestOutcomes(client.receiveReply(replicas, 3, 7))).toEqual([[5, [7]]]);
+    expect(getRequestOutcomes(client.receiveReply(replicas, 3, 7))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReadReply(replicas, 3, 8))).toEqual([
+      [4, [...encodeTestResult(8)]],
+    ]);
   });
 
   it('opens a session when a read-only request has to fall back to consensus', () => {
     const client = new TestClient({ readOnlyOptimisation: true, retryMinMs: 100 });
     client.read();
-    expect(getSessionSequenceNumbers(getSentRequests(client.advanceTime(100))[0]?.request)).toEqual([
-      'openSession',
-    ]);
-    client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
-    const effects = client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult);
+    expect(getSentCommands(client.advanceTime(100))).toEqual(['openSession']);
+    client.receiveReply('r0', 1, sessionOpenedResult);
+    const effects = client.receiveReply('r1', 1, sessionOpenedResult);
     expect(readsIn(effects)).toEqual([]);
-    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual([[1, 1, 1]]);
+    expect(getSentCommands(effects)).toEqual([[1, 1, 1]]);
   });
 
   it('sends reads through consensus, like writes, when the read-only optimisation is off', () => {
     const client = createClientWithSession();
-    expect(getSessionSequenceNumbers(getSentRequests(client.read())[0]?.request)).toEqual([[1, 2, 2]]);
-    expect(getSessionSequenceNumbers(getSentRequests(new TestClient().read())[0]?.request)).toEqual([
-      'openSession',
-    ]);
+    expect(getSentCommands(client.read())).toEqual([[1, 2, 2]]);
+    expect(getSentCommands(new TestClient().read())).toEqual(['openSession']);
   });
 });
 
@@ -310,15 +263,12 @@ describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
   it('resends a request under a new number only after f + 1 replicas have answered it', () => {
     const client = createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 });
     for (let i = 0; i < 3; i++) client.write();
-    for (const from of ['r0', 'r1', 'r2'])
-      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(1), { at: 1 });
+    client.receiveReply(['r0', 'r1', 'r2'], 3, 1);
+    client.receiveReply(['r0', 'r1'], 4, 1, { at: 1 });
     const number = (): unknown => getSentRequests(client.advanceTime(100))[0]?.request.body.number;
-    expect([1, 2, 3, 4].map(number)).toEqual(Array(4).fill(firstRequestNumberOffset + 4));
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(1));
-    expect(number()).toBe(firstRequestNumberOffset + 5);
+    expect([1, 2, 3, 4].map(number)).toEqual(Array(4).fill(requestNumber(4)));
+    client.receiveReply(['r0', 'r1'], 4, 1);
+    expect(number()).toBe(requestNumber(5));
   });
 
   const seven = ['r0', 'r1', 'r2', 'r3', 'r4', 'r5', 'r6'];
@@ -329,37 +279,26 @@ describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
       { replicaIds: seven },
     );
     for (let i = 0; i < 3; i++) client.write();
-    for (const from of seven) client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
-    for (const from of seven)
-      client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(9), { at: 1 });
-    for (const from of ['r0', 'r1', 'r2'])
-      for (const at of [0, 2])
-        client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(at), { at });
-    client.receiveReply('r3', firstRequestNumberOffset + 2, encodeTestResult(0), { tentative: true });
+    client.receiveReply(seven, 1, sessionOpenedResult);
+    client.receiveReply(seven, 2, 9, { at: 1 });
+    for (const from of ['r0', 'r1', 'r2']) for (const at of [0, 2]) client.receiveReply(from, 2, at, { at });
+    client.receiveReply('r3', 2, 0, { tentative: true });
     const numbers = Array.from(
       { length: 7 },
       () => getSentRequests(client.advanceTime(100))[0]?.request.body,
     );
     expect(numbers.map((body) => [body?.number, body?.operations.length])).toEqual([
-      [firstRequestNumberOffset + 2, 3],
-      [firstRequestNumberOffset + 2, 3],
-      [firstRequestNumberOffset + 3, 2],
-      [firstRequestNumberOffset + 3, 2],
-      [firstRequestNumberOffset + 3, 2],
-      [firstRequestNumberOffset + 4, 2],
-      [firstRequestNumberOffset + 4, 2],
+      [requestNumber(2), 3],
+      [requestNumber(2), 3],
+      [requestNumber(3), 2],
+      [requestNumber(3), 2],
+      [requestNumber(3), 2],
+      [requestNumber(4), 2],
+      [requestNumber(4), 2],
     ]);
-    expect(
-      getRequestOutcomes(client.receiveReply('r5', firstRequestNumberOffset + 4, encodeTestResult(0))),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReply('r6', firstRequestNumberOffset + 4, encodeTestResult(0))),
-    ).toEqual([[1, [0]]]);
-    client.receiveReply('r5', firstRequestNumberOffset + 4, encodeTestResult(2), { at: 1 });
-    expect(
-      getRequestOutcomes(
-        client.receiveReply('r6', firstRequestNumberOffset + 4, encodeTestResult(2), { at: 1 }),
-      ),
-    ).toEqual([[3, [2]]]);
+    expect(getRequestOutcomes(client.receiveReply('r5', 4, 0))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r6', 4, 0))).toEqual([[1, [0]]]);
+    client.receiveReply('r5', 4, 2, { at: 1 });
+    expect(getRequestOutcomes(client.receiveReply('r6', 4, 2, { at: 1 }))).toEqual([[3, [2]]]);
   });
 });

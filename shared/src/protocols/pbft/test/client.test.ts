@@ -3,10 +3,11 @@ import { encodeAnswer, encodeSessionExpiryClaim } from '../../../store/index.js'
 import {
   createClientWithSession,
   encodeTestResult,
-  firstRequestNumberOffset,
   getRequestOutcomes,
+  getSentCommands,
   getSentRequests,
   getSessionSequenceNumbers,
+  requestNumber,
   sessionOpenedResult,
   TestClient,
   testReplicaIds,
@@ -22,32 +23,24 @@ describe('PBFT client (section 4.1)', () => {
         instance: 'server',
         after: 1,
         message: {
-          request: { signer: 'z', instance: 'client', body: { number: firstRequestNumberOffset + 1 } },
+          request: { signer: 'z', instance: 'client', body: { number: requestNumber(1) } },
         },
       },
     ]);
-    expect(
-      client
-        .receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult)
-        .filter(({ type }) => type === 'send'),
-    ).toEqual([]);
-    expect(
-      getSessionSequenceNumbers(
-        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult))[0]
-          ?.request,
-      ),
-    ).toEqual([[1, 1, 1]]);
+    expect(client.receiveReply('r0', 1, sessionOpenedResult).filter(({ type }) => type === 'send')).toEqual(
+      [],
+    );
+    expect(getSentCommands(client.receiveReply('r1', 1, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 
   it('opens a session when given an empty operation', () => {
     const client = new TestClient();
     const effects = client.write(new Uint8Array());
-    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual(['openSession']);
+    expect(getSentCommands(effects)).toEqual(['openSession']);
     expect(effects).toContainEqual({ type: 'reply', request: 1, result: new Uint8Array() });
-    client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
-    client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult);
+    client.receiveReply(['r0', 'r1'], 1, sessionOpenedResult);
     expect(getSentRequests(client.write(new Uint8Array()))).toEqual([]);
-    expect(getSessionSequenceNumbers(getSentRequests(client.write())[0]?.request)).toEqual([[1, 1, 1]]);
+    expect(getSentCommands(client.write())).toEqual([[1, 1, 1]]);
   });
 
   it('keeps opening a session for a later command after the first command times out', () => {
@@ -56,88 +49,44 @@ describe('PBFT client (section 4.1)', () => {
     client.fire('retry', 4_000);
     client.write();
     expect(getRequestOutcomes(client.fire('retry', 1_000))).toEqual([[1, 'timeout']]);
-    client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
-    expect(
-      getSessionSequenceNumbers(
-        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult))[0]
-          ?.request,
-      ),
-    ).toEqual([[1, 1, 1]]);
+    client.receiveReply('r0', 1, sessionOpenedResult);
+    expect(getSentCommands(client.receiveReply('r1', 1, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 
   it('uses a new range of request numbers after each restart', () => {
     const client = new TestClient({}, { incarnation: 6 });
     const ops = [{ kind: 'set', key: 'incarnation', value: 7 }];
     expect(client.startEffects).toEqual([{ type: 'persist', write: 1, ops }]);
-    expect(getSentRequests(client.write())[0]?.request.body.number).toBe(7 * firstRequestNumberOffset + 1);
+    expect(getSentRequests(client.write())[0]?.request.body.number).toBe(requestNumber(1, 7));
   });
 
   it('accepts f + 1 matching replies from distinct replicas, and does not count repeats', () => {
     const client = createClientWithSession();
     client.write();
-    for (let i = 0; i < 5; i++)
-      expect(
-        getRequestOutcomes(client.receiveReply('r3', firstRequestNumberOffset + 3, encodeTestResult(9))),
-      ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReply('stranger', firstRequestNumberOffset + 3, encodeTestResult(9))),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7))),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
-    ).toEqual([[2, [7]]]);
-    expect(
-      getRequestOutcomes(client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7))),
-    ).toEqual([]);
+    for (let i = 0; i < 5; i++) expect(getRequestOutcomes(client.receiveReply('r3', 3, 9))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('stranger', 3, 9))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r0', 3, 7))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r2', 3, 7))).toEqual([[2, [7]]]);
+    expect(getRequestOutcomes(client.receiveReply('r1', 3, 7))).toEqual([]);
   });
 
   it('accepts a result of tentative execution (before the commit) only if a quorum of replicas returns it', () => {
     const client = createClientWithSession();
     client.write();
-    expect(
-      getRequestOutcomes(
-        client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7), { tentative: true }),
-      ),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(
-        client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7), { tentative: true }),
-      ),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
-    ).toEqual([[2, [7]]]);
+    expect(getRequestOutcomes(client.receiveReply('r0', 3, 7, { tentative: true }))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r1', 3, 7, { tentative: true }))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r2', 3, 7))).toEqual([[2, [7]]]);
   });
 
   it('counts tentative replies together only if they come from the same view', () => {
     const client = createClientWithSession();
     client.write();
-    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7), {
-      tentative: true,
-      view: 0,
-    });
-    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7), {
-      tentative: true,
-      view: 1,
-    });
-    expect(
-      getRequestOutcomes(
-        client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7), {
-          tentative: true,
-          view: 1,
-        }),
-      ),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(
-        client.receiveReply('r3', firstRequestNumberOffset + 3, encodeTestResult(7), {
-          tentative: true,
-          view: 1,
-        }),
-      ),
-    ).toEqual([[2, [7]]]);
+    client.receiveReply('r0', 3, 7, { tentative: true, view: 0 });
+    client.receiveReply('r1', 3, 7, { tentative: true, view: 1 });
+    expect(getRequestOutcomes(client.receiveReply('r2', 3, 7, { tentative: true, view: 1 }))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r3', 3, 7, { tentative: true, view: 1 }))).toEqual([
+      [2, [7]],
+    ]);
   });
 
   it('retransmits the same request to all replicas with increasing delays', () => {
@@ -153,11 +102,10 @@ describe('PBFT client (section 4.1)', () => {
 
   it('switches to a new primary only when f + 1 replicas report its view', () => {
     const client = createClientWithSession();
-    client.receiveReply('r3', firstRequestNumberOffset + 99, encodeTestResult(0), { view: 7 });
+    client.receiveReply('r3', 99, 0, { view: 7 });
     expect(getSentRequests(client.write())[0]?.to).toBe('r0');
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
-    client.receiveReply('r2', firstRequestNumberOffset + 99, encodeTestResult(0), { view: 2 });
+    client.receiveReply(['r0', 'r1'], 3, 1);
+    client.receiveReply('r2', 99, 0, { view: 2 });
     expect(getSentRequests(client.write())[0]?.to).toBe('r2');
   });
 
@@ -165,8 +113,7 @@ describe('PBFT client (section 4.1)', () => {
     const client = createClientWithSession();
     client.write();
     expect(getSentRequests(client.peerDown('r0')).map(({ to }) => to)).toEqual(testReplicaIds);
-    for (const from of ['r1', 'r2'])
-      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    client.receiveReply(['r1', 'r2'], 3, 1);
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(testReplicaIds);
   });
 
@@ -174,10 +121,8 @@ describe('PBFT client (section 4.1)', () => {
     const client = createClientWithSession();
     expect(getSentRequests(client.write())).toHaveLength(1);
     for (let i = 0; i < 3; i++) expect(getSentRequests(client.write())).toEqual([]);
-    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(1));
-    const [next, ...more] = getSentRequests(
-      client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(1)),
-    );
+    client.receiveReply('r0', 3, 1);
+    const [next, ...more] = getSentRequests(client.receiveReply('r1', 3, 1));
     // Each command carries the first unanswered sequence number, so that the store can discard earlier
     // results.
     expect(getSessionSequenceNumbers(next?.request)).toEqual([
@@ -198,28 +143,25 @@ describe('PBFT client (section 4.1)', () => {
   it('fails the commands already sent when the session expires, and opens a new session', () => {
     const client = createClientWithSession();
     for (let i = 0; i < 3; i++) client.write();
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    client.receiveReply(['r0', 'r1'], 3, 1);
     client.write();
     const expired = encodeAnswer({ kind: 'session-expired' });
-    client.receiveReply('r0', firstRequestNumberOffset + 4, expired);
-    const effects = client.receiveReply('r1', firstRequestNumberOffset + 4, expired);
+    client.receiveReply('r0', 4, expired);
+    const effects = client.receiveReply('r1', 4, expired);
     // The fifth command was never sent, so it moves to the new session.
     expect(getRequestOutcomes(effects)).toEqual([
       [3, 'session-expired'],
       [4, 'session-expired'],
     ]);
-    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual(['openSession']);
+    expect(getSentCommands(effects)).toEqual(['openSession']);
   });
 
   it('stops counting a command as pending once it is answered, even if its request is incomplete', () => {
     const client = new TestClient({ clientRequestsMax: 2 });
     client.write();
     client.write();
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
-    for (const from of ['r0', 'r1'])
-      client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0));
+    client.receiveReply(['r0', 'r1'], 1, sessionOpenedResult);
+    client.receiveReply(['r0', 'r1'], 2, 0);
     expect(getRequestOutcomes(client.write())).toEqual([]);
     expect(getRequestOutcomes(client.write())).toEqual([[4, 'busy']]);
   });
@@ -266,18 +208,10 @@ describe('a client with the read-only optimisation (section 5.1.3)', () => {
       .read()
       .flatMap((effect) => (effect.type === 'send' ? [[effect.to, effect.message.type]] : []));
     expect(sends).toEqual(testReplicaIds.map((to) => [to, 'read']));
-    expect(
-      getRequestOutcomes(client.receiveReadReply('r0', firstRequestNumberOffset + 1, encodeTestResult(5))),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReadReply('r1', firstRequestNumberOffset + 1, encodeTestResult(4))),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReadReply('r2', firstRequestNumberOffset + 1, encodeTestResult(5))),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReadReply('r3', firstRequestNumberOffset + 1, encodeTestResult(5))),
-    ).toEqual([[2, [...encodeTestResult(5)]]]);
+    expect(getRequestOutcomes(client.receiveReadReply('r0', 1, 5))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReadReply('r1', 1, 4))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReadReply('r2', 1, 5))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReadReply('r3', 1, 5))).toEqual([[2, [...encodeTestResult(5)]]]);
   });
 
   it('completes a read-only request even if the session expires meanwhile', () => {
@@ -285,13 +219,9 @@ describe('a client with the read-only optimisation (section 5.1.3)', () => {
     client.write();
     client.read();
     const expired = encodeAnswer({ kind: 'session-expired' });
-    for (const replica of ['r0', 'r1', 'r2'])
-      client.receiveReply(replica, firstRequestNumberOffset + 3, expired);
-    client.receiveReadReply('r0', firstRequestNumberOffset + 1, encodeTestResult(5));
-    client.receiveReadReply('r1', firstRequestNumberOffset + 1, encodeTestResult(5));
-    expect(
-      getRequestOutcomes(client.receiveReadReply('r2', firstRequestNumberOffset + 1, encodeTestResult(5))),
-    ).toEqual([[3, [...encodeTestResult(5)]]]);
+    client.receiveReply(['r0', 'r1', 'r2'], 3, expired);
+    client.receiveReadReply(['r0', 'r1'], 1, 5);
+    expect(getRequestOutcomes(client.receiveReadReply('r2', 1, 5))).toEqual([[3, [...encodeTestResult(5)]]]);
   });
 
   it('sends a read through consensus when it gets no quorum of matching replies in time', () => {
@@ -304,48 +234,37 @@ describe('a client with the read-only optimisation (section 5.1.3)', () => {
   it('requires a quorum of replies for writes as well', () => {
     const client = reader();
     client.write();
-    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
-    expect(
-      getRequestOutcomes(client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7))),
-    ).toEqual([]);
-    expect(
-      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
-    ).toEqual([[2, [7]]]);
+    client.receiveReply('r0', 3, 7);
+    expect(getRequestOutcomes(client.receiveReply('r1', 3, 7))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r2', 3, 7))).toEqual([[2, [7]]]);
   });
 
   it('resends a write under a new request number when only f + 1 replicas have answered', () => {
     const client = reader();
     client.write();
-    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
+    client.receiveReply('r0', 3, 7);
     const again = getSentRequests(client.fire('retry', 100));
-    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7));
+    client.receiveReply('r1', 3, 7);
     expect(getSentRequests(client.fire('retry', 200))[0]?.request).toBe(again[0]?.request);
     const renewed = getSentRequests(client.fire('retry', 400));
     expect(renewed.map(({ to, request }) => [to, request.body.number])).toEqual(
-      testReplicaIds.map((to) => [to, firstRequestNumberOffset + 4]),
+      testReplicaIds.map((to) => [to, requestNumber(4)]),
     );
     expect(getSessionSequenceNumbers(renewed[0]?.request)).toEqual(
       getSessionSequenceNumbers(again[0]?.request),
     );
-    expect(
-      getRequestOutcomes(client.receiveReply('r3', firstRequestNumberOffset + 4, encodeTestResult(7))),
-    ).toEqual([[2, [7]]]);
+    expect(getRequestOutcomes(client.receiveReply('r3', 4, 7))).toEqual([[2, [7]]]);
     expect(client.state.inFlight).toEqual([]);
   });
 
   it('does not resend a write under a new number while fewer than f + 1 replies match', () => {
     const client = reader();
     client.write();
-    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
-    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(8));
+    client.receiveReply('r0', 3, 7);
+    client.receiveReply('r1', 3, 8);
     const numbers = [100, 200, 400, 800].map(
       (ms) => getSentRequests(client.fire('retry', ms))[0]?.request.body.number,
     );
-    expect(numbers).toEqual([
-      firstRequestNumberOffset + 3,
-      firstRequestNumberOffset + 3,
-      firstRequestNumberOffset + 3,
-      firstRequestNumberOffset + 3,
-    ]);
+    expect(numbers).toEqual([requestNumber(3), requestNumber(3), requestNumber(3), requestNumber(3)]);
   });
 });

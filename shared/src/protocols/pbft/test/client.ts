@@ -7,8 +7,8 @@ import type { PbftMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 
 export const testReplicaIds = ['r0', 'r1', 'r2', 'r3'];
-/** The number just below a new client's first request number. */
-export const firstRequestNumberOffset = 2 ** 32;
+/** Returns the number of a client's `nth` request in the given incarnation. */
+export const requestNumber = (nth: number, incarnation = 1): number => incarnation * 2 ** 32 + nth;
 const operation: Uint8Array = Uint8Array.of(1, 2, 3);
 export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
 export const encodeTestResult = (byte: number): Uint8Array =>
@@ -45,17 +45,26 @@ export class TestClient extends ProcessHarness<ClientState, PbftMessage> {
     return this.step({ type: 'read', request: this.#nextRequest++, operation });
   }
 
+  /**
+   * Delivers a reply to the client's `nth` request from one replica or from several. A number as the result
+   * stands for `encodeTestResult` of it.
+   */
   receiveReply(
-    from: string,
-    number: number,
-    result: Uint8Array,
+    from: string | readonly string[],
+    nth: number,
+    result: Uint8Array | number,
     { tentative = false, at = 0, view = 0 } = {},
   ): Effect<PbftMessage>[] {
-    return this.deliver(from, { type: 'reply', view, number, tentative, results: [{ at, result }] });
+    const results = [{ at, result: typeof result === 'number' ? encodeTestResult(result) : result }];
+    const reply = { type: 'reply', view, number: requestNumber(nth), tentative, results } as const;
+    return [from].flat().flatMap((replica) => this.deliver(replica, reply));
   }
 
-  receiveReadReply(from: string, number: number, result: Uint8Array): Effect<PbftMessage>[] {
-    return this.deliver(from, { type: 'readReply', view: 0, number, result });
+  /** Delivers a reply to the client's `nth` read-only request, with `encodeTestResult(byte)` as its result. */
+  receiveReadReply(from: string | readonly string[], nth: number, byte: number): Effect<PbftMessage>[] {
+    const result = encodeTestResult(byte);
+    const reply = { type: 'readReply', view: 0, number: requestNumber(nth), result } as const;
+    return [from].flat().flatMap((replica) => this.deliver(replica, reply));
   }
 }
 
@@ -83,13 +92,15 @@ export const getSessionSequenceNumbers = (request: Request | undefined): unknown
       : command?.kind;
   });
 
+/** Returns the session sequence numbers of the first request that the effects send. */
+export const getSentCommands = (effects: readonly Effect<PbftMessage>[]): unknown[] =>
+  getSessionSequenceNumbers(getSentRequests(effects)[0]?.request);
+
 /** Creates a test client that has opened its session and completed one command. */
 export function createClientWithSession(options: Partial<PbftOptions> = {}): TestClient {
   const client = new TestClient(options);
   client.write();
-  for (const from of ['r0', 'r1', 'r2'])
-    client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
-  for (const from of ['r0', 'r1', 'r2'])
-    client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0));
+  client.receiveReply(['r0', 'r1', 'r2'], 1, sessionOpenedResult);
+  client.receiveReply(['r0', 'r1', 'r2'], 2, 0);
   return client;
 }

@@ -1,12 +1,12 @@
 import { type InFlightMessage, ManualCluster, type MessageFilter } from '../../../../testing/index.js';
 import type { NodeId } from '../../../core/index.js';
 import { createStore, type Store } from '../../../store/index.js';
-import type { PbftMessage, Request } from '../messages.js';
+import type { PbftMessage, PreparedCertificate, Request, SignedViewChange } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
 import type { PbftState } from '../state.js';
 import { PbftInvariantChecker } from '../verification/invariants.js';
-import { makeRequest } from './message-builders.js';
+import { makeRequest, makeViewChange } from './message-builders.js';
 
 export type PbftFlight = InFlightMessage<PbftMessage>;
 type FlightOfType<Type> = PbftFlight & { readonly message: { readonly type: Type } };
@@ -66,6 +66,24 @@ export class PbftCluster extends ManualCluster<PbftState, PbftMessage, Store> {
     const asked = makeRequest(client, this.#nextRequest++);
     this.sendFrom(client, { type: 'request', request: asked }, ...to);
     return asked;
+  }
+
+  /** Crashes `r0`, and makes all backups time out on a new request and start a view change. */
+  failFirstPrimary(): void {
+    const backups = this.ids.slice(1);
+    this.crash('r0');
+    this.sendRequest('client', ...backups);
+    for (const id of backups) this.fire(id, 'view');
+  }
+
+  /**
+   * Makes `r1` forward a quorum of VIEW-CHANGE messages for view 1 to `r2`, and returns them. The one from
+   * `r3` carries the given certificates.
+   */
+  forwardViewChanges(prepared: readonly PreparedCertificate[]): SignedViewChange[] {
+    const viewChanges = [makeViewChange('r0', 1), makeViewChange('r1', 1), makeViewChange('r3', 1, prepared)];
+    for (const viewChange of viewChanges) this.sendFrom('r1', { type: 'viewChange', viewChange }, 'r2');
+    return viewChanges;
   }
 
   /**

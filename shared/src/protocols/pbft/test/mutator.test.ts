@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  clientInstanceName,
-  type MutationContext,
-  type MutationKind,
-  seedRandom,
-  serverInstanceName,
-} from '../../../core/index.js';
+import { createMutationContext } from '../../../../testing/index.js';
+import { clientInstanceName, type MutationKind, serverInstanceName } from '../../../core/index.js';
 import { validateViewChange } from '../certificates.js';
 import { computeBatchDigest } from '../digests.js';
 import { getSignedStatements, type PbftMessage } from '../messages.js';
@@ -25,13 +20,7 @@ const voters = ['r0', 'r1', 'r2', 'r3'];
 const batch = [makeRequest('a', 1), makeRequest('b', 1)];
 const body = makeProposal(0, 5, batch);
 const digest = 'd'.repeat(64);
-const context = (self = 'r0', seed = 1): MutationContext<PbftMessage> => ({
-  self,
-  voters,
-  random: seedRandom(seed),
-  reorderedDigests: new Map(),
-  savedMessages: new Map(),
-});
+const context = (self = 'r0', seed = 1) => createMutationContext<PbftMessage>(self, voters, seed);
 const asked = makeViewChange('r0', 4, [makeCertificate('r0', ['r1', 'r2'], body)]);
 const of: { readonly [type: string]: PbftMessage } = {
   prePrepare: makePrePrepare('r0', 0, 5, batch),

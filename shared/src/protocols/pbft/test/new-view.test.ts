@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nullRequestDigest } from '../digests.js';
-import type { Batch, PbftMessage, SignedViewChange } from '../messages.js';
+import type { PbftMessage, SignedViewChange } from '../messages.js';
 import { computeNewViewContents } from '../new-view.js';
 import {
   makeCertificate,
@@ -19,12 +19,13 @@ const isOf =
     types.includes(message.type);
 
 describe('a replica that sends or receives a NEW-VIEW', () => {
-  const [a, b]: Batch[] = [[makeRequest('a', 1)], [makeRequest('b', 1)]];
-  const prepared = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, a ?? []));
+  const a = [makeRequest('a', 1)];
+  const b = [makeRequest('b', 1)];
+  const prepared = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, a));
 
   it('re-proposes the batch that prepared in the highest view, and the null request for gaps', () => {
-    const later = makeCertificate('r1', ['r2', 'r3'], makeProposal(1, 3, b ?? []));
-    const earlier = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 3, a ?? []));
+    const later = makeCertificate('r1', ['r2', 'r3'], makeProposal(1, 3, b));
+    const earlier = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 3, a));
     const viewChanges = [
       makeViewChange('r0', 2, [earlier]),
       makeViewChange('r1', 2, [prepared]),
@@ -33,9 +34,9 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     // The order of the view changes does not matter.
     for (const ordering of [viewChanges, viewChanges.toReversed()])
       expect(computeNewViewContents(2, ordering).proposals).toEqual([
-        makeProposal(2, 1, a ?? []),
+        makeProposal(2, 1, a),
         { view: 2, sequence: 2, digest: nullRequestDigest },
-        makeProposal(2, 3, b ?? []),
+        makeProposal(2, 3, b),
       ]);
   });
 
@@ -46,12 +47,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   const withByzantinePrimary = (): { group: PbftCluster; viewChanges: readonly SignedViewChange[] } => {
     const group = new PbftCluster();
     group.markByzantine('r1');
-    const viewChanges = [
-      makeViewChange('r0', 1),
-      makeViewChange('r1', 1),
-      makeViewChange('r3', 1, [prepared]),
-    ];
-    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    const viewChanges = group.forwardViewChanges([prepared]);
     return { group, viewChanges };
   };
 
@@ -65,13 +61,8 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     const group = new PbftCluster();
     group.markByzantine('r1');
     const { prePrepare } = prepared;
-    group.sendFrom('r0', { type: 'prePrepare', prePrepare, batch: a ?? [] }, 'r2');
-    const viewChanges = [
-      makeViewChange('r0', 1),
-      makeViewChange('r1', 1),
-      makeViewChange('r3', 1, [prepared]),
-    ];
-    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    group.sendFrom('r0', { type: 'prePrepare', prePrepare, batch: a }, 'r2');
+    const viewChanges = group.forwardViewChanges([prepared]);
     group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     const isDurable = (): unknown => group.state('r2').slots[1]?.isAcceptedDurable;
     expect(group.state('r2').slots[1]?.batch).toEqual(a);
@@ -83,14 +74,14 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
 
   it.each([
     ['drops a prepared request', []],
-    ['replaces the prepared batch with another', [makeProposal(1, 1, b ?? [])]],
+    ['replaces the prepared batch with another', [makeProposal(1, 1, b)]],
     [
       'replaces the prepared batch with the null request',
       [{ view: 1, sequence: 1, digest: nullRequestDigest }],
     ],
-    ['has an extra pre-prepare', [makeProposal(1, 1, a ?? []), makeProposal(1, 2, b ?? [])]],
-    ['has a pre-prepare for another view', [makeProposal(2, 1, a ?? [])]],
-    ['moves the prepared batch to another sequence number', [makeProposal(1, 2, a ?? [])]],
+    ['has an extra pre-prepare', [makeProposal(1, 1, a), makeProposal(1, 2, b)]],
+    ['has a pre-prepare for another view', [makeProposal(2, 1, a)]],
+    ['moves the prepared batch to another sequence number', [makeProposal(1, 2, a)]],
   ])('rejects a NEW-VIEW that %s, and moves to the next view', (_what, proposals) => {
     const { group, viewChanges } = withByzantinePrimary();
     group.sendFrom('r1', makeNewView('r1', 1, viewChanges, proposals), 'r2');
@@ -128,9 +119,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
 
   it('persists the NEW-VIEW before sending it, and keeps the same one after a restart', () => {
     const group = new PbftCluster();
-    group.crash('r0');
-    group.sendRequest('client', ...backups);
-    for (const id of backups) group.fire(id, 'view');
+    group.failFirstPrimary();
     for (let i = 0; i < 10 && !group.state('r1').isActive; i++) {
       for (const id of ['r2', 'r3']) group.flush(id);
       for (const flight of group.inFlight.splice(0)) if (flight.to === 'r1') group.deliver(flight);
@@ -155,10 +144,10 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     group.flush('r2');
     expect(group.inFlightOfType('prepare')).toEqual([]);
-    group.sendFrom('r3', { type: 'batch', batch: b ?? [] }, 'r2');
+    group.sendFrom('r3', { type: 'batch', batch: b }, 'r2');
     group.flush('r2');
     expect(group.inFlightOfType('prepare')).toEqual([]);
-    group.sendFrom('r3', { type: 'batch', batch: a ?? [] }, 'r2');
+    group.sendFrom('r3', { type: 'batch', batch: a }, 'r2');
     group.flush('r2');
     expect(group.inFlight.filter(isOf('prepare')).map(({ from }) => from)).toEqual(['r2', 'r2', 'r2']);
   });
@@ -186,7 +175,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
       earlier: makeViewChange('r1', 2),
     };
     group.state('r3').viewChanges['r2'] = { latest: makeViewChange('r2', 2), earlier: null };
-    group.sendFrom('r2', makeNewView('r2', 2, viewChanges, [makeProposal(2, 1, a ?? [])]), 'r3');
+    group.sendFrom('r2', makeNewView('r2', 2, viewChanges, [makeProposal(2, 1, a)]), 'r3');
     expect(group.nodesThatNoted('new-view-refused')).toEqual(['r3']);
     expect(group.state('r3')).toMatchObject({ view: 0, isActive: true });
     group.sendFrom('r2', makeNewView('r2', 2, viewChanges), 'r3');
@@ -253,10 +242,9 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   it('ignores a NEW-VIEW’s pre-prepares below the replica’s own stable checkpoint', () => {
     const group = new PbftCluster();
     group.orderRequests(4, 'r0');
-    for (const id of ['r0', 'r1', 'r3']) group.markByzantine(id);
+    group.markByzantine('r0', 'r1', 'r3');
     const first = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [makeRequest('client', 1)]));
-    const viewChanges = [makeViewChange('r0', 1), makeViewChange('r1', 1), makeViewChange('r3', 1, [first])];
-    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    const viewChanges = group.forwardViewChanges([first]);
     group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true, slots: {}, nextSequence: 5 });
   });
@@ -266,12 +254,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     for (let i = 0; i < 70; i++) group.sendRequest(`c${i}`, 'r2');
     group.inFlight.length = 0;
     group.markByzantine('r1');
-    const viewChanges = [
-      makeViewChange('r0', 1),
-      makeViewChange('r1', 1),
-      makeViewChange('r3', 1, [prepared]),
-    ];
-    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    const viewChanges = group.forwardViewChanges([prepared]);
     group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     expect(group.inFlightOfType('request').map(({ from, to }) => `${from} ${to}`)).toEqual(
       Array(64).fill('r2 r1'),

@@ -62,7 +62,7 @@ describe('normal-case operation (section 4.2)', () => {
 
   it('a replica builds no prepared certificate until the pre-prepare is on its disk, even with enough prepares', () => {
     const group = new PbftCluster();
-    for (const id of ['r0', 'r2', 'r3']) group.markByzantine(id);
+    group.markByzantine('r0', 'r2', 'r3');
     const batch = [makeRequest('a', 1)];
     group.sendFrom('r0', makePrePrepare('r0', 0, 1, batch), 'r1');
     for (const from of ['r2', 'r3'])
@@ -78,7 +78,7 @@ describe('normal-case operation (section 4.2)', () => {
     ['is not executed if the replica has left the view meanwhile', true, 0],
   ])('a batch with commits from all other replicas %s', (_when, isLeft, executed) => {
     const group = new PbftCluster();
-    for (const id of ['r0', 'r2', 'r3']) group.markByzantine(id);
+    group.markByzantine('r0', 'r2', 'r3');
     const batch = [makeRequest('a', 1)];
     const body = makeProposal(0, 1, batch);
     group.sendFrom('r0', makePrePrepare('r0', 0, 1, batch), 'r1');

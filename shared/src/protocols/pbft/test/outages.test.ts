@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
 import { computeBatchDigest } from '../digests.js';
 import {
   makePrePrepare,
@@ -12,10 +13,6 @@ import {
 const backups = ['r1', 'r2', 'r3'];
 const views = (group: PbftCluster, ids = group.ids): readonly (readonly [number, boolean])[] =>
   ids.map((id) => [group.state(id).view, group.state(id).isActive]);
-const without =
-  (...ids: readonly string[]) =>
-  ({ from, to }: PbftFlight): boolean =>
-    !ids.includes(from) && !ids.includes(to);
 
 describe('recovery from crashes and message loss', () => {
   it('a view change stalls with two of four replicas running, and completes once a third restarts', () => {
@@ -38,9 +35,7 @@ describe('recovery from crashes and message loss', () => {
 
   it('the primary retransmits a NEW-VIEW that no backup received', () => {
     const group = new PbftCluster(4, { viewTimeoutMs: 5_000 });
-    group.crash('r0');
-    group.sendRequest('client', ...backups);
-    for (const id of backups) group.fire(id, 'view');
+    group.failFirstPrimary();
     group.settle(({ message }) => message.type !== 'newView');
     expect(views(group, backups)).toEqual([
       [1, true],
@@ -54,11 +49,9 @@ describe('recovery from crashes and message loss', () => {
 
   it('the group makes progress under a new primary that lacks the checkpoint from which its view starts', () => {
     const group = new PbftCluster();
-    group.orderRequests(5, 'r0', without('r1'));
+    group.orderRequests(5, 'r0', isolating('r1'));
     expect(group.state('r1').executed).toBe(0);
-    group.crash('r0');
-    group.sendRequest('client', ...backups);
-    for (const id of backups) group.fire(id, 'view');
+    group.failFirstPrimary();
     group.advanceTime(5_000);
     expect(views(group, backups)).toEqual(backups.map(() => [1, true]));
     expect(backups.map((id) => group.state(id).waiting)).toEqual([[], [], []]);
@@ -67,10 +60,8 @@ describe('recovery from crashes and message loss', () => {
 
   it('a new primary can propose batches before its own state transfer completes', () => {
     const group = new PbftCluster(4, { pipelineMax: 2 });
-    group.orderRequests(5, 'r0', without('r1'));
-    group.crash('r0');
-    group.sendRequest('client', ...backups);
-    for (const id of backups) group.fire(id, 'view');
+    group.orderRequests(5, 'r0', isolating('r1'));
+    group.failFirstPrimary();
     group.settle(({ message }) => message.type !== 'fetch');
     // The new view starts at sequence number 5.
     expect(group.state('r1')).toMatchObject({ view: 1, isActive: true, executed: 0, nextSequence: 7 });
@@ -83,7 +74,7 @@ describe('recovery from crashes and message loss', () => {
     for (const view of [1, 2]) {
       group.sendRequest('client', ...others);
       for (const id of others) group.fire(id, 'view');
-      group.settle(without('r6'));
+      group.settle(isolating('r6'));
       expect(views(group, others)).toEqual(others.map(() => [view, true]));
     }
     expect(views(group, ['r6'])).toEqual([[0, true]]);
@@ -95,9 +86,7 @@ describe('recovery from crashes and message loss', () => {
   it('checkpoints become stable both before and after a view change', () => {
     const group = new PbftCluster();
     group.orderRequests(4, 'r0');
-    group.crash('r0');
-    group.sendRequest('client', ...backups);
-    for (const id of backups) group.fire(id, 'view');
+    group.failFirstPrimary();
     group.settle();
     group.orderRequests(3, 'r1');
     expect(backups.map((id) => [group.state(id).view, group.state(id).stable.sequence])).toEqual(
@@ -118,7 +107,7 @@ describe('recovery from crashes and message loss', () => {
 
   it('a replica recovers all the messages it missed by reporting its progress once', () => {
     const group = new PbftCluster(4, { checkpointInterval: 64, window: 128 });
-    group.orderRequests(50, 'r0', without('r3'));
+    group.orderRequests(50, 'r0', isolating('r3'));
     expect(group.executed()).toEqual([50, 50, 50, 0]);
     // An idle replica sends its status only every eighth tick.
     group.advanceTime(9 * group.options.statusMs);
@@ -138,9 +127,7 @@ describe('recovery from crashes and message loss', () => {
 
 it('a replica builds no prepared certificate from prepares without a pre-prepare', () => {
   const group = new PbftCluster();
-  group.markByzantine('r0');
-  group.markByzantine('r2');
-  group.markByzantine('r3');
+  group.markByzantine('r0', 'r2', 'r3');
   const batch = [makeRequest('a', 1)];
   const body = makeProposal(0, 1, batch);
   for (const from of ['r2', 'r3'])

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { clientInstanceName } from '../../../core/index.js';
 import {
   createStore,
   decodeAnswer,
@@ -8,7 +7,7 @@ import {
   encodeOperation,
 } from '../../../store/index.js';
 import type { Request } from '../messages.js';
-import { makePrePrepare, makeProposal, PbftCluster } from './index.js';
+import { makePrePrepare, makeProposal, makeRequest, PbftCluster } from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const put = (client: string, session: number, sequence: number, value: number): Uint8Array =>
@@ -21,13 +20,7 @@ const put = (client: string, session: number, sequence: number, value: number): 
   });
 
 function asked(client: string, number: number, ...operations: readonly Uint8Array[]): Request {
-  return {
-    signer: client,
-    instance: clientInstanceName,
-    statement: 'request',
-    body: { number, operations },
-    signature: null,
-  };
+  return { ...makeRequest(client, number), body: { number, operations } };
 }
 
 /** Returns the kinds of the results in r1's last reply. */

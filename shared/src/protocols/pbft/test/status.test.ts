@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
 import { computeBatchDigest } from '../digests.js';
 import { createStatusMessage } from '../extensions/status.js';
 import type { StatusMessage } from '../messages.js';
@@ -13,7 +14,7 @@ import {
   type PbftFlight,
 } from './index.js';
 
-const withoutR3 = ({ from, to }: PbftFlight): boolean => from !== 'r3' && to !== 'r3';
+const withoutR3 = isolating('r3');
 const status: StatusMessage = {
   type: 'status',
   view: 0,

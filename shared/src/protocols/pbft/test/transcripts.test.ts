@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { expect, test } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
 import { encodeOperation } from '../../../store/index.js';
 import type { PbftMessage } from '../messages.js';
 import { PbftCluster, type PbftFlight, recordTranscript } from './index.js';
@@ -12,10 +13,6 @@ import { PbftCluster, type PbftFlight, recordTranscript } from './index.js';
 const rewrites = process.env['QUORATE_REWRITE'] === '1';
 const small = { checkpointInterval: 2, window: 4 };
 const read: PbftMessage = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) };
-const without =
-  (...ids: readonly string[]) =>
-  ({ from, to }: PbftFlight): boolean =>
-    !ids.includes(from) && !ids.includes(to);
 
 /** Each scenario runs on a group of four replicas and returns the transcript of one of them. */
 const scenarios: { readonly [name: string]: () => readonly string[] } = {
@@ -62,14 +59,14 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
   },
   'lagging-replica': () => {
     const group = new PbftCluster(4, small);
-    group.orderRequests(3, 'r0', without('r3'));
+    group.orderRequests(3, 'r0', isolating('r3'));
     const lines = recordTranscript(group, 'r3');
     group.advanceTime(2_200);
     return lines;
   },
   'helping-a-lagging-replica': () => {
     const group = new PbftCluster(4, small);
-    group.orderRequests(3, 'r0', without('r3'));
+    group.orderRequests(3, 'r0', isolating('r3'));
     const lines = recordTranscript(group, 'r0');
     group.advanceTime(2_200);
     return lines;

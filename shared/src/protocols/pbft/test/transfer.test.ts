@@ -1,6 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, it } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
 import { computeStateDigest } from '../digests.js';
 import type { StateTransferMessage } from '../messages.js';
 import {
@@ -12,11 +13,6 @@ import {
   recordTranscript,
 } from './index.js';
 
-const without =
-  (id: string) =>
-  ({ from, to }: PbftFlight): boolean =>
-    from !== id && to !== id;
-
 describe('state transfer (section 4.6.2)', () => {
   /**
    * Creates a test group in which replica r3 has missed all messages, while the others have passed a stable
@@ -24,7 +20,7 @@ describe('state transfer (section 4.6.2)', () => {
    */
   const behind = (): PbftCluster => {
     const group = new PbftCluster();
-    group.orderRequests(5, 'r0', without('r3'));
+    group.orderRequests(5, 'r0', isolating('r3'));
     return group;
   };
 
@@ -44,7 +40,7 @@ describe('state transfer (section 4.6.2)', () => {
     const group = new PbftCluster();
     const falseData = makeSignedStatement('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
     group.sendFrom('r2', { type: 'checkpoint', checkpoints: [falseData] }, 'r3');
-    group.orderRequests(5, 'r0', without('r3'));
+    group.orderRequests(5, 'r0', isolating('r3'));
     // Towards the other replicas r2 behaves correctly, so its statement is part of their proof.
     const isWithheld = ({ from, to, message }: PbftFlight): boolean =>
       from === 'r2' && to === 'r3' && message.type === 'checkpoint' && message.checkpoints.length === 1;
@@ -143,7 +139,7 @@ describe('state transfer (section 4.6.2)', () => {
 
   it('accepts a snapshot whose checkpoint f + 1 replicas have signed but that is not stable yet', () => {
     const group = new PbftCluster();
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     group.crash('r2');
     const noProof = ({ message }: PbftFlight): boolean =>
       message.type !== 'checkpoint' || message.checkpoints.length < 3;
@@ -178,7 +174,7 @@ function overtake(group: PbftCluster): void {
 describe('a replica that requests a state transfer', () => {
   it('asks each replica in turn, with a timeout, until the state arrives', () => {
     const group = new PbftCluster(4, { fetchMs: 500 });
-    group.orderRequests(5, 'r0', without('r3'));
+    group.orderRequests(5, 'r0', isolating('r3'));
     overtake(group);
     const asked = (): readonly object[] =>
       group.notes.flatMap(({ code, data }) => (code === 'state-requested' ? [data] : []));
@@ -241,7 +237,7 @@ describe('a replica that serves a state transfer', () => {
 describe('a replica that installs a transferred state', () => {
   it('replaces the local state and makes the checkpoint stable if a quorum has signed it', () => {
     const group = new PbftCluster();
-    group.orderRequests(5, 'r0', without('r3'));
+    group.orderRequests(5, 'r0', isolating('r3'));
     group.sendRequest('client', 'r3');
     const lines = recordTranscript(group, 'r3');
     group.deliver(stateOf(group));
@@ -274,7 +270,7 @@ describe('a replica that installs a transferred state', () => {
     group.orderRequests(
       4,
       'r0',
-      (flight) => without('r3')(flight) && (flight.from !== 'r2' || flight.message.type !== 'checkpoint'),
+      (flight) => isolating('r3')(flight) && (flight.from !== 'r2' || flight.message.type !== 'checkpoint'),
     );
     group.deliver(stateOf(group));
     group.flush('r3');
@@ -283,9 +279,9 @@ describe('a replica that installs a transferred state', () => {
 
   it('can still mark an older checkpoint stable after installing a newer, unstable one', () => {
     const group = new PbftCluster();
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     const { proof } = group.state('r0').stable;
-    group.orderRequests(4, 'r0', (flight) => without('r3')(flight) && flight.message.type !== 'checkpoint');
+    group.orderRequests(4, 'r0', (flight) => isolating('r3')(flight) && flight.message.type !== 'checkpoint');
     const [own] = group.state('r1').checkpoints['r1'] ?? [];
     if (own === undefined) throw new Error('r1 has no CHECKPOINT statement');
     group.sendFrom('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
@@ -298,9 +294,9 @@ describe('a replica that installs a transferred state', () => {
 
   it('starts another transfer if a later checkpoint became stable during installation', () => {
     const group = new PbftCluster();
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     const early = stateOf(group);
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     group.deliver(early);
     overtake(group);
     // No new transfer starts yet, because the state being installed may be sufficient.
@@ -316,7 +312,7 @@ describe('a replica that installs a transferred state', () => {
     const early = stateOf(group);
     group.deliver(early);
     expect(group.state('r3').installing).toBeNull();
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     overtake(group);
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 } });
     group.deliver(early);
@@ -331,9 +327,9 @@ describe('a replica that installs a transferred state', () => {
 
   it('ignores a state older than the stable checkpoint', () => {
     const group = new PbftCluster();
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     const early = stateOf(group);
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     overtake(group);
     group.deliver(early);
     expect(group.state('r3')).toMatchObject({ executed: 0, installing: null, stable: { sequence: 8 } });
@@ -341,9 +337,9 @@ describe('a replica that installs a transferred state', () => {
 
   it('starts another transfer if a NEW-VIEW with a later checkpoint arrives during installation', () => {
     const group = new PbftCluster();
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     const early = stateOf(group);
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     group.deliver(early);
     const { stable } = group.state('r0');
     const viewChanges = ['r0', 'r1', 'r2'].map((signer) => makeViewChange(signer, 1, [], stable));
@@ -406,7 +402,7 @@ describe('a replica that installs a transferred state', () => {
 
   it('keeps its own state when the snapshot is missing or corrupt', () => {
     const group = new PbftCluster();
-    group.orderRequests(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', isolating('r3'));
     const whole = stateOf(group);
     const effects = group.step('r3', {
       type: 'deliver',

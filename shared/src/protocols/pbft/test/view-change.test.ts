@@ -86,8 +86,7 @@ describe('view change (section 4.4)', () => {
 
   it('is joined by a replica once f + 1 others have requested it', () => {
     const group = new PbftCluster();
-    group.markByzantine('r2');
-    group.markByzantine('r3');
+    group.markByzantine('r2', 'r3');
     group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 9) }, 'r1');
     expect(group.state('r1').view).toBe(0);
     group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 12) }, 'r1');
@@ -220,9 +219,7 @@ describe('view change (section 4.4)', () => {
 
   it('accepts a pre-prepare that arrived before its NEW-VIEW once the NEW-VIEW arrives', () => {
     const group = new PbftCluster();
-    group.crash('r0');
-    group.sendRequest('client', ...backups);
-    for (const id of backups) group.fire(id, 'view');
+    group.failFirstPrimary();
     const late: PbftFlight[] = [];
     group.settle((flight) => {
       const isLate = flight.to === 'r3' && flight.message.type === 'newView';
@@ -338,9 +335,7 @@ describe('view change (section 4.4)', () => {
   it('completes a view change after all replicas restart in the middle of it', () => {
     const group = new PbftCluster();
     group.orderRequests(2, 'r0');
-    group.crash('r0');
-    group.sendRequest('client', ...backups);
-    for (const id of backups) group.fire(id, 'view');
+    group.failFirstPrimary();
     group.flush();
     for (const id of backups) group.crash(id);
     group.inFlight.length = 0;
@@ -356,9 +351,7 @@ describe('view change (section 4.4)', () => {
     const group = new PbftCluster();
     // r3 misses the other replicas' checkpoints, so its VIEW-CHANGE does not include them.
     group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type !== 'checkpoint');
-    group.crash('r0');
-    group.sendRequest('client', ...backups);
-    for (const id of backups) group.fire(id, 'view');
+    group.failFirstPrimary();
     expect(group.state('r3').stable.sequence).toBe(0);
     group.settle(({ to, message }) => to !== 'r3' || message.type !== 'newView');
     expect(group.state('r1').isActive).toBe(true);

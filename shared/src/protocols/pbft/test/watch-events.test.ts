@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { encodeAnswer, encodeOperation } from '../../../store/index.js';
-import { createClientWithSession, firstRequestNumberOffset, getSentRequests } from './index.js';
+import { createClientWithSession, getSentRequests, requestNumber } from './index.js';
 
 test('a PBFT client limits its polling when one replica keeps announcing changes to watched keys', () => {
   const client = createClientWithSession();
   client.write(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const update = { sessionMs: 60_000, events: [] };
   const quiet = encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update });
-  for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, firstRequestNumberOffset + 3, quiet);
+  client.receiveReply(['r0', 'r1', 'r2'], 3, quiet);
   let renewals = 0;
   for (let ms = 0; ms < 1_000; ms += 10) {
     const nudge = { type: 'reply', view: 0, number: 0, tentative: false, results: [] } as const;
@@ -16,7 +16,7 @@ test('a PBFT client limits its polling when one replica keeps announcing changes
     const number = asked[0]?.request.body.number;
     if (number === undefined) continue;
     renewals += 1;
-    for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, number, quiet);
+    client.receiveReply(['r0', 'r1', 'r2'], number, quiet);
   }
   expect(renewals).toBeGreaterThan(1);
   expect(renewals).toBeLessThanOrEqual(5);
@@ -28,9 +28,7 @@ test('a PBFT client reports a change to a watched key once f + 1 replicas confir
   const notificationsAfterReply = (from: string, watch: number): readonly unknown[] => {
     const update = { sessionMs: 60_000, events: [[1, watch, 9]] } as const;
     const answer = encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update });
-    return client
-      .receiveReply(from, firstRequestNumberOffset + 3, answer)
-      .filter(({ type }) => type === 'notify');
+    return client.receiveReply(from, 3, answer).filter(({ type }) => type === 'notify');
   };
   expect([
     notificationsAfterReply('r3', 5),
@@ -50,7 +48,7 @@ test('a PBFT client stops renewing its session after a renewal is rejected', () 
   for (const from of ['r0', 'r1', 'r2'])
     client.receiveReply(
       from,
-      firstRequestNumberOffset + 3,
+      requestNumber(3),
       encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update }),
     );
   const refused = encodeAnswer({
@@ -62,7 +60,7 @@ test('a PBFT client stops renewing its session after a renewal is rejected', () 
     const number = getSentRequests(client.advanceTime(100))[0]?.request.body.number;
     if (number === undefined) continue;
     renewals += 1;
-    for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, number, refused);
+    client.receiveReply(['r0', 'r1', 'r2'], number, refused);
   }
   expect(renewals).toBe(1);
 });

@@ -1,19 +1,12 @@
 import { expect, it } from 'vitest';
 import type { RaftMessage } from '../messages.js';
 import { extractRaftEquivocationClaims } from '../verification/claims.js';
+import { makeAppendEntries, makeVoteResponse } from './index.js';
 
 const command = (term: number, ...bytes: number[]) =>
   ({ term, kind: 'command', command: Uint8Array.from(bytes) }) as const;
 const append = (term: number, ...entries: Extract<RaftMessage, { type: 'appendEntries' }>['entries']) =>
-  ({
-    type: 'appendEntries',
-    term,
-    prevLogIndex: 4,
-    prevLogTerm: 1,
-    entries,
-    leaderCommit: 0,
-    round: 1,
-  }) as const satisfies RaftMessage;
+  makeAppendEntries(entries, { term, prevLogIndex: 4, prevLogTerm: 1, round: 1 });
 const claimsOf = (message: RaftMessage, self = 'a') =>
   extractRaftEquivocationClaims(message, self).map(({ slot, what }) => [slot, what()]);
 
@@ -26,10 +19,8 @@ it('checks AppendEntries for equivocation only in the entries of the leader’s 
 });
 
 it('checks granted votes for equivocation, but not rejections or pre-votes', () => {
-  expect(claimsOf({ type: 'requestVoteResponse', term: 3, voteGranted: true }, 'b')).toEqual([
-    ['vote 3', 'b'],
-  ]);
-  expect(claimsOf({ type: 'requestVoteResponse', term: 3, voteGranted: false })).toEqual([]);
+  expect(claimsOf(makeVoteResponse(3), 'b')).toEqual([['vote 3', 'b']]);
+  expect(claimsOf(makeVoteResponse(3, false))).toEqual([]);
   expect(claimsOf({ type: 'requestPreVoteResponse', term: 3, requestTerm: 3, voteGranted: true })).toEqual(
     [],
   );

@@ -25,11 +25,6 @@ import { RaftInvariantChecker } from '../verification/invariants.js';
 
 export type RaftFlight = InFlightMessage<RaftMessage>;
 
-/** Returns a message filter that drops all messages to or from the given nodes. */
-export function createFilterExcludingNodes(...nodes: readonly NodeId[]): MessageFilter<RaftMessage> {
-  return ({ from, to }) => !nodes.includes(from) && !nodes.includes(to);
-}
-
 /** A store whose result for each command or query is that command or query itself. */
 class EchoStore implements TestStore {
   appliedIndex: Index = 0;
@@ -187,4 +182,11 @@ export class RaftCluster extends ManualCluster<RaftState, RaftMessage> {
     );
     return requests.map(({ request }) => request);
   }
+}
+
+/** Creates a cluster in which `s1` has been elected leader. */
+export function createClusterWithLeader(...args: ConstructorParameters<typeof RaftCluster>): RaftCluster {
+  const cluster = new RaftCluster(...args);
+  cluster.elect('s1');
+  return cluster;
 }

@@ -1,31 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import type { AppendEntries, RequestVote } from '../messages.js';
+import { isolating } from '../../../../testing/index.js';
+import type { AppendEntries } from '../messages.js';
 import {
+  createClusterWithLeader,
   createServer,
   electAsLeader,
   getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
+  makeAppendEntries,
+  makeAppendRejection,
+  makeAppendSuccess,
+  makeVoteRequest,
+  makeVoteResponse,
   RaftCluster,
   testNowMs,
 } from './index.js';
 
-const vote = (term: number, lastLogIndex = 0, lastLogTerm = 0): RequestVote => ({
-  type: 'requestVote',
-  term,
-  lastLogIndex,
-  lastLogTerm,
-  leadershipTransfer: false,
-});
-const heartbeat = (term: number): AppendEntries => ({
-  type: 'appendEntries',
-  term,
-  prevLogIndex: 0,
-  prevLogTerm: 0,
-  entries: [],
-  leaderCommit: 0,
-  round: 0,
-});
+const heartbeat = (term: number): AppendEntries => makeAppendEntries([], { term });
 const hardState = (currentTerm: number, votedFor: string | null) => ({
   kind: 'set',
   key: 'hardState',
@@ -42,7 +34,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
       {
         type: 'send',
         to: 'b',
-        message: { type: 'appendEntriesResponse', success: true, term: 3, matchIndex: 0, round: 0 },
+        message: makeAppendSuccess(0, 3),
         after: 1,
       },
     ]);
@@ -52,7 +44,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
   it('a candidate that sees a higher term becomes a follower', () => {
     const server = createServer({ currentTerm: 1 }, { preVote: false });
     server.fire('election');
-    const effects = server.deliver('b', { type: 'requestVoteResponse', term: 7, voteGranted: false });
+    const effects = server.deliver('b', makeVoteResponse(7, false));
     expect(getNonDiagnosticEffects(effects)).toEqual([
       { type: 'persist', write: 2, ops: [hardState(7, null)] },
     ]);
@@ -61,15 +53,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
 
   it('a leader that sees a higher term becomes a follower and restarts its election timer', () => {
     const server = electAsLeader(createServer({ currentTerm: 1 }));
-    const effects = server.deliver('b', {
-      type: 'appendEntriesResponse',
-      success: false,
-      term: 9,
-      prevLogIndex: 0,
-      conflictTerm: null,
-      conflictIndex: 1,
-      round: 0,
-    });
+    const effects = server.deliver('b', makeAppendRejection(9, 0, null, 1));
     expect(getNonDiagnosticEffects(effects)).toEqual([
       { type: 'persist', write: 3, ops: [hardState(9, null)] },
       { type: 'cancelTimer', timer: 'heartbeat' },
@@ -87,19 +71,11 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
       {
         type: 'send',
         to: 'b',
-        message: {
-          type: 'appendEntriesResponse',
-          success: false,
-          term: 5,
-          prevLogIndex: 0,
-          conflictTerm: null,
-          conflictIndex: 1,
-          round: 0,
-        },
+        message: makeAppendRejection(5, 0, null, 1),
       },
     ]);
-    expect(getSentMessages(server.deliver('b', vote(4)))).toEqual([
-      { to: 'b', message: { type: 'requestVoteResponse', term: 5, voteGranted: false } },
+    expect(getSentMessages(server.deliver('b', makeVoteRequest(4)))).toEqual([
+      { to: 'b', message: makeVoteResponse(5, false) },
     ]);
     expect(server.state.leader).toBeNull();
   });
@@ -107,13 +83,13 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
   it('ignores a vote response from an earlier term', () => {
     const server = createServer({ currentTerm: 5 }, { preVote: false });
     server.fire('election');
-    expect(server.deliver('b', { type: 'requestVoteResponse', term: 5, voteGranted: true })).toEqual([]);
+    expect(server.deliver('b', makeVoteResponse(5))).toEqual([]);
     expect(server.state.role).toMatchObject({ name: 'candidate', votes: {} });
   });
 
   it('grants a vote to a candidate that is not in its own configuration (section 6)', () => {
     const server = createServer({ currentTerm: 1 });
-    server.deliver('newcomer', vote(9));
+    server.deliver('newcomer', makeVoteRequest(9));
     expect(server.state).toMatchObject({ currentTerm: 9, votedFor: 'newcomer' });
   });
 
@@ -121,7 +97,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
     const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
     server.fire('election');
     server.completeWrite(1);
-    server.deliver('stranger', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    server.deliver('stranger', makeVoteResponse(2));
     expect(server.state.role).toMatchObject({ name: 'candidate', votes: { a: 'yes' } });
     const asking = createServer({ voters: ['a', 'b', 'c'] });
     asking.fire('election');
@@ -144,13 +120,7 @@ describe('starting an election (5.2)', () => {
 
   it('a candidate persists its new term and its own vote before it sends RequestVote to all voters', () => {
     const server = createServer({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
-    const message = {
-      type: 'requestVote',
-      term: 3,
-      lastLogIndex: 2,
-      lastLogTerm: 2,
-      leadershipTransfer: false,
-    };
+    const message = makeVoteRequest(3, 2, 2);
     expect(getNonDiagnosticEffects(server.fire('election'))).toEqual([
       electionTimer,
       { type: 'persist', write: 1, ops: [hardState(3, 'a')] },
@@ -231,13 +201,13 @@ describe('starting an election (5.2)', () => {
 describe('voting (5.2, 5.4.1)', () => {
   it('persists a vote for the first candidate before it responds', () => {
     const server = createServer({ currentTerm: 3 });
-    expect(getNonDiagnosticEffects(server.deliver('b', vote(3)))).toEqual([
+    expect(getNonDiagnosticEffects(server.deliver('b', makeVoteRequest(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, 'b')] },
       electionTimer,
       {
         type: 'send',
         to: 'b',
-        message: { type: 'requestVoteResponse', term: 3, voteGranted: true },
+        message: makeVoteResponse(3),
         after: 1,
       },
     ]);
@@ -245,11 +215,9 @@ describe('voting (5.2, 5.4.1)', () => {
 
   it('rejects a second candidate in the same term', () => {
     const server = createServer({ currentTerm: 3 });
-    server.deliver('b', vote(3));
-    const effects = server.deliver('c', vote(3));
-    expect(getSentMessages(effects)).toEqual([
-      { to: 'c', message: { type: 'requestVoteResponse', term: 3, voteGranted: false } },
-    ]);
+    server.deliver('b', makeVoteRequest(3));
+    const effects = server.deliver('c', makeVoteRequest(3));
+    expect(getSentMessages(effects)).toEqual([{ to: 'c', message: makeVoteResponse(3, false) }]);
     expect(getTraceNotes(effects)).toEqual([
       { code: 'vote-refused', data: { to: 'c', term: 3, reason: 'already-voted' } },
     ]);
@@ -258,26 +226,30 @@ describe('voting (5.2, 5.4.1)', () => {
 
   it('remembers its vote across a restart', () => {
     const server = createServer({ currentTerm: 3, votedFor: 'b' });
-    expect(getSentMessages(server.deliver('c', vote(3)))[0]?.message).toMatchObject({ voteGranted: false });
-    expect(getSentMessages(server.deliver('b', vote(3)))[0]?.message).toMatchObject({ voteGranted: true });
+    expect(getSentMessages(server.deliver('c', makeVoteRequest(3)))[0]?.message).toMatchObject({
+      voteGranted: false,
+    });
+    expect(getSentMessages(server.deliver('b', makeVoteRequest(3)))[0]?.message).toMatchObject({
+      voteGranted: true,
+    });
   });
 
   it('grants a repeated request from the same candidate without another disk write', () => {
     const server = createServer({ currentTerm: 3 });
-    server.deliver('b', vote(3));
+    server.deliver('b', makeVoteRequest(3));
     server.completeWrite(1);
-    expect(getNonDiagnosticEffects(server.deliver('b', vote(3)))).toEqual([
+    expect(getNonDiagnosticEffects(server.deliver('b', makeVoteRequest(3)))).toEqual([
       electionTimer,
-      { type: 'send', to: 'b', message: { type: 'requestVoteResponse', term: 3, voteGranted: true } },
+      { type: 'send', to: 'b', message: makeVoteResponse(3) },
     ]);
   });
 
   it.each([
-    ['an earlier last term and a longer log', [1, 3], vote(4, 9, 2), 'log-older'],
-    ['the same last term and a shorter log', [1, 3], vote(4, 1, 3), 'log-shorter'],
-    ['the same last term and length', [1, 3], vote(4, 2, 3), null],
-    ['the same last term and a longer log', [1, 3], vote(4, 3, 3), null],
-    ['a later last term and a shorter log', [1, 3, 3], vote(5, 1, 4), null],
+    ['an earlier last term and a longer log', [1, 3], makeVoteRequest(4, 9, 2), 'log-older'],
+    ['the same last term and a shorter log', [1, 3], makeVoteRequest(4, 1, 3), 'log-shorter'],
+    ['the same last term and length', [1, 3], makeVoteRequest(4, 2, 3), null],
+    ['the same last term and a longer log', [1, 3], makeVoteRequest(4, 3, 3), null],
+    ['a later last term and a shorter log', [1, 3, 3], makeVoteRequest(5, 1, 4), null],
   ] as const)('applies the up-to-date rule to a candidate with %s', (_what, terms, message, refusal) => {
     const effects = createServer({ currentTerm: 3, terms }).deliver('b', message);
     expect(getSentMessages(effects)[0]?.message).toMatchObject({ voteGranted: refusal === null });
@@ -311,12 +283,16 @@ describe('voting (5.2, 5.4.1)', () => {
     expect(getSentMessages(server.deliver('b', ask, testNowMs + 149))[0]?.message).toMatchObject({
       voteGranted: false,
     });
-    expect(getNonDiagnosticEffects(server.deliver('b', vote(3, 5, 2), testNowMs + 149))).toEqual([]);
+    expect(getNonDiagnosticEffects(server.deliver('b', makeVoteRequest(3, 5, 2), testNowMs + 149))).toEqual(
+      [],
+    );
     expect(server.state.currentTerm).toBe(2);
     expect(getSentMessages(server.deliver('b', ask, testNowMs + 150))[0]?.message).toMatchObject({
       voteGranted: true,
     });
-    expect(getSentMessages(server.deliver('b', vote(3, 5, 2), testNowMs + 150))[0]?.message).toMatchObject({
+    expect(
+      getSentMessages(server.deliver('b', makeVoteRequest(3, 5, 2), testNowMs + 150))[0]?.message,
+    ).toMatchObject({
       voteGranted: true,
     });
   });
@@ -332,22 +308,10 @@ describe('the outcome of an election (5.2)', () => {
 
   it('a candidate with a majority becomes leader, then persists and replicates a no-op', () => {
     const server = candidate();
-    server.deliver('b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
-    const entry = { term: 2, kind: 'noop' };
-    const message = {
-      type: 'appendEntries',
-      term: 2,
-      prevLogIndex: 1,
-      prevLogTerm: 1,
-      entries: [entry],
-      leaderCommit: 0,
-      round: 0,
-    };
-    expect(
-      getNonDiagnosticEffects(
-        server.deliver('c', { type: 'requestVoteResponse', term: 2, voteGranted: true }),
-      ),
-    ).toEqual([
+    server.deliver('b', makeVoteResponse(2));
+    const entry = { term: 2, kind: 'noop' } as const;
+    const message = makeAppendEntries([entry], { term: 2, prevLogIndex: 1, prevLogTerm: 1 });
+    expect(getNonDiagnosticEffects(server.deliver('c', makeVoteResponse(2)))).toEqual([
       { type: 'cancelTimer', timer: 'election' },
       { type: 'setTimer', timer: 'heartbeat', afterMs: 50 },
       { type: 'persist', write: 2, ops: [{ kind: 'append', index: 2, value: entry }] },
@@ -357,8 +321,8 @@ describe('the outcome of an election (5.2)', () => {
 
   it('counts a duplicate vote only once', () => {
     const server = candidate();
-    server.deliver('b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
-    server.deliver('b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    server.deliver('b', makeVoteResponse(2));
+    server.deliver('b', makeVoteResponse(2));
     expect(server.state.role.name).toBe('candidate');
   });
 
@@ -421,10 +385,8 @@ describe('heartbeats (5.2, Figure 2: "repeat during idle periods to prevent elec
 
 describe('a disruptive server', () => {
   const partitionAndHeal = (preVote: boolean) => {
-    const cluster = new RaftCluster(3, { preVote });
-    cluster.elect('s1');
-    const reaches = ({ from, to }: { from: string; to: string }) => from !== 's3' && to !== 's3';
-    cluster.advanceTime(3_000, reaches);
+    const cluster = createClusterWithLeader(3, { preVote });
+    cluster.advanceTime(3_000, isolating('s3'));
     const termBefore = cluster.state('s1').currentTerm;
     cluster.advanceTime(1_000);
     return { cluster, termBefore };
@@ -444,11 +406,9 @@ describe('a disruptive server', () => {
 
 describe('CheckQuorum (dissertation 6.2)', () => {
   it('an isolated leader steps down within an election timeout and asks its clients to retry', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const [request] = cluster.propose('s1', 'lost');
-    const isolated = ({ from, to }: { from: string; to: string }) => from !== 's1' && to !== 's1';
-    cluster.advanceTime(400, isolated);
+    cluster.advanceTime(400, isolating('s1'));
     expect(cluster.state('s1').role.name).not.toBe('leader');
     expect(cluster.nodesThatNoted('stepped-down')).toContain('s1');
     expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
@@ -467,23 +427,20 @@ describe('CheckQuorum (dissertation 6.2)', () => {
   });
 
   it('a leader stays in its role while a minority is unreachable', () => {
-    const cluster = new RaftCluster(5);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(5);
     const { currentTerm } = cluster.state('s1');
-    cluster.advanceTime(5_000, ({ from, to }) => ![from, to].some((id) => id === 's4' || id === 's5'));
+    cluster.advanceTime(5_000, isolating('s4', 's5'));
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
   it('a leader steps down immediately after its clock jumps', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     cluster.step('s1', { type: 'clockJumped', byMs: 60_000 });
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'follower' }, leader: null });
   });
 
   it('a follower stops treating the leader as active after its clock jumps', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     expect(cluster.state('s2').grant.until).toBeGreaterThan(cluster.nowMs);
     cluster.step('s2', { type: 'clockJumped', byMs: 60_000 });
     expect(cluster.state('s2').grant.until).toBe(0);

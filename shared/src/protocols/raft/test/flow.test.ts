@@ -1,23 +1,18 @@
 import { describe, expect, it } from 'vitest';
+import { isolating, makeClientMessage } from '../../../../testing/index.js';
 import type { Effect } from '../../../core/index.js';
 import { lastIndex } from '../log.js';
 import type { RaftMessage } from '../messages.js';
 import {
-  createFilterExcludingNodes,
+  createClusterWithLeader,
   createServer,
   electAsLeader,
   getSentMessages,
   makeAppendSuccess,
-  RaftCluster,
 } from './index.js';
 
-const write = (request: number, bytes = 1): RaftMessage => ({
-  type: 'clientRequests',
-  client: 'z',
-  hops: 0,
-  configuration: { term: 0, index: 0 },
-  requests: [{ request, mode: 'write', body: new Uint8Array(bytes) }],
-});
+const write = (request: number, bytes = 1): RaftMessage =>
+  makeClientMessage([{ request, mode: 'write', body: new Uint8Array(bytes) }]);
 const isBusy = (effects: readonly Effect<RaftMessage>[]) =>
   getSentMessages(effects).some(
     ({ message }) =>
@@ -26,22 +21,20 @@ const isBusy = (effects: readonly Effect<RaftMessage>[]) =>
 
 describe('leader flow control', () => {
   it('resumes sending to a follower after all in-flight messages to it are lost', () => {
-    const cluster = new RaftCluster(3, { inflightMessagesMax: 2 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { inflightMessagesMax: 2 });
     const requests = [1, 2, 3, 4].flatMap((i) => cluster.propose('s1', `${i}`));
-    cluster.settle(createFilterExcludingNodes('s1'));
+    cluster.settle(isolating('s1'));
     cluster.advanceTime(250);
     expect(requests.map((request) => cluster.statusesOf(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
   });
 
   it('sends a snapshot to a slow follower once the entries it needs are compacted', () => {
-    const cluster = new RaftCluster(3, {
+    const cluster = createClusterWithLeader(3, {
       inflightMessagesMax: 1,
       entriesPerMessageMax: 1,
       snapshotEveryEntries: 10,
       snapshotTrailingEntries: 0,
     });
-    cluster.elect('s1');
     cluster.delayMs = ({ to }) => (to === 's3' ? 40 : 1);
     for (let i = 0; i < 30; i++) {
       cluster.propose('s1', `${i}`);

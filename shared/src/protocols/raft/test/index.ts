@@ -1,4 +1,5 @@
 export * from './checker-harness.js';
 export * from './cluster.js';
 export * from './membership.js';
+export * from './message-builders.js';
 export * from './server.js';

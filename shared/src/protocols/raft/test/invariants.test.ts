@@ -6,10 +6,11 @@ import * as logs from '../log.js';
 import { raftInvariants } from '../verification/invariant-definitions.js';
 import {
   commandEntry,
+  createClusterWithLeader,
   harnessVoters,
+  makeVoteResponse,
   placeholderEvent,
   RaftCheckerHarness,
-  RaftCluster,
   testNowMs,
 } from './index.js';
 
@@ -20,8 +21,7 @@ describe('the Raft invariant checker', () => {
   });
 
   it('reports no violation for a correct cluster', () => {
-    const cluster = new RaftCluster(3, { snapshotEveryEntries: 4, snapshotTrailingEntries: 1 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { snapshotEveryEntries: 4, snapshotTrailingEntries: 1 });
     for (let i = 0; i < 20; i++) cluster.propose('s1', `${i}`);
     cluster.advanceTime(500);
     cluster.crash('s1');
@@ -157,7 +157,7 @@ describe('the Raft invariant checker', () => {
     expect(harness.commit('b', 2)).toBe('commit-needs-quorum');
   });
 
-  const ask = { type: 'requestVoteResponse', term: 1, voteGranted: true } as const;
+  const ask = makeVoteResponse(1);
 
   it('detects a vote or acknowledgement that is sent before it is durable', () => {
     const harness = new RaftCheckerHarness();
@@ -195,7 +195,7 @@ describe('the Raft invariant checker', () => {
     const voteFor = (lastLogTerm: number, lastLogIndex: number) => {
       const asked = { type: 'requestVote', term: 0, lastLogTerm, lastLogIndex } as const;
       const message = { ...asked, leadershipTransfer: false };
-      const granted = { type: 'requestVoteResponse', term: 0, voteGranted: true } as const;
+      const granted = makeVoteResponse(0);
       const answer = { type: 'send', to: 'b', message: granted } as const;
       return harness.check('a', { type: 'deliver', now: testNowMs, from: 'b', message }, [answer]);
     };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { initialClusterConfigurationId } from '../../common/client/index.js';
 import { createConfiguration } from '../configuration.js';
 import type { RaftMessage } from '../messages.js';
-import { RaftCluster } from './index.js';
+import { createClusterWithLeader } from './index.js';
 
 describe('a delayed or duplicate reconfiguration request', () => {
   const late: RaftMessage = {
@@ -15,8 +15,7 @@ describe('a delayed or duplicate reconfiguration request', () => {
   };
 
   it('does not undo a later reconfiguration', () => {
-    const cluster = new RaftCluster(4, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(4, {}, { voterCount: 3 });
     cluster.step('s1', { type: 'deliver', from: 'z', message: late });
     cluster.advanceTime(1_000);
     expect(cluster.state('s1').configuration).toEqual(createConfiguration(['s1', 's2', 's4']));

@@ -3,6 +3,7 @@ import type { Effect } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { RaftMessage } from '../messages.js';
 import {
+  createClusterWithLeader,
   createServer,
   createServerWithConfiguration,
   electAsLeader,
@@ -14,9 +15,9 @@ import {
   makeJointConfiguration,
   makeReconfigureRequest,
   makeStableConfiguration,
+  makeVoteResponse,
   RaftCluster,
   testNowMs,
-  voteGrantedResponse,
 } from './index.js';
 
 describe('non-voting learners during a membership change (Raft dissertation, section 4.2.1)', () => {
@@ -26,9 +27,9 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
     const server = createServerWithConfiguration(learning, { preVote: false });
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
-    for (const from of ['d', 'e']) server.deliver(from, voteGrantedResponse(2));
+    for (const from of ['d', 'e']) server.deliver(from, makeVoteResponse(2));
     expect(server.state.role.name).toBe('candidate');
-    server.deliver('b', voteGrantedResponse(2));
+    server.deliver('b', makeVoteResponse(2));
     server.completeWrite(server.state.durability.lastWrite);
     for (const from of ['d', 'e']) server.deliver(from, makeAppendSuccess(2, 2));
     expect(server.state.commitIndex).toBe(0);
@@ -105,8 +106,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   });
 
   it('the leader aborts the change if a new server never responds, and allows the next change', () => {
-    const cluster = new RaftCluster(5, { catchUpTimeoutMs: 2_000 }, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(5, { catchUpTimeoutMs: 2_000 }, { voterCount: 3 });
     cluster.crash('s4');
     const dead = cluster.reconfigure('s1', 's1', 's2', 's4');
     cluster.advanceTime(3_000);
@@ -118,8 +118,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   });
 
   it('the leader cancels a pending change when a request asks to keep the current voters', () => {
-    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(5, {}, { voterCount: 3 });
     cluster.crash('s4');
     const dead = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
     cluster.advanceTime(1_000);
@@ -148,8 +147,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   it.each(['constructor', 'toString'])(
     'a learner whose id is %s, the name of an inherited object property, is treated like any other node',
     (name) => {
-      const cluster = new RaftCluster(3);
-      cluster.elect('s1');
+      const cluster = createClusterWithLeader(3);
       const asked = cluster.reconfigure('s1', 's1', 's2', 's3', name);
       cluster.advanceTime(cluster.options.catchUpTimeoutMs + 1_000, ({ to }) => to !== name);
       expect(cluster.statusesOf(asked)).toEqual(['not-caught-up']);
@@ -158,12 +156,11 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   );
 
   it('the leader sends a snapshot to a learner that needs compacted entries', () => {
-    const cluster = new RaftCluster(
+    const cluster = createClusterWithLeader(
       4,
       { snapshotEveryEntries: 5, snapshotTrailingEntries: 0 },
       { voterCount: 3 },
     );
-    cluster.elect('s1');
     for (let i = 0; i < 20; i++) {
       cluster.propose('s1', `${i}`);
       cluster.settle();
@@ -176,8 +173,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   });
 
   it('a server can be added after all the initial voters have left', () => {
-    const cluster = new RaftCluster(6, {}, { voterCount: 2 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(6, {}, { voterCount: 2 });
     cluster.reconfigure('s1', 's3', 's4');
     cluster.advanceTime(1_000);
     for (const id of ['s1', 's2']) cluster.crash(id);
@@ -191,8 +187,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
 
 describe('a reconfiguration that includes slow or unreachable servers (Raft dissertation, section 4.2.1)', () => {
   it('is aborted if the new servers crash after catching up', () => {
-    const cluster = new RaftCluster(6, { catchUpTimeoutMs: 5_000 }, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(6, { catchUpTimeoutMs: 5_000 }, { voterCount: 3 });
     cluster.crash('s6');
     const change = cluster.reconfigure('s1', 's4', 's5', 's6');
     cluster.advanceTime(1_000);
@@ -208,8 +203,7 @@ describe('a reconfiguration that includes slow or unreachable servers (Raft diss
   });
 
   it('delays removing a live voter until a crashed voter returns', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     cluster.crash('s3');
     cluster.advanceTime(5_000);
     const change = cluster.reconfigure('s1', 's1', 's3');
@@ -225,8 +219,7 @@ describe('a reconfiguration that includes slow or unreachable servers (Raft diss
   });
 
   it('waits for all new servers, even if the responsive ones form a majority', () => {
-    const cluster = new RaftCluster(6, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(6, {}, { voterCount: 3 });
     cluster.crash('s6');
     cluster.reconfigure('s1', 's4', 's5', 's6');
     cluster.advanceTime(500);
@@ -283,8 +276,7 @@ describe('a reconfiguration that includes slow or unreachable servers (Raft diss
   });
 
   it('is refused, leaving the voters unchanged, if a required voter never returns', () => {
-    const cluster = new RaftCluster(3, { catchUpTimeoutMs: 2_000 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { catchUpTimeoutMs: 2_000 });
     cluster.crash('s3');
     cluster.advanceTime(1_000);
     const change = cluster.reconfigure('s1', 's1', 's3');

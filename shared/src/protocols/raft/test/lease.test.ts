@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { makeClientMessage, makeControlRequest } from '../../../../testing/index.js';
 import { type Epoch, emptyDisk } from '../../../core/index.js';
 import { getLeaseClockAssumptions } from '../../common/log/index.js';
 import { convertDiskForUnsafeRecovery } from '../extensions/unsafe-recovery.js';
@@ -8,6 +9,9 @@ import {
   electAsLeader,
   getSentMessages,
   getTraceNotes,
+  makeAppendEntries,
+  makeAppendSuccess,
+  makeVoteRequest,
   type TestServer,
   testNowMs,
 } from './index.js';
@@ -19,35 +23,14 @@ const leases = { leaseReads: true, clockDriftPercent: 25 };
  */
 const leaseMs = 150 / 1.25;
 
-const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
-const read: RaftMessage = {
-  type: 'clientRequests',
-  ...about,
-  requests: [{ request: 1, mode: 'read', body: Uint8Array.of(1) }],
-};
-const accepted = (matchIndex: number, round: number, term: Epoch = 1): RaftMessage => ({
-  type: 'appendEntriesResponse',
-  success: true,
-  term,
-  matchIndex,
-  round,
-});
+const read = makeClientMessage([{ request: 1, mode: 'read', body: Uint8Array.of(1) }]);
+const accepted = (matchIndex: number, round: number, term: Epoch = 1): RaftMessage =>
+  makeAppendSuccess(matchIndex, term, round);
 const vote = (term: Epoch, leadershipTransfer = false): RequestVote => ({
-  type: 'requestVote',
-  term,
-  lastLogIndex: 9,
-  lastLogTerm: 9,
+  ...makeVoteRequest(term, 9, 9),
   leadershipTransfer,
 });
-const heartbeat: RaftMessage = {
-  type: 'appendEntries',
-  term: 1,
-  prevLogIndex: 0,
-  prevLogTerm: 0,
-  entries: [],
-  leaderCommit: 0,
-  round: 0,
-};
+const heartbeat: RaftMessage = makeAppendEntries([]);
 
 /**
  * Creates a leader `a` with followers `b` and `c`. It has committed the no-op of its term and sent a
@@ -134,11 +117,7 @@ describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', 
     const server = leading();
     server.deliver('b', accepted(1, 1), testNowMs + 1);
     const action = { kind: 'transferLeadership' as const, to: 'b' };
-    const effects = server.deliver(
-      'z',
-      { type: 'controlRequest', ...about, request: 5, action },
-      testNowMs + 2,
-    );
+    const effects = server.deliver('z', makeControlRequest(5, action), testNowMs + 2);
     expect(getSentMessages(effects)).toContainEqual({ to: 'b', message: { type: 'timeoutNow', term: 1 } });
     expect(servesReadLocally(server, testNowMs + 3)).toBe(false);
     server.deliver('c', accepted(1, 2), testNowMs + 100);
@@ -164,7 +143,7 @@ describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', 
     const server = leading();
     server.deliver('b', accepted(1, 1), testNowMs + 1);
     const action = { kind: 'reconfigure' as const, voters: ['a', 'b'] };
-    server.deliver('z', { type: 'controlRequest', ...about, request: 5, action }, testNowMs + 2);
+    server.deliver('z', makeControlRequest(5, action), testNowMs + 2);
     expect(server.state.role).toMatchObject({ lease: { until: 0 } });
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RaftCluster, type RaftFlight } from './index.js';
+import { createClusterWithLeader, RaftCluster, type RaftFlight } from './index.js';
 
 const numberOf = (node: string): number => Number(node.slice(1));
 
@@ -27,8 +27,7 @@ describe('elections with partial connectivity', () => {
   });
 
   it('a follower that restarts repeatedly does not disrupt the leader', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const { currentTerm } = cluster.state('s1');
     for (let i = 0; i < 20; i++) {
       cluster.crash('s3');

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
 import { raftServer } from '../raft.js';
 import {
-  createFilterExcludingNodes,
+  createClusterWithLeader,
   createServer,
   createServerWithConfiguration,
   dropFinalConfigurationEntries,
@@ -13,17 +14,16 @@ import {
   makeJointConfiguration,
   makeReconfigureRequest,
   makeStableConfiguration,
+  makeVoteResponse,
   RaftCluster,
   type RaftFlight,
   type TestServer,
   testNowMs,
-  voteGrantedResponse,
 } from './index.js';
 
 describe('changing the voters (section 6, dissertation 4.3)', () => {
   it('adds new servers as learners, then appends C_old,new and C_new', () => {
-    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(5, {}, { voterCount: 3 });
     cluster.propose('s1', 'x');
     const request = cluster.reconfigure('s1', 's1', 's4', 's5');
     cluster.advanceTime(1_000);
@@ -39,24 +39,21 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
   });
 
   it('the leader completes a request for the unchanged set of voters immediately, without appending to the log', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const request = cluster.reconfigure('s1', 's3', 's2', 's1');
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(getConfigurationsInLog(cluster, 's1')).toEqual([]);
   });
 
   it('a follower forwards a reconfiguration request to the leader', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const request = cluster.reconfigure('s2', 's1', 's2');
     cluster.advanceTime(500);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
   });
 
   it('during a change, the leader refuses a different change but accepts a duplicate request', () => {
-    const cluster = new RaftCluster(4, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(4, {}, { voterCount: 3 });
     const first = cluster.reconfigure('s1', 's1', 's2', 's4');
     const other = cluster.reconfigure('s1', 's1', 's2');
     const same = cluster.reconfigure('s1', 's4', 's2', 's1');
@@ -118,8 +115,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
   });
 
   it('a leader that steps down asks the requester to retry', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const request = cluster.reconfigure('s1', 's1', 's2');
     cluster.step('s1', { type: 'clockJumped', byMs: 60_000 });
     expect(cluster.responses).toContainEqual({ request, status: 'retry' });
@@ -137,14 +133,14 @@ describe('joint consensus', () => {
       return server;
     };
     const old = candidate();
-    for (const from of ['b', 'c']) old.deliver(from, voteGrantedResponse(2));
+    for (const from of ['b', 'c']) old.deliver(from, makeVoteResponse(2));
     expect(old.state.role.name).toBe('candidate');
-    old.deliver('d', voteGrantedResponse(2));
+    old.deliver('d', makeVoteResponse(2));
     expect(old.state.role.name).toBe('leader');
     const fresh = candidate();
-    for (const from of ['d', 'e']) fresh.deliver(from, voteGrantedResponse(2));
+    for (const from of ['d', 'e']) fresh.deliver(from, makeVoteResponse(2));
     expect(fresh.state.role.name).toBe('candidate');
-    fresh.deliver('c', voteGrantedResponse(2));
+    fresh.deliver('c', makeVoteResponse(2));
     expect(fresh.state.role.name).toBe('leader');
   });
 
@@ -152,7 +148,7 @@ describe('joint consensus', () => {
     const server = createServerWithConfiguration(passed, { preVote: false });
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
-    for (const from of ['b', 'd']) server.deliver(from, voteGrantedResponse(2));
+    for (const from of ['b', 'd']) server.deliver(from, makeVoteResponse(2));
     for (const from of ['d', 'e']) server.deliver(from, makeAppendSuccess(2, 2));
     server.completeWrite(server.state.durability.lastWrite);
     expect(server.state.commitIndex).toBe(0);
@@ -164,7 +160,7 @@ describe('joint consensus', () => {
     const server = createServerWithConfiguration(passed, { preVote: false });
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
-    for (const from of ['b', 'd']) server.deliver(from, voteGrantedResponse(2));
+    for (const from of ['b', 'd']) server.deliver(from, makeVoteResponse(2));
     server.completeWrite(server.state.durability.lastWrite);
     for (const from of ['b', 'd']) server.deliver(from, makeAppendSuccess(2, 2));
     const read = { request: 1, mode: 'read' as const, body: new Uint8Array() };
@@ -176,11 +172,10 @@ describe('joint consensus', () => {
   });
 
   it('a leader steps down if only the old voters respond', () => {
-    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(5, {}, { voterCount: 3 });
     cluster.reconfigure('s1', 's1', 's4', 's5');
     const oldOnly = (flight: RaftFlight): boolean =>
-      cluster.state('s1').configuration.incoming === null || createFilterExcludingNodes('s4', 's5')(flight);
+      cluster.state('s1').configuration.incoming === null || isolating('s4', 's5')(flight);
     cluster.advanceTime(1_000, oldOnly);
     expect(cluster.nodesThatNoted('stepped-down')).toContain('s1');
     expect(cluster.leader()).toBeNull();
@@ -190,8 +185,7 @@ describe('joint consensus', () => {
   });
 
   it('a new leader completes an unfinished reconfiguration', () => {
-    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(5, {}, { voterCount: 3 });
     cluster.reconfigure('s1', 's2', 's4', 's5');
     cluster.advanceTime(200, dropFinalConfigurationEntries);
     expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s2', 's4', 's5'));
@@ -211,8 +205,7 @@ describe('an interrupted reconfiguration', () => {
   };
 
   it('completes after leadership is transferred to a new server during joint consensus', () => {
-    const cluster = new RaftCluster(4, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(4, {}, { voterCount: 3 });
     cluster.delayMs = () => 5;
     cluster.reconfigure('s1', 's2', 's3', 's4');
     runUntilJoint(cluster, 's1', 's4');
@@ -223,8 +216,7 @@ describe('an interrupted reconfiguration', () => {
   });
 
   it('completes after all servers crash and restart during joint consensus', () => {
-    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(5, {}, { voterCount: 3 });
     cluster.delayMs = () => 5;
     cluster.reconfigure('s1', 's1', 's4', 's5');
     runUntilJoint(cluster, 's1', 's2', 's4', 's5');
@@ -237,8 +229,7 @@ describe('an interrupted reconfiguration', () => {
   });
 
   it('completes after a learner restarts while catching up', () => {
-    const cluster = new RaftCluster(4, { entriesPerMessageMax: 4 }, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(4, { entriesPerMessageMax: 4 }, { voterCount: 3 });
     for (let i = 0; i < 30; i++) cluster.propose('s1', `${i}`);
     cluster.settle();
     cluster.delayMs = () => 10;
@@ -254,8 +245,7 @@ describe('an interrupted reconfiguration', () => {
   });
 
   it('replaces every voter under load without losing an acknowledged write', () => {
-    const cluster = new RaftCluster(6, {}, { voterCount: 3 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(6, {}, { voterCount: 3 });
     cluster.delayMs = () => 4;
     const change = cluster.reconfigure('s1', 's4', 's5', 's6');
     const writes = new Map<string, number | undefined>();

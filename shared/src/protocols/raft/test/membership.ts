@@ -1,8 +1,10 @@
+import { makeControlRequest } from '../../../../testing/index.js';
 import type { Epoch, NodeId } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { LogEntry } from '../log.js';
-import type { AppendEntries, RaftMessage } from '../messages.js';
+import type { RaftMessage } from '../messages.js';
 import type { RaftCluster, RaftFlight } from './cluster.js';
+import { makeAppendEntries } from './message-builders.js';
 import { createServer, type TestServer } from './server.js';
 
 export const makeStableConfiguration = (...voters: readonly NodeId[]): Configuration => ({
@@ -26,41 +28,8 @@ export const makeConfigurationEntry = (term: Epoch, configuration: Configuration
   configuration,
 });
 
-export const makeAppendEntries = (
-  entries: readonly LogEntry[],
-  { term = 1, prevLogIndex = 0, prevLogTerm = 0, leaderCommit = 0 } = {},
-): AppendEntries => ({
-  type: 'appendEntries',
-  term,
-  prevLogIndex,
-  prevLogTerm,
-  entries,
-  leaderCommit,
-  round: 0,
-});
-
-export const makeAppendSuccess = (matchIndex: number, term: Epoch, round = 0): RaftMessage => ({
-  type: 'appendEntriesResponse',
-  success: true,
-  term,
-  matchIndex,
-  round,
-});
-
-export const voteGrantedResponse = (term: Epoch): RaftMessage => ({
-  type: 'requestVoteResponse',
-  term,
-  voteGranted: true,
-});
-
-export const makeReconfigureRequest = (request: number, ...voters: readonly NodeId[]): RaftMessage => ({
-  type: 'controlRequest',
-  client: 'z',
-  hops: 0,
-  configuration: { term: 0, index: 0 },
-  request,
-  action: { kind: 'reconfigure', voters },
-});
+export const makeReconfigureRequest = (request: number, ...voters: readonly NodeId[]): RaftMessage =>
+  makeControlRequest(request, { kind: 'reconfigure', voters });
 
 /**
  * Creates Raft server `a` in a cluster of the voters `a`, `b` and `c`, and appends the given configuration to

@@ -1,25 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { type MutationContext, seedRandom } from '../../../core/index.js';
+import { createMutationContext } from '../../../../testing/index.js';
 import { parseMessage, type RaftMessage } from '../messages.js';
 import { raftByzantineMutator } from '../verification/mutator.js';
-import { commandEntry } from './index.js';
+import {
+  commandEntry,
+  makeAppendEntries,
+  makeAppendSuccess,
+  makeVoteRequest,
+  makeVoteResponse,
+} from './index.js';
 
-const context = (): MutationContext => ({
-  self: 'a',
-  voters: ['a', 'b', 'c'],
-  random: seedRandom(1),
-  reorderedDigests: new Map(),
-  savedMessages: new Map<string, never>(),
-});
-const append = (...texts: readonly string[]): RaftMessage => ({
-  type: 'appendEntries',
-  term: 2,
-  prevLogIndex: 4,
-  prevLogTerm: 1,
-  entries: [{ term: 2, kind: 'noop' }, ...texts.map((text) => commandEntry(2, text))],
-  leaderCommit: 4,
-  round: 0,
-});
+const context = () => createMutationContext('a');
+const append = (...texts: readonly string[]): RaftMessage =>
+  makeAppendEntries([{ term: 2, kind: 'noop' }, ...texts.map((text) => commandEntry(2, text))], {
+    term: 2,
+    prevLogIndex: 4,
+    prevLogTerm: 1,
+    leaderCommit: 4,
+  });
 
 describe('the Raft message mutator', () => {
   it('replaces commands while keeping their terms and indexes', () => {
@@ -31,18 +29,12 @@ describe('the Raft message mutator', () => {
   });
 
   it('inflates the match index and inverts votes', () => {
-    const copies: RaftMessage = {
-      type: 'appendEntriesResponse',
-      success: true,
-      term: 2,
-      matchIndex: 5,
-      round: 0,
-    };
+    const copies: RaftMessage = makeAppendSuccess(5, 2);
     const claimed = raftByzantineMutator.mutate(copies, 'alter-digest', context());
     expect(
       claimed?.type === 'appendEntriesResponse' && claimed.success ? claimed.matchIndex : 0,
     ).toBeGreaterThan(5);
-    const vote: RaftMessage = { type: 'requestVoteResponse', term: 2, voteGranted: false };
+    const vote: RaftMessage = makeVoteResponse(2, false);
     expect(raftByzantineMutator.mutate(vote, 'alter-digest', context())).toEqual({
       ...vote,
       voteGranted: true,
@@ -73,12 +65,7 @@ describe('the Raft message mutator', () => {
   });
 
   it('grants every vote and acknowledges every entry', () => {
-    expect(
-      raftByzantineMutator.voteFor(
-        { type: 'requestVote', term: 3, lastLogIndex: 0, lastLogTerm: 0, leadershipTransfer: false },
-        context(),
-      ),
-    ).toEqual([{ type: 'requestVoteResponse', term: 3, voteGranted: true }]);
+    expect(raftByzantineMutator.voteFor(makeVoteRequest(3, 0, 0), context())).toEqual([makeVoteResponse(3)]);
     expect(raftByzantineMutator.voteFor(append('x'), context())).toMatchObject([
       { success: true, matchIndex: 6 },
     ]);

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
 import { lastIndex } from '../log.js';
 import type { RaftFollowerProgress } from '../state.js';
-import { createFilterExcludingNodes, RaftCluster, type RaftFlight } from './index.js';
+import { createClusterWithLeader, RaftCluster, type RaftFlight } from './index.js';
 
 function progress(cluster: RaftCluster, node: string): RaftFollowerProgress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');
@@ -21,8 +22,7 @@ describe('a follower that reconnects', () => {
     ['the leader has its whole log', 4_096],
     ['the leader has compacted older entries', 10],
   ])('receives only the one missing entry when %s', (_what, snapshotEveryEntries) => {
-    const cluster = new RaftCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 5 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { snapshotEveryEntries, snapshotTrailingEntries: 5 });
     write(cluster, 30);
     // Replace the leader too, so that the new leader has no record of this follower.
     cluster.crash('s3');
@@ -46,10 +46,9 @@ describe('a follower that reconnects', () => {
     ['its log was empty', 0],
     ['it lacked only the last compacted entries', 26],
   ])('is not sent a snapshot that it installed just before disconnecting, when %s', (_what, held) => {
-    const cluster = new RaftCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
     write(cluster, held);
-    write(cluster, 30 - held, createFilterExcludingNodes('s3'));
+    write(cluster, 30 - held, isolating('s3'));
     cluster.nowMs += cluster.options.heartbeatMs;
     cluster.fire('s1', 'heartbeat');
     cluster.settle(({ message }) => message.type !== 'installSnapshotResponse');
@@ -63,8 +62,7 @@ describe('a follower that reconnects', () => {
 
 describe('a follower whose log matches the leader’s', () => {
   it('keeps receiving entries after an obsolete snapshot transfer fails', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     cluster.step('s1', { type: 'snapshotSent', to: 's3', ok: false });
     cluster.propose('s1', 'x');
     expect(cluster.inFlight.map(({ to }) => to)).toEqual(['s2', 's3']);
@@ -77,8 +75,7 @@ describe('a follower whose disk has lost acknowledged entries', () => {
     ['receives the whole log if none of it is left', 4_096, 0],
     ['receives a snapshot if the leader has compacted them', 10, 11],
   ])('%s, and then counts towards commit quorums again', (_what, snapshotEveryEntries, kept) => {
-    const cluster = new RaftCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 2 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { snapshotEveryEntries, snapshotTrailingEntries: 2 });
     write(cluster, 14);
     cluster.crash('s3');
     const { disk } = cluster.node('s3');
@@ -96,9 +93,8 @@ describe('a follower whose disk has lost acknowledged entries', () => {
 
 describe('a follower that has installed a snapshot', () => {
   it('immediately receives a newer snapshot if the leader has compacted further in the meantime', () => {
-    const cluster = new RaftCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
-    cluster.elect('s1');
-    write(cluster, 30, createFilterExcludingNodes('s3'));
+    const cluster = createClusterWithLeader(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
+    write(cluster, 30, isolating('s3'));
     cluster.delayMs = ({ message }) => (message.type === 'installSnapshot' ? 40 : 5);
     cluster.advanceUntil(() => cluster.notes.some(({ code }) => code === 'snapshot-sent'), 500);
     for (let i = 0; i < 20; i++) {

@@ -1,34 +1,25 @@
 import { describe, expect, it } from 'vitest';
+import { makeClientMessage } from '../../../../testing/index.js';
 import type { Effect } from '../../../core/index.js';
 import type { RaftMessage } from '../messages.js';
 import {
+  createClusterWithLeader,
   createServer,
   createServerWithConfiguration,
   electAsLeader,
   getSentMessages,
-  RaftCluster,
+  makeAppendRejection,
+  makeAppendSuccess,
+  makeVoteResponse,
   type TestServer,
   testNowMs,
-  voteGrantedResponse,
 } from './index.js';
 
 const body = Uint8Array.of(1);
 const reads = (...numbers: readonly number[]) =>
-  ({
-    type: 'clientRequests',
-    client: 'z',
-    hops: 0,
-    configuration: { term: 0, index: 0 },
-    requests: numbers.map((request) => ({ request, mode: 'read' as const, body })),
-  }) as const;
+  makeClientMessage(numbers.map((request) => ({ request, mode: 'read' as const, body })));
 const echo = (server: TestServer, from: string, round: number, matchIndex = 1) =>
-  server.deliver(from, {
-    type: 'appendEntriesResponse',
-    success: true,
-    term: server.state.currentTerm,
-    matchIndex,
-    round,
-  });
+  server.deliver(from, makeAppendSuccess(matchIndex, server.state.currentTerm, round));
 const queries = (effects: readonly Effect<RaftMessage>[]) => effects.filter(({ type }) => type === 'query');
 
 /** Creates a leader that has committed an entry of its own term. */
@@ -92,7 +83,7 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
     );
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
-    server.deliver('b', voteGrantedResponse(2));
+    server.deliver('b', makeVoteResponse(2));
     echo(server, 'b', 0, 2);
     server.completeWrite(server.state.durability.lastWrite);
     server.deliver('z', reads(1));
@@ -123,15 +114,7 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
     const server = established();
     server.deliver('z', reads(1));
     echo(server, 'b', 1);
-    const effects = server.deliver('c', {
-      type: 'appendEntriesResponse',
-      success: false,
-      term: server.state.currentTerm,
-      prevLogIndex: 1,
-      conflictTerm: null,
-      conflictIndex: 1,
-      round: 1,
-    });
+    const effects = server.deliver('c', makeAppendRejection(server.state.currentTerm, 1, null, 1, 1));
     expect(queries(effects)).toHaveLength(1);
   });
 
@@ -171,8 +154,7 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it.each([2, 3])('answers a pending read when the cluster shrinks from %s voters to one', (count) => {
-    const cluster = new RaftCluster(count);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(count);
     // The leader persists C_old,new last, and the responses for the read's round arrive only after C_new is
     // durable.
     const change = cluster.reconfigure('s1', 's1');
@@ -195,8 +177,7 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it('a leader in a minority partition serves no reads', () => {
-    const cluster = new RaftCluster(5);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(5);
     const split = ({ from, to }: { from: string; to: string }) =>
       (from === 's1' || from === 's2') === (to === 's1' || to === 's2');
     const request = cluster.read('s1');

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
 import {
-  createFilterExcludingNodes,
+  createClusterWithLeader,
   createServer,
   dropFinalConfigurationEntries,
   electAsLeader,
@@ -8,15 +9,13 @@ import {
   makeJointConfiguration,
   makeReconfigureRequest,
   makeStableConfiguration,
-  RaftCluster,
   type RaftFlight,
   testNowMs,
 } from './index.js';
 
 describe('removing servers', () => {
   it('a leader that removes itself commits C_new and then transfers leadership', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const request = cluster.reconfigure('s1', 's2', 's3');
     cluster.advanceTime(300);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
@@ -39,8 +38,7 @@ describe('removing servers', () => {
   });
 
   it('a removed leader steps down after an election timeout if the transfer fails', () => {
-    const cluster = new RaftCluster(3, { checkQuorum: false });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { checkQuorum: false });
     cluster.reconfigure('s1', 's2', 's3');
     const noTimeoutNow = ({ message }: RaftFlight): boolean => message.type !== 'timeoutNow';
     cluster.advanceTime(1_500, noTimeoutNow);
@@ -51,8 +49,7 @@ describe('removing servers', () => {
   it.each([0, 5])(
     'a removed node learns of its removal and starts no election (commitNoticeMs %s)',
     (commitNoticeMs) => {
-      const cluster = new RaftCluster(3, { commitNoticeMs });
-      cluster.elect('s1');
+      const cluster = createClusterWithLeader(3, { commitNoticeMs });
       cluster.reconfigure('s1', 's1', 's2');
       cluster.advanceTime(500);
       const { currentTerm } = cluster.state('s1');
@@ -69,10 +66,9 @@ describe('removing servers', () => {
   it.each([true, false])(
     'a node that missed its own removal does not disrupt the leader (PreVote %s)',
     (preVote) => {
-      const cluster = new RaftCluster(4, { preVote });
-      cluster.elect('s1');
+      const cluster = createClusterWithLeader(4, { preVote });
       cluster.reconfigure('s1', 's1', 's2', 's3');
-      cluster.advanceTime(1_000, createFilterExcludingNodes('s4'));
+      cluster.advanceTime(1_000, isolating('s4'));
       expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
       const { currentTerm } = cluster.state('s1');
       cluster.advanceTime(10_000);
@@ -82,8 +78,7 @@ describe('removing servers', () => {
   );
 
   it('a server removed by an uncommitted C_new can still become a candidate (dissertation 4.2.2)', () => {
-    const cluster = new RaftCluster(2);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(2);
     cluster.reconfigure('s1', 's2');
     cluster.settle(dropFinalConfigurationEntries);
     expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s2'));
@@ -96,8 +91,7 @@ describe('removing servers', () => {
   });
 
   it('a removed node can be added again', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     cluster.reconfigure('s1', 's1', 's2');
     cluster.advanceTime(500);
     cluster.propose('s1', 'meanwhile');
@@ -108,8 +102,7 @@ describe('removing servers', () => {
   });
 
   it('the leader removes an unreachable follower and sends it no more messages', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     cluster.crash('s3');
     cluster.advanceTime(1_000);
     const change = cluster.reconfigure('s1', 's1', 's2');
@@ -122,8 +115,7 @@ describe('removing servers', () => {
   });
 
   it('the leader commits pending entries with the smaller quorum after a removal', () => {
-    const cluster = new RaftCluster(2);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(2);
     const change = cluster.reconfigure('s1', 's1');
     const [request] = cluster.propose('s1', 'x');
     let reached = 0;
@@ -133,12 +125,11 @@ describe('removing servers', () => {
   });
 
   it('a four-server cluster commits nothing with two servers running, but elects a leader with three', () => {
-    const cluster = new RaftCluster(4);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(4);
     const [lost] = cluster.propose('s1', 'x');
     cluster.advanceTime(1_000, ({ from, to }) => from < 's3' === to < 's3');
     expect([cluster.leader(), cluster.statusesOf(lost)]).toEqual([null, ['retry']]);
-    cluster.advanceTime(1_500, createFilterExcludingNodes('s4'));
+    cluster.advanceTime(1_500, isolating('s4'));
     expect(cluster.leader()).not.toBeNull();
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { makeClientMessage } from '../../../../testing/index.js';
 import { lastIndex } from '../log.js';
 import type { AppendEntries } from '../messages.js';
 import {
@@ -8,6 +9,10 @@ import {
   getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
+  makeAppendEntries,
+  makeAppendRejection,
+  makeAppendSuccess,
+  makeVoteResponse,
   RaftCluster,
   type TestServer,
   testNowMs,
@@ -19,27 +24,12 @@ const append = (
   prevLogTerm: number,
   entries: readonly number[],
   leaderCommit = 0,
-): AppendEntries => ({
-  type: 'appendEntries',
-  term,
-  prevLogIndex,
-  prevLogTerm,
-  entries: entries.map((entryTerm) => commandEntry(entryTerm)),
-  leaderCommit,
-  round: 0,
-});
-const accepted = (term: number, matchIndex: number) =>
-  ({ type: 'appendEntriesResponse', success: true, term, matchIndex, round: 0 }) as const;
-const rejected = (term: number, prevLogIndex: number, conflictTerm: number | null, conflictIndex: number) =>
-  ({
-    type: 'appendEntriesResponse',
-    success: false,
-    term,
-    prevLogIndex,
-    conflictTerm,
-    conflictIndex,
-    round: 0,
-  }) as const;
+): AppendEntries =>
+  makeAppendEntries(
+    entries.map((entryTerm) => commandEntry(entryTerm)),
+    { term, prevLogIndex, prevLogTerm, leaderCommit },
+  );
+const accepted = (term: number, matchIndex: number) => makeAppendSuccess(matchIndex, term);
 const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
 const terms = (server: TestServer) => server.state.log.entries.map(({ term }) => term);
 const appends = (effects: Parameters<typeof getSentMessages>[0], to: string) =>
@@ -52,13 +42,7 @@ const request = (request: number, text = 'x') => ({
   body: Uint8Array.from(text, (letter) => letter.charCodeAt(0)),
 });
 const requests = (...numbers: readonly number[]) =>
-  ({
-    type: 'clientRequests',
-    client: 'z',
-    hops: 0,
-    configuration: { term: 0, index: 0 },
-    requests: numbers.map((number) => request(number)),
-  }) as const;
+  makeClientMessage(numbers.map((number) => request(number)));
 
 describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('appends new entries and acknowledges them once they are durable', () => {
@@ -92,7 +76,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('rejects AppendEntries whose prevLogIndex is beyond the end of its log', () => {
     const server = createServer({ currentTerm: 1, terms: [1] });
     expect(getSentMessages(server.deliver('b', append(1, 5, 1, [1])))).toEqual([
-      { to: 'b', message: rejected(1, 5, null, 2) },
+      { to: 'b', message: makeAppendRejection(1, 5, null, 2) },
     ]);
     expect(terms(server)).toEqual([1]);
   });
@@ -101,7 +85,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     const server = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
     server.deliver('b', append(4, 2, 2, [], 2));
     expect(getSentMessages(server.deliver('b', append(4, 4, 4, [4])))).toEqual([
-      { to: 'b', message: rejected(4, 4, 2, 3) },
+      { to: 'b', message: makeAppendRejection(4, 4, 2, 3) },
     ]);
     expect(getSentMessages(server.deliver('b', append(4, 2, 9, [])))).toEqual([
       { to: 'b', message: accepted(4, 2) },
@@ -111,7 +95,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('rejects a mismatched prevLogTerm and returns the first index of the conflicting term', () => {
     const server = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
     expect(getSentMessages(server.deliver('b', append(4, 4, 4, [4])))).toEqual([
-      { to: 'b', message: rejected(4, 4, 2, 2) },
+      { to: 'b', message: makeAppendRejection(4, 4, 2, 2) },
     ]);
   });
 
@@ -223,7 +207,7 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
     leader.fire('election');
     leader.deliver('x', { type: 'requestPreVoteResponse', term: 7, requestTerm: 7, voteGranted: true });
     leader.completeWrite(1);
-    let effects = leader.deliver('x', { type: 'requestVoteResponse', term: 8, voteGranted: true });
+    let effects = leader.deliver('x', makeVoteResponse(8));
     let roundTrips = 0;
     // The leader knows this follower as "l", and the follower knows the leader as "x". Only the logs matter
     // here.
@@ -253,15 +237,7 @@ describe('log replication at the leader (5.3)', () => {
   it('turns a batch of client writes into one disk write and one message per follower', () => {
     const server = leading();
     const entries = [1, 2, 3].map(() => commandEntry(2, 'x'));
-    const message = {
-      type: 'appendEntries',
-      term: 2,
-      prevLogIndex: 2,
-      prevLogTerm: 2,
-      entries,
-      leaderCommit: 2,
-      round: 0,
-    };
+    const message = makeAppendEntries(entries, { term: 2, prevLogIndex: 2, prevLogTerm: 2, leaderCommit: 2 });
     expect(getNonDiagnosticEffects(server.deliver('z', requests(1, 2, 3)))).toEqual([
       {
         type: 'persist',
@@ -398,10 +374,10 @@ describe('log replication at the leader (5.3)', () => {
   it('ignores stale, duplicate and out-of-range rejections', () => {
     const server = leading();
     server.deliver('z', requests(1, 2, 3));
-    expect(server.deliver('b', rejected(2, 99, null, 1))).toEqual([]);
-    expect(server.deliver('b', rejected(2, 5, null, 4))).not.toEqual([]);
-    expect(server.deliver('b', rejected(2, 5, null, 4))).toEqual([]);
-    expect(server.deliver('b', rejected(2, 4, null, 3))).toEqual([]);
+    expect(server.deliver('b', makeAppendRejection(2, 99, null, 1))).toEqual([]);
+    expect(server.deliver('b', makeAppendRejection(2, 5, null, 4))).not.toEqual([]);
+    expect(server.deliver('b', makeAppendRejection(2, 5, null, 4))).toEqual([]);
+    expect(server.deliver('b', makeAppendRejection(2, 4, null, 3))).toEqual([]);
     expect(server.state.role).toMatchObject({ progress: { b: { matchIndex: 2, nextIndex: 4 } } });
   });
 
@@ -413,31 +389,31 @@ describe('log replication at the leader (5.3)', () => {
     'after a rejected AppendEntries, resumes sending %s',
     (_what, conflictTerm, conflictIndex, nextIndex) => {
       const server = electAsLeader(createServer({ currentTerm: 7, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] }));
-      server.deliver('b', rejected(8, 10, conflictTerm, conflictIndex));
+      server.deliver('b', makeAppendRejection(8, 10, conflictTerm, conflictIndex));
       expect(server.state.role).toMatchObject({ progress: { b: { nextIndex } } });
     },
   );
 
   it('never increases `nextIndex` on a rejection, whichever index the follower suggests', () => {
     const server = leading();
-    server.deliver('b', rejected(2, 1, null, 1));
+    server.deliver('b', makeAppendRejection(2, 1, null, 1));
     server.deliver('z', requests(1, 2, 3));
     const progress = () =>
       server.state.role.name === 'leader' ? server.state.role.progress['b'] : undefined;
     // The follower rejects prevLogIndex 3 with a false hint that points beyond it.
-    server.deliver('b', rejected(2, 3, null, 5));
+    server.deliver('b', makeAppendRejection(2, 3, null, 5));
     expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 3 });
-    server.deliver('b', rejected(2, 2, 9, 5));
+    server.deliver('b', makeAppendRejection(2, 2, 9, 5));
     expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 2 });
   });
 
   it('probes one message at a time after a rejection until the logs match', () => {
     const server = leading();
     server.deliver('z', requests(1));
-    const effects = server.deliver('b', rejected(2, 2, null, 1));
+    const effects = server.deliver('b', makeAppendRejection(2, 2, null, 1));
     // b has already acknowledged entry 2, so this rejection is stale.
     expect(effects).toEqual([]);
-    const found = server.deliver('b', rejected(2, 3, null, 3));
+    const found = server.deliver('b', makeAppendRejection(2, 3, null, 3));
     expect(appends(found, 'b')).toMatchObject([{ prevLogIndex: 2 }]);
     expect(getTraceNotes(found)).toEqual([
       { code: 'append-rejected', data: { from: 'b', prevLogIndex: 3, conflictTerm: null, nextIndex: 3 } },
@@ -493,7 +469,7 @@ describe('log replication at the leader (5.3)', () => {
   it('ignores responses that refer to indexes beyond its log', () => {
     const server = leading();
     server.deliver('b', accepted(2, 1_000_000));
-    server.deliver('b', rejected(2, 1_000_000, 1, 1_000_000));
+    server.deliver('b', makeAppendRejection(2, 1_000_000, 1, 1_000_000));
     expect(server.state.role).toMatchObject({ progress: { b: { matchIndex: 2, nextIndex: 3 } } });
   });
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { createFilterExcludingNodes, RaftCluster } from './index.js';
+import { isolating } from '../../../../testing/index.js';
+import { createClusterWithLeader, RaftCluster } from './index.js';
 
 /** Creates three servers in which s1 has compacted far beyond the log of s3, which was unreachable. */
 function behind(): RaftCluster {
-  const cluster = new RaftCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
-  cluster.elect('s1');
+  const cluster = createClusterWithLeader(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
   for (let i = 0; i < 30; i++) {
     cluster.propose('s1', `${i}`);
-    cluster.settle(createFilterExcludingNodes('s3'));
+    cluster.settle(isolating('s3'));
   }
   cluster.nowMs += cluster.options.heartbeatMs;
   return cluster;
@@ -43,7 +43,7 @@ describe('snapshots with crashes and leader changes', () => {
     const { offset } = cluster.state('s1').log;
     for (let i = 0; i < 10; i++) {
       cluster.propose('s1', `${i}`);
-      cluster.settle(createFilterExcludingNodes('s3'));
+      cluster.settle(isolating('s3'));
     }
     expect(cluster.state('s1').log.offset).toBeGreaterThan(offset);
     for (const answer of answers) cluster.deliver(answer);
@@ -72,8 +72,7 @@ describe('snapshots with crashes and leader changes', () => {
   });
 
   it('restarts and makes progress when all logs are fully compacted', () => {
-    const cluster = new RaftCluster(3, { snapshotEveryEntries: 1, snapshotTrailingEntries: 0 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { snapshotEveryEntries: 1, snapshotTrailingEntries: 0 });
     for (let i = 0; i < 5; i++) {
       cluster.propose('s1', `${i}`);
       cluster.settle();

@@ -6,10 +6,15 @@ import { lastIndex } from '../log.js';
 import type { InstallSnapshot } from '../messages.js';
 import {
   commandEntry,
+  createClusterWithLeader,
   createServer,
   getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
+  makeAppendEntries,
+  makeAppendSuccess,
+  makeVoteRequest,
+  makeVoteResponse,
   RaftCluster,
   TestServer,
   testNowMs,
@@ -36,15 +41,7 @@ const metaOf = (index: number, term: number) => ({
 describe('taking snapshots (section 7)', () => {
   const applied = (options: object) => {
     const server = createServer({ currentTerm: 2, terms: [1, 1, 2, 2, 2] }, options);
-    server.deliver('b', {
-      type: 'appendEntries',
-      term: 2,
-      prevLogIndex: 5,
-      prevLogTerm: 2,
-      entries: [],
-      leaderCommit: 4,
-      round: 0,
-    });
+    server.deliver('b', makeAppendEntries([], { term: 2, prevLogIndex: 5, prevLogTerm: 2, leaderCommit: 4 }));
     const outcomes = [1, 2, 3, 4].map((index) => ({ index, result: new Uint8Array() }));
     return {
       server,
@@ -85,15 +82,7 @@ describe('taking snapshots (section 7)', () => {
 
   it('takes no snapshot while committed entries are still being applied', () => {
     const server = createServer({ currentTerm: 2, terms: [1, 1, 2] }, { snapshotEveryEntries: 1 });
-    server.deliver('b', {
-      type: 'appendEntries',
-      term: 2,
-      prevLogIndex: 3,
-      prevLogTerm: 2,
-      entries: [],
-      leaderCommit: 3,
-      round: 0,
-    });
+    server.deliver('b', makeAppendEntries([], { term: 2, prevLogIndex: 3, prevLogTerm: 2, leaderCommit: 3 }));
     const outcomes = [{ index: 1, result: new Uint8Array() }];
     expect(server.step({ type: 'executed', outcomes, digest: '' })).toEqual([]);
   });
@@ -165,15 +154,7 @@ describe('installing snapshots (Figure 13)', () => {
 
   it('discards a snapshot of already committed entries and responds with its match index', () => {
     const server = createServer({ currentTerm: 3, terms: [1, 2, 3] });
-    server.deliver('b', {
-      type: 'appendEntries',
-      term: 3,
-      prevLogIndex: 3,
-      prevLogTerm: 3,
-      entries: [],
-      leaderCommit: 3,
-      round: 0,
-    });
+    server.deliver('b', makeAppendEntries([], { term: 3, prevLogIndex: 3, prevLogTerm: 3, leaderCommit: 3 }));
     expect(getNonDiagnosticEffects(arrive(server, install(2, 2))).slice(1)).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 3 } },
     ]);
@@ -182,15 +163,15 @@ describe('installing snapshots (Figure 13)', () => {
 
   it('acknowledges only durable entries in response to a stale snapshot', () => {
     const server = createServer({ currentTerm: 3, terms: [1] });
-    server.deliver('b', {
-      type: 'appendEntries',
-      term: 3,
-      prevLogIndex: 1,
-      prevLogTerm: 1,
-      entries: [commandEntry(3), commandEntry(3)],
-      leaderCommit: 3,
-      round: 0,
-    });
+    server.deliver(
+      'b',
+      makeAppendEntries([commandEntry(3), commandEntry(3)], {
+        term: 3,
+        prevLogIndex: 1,
+        prevLogTerm: 1,
+        leaderCommit: 3,
+      }),
+    );
     const effects = arrive(server, install(3, 3));
     expect(getSentMessages(effects)).toEqual([
       { to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 1 } },
@@ -220,15 +201,7 @@ describe('installing snapshots (Figure 13)', () => {
 
   it('installs a snapshot that arrives while its own snapshot is being written', () => {
     const server = createServer({ currentTerm: 3, terms: [1, 1, 2] }, { snapshotEveryEntries: 2 });
-    server.deliver('b', {
-      type: 'appendEntries',
-      term: 3,
-      prevLogIndex: 2,
-      prevLogTerm: 1,
-      entries: [],
-      leaderCommit: 2,
-      round: 0,
-    });
+    server.deliver('b', makeAppendEntries([], { term: 3, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 2 }));
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
     server.step({ type: 'executed', outcomes, digest: '' });
     expect(server.state.taking?.index).toBe(2);
@@ -267,15 +240,12 @@ describe('installing snapshots (Figure 13)', () => {
   it('rejects entries and starts no election during an installation', () => {
     const server = createServer({ currentTerm: 3, terms: [1, 1] });
     arrive(server, install(9, 3));
-    const message = {
-      type: 'appendEntries',
+    const message = makeAppendEntries([commandEntry(3)], {
       term: 3,
       prevLogIndex: 2,
       prevLogTerm: 1,
-      entries: [commandEntry(3)],
       leaderCommit: 3,
-      round: 0,
-    } as const;
+    });
     expect(getSentMessages(server.deliver('b', message))[0]?.message).toMatchObject({ success: false });
     expect(getNonDiagnosticEffects(server.fire('election'))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
@@ -289,8 +259,7 @@ describe('a follower that needs compacted entries', () => {
   const options = { snapshotEveryEntries: 10, snapshotTrailingEntries: 2, checkQuorum: false };
   /** Creates a cluster in which s1 has compacted far beyond the log of s3, which was unreachable. */
   const behind = () => {
-    const cluster = new RaftCluster(3, options);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, options);
     const away = ({ from, to }: { from: string; to: string }) => from !== 's3' && to !== 's3';
     for (let i = 0; i < 30; i++) {
       cluster.propose('s1', `${i}`);
@@ -358,8 +327,7 @@ describe('a follower that needs compacted entries', () => {
 
   it('is sent no entries until its response shows that it no longer needs the snapshot', () => {
     const server = leaderSendingSnapshot(false);
-    const answer = (to: TestServer, matchIndex: number) =>
-      to.deliver('b', { type: 'appendEntriesResponse', success: true, term: 3, matchIndex, round: 0 });
+    const answer = (to: TestServer, matchIndex: number) => to.deliver('b', makeAppendSuccess(matchIndex, 3));
     expect(answer(server, 4)).toEqual([]);
     expect(modeOf(server)).toBe('snapshot');
     answer(server, 5);
@@ -406,7 +374,7 @@ function leaderSendingSnapshot(isSent = true): TestServer {
   server.fire('election');
   server.deliver('c', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: true });
   server.completeWrite(1);
-  server.deliver('c', { type: 'requestVoteResponse', term: 3, voteGranted: true });
+  server.deliver('c', makeVoteResponse(3));
   const rejection = {
     type: 'appendEntriesResponse',
     success: false,
@@ -421,11 +389,7 @@ function leaderSendingSnapshot(isSent = true): TestServer {
     data: { to: 'b', index: 5, nextIndex: 1 },
   });
   if (isSent) server.step({ type: 'snapshotSent', to: 'b', ok: true });
-  server.deliver(
-    'c',
-    { type: 'appendEntriesResponse', success: true, term: 3, matchIndex: 7, round: 0 },
-    testNowMs + 2_400,
-  );
+  server.deliver('c', makeAppendSuccess(7, 3), testNowMs + 2_400);
   return server;
 }
 
@@ -435,8 +399,7 @@ function modeOf(server: TestServer): string | undefined {
 
 describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
   it('restores the snapshot, log, term and vote, and resets the commit index to the snapshot', () => {
-    const cluster = new RaftCluster(3, { snapshotEveryEntries: 5, snapshotTrailingEntries: 2 });
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3, { snapshotEveryEntries: 5, snapshotTrailingEntries: 2 });
     for (let i = 0; i < 8; i++) {
       cluster.propose('s1', `${i}`);
       cluster.settle();
@@ -460,8 +423,7 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
   });
 
   it('receives unacknowledged entries again after losing them in a crash', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     cluster.propose('s1', 'kept');
     cluster.settle();
     cluster.propose('s1', 'torn');
@@ -500,13 +462,7 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
 
   it('sends no vote response before the vote is durable', () => {
     const server = createServer({ currentTerm: 1 });
-    const effects = server.deliver('b', {
-      type: 'requestVote',
-      term: 1,
-      lastLogIndex: 0,
-      lastLogTerm: 0,
-      leadershipTransfer: false,
-    });
+    const effects = server.deliver('b', makeVoteRequest(1, 0, 0));
     expect(effects.filter((effect) => effect.type === 'send' && effect.after === undefined)).toEqual([]);
     server.completeWrite(1);
     expect(server.state.durability.durableWrite).toBe(1);

@@ -7,18 +7,15 @@ import {
   getSentMessages,
   getTraceNotes,
   makeAppendEntries,
-  voteGrantedResponse,
+  makeAppendSuccess,
+  makeVoteRequest,
+  makeVoteResponse,
 } from './index.js';
 
 const voters = ['a', 'b', 'c'];
 const heartbeat: AppendEntries = makeAppendEntries([]);
-const vote = (term: number, lastLogIndex = 9, lastLogTerm = 9): RequestVote => ({
-  type: 'requestVote',
-  term,
-  lastLogIndex,
-  lastLogTerm,
-  leadershipTransfer: false,
-});
+const vote = (term: number, lastLogIndex = 9, lastLogTerm = 9): RequestVote =>
+  makeVoteRequest(term, lastLogIndex, lastLogTerm);
 const preVoteGranted = (requestTerm: number): RaftMessage => ({
   type: 'requestPreVoteResponse',
   term: 1,
@@ -59,7 +56,7 @@ describe('stale messages and timers', () => {
     const server = createServer({ currentTerm: 1, voters }, { preVote: false });
     server.deliver('b', makeAppendEntries([commandEntry(1)]), 0);
     server.fire('election');
-    server.deliver('b', voteGrantedResponse(2));
+    server.deliver('b', makeVoteResponse(2));
     server.completeWrite(1);
     expect(server.state.role.name).toBe('candidate');
     server.completeWrite(2);
@@ -127,8 +124,8 @@ describe('the diagnostic events that a server records about elections', () => {
     const server = createServer({ currentTerm: 1 }, { preVote: false });
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
-    server.deliver('b', voteGrantedResponse(2));
-    server.deliver('c', { type: 'requestVoteResponse', term: 2, voteGranted: false });
+    server.deliver('b', makeVoteResponse(2));
+    server.deliver('c', makeVoteResponse(2, false));
     expect(getTraceNotes(server.fire('election'))).toEqual([
       { code: 'election-not-won', data: { term: 2, yes: 2, no: 1 } },
     ]);
@@ -148,7 +145,7 @@ describe('the diagnostic events that a server records about elections', () => {
 
   it('a leader that steps down records the reason and cancels its timers', () => {
     const server = electAsLeader(createServer({ voters }, { commitNoticeMs: 5 }));
-    server.deliver('b', { type: 'appendEntriesResponse', success: true, term: 1, matchIndex: 1, round: 0 });
+    server.deliver('b', makeAppendSuccess(1, 1));
     const effects = server.step({ type: 'clockJumped', byMs: 60_000 });
     expect(getTraceNotes(effects)).toEqual([
       { code: 'stepped-down', data: { was: 'leader', reason: 'clock-jumped', term: 1, from: null } },

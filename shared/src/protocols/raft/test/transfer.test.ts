@@ -1,42 +1,26 @@
 import { describe, expect, it } from 'vitest';
+import { makeClientMessage, makeControlRequest } from '../../../../testing/index.js';
 import type { Effect, Epoch } from '../../../core/index.js';
 import type { RaftMessage } from '../messages.js';
 import {
+  createClusterWithLeader,
   createServer,
   electAsLeader,
   getSentMessages,
   getTraceNotes,
   makeAppendEntries,
+  makeAppendSuccess,
   makeConfigurationEntry,
   makeStableConfiguration,
-  RaftCluster,
   type RaftFlight,
   type TestServer,
   testNowMs,
 } from './index.js';
 
-const transfer = (request: number, to: string): RaftMessage => ({
-  type: 'controlRequest',
-  client: 'z',
-  hops: 0,
-  configuration: { term: 0, index: 0 },
-  request,
-  action: { kind: 'transferLeadership', to },
-});
-const write = (request: number): RaftMessage => ({
-  type: 'clientRequests',
-  client: 'z',
-  hops: 0,
-  configuration: { term: 0, index: 0 },
-  requests: [{ request, mode: 'write', body: new Uint8Array(8) }],
-});
-const accepted = (matchIndex: number, term: Epoch): RaftMessage => ({
-  type: 'appendEntriesResponse',
-  success: true,
-  term,
-  matchIndex,
-  round: 0,
-});
+const transfer = (request: number, to: string): RaftMessage =>
+  makeControlRequest(request, { kind: 'transferLeadership', to });
+const write = (request: number): RaftMessage =>
+  makeClientMessage([{ request, mode: 'write', body: new Uint8Array(8) }]);
 const timeoutNow = (term: Epoch): RaftMessage => ({ type: 'timeoutNow', term });
 
 /** Creates leader `a` of `b` and `c` in term 1. The followers have not responded yet. */
@@ -46,8 +30,7 @@ const done = (request: number) => ({ request, status: 'ok', result: new Uint8Arr
 
 describe('leadership transfer (dissertation 3.10)', () => {
   it('makes the target leader of the next term without a PreVote, and reports success', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const { currentTerm } = cluster.state('s1');
     const request = cluster.transfer('s1', 's3');
     cluster.settle(({ message }) => message.type !== 'requestPreVote');
@@ -60,8 +43,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('asks the requester to retry if a different server becomes leader', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const request = cluster.transfer('s1', 's3');
     cluster.settle(({ message }) => message.type !== 'timeoutNow');
     cluster.elect('s2');
@@ -72,19 +54,18 @@ describe('leadership transfer (dissertation 3.10)', () => {
     const server = leading();
     const effects = server.deliver('z', transfer(7, 'b'));
     expect(getSentMessages(effects)).not.toContainEqual({ to: 'b', message: timeoutNow(1) });
-    expect(getSentMessages(server.deliver('c', accepted(1, 1)))).not.toContainEqual({
+    expect(getSentMessages(server.deliver('c', makeAppendSuccess(1, 1)))).not.toContainEqual({
       to: 'b',
       message: timeoutNow(1),
     });
-    expect(getSentMessages(server.deliver('b', accepted(1, 1)))).toContainEqual({
+    expect(getSentMessages(server.deliver('b', makeAppendSuccess(1, 1)))).toContainEqual({
       to: 'b',
       message: timeoutNow(1),
     });
   });
 
   it('the leader answers writes with a `busy` status during a transfer', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     cluster.transfer('s1', 's2');
     const [request] = cluster.propose('s1', 'x');
     expect(cluster.responses).toContainEqual({ request, status: 'busy' });
@@ -95,8 +76,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('marks the target’s RequestVote as a transfer, so that voters with an active leader grant it', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const asked: RaftMessage[] = [];
     cluster.transfer('s1', 's2');
     cluster.settle(({ message }) => {
@@ -108,8 +88,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('aborts the transfer after an election timeout and resumes accepting writes', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const request = cluster.transfer('s1', 's2');
     const silent = ({ from, to }: RaftFlight): boolean => from !== 's2' && to !== 's2';
     cluster.advanceTime(cluster.options.electionTimeoutMaxMs + cluster.options.heartbeatMs, silent);
@@ -120,8 +99,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('resends a lost TimeoutNow', () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     cluster.transfer('s1', 's2');
     let lost = 0;
     cluster.advanceTime(200, ({ message }) => message.type !== 'timeoutNow' || lost++ > 0);
@@ -130,13 +108,13 @@ describe('leadership transfer (dissertation 3.10)', () => {
 
   it('the leader sends TimeoutNow once, and then repeats it on each heartbeat until the transfer is aborted', () => {
     const server = leading();
-    server.deliver('b', accepted(1, 1));
+    server.deliver('b', makeAppendSuccess(1, 1));
     const isAsked = (effects: readonly Effect<RaftMessage>[]) =>
       getSentMessages(effects).some(({ message }) => message.type === 'timeoutNow');
     const begun = server.deliver('z', transfer(1, 'b'));
     expect(isAsked(begun)).toBe(true);
     expect(getTraceNotes(begun)).toEqual([{ code: 'transfer-began', data: { to: 'b' } }]);
-    expect(isAsked(server.deliver('b', accepted(1, 1)))).toBe(false);
+    expect(isAsked(server.deliver('b', makeAppendSuccess(1, 1)))).toBe(false);
     expect(isAsked(server.fireAt('heartbeat', testNowMs + 50))).toBe(true);
     expect(getTraceNotes(server.fireAt('heartbeat', testNowMs + 150))).toEqual([
       { code: 'transfer-aborted', data: { to: 'b' } },
@@ -192,14 +170,14 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(getSentMessages(effects)).toMatchObject([
       { message: { responses: [{ request: 2, status: 'busy' }] } },
     ]);
-    server.deliver('c', accepted(1, 1));
+    server.deliver('c', makeAppendSuccess(1, 1));
     expect(server.state.configuration.incoming).toBeNull();
   });
 
   it('appends writes again after an aborted transfer', () => {
     const server = leading();
     server.deliver('z', transfer(1, 'b'));
-    server.deliver('c', accepted(1, 1), testNowMs + 140);
+    server.deliver('c', makeAppendSuccess(1, 1), testNowMs + 140);
     server.fireAt('heartbeat', testNowMs + 150);
     server.completeWrite(server.state.durability.lastWrite);
     server.deliver('z', write(2));
@@ -208,8 +186,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
 
   /** Creates a cluster in which a TimeoutNow from s1 to s2 is in flight. */
   const startTransfer = () => {
-    const cluster = new RaftCluster(3);
-    cluster.elect('s1');
+    const cluster = createClusterWithLeader(3);
     const request = cluster.transfer('s1', 's2');
     const flight = cluster.inFlight.find(({ message }) => message.type === 'timeoutNow');
     if (flight === undefined) throw new Error('the leader sent no TimeoutNow');

@@ -1,24 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import {
+  createMutationContext,
   encodeTestPayload,
   extractDeliveredBroadcasts,
   extractSentMessages,
   ProcessHarness,
 } from '../../../../testing/index.js';
-import { type MutationContext, seedRandom } from '../../../core/index.js';
 import type { ReliableMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
 import { reliableBroadcastServer } from '../reliable.js';
 import type { ReliableBroadcastState } from '../state.js';
 import { reliableMutator } from '../verification/mutator.js';
 
-const context: MutationContext = {
-  self: 'byzantine',
-  voters: ['a', 'b', 'byzantine'],
-  random: seedRandom(1),
-  reorderedDigests: new Map(),
-  savedMessages: new Map<string, never>(),
-};
+const context = createMutationContext('byzantine', ['a', 'b', 'byzantine']);
 const broadcast = (origin: string, text: string): ReliableMessage => ({
   type: 'broadcast',
   messages: [{ origin, originIncarnation: 1, sequence: 1, payload: encodeTestPayload(text) }],

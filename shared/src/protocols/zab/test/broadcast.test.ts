@@ -3,7 +3,6 @@ import { extractSentMessages } from '../../../../testing/index.js';
 import { lastIndex } from '../../common/log/index.js';
 import {
   createEstablishedLeader,
-  createServer,
   fiveVoters,
   getElectionReasons,
   makeAck,
@@ -12,6 +11,7 @@ import {
   messagesSentTo,
   messageTypesSentTo,
   readRequest,
+  startServer,
   synchronizeWithLeader,
   transaction,
   writeRequest,
@@ -20,8 +20,7 @@ import {
 
 describe('a follower in the broadcast phase', () => {
   test('appends transactions in order, without duplicates, and only from its leader', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     expect(a.deliver('c', makePropose(1, 2, transaction(1, 2)))).toEqual([]);
     a.deliver('b', makePropose(1, 1, transaction(1, 1)));
@@ -36,8 +35,7 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('ignores a transaction that would leave a gap in its history, even if the zxid starts a new epoch', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 2);
     a.deliver('c', makePropose(2, 1, transaction(1, 1)));
     a.deliver('c', makePropose(2, 3, transaction(2, 1)));
@@ -45,8 +43,7 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('acknowledges only durable transactions', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     const first = a.state.durability.lastWrite + 1;
     for (const counter of [1, 2]) a.deliver('c', makePropose(1, counter, transaction(1, counter)));
@@ -61,23 +58,21 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('needs no NEWLEADER message when it reconnects to the leader of its current epoch', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', { type: 'newLeader', epoch: 1, index: 0 });
-    a.step({ type: 'peerDown', peer: 'c' });
-    a.step({ type: 'peerUp', peer: 'c' });
+    a.peerDown('c');
+    a.peerUp('c');
     expect(a.state.leader).toBe(null);
     synchronizeWithLeader(a, 'c', 1);
     expect(a.state.leader).toBe('c');
   });
 
   test('ignores its leader’s messages from an earlier epoch', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
-    a.step({ type: 'peerDown', peer: 'c' });
-    a.step({ type: 'peerUp', peer: 'c' });
+    a.peerDown('c');
+    a.peerUp('c');
     synchronizeWithLeader(a, 'c', 3);
     expect(a.deliver('c', makePropose(1, 1, transaction(1, 1)))).toEqual([]);
     expect(a.deliver('c', { type: 'newLeader', epoch: 1, index: 0 })).toEqual([]);
@@ -85,8 +80,7 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('starts an election only when its leader times out or disconnects', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', { type: 'newLeader', epoch: 1, index: 0 });
     a.nowMs += 60_000;
@@ -94,12 +88,11 @@ describe('a follower in the broadcast phase', () => {
     expect(getElectionReasons(a.fire('tick', 400))).toEqual([]);
     expect(getElectionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
     synchronizeWithLeader(a, 'c', 1);
-    expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['leader-gone']);
+    expect(getElectionReasons(a.peerDown('c'))).toEqual(['leader-gone']);
   });
 
   test('ignores proposals with a future epoch or out-of-order zxids', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 2);
     for (const zxids of [[zxid(3, 1)], [zxid(2, 2)], [zxid(2, 1), zxid(1, 1)]]) {
       const transactions = zxids.map((each) => ({ zxid: each, command: Uint8Array.of(1) }));

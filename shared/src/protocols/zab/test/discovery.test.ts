@@ -15,6 +15,7 @@ import {
   makeAckEpoch,
   makePropose,
   messageTypesSentTo,
+  startServer,
   synchronizeWithLeader,
   transaction,
   zxid,
@@ -22,14 +23,13 @@ import {
 
 describe('a follower in the discovery phase', () => {
   test('promises an epoch to only one leader, after persisting the promise', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     acceptEpoch(a, 'c', 0);
     const [promise] = a.deliver('c', { type: 'leaderInfo', epoch: 1 }).filter(({ type }) => type === 'send');
     expect(promise).toMatchObject({ after: a.state.durability.lastWrite, message: { isPromise: true } });
     a.flush();
     // A second leader proposes the same epoch. The follower acknowledges it without promising.
-    a.step({ type: 'peerDown', peer: 'c' });
+    a.peerDown('c');
     expect(extractSentMessages(acceptEpoch(a, 'b', 1))).toContainEqual([
       'b',
       makeAckEpoch({ isPromise: false }),
@@ -37,8 +37,7 @@ describe('a follower in the discovery phase', () => {
   });
 
   test('rejects an earlier epoch after a restart and reports the epoch it has promised', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     acceptEpoch(a, 'c', 5);
     a.restart('b', 'c');
     const effects = acceptEpoch(a, 'b', 4);
@@ -47,16 +46,14 @@ describe('a follower in the discovery phase', () => {
   });
 
   test('leaves currentEpoch unchanged when it only promises a new epoch', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     acceptEpoch(a, 'c', 1);
     a.restart('b', 'c');
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 1, currentEpoch: 0 });
   });
 
   test('resends its unanswered discovery message to the leader on each timer tick', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     acceptEpoch(a, 'c', 0);
     expect(extractSentMessages(a.fire('tick', 50))).toEqual([
       ['c', { type: 'followerInfo', acceptedEpoch: 0 }],
@@ -67,20 +64,18 @@ describe('a follower in the discovery phase', () => {
   });
 
   test('starts a new election if the leader does not respond', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     acceptEpoch(a, 'c', 0);
     expect(getElectionReasons(a.fire('tick', 400))).toEqual([]);
     expect(getElectionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
   });
 
   test('ignores proposals, commits and pings until it has received DIFF or TRUNC', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', makePropose(1, 1, transaction(1, 1)));
     a.flush();
-    a.step({ type: 'peerDown', peer: 'c' });
+    a.peerDown('c');
     acceptEpoch(a, 'b', 2);
     const messages: readonly ZabMessage[] = [
       makePropose(2, 2, transaction(2, 1)),
@@ -92,8 +87,7 @@ describe('a follower in the discovery phase', () => {
   });
 
   test('ignores synchronization messages before it has accepted an epoch', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     acceptEpoch(a, 'c', 0);
     const message = { type: 'synchronize', epoch: 0, of: initialZxid, keep: zxid(1, 1), index: 1 } as const;
     expect(a.deliver('c', message)).toEqual([]);
@@ -143,7 +137,7 @@ describe('a leader in the discovery phase', () => {
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     expect(a.deliver('b', makeAckEpoch({ currentEpoch: 1 }))).toEqual([]);
-    expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['behind-followers']);
+    expect(getElectionReasons(a.peerDown('c'))).toEqual(['behind-followers']);
   });
 
   test('proceeds despite a follower with a newer history if a majority has none', () => {
@@ -181,12 +175,11 @@ describe('a leader in the discovery phase', () => {
   });
 
   test('commits no transaction, even if a follower acknowledges one', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', makePropose(1, 1, transaction(1, 1)));
     a.flush();
-    a.step({ type: 'peerDown', peer: 'c' });
+    a.peerDown('c');
     deliverWinningVotes(a, ['b']);
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 1 });
     a.flush();
@@ -203,7 +196,7 @@ describe('a leader in the discovery phase', () => {
 
   test('keeps waiting for followers after the servers that elected it disconnect', () => {
     const a = createProspectiveLeader(fiveVoters);
-    for (const peer of ['b', 'c', 'd']) expect(a.step({ type: 'peerDown', peer })).toEqual([]);
+    for (const peer of ['b', 'c', 'd']) expect(a.peerDown(peer)).toEqual([]);
   });
 
   test('steps down if its followers do not answer LEADERINFO', () => {
@@ -228,8 +221,7 @@ test('throws on startup if the disk contents are invalid', () => {
 });
 
 test('a restarted follower reports its persisted epoch and last zxid to the next leader', () => {
-  const a = createServer();
-  a.start('b', 'c');
+  const a = startServer();
   synchronizeWithLeader(a, 'c', 1);
   a.deliver('c', { type: 'propose', epoch: 1, index: 1, transactions: [transaction(1, 1)] });
   a.deliver('c', { type: 'newLeader', epoch: 1, index: 1 });

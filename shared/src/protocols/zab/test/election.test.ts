@@ -16,6 +16,7 @@ import {
   makeVote,
   messagesSentTo,
   messageTypesSentTo,
+  startServer,
   synchronizeWithLeader,
   type TestServer,
   transaction,
@@ -31,8 +32,7 @@ const candidacy = (node: string, history?: EpochAndLastZxid): ElectionNotificati
 
 /** Creates a server that is connected to its four peers and is looking for a leader. */
 function looking(): TestServer {
-  const a = createServer(fiveVoters);
-  a.start('b', 'c', 'd', 'e');
+  const a = startServer(fiveVoters);
   return a;
 }
 
@@ -56,12 +56,11 @@ describe('a server during leader election', () => {
   });
 
   test('does not vote for a candidate that is behind or that cannot receive its messages', () => {
-    const a = createServer(fiveVoters);
-    a.start('b', 'c', 'd', 'e');
+    const a = startServer(fiveVoters);
     synchronizeWithLeader(a, 'b', 1);
     a.deliver('b', { type: 'propose', epoch: 1, index: 1, transactions: [transaction(1, 1)] });
     a.flush();
-    a.step({ type: 'peerDown', peer: 'b' });
+    a.peerDown('b');
     const { round } = a.state;
     const same = { epoch: 0, zxid: zxid(1, 1) };
     a.deliver('c', { ...candidacy('c'), round });
@@ -117,7 +116,7 @@ describe('a server during leader election', () => {
 
   test('ignores delayed notifications from a disconnected server', () => {
     const a = looking();
-    a.step({ type: 'peerDown', peer: 'b' });
+    a.peerDown('b');
     expect(a.deliver('b', candidacy('b'))).toEqual([]);
   });
 
@@ -168,11 +167,10 @@ describe('a server during leader election', () => {
   });
 
   test('does not become a candidate while it has a pending disk write', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', { type: 'propose', epoch: 1, index: 1, transactions: [transaction(1, 1)] });
-    a.step({ type: 'peerDown', peer: 'c' });
+    a.peerDown('c');
     a.deliver('b', makeNotification({ round: a.state.round }));
     expect(voteOf(a)).toBe(null);
     expect(messageTypesSentTo(a.flush(), 'b')).toEqual(['notification']);
@@ -198,8 +196,8 @@ describe('a server during leader election', () => {
   test('starts a new round when its candidate disconnects or times out', () => {
     const a = looking();
     a.deliver('d', candidacy('d'));
-    expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'e' }))).toEqual([]);
-    expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'd' }))).toEqual(['candidate-gone']);
+    expect(getElectionReasons(a.peerDown('e'))).toEqual([]);
+    expect(getElectionReasons(a.peerDown('d'))).toEqual(['candidate-gone']);
     expect(voteOf(a)).toBe(null);
     a.deliver('c', { ...candidacy('c'), round: 2 });
     expect(getElectionReasons(a.fire('vote', 400))).toEqual([]);
@@ -289,8 +287,8 @@ describe('an existing leader during an election', () => {
 
   test('announces its leadership to a newly connected server', () => {
     const a = createEstablishedLeader();
-    a.step({ type: 'peerDown', peer: 'c' });
-    expect(messagesSentTo(a.step({ type: 'peerUp', peer: 'c' }), 'c')).toMatchObject([{ state: 'leading' }]);
+    a.peerDown('c');
+    expect(messagesSentTo(a.peerUp('c'), 'c')).toMatchObject([{ state: 'leading' }]);
   });
 
   test('does not respond to another leader’s announcement', () => {
@@ -300,8 +298,7 @@ describe('an existing leader during an election', () => {
   });
 
   test('causes its followers to start an election when it joins a newer election round', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     // Neither a stale notification from the leader nor one from another server has any effect.
     a.deliver('c', makeNotification());
@@ -314,8 +311,7 @@ describe('an existing leader during an election', () => {
 });
 
 test('rejects an election round or an epoch that is implausibly far ahead', () => {
-  const a = createServer();
-  a.start('b', 'c');
+  const a = startServer();
   a.deliver('b', makeNotification({ round: maxCounter }));
   expect(a.state.round).toBe(1);
   expect(getElectionReasons(acceptEpoch(a, 'c', maxCounter))).toEqual(['epoch-refused']);

@@ -11,6 +11,7 @@ import {
   makePropose,
   messagesSentTo,
   messageTypesSentTo,
+  startServer,
   synchronizeWithLeader,
   type TestServer,
   transaction,
@@ -23,12 +24,11 @@ const receive = (a: TestServer, change: Partial<Snap> = {}) =>
 
 /** Creates a follower that has one uncommitted transaction and is installing a snapshot up to index 7. */
 function installing(): TestServer {
-  const a = createServer(undefined, { snapshotEveryTransactions: 1 });
-  a.start('b', 'c');
+  const a = startServer(undefined, { snapshotEveryTransactions: 1 });
   synchronizeWithLeader(a, 'b', 1);
   a.deliver('b', makePropose(1, 1, transaction(1, 1)));
   a.flush();
-  a.step({ type: 'peerDown', peer: 'b' });
+  a.peerDown('b');
   acceptEpoch(a, 'c', 3);
   receive(a, { of: zxid(1, 1) });
   return a;
@@ -80,7 +80,7 @@ describe('a follower that is installing a snapshot', () => {
     const a = installing();
     expect(a.fire('tick', 60_000)).toEqual([{ type: 'setTimer', timer: 'tick', afterMs: 50 }]);
     a.deliver('c', makeNotification({ round: 9 }));
-    a.step({ type: 'peerDown', peer: 'c' });
+    a.peerDown('c');
     expect(a.state.role.name).toBe('following');
     a.step({ type: 'snapshotInstalled', index: 7 });
     // The leader timeout starts again when the installation ends.
@@ -90,8 +90,7 @@ describe('a follower that is installing a snapshot', () => {
 });
 
 test('a follower ignores a snapshot that is outdated or was chosen for a different history', () => {
-  const a = createServer();
-  a.start('b', 'c');
+  const a = startServer();
   synchronizeWithLeader(a, 'c', 3);
   a.deliver('c', makePropose(3, 1, transaction(3, 1), transaction(3, 2)));
   a.deliver('c', { type: 'commit', epoch: 3, index: 2 });
@@ -112,16 +111,14 @@ test('a follower ignores a snapshot that is outdated or was chosen for a differe
 });
 
 test('a follower ignores a SNAP message without snapshot data', () => {
-  const a = createServer();
-  a.start('b', 'c');
+  const a = startServer();
   acceptEpoch(a, 'c', 3);
   expect(a.deliver('c', snap)).toEqual([]);
   expect(messageTypesSentTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
 });
 
 test('a follower ignores a snapshot that ends in a future epoch', () => {
-  const a = createServer();
-  a.start('b', 'c');
+  const a = startServer();
   acceptEpoch(a, 'c', 3);
   receive(a, { zxid: zxid(4, 1) });
   expect(a.state.installing).toBeNull();

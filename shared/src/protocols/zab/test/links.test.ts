@@ -8,15 +8,15 @@ import {
   makeAckEpoch,
   makeNotification,
   makeVote,
+  startServer,
   synchronizeWithLeader,
   writeRequest,
 } from './index.js';
 
 describe('a ZAB server and its links', () => {
   test('ignores links and messages from non-voters', () => {
-    const a = createServer();
-    a.start('b', 'c');
-    expect(a.step({ type: 'peerUp', peer: 'z' })).toEqual([]);
+    const a = startServer();
+    expect(a.peerUp('z')).toEqual([]);
     expect(a.deliver('z', makeNotification({ vote: makeVote('z') }))).toEqual([]);
     expect(a.state.connectedVoters).toEqual(['b', 'c']);
     expect(() => createServer([])).toThrow('a cluster has at least one voter');
@@ -24,27 +24,24 @@ describe('a ZAB server and its links', () => {
   });
 
   test('ignores duplicate link events', () => {
-    const a = createServer();
-    a.start('b', 'c');
-    expect(a.step({ type: 'peerUp', peer: 'b' })).toEqual([]);
-    a.step({ type: 'peerDown', peer: 'b' });
-    a.step({ type: 'peerDown', peer: 'b' });
+    const a = startServer();
+    expect(a.peerUp('b')).toEqual([]);
+    a.peerDown('b');
+    a.peerDown('b');
     expect(a.state.connectedVoters).toEqual(['c']);
   });
 
   test('keeps following its leader when another peer disconnects', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
-    expect(a.step({ type: 'peerDown', peer: 'b' })).toEqual([]);
+    expect(a.peerDown('b')).toEqual([]);
     expect(a.state.role.name).toBe('following');
     // It sends nothing when that peer reconnects.
-    expect(a.step({ type: 'peerUp', peer: 'b' })).toEqual([]);
+    expect(a.peerUp('b')).toEqual([]);
   });
 
   test('ignores the `vote` timer while it follows a leader, and the `tick` timer during an election', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     expect(a.fire('tick', 50)).toEqual([]);
     acceptEpoch(a, 'c', 0);
     expect(a.fire('vote', 50)).toEqual([]);
@@ -56,18 +53,17 @@ describe('a ZAB server and its links', () => {
   });
 
   test('cancels the timers of a role when it leaves that role', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     const follows = a.deliver('c', makeNotification({ state: 'leading', vote: makeVote('c') }));
     expect(follows).toContainEqual({ type: 'cancelTimer', timer: 'vote' });
-    expect(a.step({ type: 'peerDown', peer: 'c' })).toContainEqual({ type: 'cancelTimer', timer: 'tick' });
+    expect(a.peerDown('c')).toContainEqual({ type: 'cancelTimer', timer: 'tick' });
   });
 
   test('as leader, discards a follower’s replication progress when the link to it goes down', () => {
     const a = createEstablishedLeader();
     a.deliver('z', writeRequest(1));
     a.flush();
-    a.step({ type: 'peerDown', peer: 'b' });
+    a.peerDown('b');
     expect(a.state.role).toMatchObject({ name: 'leading', followers: {} });
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 1 });
     a.deliver('b', makeAckEpoch({ currentEpoch: 1 }));

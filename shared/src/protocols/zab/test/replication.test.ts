@@ -5,7 +5,6 @@ import { initialZxid } from '../zxid.js';
 import {
   createEstablishedLeader,
   createProspectiveLeader,
-  createServer,
   deliverWinningVotes,
   fiveVoters,
   getElectionReasons,
@@ -14,6 +13,7 @@ import {
   makePropose,
   messagesSentTo,
   messageTypesSentTo,
+  startServer,
   synchronizeWithLeader,
   type TestServer,
   transaction,
@@ -61,12 +61,11 @@ describe('replication by a ZAB leader', () => {
   });
 
   test('sends NEWLEADER after the initial history and repeats it on each tick until it is acknowledged', () => {
-    const a = createServer(undefined, { transactionsPerMessageMax: 1, inflightMessagesMax: 1 });
-    a.start('b', 'c');
+    const a = startServer(undefined, { transactionsPerMessageMax: 1, inflightMessagesMax: 1 });
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', makePropose(1, 1, transaction(1, 1), transaction(1, 2)));
     a.flush();
-    a.step({ type: 'peerDown', peer: 'c' });
+    a.peerDown('c');
     deliverWinningVotes(a, ['b']);
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 1 });
     a.flush();
@@ -186,7 +185,7 @@ describe('replication by a ZAB leader', () => {
 
   test('restarts discovery for a follower that sends an ACK after the leader has stopped tracking it', () => {
     const a = createEstablishedLeader();
-    a.step({ type: 'peerDown', peer: 'b' });
+    a.peerDown('b');
     expect(messagesSentTo(a.deliver('b', makeAck()), 'b')).toEqual([{ type: 'leaderInfo', epoch: 1 }]);
     expect(a.deliver('b', makeAck({ epoch: 3 }))).toEqual([]);
   });

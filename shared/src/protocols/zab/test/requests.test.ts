@@ -4,11 +4,11 @@ import { type ClientRequests, maxForwardingHops } from '../../common/client/inde
 import type { ZabMessage } from '../messages.js';
 import {
   createEstablishedLeader,
-  createServer,
   makeAck,
   messagesSentTo,
   messageTypesSentTo,
   readRequest,
+  startServer,
   synchronizeWithLeader,
   writeRequest,
 } from './index.js';
@@ -29,8 +29,7 @@ const together = (...messages: readonly ClientRequests[]): ClientRequests => ({
 
 describe('a server that is not the leader', () => {
   test('forwards client requests to the leader if it can, and otherwise asks the client to retry', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     expect(statuses(a.deliver('z', writeRequest(1)))).toEqual([[1, 'retry']]);
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', { type: 'newLeader', epoch: 1, index: 0 });
@@ -54,8 +53,7 @@ describe('a local read', () => {
   const local = (request: number, seen: number): ClientRequests => ({ ...readRequest(request), seen });
 
   test('is served from the local store, even without a leader', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     const operation = Uint8Array.of(1);
     expect(a.deliver('z', local(1, 0))).toEqual([{ type: 'query', query: 1, operation, atIndex: 0 }]);
     const answered = a.step({ type: 'queried', query: 1, index: 0, result: operation });
@@ -63,14 +61,12 @@ describe('a local read', () => {
   });
 
   test('is not served by a server that has applied less than the client has seen', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     expect(statuses(a.deliver('z', local(1, 1)))).toEqual([[1, 'retry']]);
   });
 
   test('is not served locally when it is batched with a write', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     const both = { ...together(readRequest(1), writeRequest(2)), seen: 0 };
     expect(statuses(a.deliver('z', both))).toEqual([
       [1, 'retry'],

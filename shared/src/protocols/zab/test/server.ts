@@ -1,4 +1,4 @@
-import { extractSentMessages, ProcessHarness } from '../../../../testing/index.js';
+import { extractSentMessages, makeClientMessage, ProcessHarness } from '../../../../testing/index.js';
 import type { Effect } from '../../../core/index.js';
 import type { ClientRequests } from '../../common/client/index.js';
 import { lastIndex } from '../../common/log/index.js';
@@ -16,6 +16,13 @@ export const fiveVoters = ['a', 'b', 'c', 'd', 'e'] as const;
 
 export function createServer(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): TestServer {
   return new ProcessHarness<ZabState, ZabMessage>(zabServer, { options: parseOptions(options), voters });
+}
+
+/** Creates server `a` and starts it, connected to all other voters. */
+export function startServer(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): TestServer {
+  const a = createServer(voters, options);
+  a.start(...voters.filter((voter) => voter !== 'a'));
+  return a;
 }
 
 export const zxid = (epoch: number, counter: number): Zxid => ({ epoch, counter });
@@ -77,13 +84,8 @@ export const makePropose = (
 });
 
 /** Builds a write request from client `z`, whose command is the request number. */
-export const writeRequest = (request: number): ClientRequests => ({
-  type: 'clientRequests',
-  client: 'z',
-  hops: 0,
-  configuration: { term: 0, index: 0 },
-  requests: [{ request, mode: 'write', body: Uint8Array.of(request) }],
-});
+export const writeRequest = (request: number): ClientRequests =>
+  makeClientMessage([{ request, mode: 'write', body: Uint8Array.of(request) }]);
 
 export const readRequest = (request: number): ClientRequests => ({
   ...writeRequest(request),
@@ -108,10 +110,11 @@ export function createProspectiveLeader(
   voters: readonly string[] = ['a', 'b', 'c'],
   options?: object,
 ): TestServer {
-  const a = createServer(voters, options);
-  const others = voters.filter((voter) => voter !== 'a');
-  a.start(...others);
-  deliverWinningVotes(a, others);
+  const a = startServer(voters, options);
+  deliverWinningVotes(
+    a,
+    voters.filter((voter) => voter !== 'a'),
+  );
   return a;
 }
 

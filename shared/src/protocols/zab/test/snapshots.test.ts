@@ -4,6 +4,7 @@ import { lastIndex } from '../../common/log/index.js';
 import {
   createServer,
   makePropose,
+  startServer,
   synchronizeWithLeader,
   type TestServer,
   transaction,
@@ -12,8 +13,7 @@ import {
 
 /** Creates a follower with `count` transactions, all committed and passed to the store. */
 function follower(count: number, options: object): TestServer {
-  const a = createServer(undefined, options);
-  a.start('b', 'c');
+  const a = startServer(undefined, options);
   synchronizeWithLeader(a, 'c', 1);
   for (let index = 1; index <= count; index++) a.deliver('c', makePropose(1, index, transaction(1, index)));
   a.deliver('c', { type: 'commit', epoch: 1, index: count });

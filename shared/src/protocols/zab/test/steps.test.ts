@@ -11,6 +11,7 @@ import {
   makeNotification,
   makePropose,
   makeVote,
+  startServer,
   type TestServer,
   transaction,
   writeRequest,
@@ -29,7 +30,7 @@ function runCases(a: TestServer, cases: readonly Case[]): void {
 
 const start = (a: TestServer) => a.step({ type: 'start', disk: emptyDisk });
 const flush = (a: TestServer) => a.flush();
-const up = (peer: string) => (a: TestServer) => a.step({ type: 'peerUp', peer });
+const up = (peer: string) => (a: TestServer) => a.peerUp(peer);
 const deliver = (from: string, message: ZabMessage) => (a: TestServer) => a.deliver(from, message);
 const fire = (timer: string, afterMs: number) => (a: TestServer) => a.fire(timer, afterMs);
 
@@ -160,8 +161,7 @@ test('a leader emits the expected effects from election through discovery to its
 });
 
 test('a follower emits the expected effects as it synchronizes, commits, truncates and starts a new election', () => {
-  const a = createServer();
-  a.start('b', 'c');
+  const a = startServer();
   const newLeader = { type: 'newLeader', epoch: 2, index: 2 } as const;
   const two = makePropose(2, 1, transaction(1, 1), transaction(1, 2));
   const [, second, third, fourth] = waits(4);

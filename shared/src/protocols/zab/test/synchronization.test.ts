@@ -7,13 +7,13 @@ import {
   acceptEpoch,
   createEstablishedLeader,
   createProspectiveLeader,
-  createServer,
   deliverWinningVotes,
   makeAck,
   makeAckEpoch,
   makePropose,
   messagesSentTo,
   messageTypesSentTo,
+  startServer,
   synchronizeWithLeader,
   type TestServer,
   transaction,
@@ -23,8 +23,7 @@ import {
 
 describe('a follower in the synchronization phase', () => {
   test('acknowledges NEWLEADER only after the new epoch and the leader’s history are on disk', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 2);
     a.deliver('c', makePropose(2, 1, transaction(1, 1)));
     const early = a.deliver('c', { type: 'newLeader', epoch: 2, index: 2 });
@@ -39,8 +38,7 @@ describe('a follower in the synchronization phase', () => {
   });
 
   test('applies transactions that are committed just before or just after the NEWLEADER message', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', makePropose(1, 1, transaction(1, 1)));
     a.deliver('c', { type: 'commit', epoch: 1, index: 1 });
@@ -55,13 +53,12 @@ describe('a follower in the synchronization phase', () => {
    * epoch 2.
    */
   function withThree(): TestServer {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', makePropose(1, 1, transaction(1, 1), transaction(1, 2), transaction(1, 3)));
     a.deliver('c', { type: 'commit', epoch: 1, index: 1 });
     a.flush();
-    a.step({ type: 'peerDown', peer: 'c' });
+    a.peerDown('c');
     acceptEpoch(a, 'b', 2);
     return a;
   }
@@ -99,8 +96,7 @@ describe('a follower in the synchronization phase', () => {
   });
 
   test('does not count a truncated transaction as durable when its write completes later', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', makePropose(1, 1, transaction(1, 1), transaction(1, 2)));
     a.deliver('c', { type: 'leaderInfo', epoch: 1 });
@@ -111,8 +107,7 @@ describe('a follower in the synchronization phase', () => {
   });
 
   test('installs a snapshot and keeps answering pings meanwhile', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     acceptEpoch(a, 'c', 3);
     const snap = { type: 'snap', epoch: 3, of: initialZxid, index: 7, zxid: zxid(2, 4) } as const;
     const effects = a.step({ type: 'deliver', from: 'c', message: snap, snapshot: {} });
@@ -127,8 +122,7 @@ describe('a follower in the synchronization phase', () => {
   });
 
   test('resends ACKEPOCH after a corrupt snapshot', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     acceptEpoch(a, 'c', 3);
     const snap = { type: 'snap', epoch: 3, of: initialZxid, index: 7, zxid: zxid(2, 4) } as const;
     a.step({ type: 'deliver', from: 'c', message: snap, snapshot: {} });
@@ -167,20 +161,19 @@ describe('a leader in the synchronization phase', () => {
   });
 
   test('sends a DIFF that spans several epochs to a follower from an earlier epoch', () => {
-    const a = createServer();
-    a.start('b', 'c');
+    const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', makePropose(1, 1, transaction(1, 1), transaction(1, 2)));
     a.deliver('c', { type: 'newLeader', epoch: 1, index: 2 });
     a.flush();
-    a.step({ type: 'peerDown', peer: 'c' });
+    a.peerDown('c');
     acceptEpoch(a, 'b', 2);
     a.deliver('b', { type: 'synchronize', epoch: 2, of: zxid(1, 2), keep: zxid(1, 2), index: 2 });
     a.deliver('b', makePropose(2, 3, transaction(2, 1)));
     a.deliver('b', { type: 'newLeader', epoch: 2, index: 2 });
     a.flush();
-    a.step({ type: 'peerUp', peer: 'c' });
-    a.step({ type: 'peerDown', peer: 'b' });
+    a.peerUp('c');
+    a.peerDown('b');
     deliverWinningVotes(a, ['c']);
     a.deliver('c', { type: 'followerInfo', acceptedEpoch: 2 });
     a.flush();

@@ -1,23 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type AnyProtocol,
-  type MutationContext,
-  type MutationKind,
-  seedRandom,
-} from '../../../../core/index.js';
+import { createMutationContext } from '../../../../../testing/index.js';
+import { type AnyProtocol, type MutationKind, seedRandom } from '../../../../core/index.js';
 import { decodeValue, encodeValue } from '../../../../wire/index.js';
 import { bestEffortProtocol } from '../../../best-effort/index.js';
 import { gossipProtocol } from '../../../gossip/index.js';
 import { reliableBroadcastProtocol } from '../../../reliable/index.js';
 import { corruptBroadcastMessage } from '../mutate-payload.js';
 
-const context = (seed = 1): MutationContext => ({
-  self: 'a',
-  voters: ['a', 'b', 'c'],
-  random: seedRandom(seed),
-  reorderedDigests: new Map(),
-  savedMessages: new Map<string, never>(),
-});
+const context = (seed = 1) => createMutationContext('a', undefined, seed);
 const named = { originIncarnation: 1, sequence: 5, payload: encodeValue('meet at 5') };
 const message = { origin: 'a', ...named };
 const holdings = [{ origin: 'b', upTo: 4, ahead: [7] }];

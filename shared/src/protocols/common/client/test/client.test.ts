@@ -11,7 +11,13 @@ import {
 import { encodeValue, maxFrameBytes } from '../../../../wire/index.js';
 import type { RaftMessage } from '../../../raft/messages.js';
 import { parseOptions, type RaftOptions } from '../../../raft/options.js';
-import { createServer, electAsLeader, getSentMessages, RaftCluster } from '../../../raft/test/index.js';
+import {
+  createServer,
+  electAsLeader,
+  getSentMessages,
+  makeAppendEntries,
+  RaftCluster,
+} from '../../../raft/test/index.js';
 import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientRequests, ClientResponse } from '../messages.js';
@@ -322,15 +328,7 @@ describe('client requests at a Raft server', () => {
     message: { type: 'clientResponses', applied: 0, leader, responses: [{ request: 5, status: 'retry' }] },
   });
   const accepted = { type: 'appendEntriesResponse', success: true, term: 1, round: 0 } as const;
-  const heartbeat = {
-    type: 'appendEntries',
-    term: 1,
-    prevLogIndex: 0,
-    prevLogTerm: 0,
-    entries: [],
-    leaderCommit: 0,
-    round: 0,
-  } as const;
+  const heartbeat = makeAppendEntries([]);
 
   it('a follower forwards requests to the leader and increments the hop count', () => {
     const server = createServer();
