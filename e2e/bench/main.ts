@@ -1,178 +1,116 @@
 import process from 'node:process';
 import type { BrowserContext } from '@playwright/test';
-import { insecureHostname } from '../support/harness.js';
+import { Command } from 'commander';
 import { type RunningServer, startServer } from '../support/server.js';
 import { createProfile, describeMachine } from './browser.js';
-import { Cluster } from './cluster.js';
-import { measureLatency, measureThroughput, warmUp } from './commits.js';
 import { measureCpuCost } from './cost/cost.js';
 import { formatCostReport } from './cost/report.js';
-import {
-  type BenchOptions,
-  parseOptions,
-  type RaftOptions,
-  type SystemComparisonOptions,
-  UsageError,
-  usage,
-} from './options.js';
+import { benchmarkDetector } from './detector/detector.js';
+import { addBenchCommands, type BenchOptions } from './options.js';
 import { compareWithOtherSystems } from './peers/peers.js';
 import { formatComparisonJson, formatComparisonReport } from './peers/report.js';
+import { benchmarkPlayground } from './playground/playground.js';
 import { benchmarkProtocols } from './protocols/protocols.js';
 import { formatProtocolsJson, formatProtocolsReport } from './protocols/report.js';
-import { type BaselineResult, measureBaseline } from './quorum.js';
-import { measureFailovers } from './raft/failover.js';
-import { formatRaftJson, formatRaftReport, type RaftResult, type StorageSetupResult } from './raft/report.js';
+import { benchmarkRaft } from './raft/raft.js';
+import { formatRaftJson, formatRaftReport } from './raft/report.js';
+import { benchmarkRelay } from './relay.js';
 import { formatRenderingReport, measureRendering } from './rendering.js';
-import type { StorageSetup } from './report-parts.js';
-import { median, summariseSamples } from './statistics.js';
+import type { BenchReport } from './report-parts.js';
+import { benchmarkSeek } from './seek.js';
+import { benchmarkServerCluster } from './server-cluster/report.js';
 import { formatTelemetryReport } from './telemetry/report.js';
 import { measureTelemetryOverhead } from './telemetry/telemetry.js';
 
-/** Writes progress to stderr, so that stdout contains only the report. */
-function log(text: string): void {
-  process.stderr.write(`${text}\n`);
+function runBenchmark(options: BenchOptions): Promise<BenchReport> {
+  switch (options.what) {
+    case 'raft':
+      return inBrowser(async (context, server) =>
+        report(await benchmarkRaft(context, server, options), formatRaftReport, (figures) =>
+          formatRaftJson(figures, options),
+        ),
+      );
+    case 'protocols':
+      return inBrowser(async (context, server) => {
+        const machine = await describeMachine(context);
+        const clusters = await benchmarkProtocols(context, server, options);
+        return report(
+          { machine, size: options.size.name, clusters },
+          formatProtocolsReport,
+          formatProtocolsJson,
+        );
+      });
+    case 'peers':
+      return compareWithOtherSystems(options).then((figures) =>
+        report(figures, formatComparisonReport, formatComparisonJson),
+      );
+    case 'telemetry':
+      return inBrowser(async (context, { url }) => {
+        const machine = await describeMachine(context);
+        return report(
+          { machine, ...(await measureTelemetryOverhead(context, url, options)) },
+          formatTelemetryReport,
+        );
+      });
+    case 'cost':
+      return inBrowser(async (context, { url }) => {
+        const machine = await describeMachine(context);
+        return report({ machine, states: await measureCpuCost(url, options) }, formatCostReport);
+      });
+    case 'rendering':
+      return inBrowser(async (context) => {
+        const machine = await describeMachine(context);
+        return report({ machine, ...(await measureRendering(context, options)) }, formatRenderingReport);
+      });
+    case 'detector-live':
+      return inBrowser((context, { url }) => benchmarkDetector(context, url, options.size.name));
+    case 'seek':
+      return inBrowser(benchmarkSeek);
+    case 'playground':
+      return inBrowser((context) => benchmarkPlayground(context, options));
+    case 'relay':
+      return benchmarkRelay();
+    case 'server-cluster':
+      return benchmarkServerCluster({ rooms: options.rooms, tabs: options.tabs, minutes: options.minutes });
+  }
 }
 
-async function main(args: readonly string[]): Promise<void> {
-  const options = parseOptions(args);
-  if (options === null) return void process.stdout.write(`${usage}\n`);
-  if (options.what === 'peers') {
-    const figures = await compareWithOtherSystems(options, log);
-    return void process.stdout.write(
-      `${options.json ? formatComparisonJson(figures) : formatComparisonReport(figures)}\n`,
-    );
-  }
+/** Runs a benchmark with a new browser profile and a signaling server. */
+async function inBrowser(
+  benchmark: (context: BrowserContext, server: RunningServer) => Promise<BenchReport>,
+): Promise<BenchReport> {
   const profile = await createProfile();
   const server = await startServer();
   try {
-    const context = await profile.context();
-    process.stdout.write(`${await report(context, server, options)}\n`);
+    return await benchmark(await profile.context(), server);
   } finally {
     await profile.close();
     await server.stop();
   }
 }
 
-async function report(
-  context: BrowserContext,
-  server: RunningServer,
-  options: Exclude<BenchOptions, SystemComparisonOptions>,
-): Promise<string> {
-  if (options.what === 'telemetry') {
-    const machine = await describeMachine(context);
-    const figures = { machine, ...(await measureTelemetryOverhead(context, server.url, options, log)) };
-    return options.json ? JSON.stringify(figures, null, 2) : formatTelemetryReport(figures);
-  }
-  if (options.what === 'cost') {
-    const machine = await describeMachine(context);
-    const figures = { machine, states: await measureCpuCost(server.url, options, log) };
-    return options.json ? JSON.stringify(figures, null, 2) : formatCostReport(figures);
-  }
-  if (options.what === 'rendering') {
-    const machine = await describeMachine(context);
-    const figures = { machine, ...(await measureRendering(context, options, log)) };
-    return options.json ? JSON.stringify(figures, null, 2) : formatRenderingReport(figures);
-  }
-  if (options.what === 'protocols') {
-    const machine = await describeMachine(context);
-    const clusters = await benchmarkProtocols(context, server, options, log);
-    const figures = { machine, size: options.size.name, clusters };
-    return options.json ? formatProtocolsJson(figures) : formatProtocolsReport(figures);
-  }
-  const figures = await measureAll(context, server, options);
-  return options.json ? formatRaftJson(figures, options) : formatRaftReport(figures);
+function report<Figures>(
+  figures: Figures,
+  formatText: (figures: Figures) => string,
+  formatJson = (all: Figures): string => JSON.stringify(all, null, 2),
+): BenchReport {
+  return { text: formatText(figures), json: formatJson(figures) };
 }
 
-/**
- * Runs the Raft benchmark. A baseline without a protocol is measured before and after it, because the
- * machine's speed varies over time.
- */
-async function measureAll(
-  context: BrowserContext,
-  server: RunningServer,
-  options: RaftOptions,
-): Promise<RaftResult> {
-  const { tabs, size } = options;
-  const machine = await describeMachine(context);
-  log('raw links and quorum');
-  const before = await measureBaseline(context, tabs, size);
-  log(`quorum: ${median(before.quorumMs).toFixed(1)} ms, ${Math.round(before.valuesPerSecond)} values/s`);
-  const origins = [
-    await measureOrigin(context, server.url, 'opfs', options),
-    await measureOrigin(context, `http://${insecureHostname}:${server.port}`, 'indexeddb', options),
-  ];
-  const failoverMs = await measureAllFailovers(context, server.url, options);
-  log('raw links and quorum again');
-  const after = await measureBaseline(context, tabs, size);
-  return { machine, tabs, size: size.name, raw: pooled(before, after), origins, failoverMs };
-}
-
-function pooled(before: BaselineResult, after: BaselineResult): RaftResult['raw'] {
-  return {
-    roundTripMs: summariseSamples([...before.roundTripMs, ...after.roundTripMs]),
-    workerRoundTripMs: summariseSamples([...before.workerRoundTripMs, ...after.workerRoundTripMs]),
-    quorumMs: summariseSamples([...before.quorumMs, ...after.quorumMs]),
-    flushMs: summariseSamples([...before.flushMs, ...after.flushMs]),
-    valuesPerSecond: (before.valuesPerSecond + after.valuesPerSecond) / 2,
-  };
-}
-
-async function measureOrigin(
-  context: BrowserContext,
-  url: string,
-  origin: StorageSetup,
-  { tabs, size }: RaftOptions,
-): Promise<StorageSetupResult> {
-  const meshMs: number[] = [];
-  for (let i = 1; i < size.meshes; i += 1) {
-    const cluster = await Cluster.open(context, url, tabs);
-    meshMs.push(cluster.meshMs);
-    await cluster.close();
-  }
-  const cluster = await Cluster.open(context, url, tabs);
-  meshMs.push(cluster.meshMs);
-  await cluster.start('raft');
-  await warmUp(await cluster.leader(), size);
-  log(`${origin}: commit latency`);
-  const leader = await measureLatency(await cluster.leader(), size);
-  const follower = await measureLatency(await cluster.follower(), size);
-  log(`${origin}: throughput`);
-  const leaderLoad = await measureThroughput(await cluster.leader(), size);
-  const followerLoad = await measureThroughput(await cluster.follower(), size);
-  await cluster.close();
-  log(
-    `${origin}: ${median(leader.tookMs).toFixed(1)} ms at the leader's tab, ` +
-      `${median(follower.tookMs).toFixed(1)} ms at another; ${Math.round(leaderLoad.perSecond)}/s, ` +
-      `${Math.round(followerLoad.perSecond)}/s`,
+const program = new Command('npm run bench --')
+  .description('Runs a benchmark. docs/benchmarks.md describes what each one measures.')
+  .addHelpText(
+    'after',
+    '\nThe commands detector, gossip and figure-16 run in virtual time, and have their own --help.',
   );
-  return {
-    origin,
-    meshMs,
-    leader: { ...summariseSamples(leader.tookMs), elections: leader.elections },
-    follower: { ...summariseSamples(follower.tookMs), elections: follower.elections },
-    leaderPerSecond: leaderLoad.perSecond,
-    followerPerSecond: followerLoad.perSecond,
-  };
-}
 
-async function measureAllFailovers(
-  context: BrowserContext,
-  url: string,
-  { tabs, size }: RaftOptions,
-): Promise<RaftResult['failoverMs']> {
-  const cluster = await Cluster.open(context, url, tabs);
-  await cluster.start('raft');
-  log('failover: leaders closed');
-  const closed = await measureFailovers(cluster, 'closed', size.failovers);
-  log(`failover: ${closed.map(Math.round).join(', ')} ms; leaders killed`);
-  const killed = await measureFailovers(cluster, 'killed', size.failovers);
-  log(`failover: ${killed.map(Math.round).join(', ')} ms`);
-  await cluster.close();
-  return { closed: summariseSamples(closed), killed: summariseSamples(killed) };
+try {
+  await addBenchCommands(program, async (options) => {
+    const { text, json } = await runBenchmark(options);
+    process.stdout.write(`${options.json ? json : text}\n`);
+  }).parseAsync();
+} catch (error) {
+  console.error(error);
+  // Reconnecting clients would keep the process alive. Its child processes are killed on exit.
+  process.exit(1);
 }
-
-main(process.argv.slice(2)).catch((error: unknown) => {
-  if (error instanceof UsageError) log(error.message);
-  else console.error(error);
-  process.exitCode = 1;
-});

@@ -1,64 +1,45 @@
+import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { parseOptions, UsageError } from './options.js';
+import { addBenchCommands, type BenchOptions } from './options.js';
 
-test('the `raft` benchmark defaults to five tabs, plain text output and full sample counts', () => {
-  expect(parseOptions(['raft'])).toMatchObject({ json: false, tabs: 5, size: { name: 'full' } });
-});
+function parse(commandLine: string): BenchOptions | undefined {
+  const parsed: BenchOptions[] = [];
+  const ignore = (): void => undefined;
+  const program = new Command().exitOverride().configureOutput({ writeOut: ignore, writeErr: ignore });
+  const args = commandLine.split(' ').filter((arg) => arg !== '');
+  addBenchCommands(program, async (options) => void parsed.push(options)).parse(args, { from: 'user' });
+  return parsed[0];
+}
 
-test('flags select JSON output, fewer samples and the number of tabs', () => {
-  expect(parseOptions(['raft', '--json', '--quick', '--tabs', '3'])).toMatchObject({
-    json: true,
-    tabs: 3,
-    size: { name: 'quick' },
-  });
-});
-
-test('the `telemetry` benchmark defaults to five tabs and twenty spectators', () => {
-  expect(parseOptions(['telemetry'])).toMatchObject({ what: 'telemetry', tabs: 5, spectators: 20 });
-  expect(parseOptions(['telemetry', '--spectators', '8'])).toMatchObject({ spectators: 8 });
-});
-
-test('the `protocols` benchmark defaults to clusters of four and seven tabs, unless --tabs is given', () => {
-  expect(parseOptions(['protocols', '--quick'])).toMatchObject({ clusters: [4, 7], size: { name: 'quick' } });
-  expect(parseOptions(['protocols', '--tabs', '5'])).toMatchObject({ what: 'protocols', clusters: [5] });
-  expect(parseOptions(['protocols', '--secure'])).toMatchObject({ isSecureOnly: true });
-});
-
-test('the `cost` benchmark defaults to five tabs', () => {
-  expect(parseOptions(['cost'])).toMatchObject({ what: 'cost', tabs: 5 });
-});
-
-test('the `rendering` benchmark accepts the --quick flag', () => {
-  expect(parseOptions(['rendering', '--quick'])).toMatchObject({
-    what: 'rendering',
-    size: { name: 'quick' },
-  });
-});
-
-test('the comparison with etcd and ZooKeeper (--peers) defaults to five nodes per system', () => {
-  expect(parseOptions(['--peers'])).toMatchObject({ what: 'peers', tabs: 5, size: { name: 'full' } });
-  expect(parseOptions(['--peers', '--tabs', '3', '--quick'])).toMatchObject({
-    tabs: 3,
-    size: { name: 'quick' },
-  });
-});
-
-test('parseOptions returns null when -h requests help', () => {
-  expect(parseOptions(['-h'])).toBeNull();
+test.each([
+  ['raft', { what: 'raft', json: false, tabs: 5, size: { name: 'full' } }],
+  ['raft --json --quick --tabs 3', { json: true, tabs: 3, size: { name: 'quick' } }],
+  ['telemetry', { what: 'telemetry', tabs: 5, spectators: 20 }],
+  ['telemetry --spectators 8', { spectators: 8 }],
+  ['protocols --quick', { tabs: [4, 7], secure: false, size: { name: 'quick' } }],
+  ['protocols --tabs 5', { what: 'protocols', tabs: [5] }],
+  ['protocols --secure', { secure: true }],
+  ['cost', { what: 'cost', tabs: 5 }],
+  ['rendering --quick', { what: 'rendering', size: { name: 'quick' } }],
+  ['peers', { what: 'peers', tabs: 5, size: { name: 'full' } }],
+  ['peers --tabs 3 --quick', { tabs: 3, size: { name: 'quick' } }],
+  ['playground --samples 1', { what: 'playground', minutes: 10, samples: 1 }],
+  ['server-cluster --rooms 2', { rooms: 2, tabs: 25, minutes: 10 }],
+])('parses "%s"', (commandLine, options) => {
+  expect(parse(commandLine)).toMatchObject(options);
 });
 
 test.each([
-  [['paxos'], 'Specify a benchmark'],
-  [['raft', 'protocols'], 'Specify a benchmark'],
-  [[], 'Specify a benchmark'],
-  [['raft', '--peers'], 'Specify a benchmark'],
-  [['--peers', '--tabs', '10'], 'expected 3 to 9'],
-  [['raft', '--tabs', '2'], 'expected 3 to 9'],
-  [['raft', '--tabs', 'many'], 'expected 3 to 9'],
-  [['protocols', '--tabs', '3'], 'expected 4 to 9'],
-  [['telemetry', '--spectators', '41'], 'expected 1 to 40'],
-  [['raft', '--fast'], '--fast'],
-])('rejects %j with a usage error', (args, message) => {
-  expect(() => parseOptions(args)).toThrow(UsageError);
-  expect(() => parseOptions(args)).toThrow(message);
+  ['', 'outputHelp'],
+  ['-h', 'outputHelp'],
+  ['paxos', 'unknown command'],
+  ['raft protocols', 'too many arguments'],
+  ['peers --tabs 10', 'from 3 to 9'],
+  ['raft --tabs 2', 'from 3 to 9'],
+  ['raft --tabs many', 'from 3 to 9'],
+  ['protocols --tabs 3', 'from 4 to 9'],
+  ['telemetry --spectators 41', 'from 1 to 40'],
+  ['raft --fast', '--fast'],
+])('prints help or an error for "%s"', (commandLine, message) => {
+  expect(() => parse(commandLine)).toThrow(message);
 });

@@ -1,44 +1,35 @@
-import { parseArgs } from 'node:util';
+import { type Command, InvalidArgumentError } from 'commander';
 
-type Common = {
-  readonly json: boolean;
-  /** Sample counts and durations. */
-  readonly size: BenchSampleSizes;
+/** The options that every benchmark has. `size` holds the sample counts and durations. */
+type Options<Name> = { readonly what: Name; readonly json: boolean; readonly size: BenchSampleSizes };
+type ClusterOptions<Name> = Options<Name> & { readonly tabs: number };
+
+export type RaftOptions = ClusterOptions<'raft'>;
+export type CpuCostOptions = ClusterOptions<'cost'>;
+export type SystemComparisonOptions = ClusterOptions<'peers'>;
+export type TelemetryOptions = ClusterOptions<'telemetry'> & { readonly spectators: number };
+export type RenderingOptions = Options<'rendering'>;
+export type PlaygroundOptions = Options<'playground'> & {
+  readonly minutes: number;
+  readonly samples: number;
 };
 
-export type RaftOptions = Common & { readonly what: 'raft'; readonly tabs: number };
-
-/**
- * Options of the benchmark that compares the protocols. `clusters` lists the cluster sizes to measure.
- * `isSecureOnly` measures only in a secure context instead of also on plain HTTP, which halves the running
- * time.
- */
-export type ProtocolComparisonOptions = Common & {
-  readonly what: 'protocols';
-  readonly clusters: readonly number[];
-  readonly isSecureOnly: boolean;
+/** `tabs` lists the cluster sizes to measure. `secure` skips plain HTTP, which halves the running time. */
+export type ProtocolComparisonOptions = Options<'protocols'> & {
+  readonly tabs: readonly number[];
+  readonly secure: boolean;
 };
-
-/** Options of the telemetry benchmark. `spectators` is the number of spectator tabs. */
-export type TelemetryOptions = Common & {
-  readonly what: 'telemetry';
-  readonly tabs: number;
-  readonly spectators: number;
-};
-
-export type CpuCostOptions = Common & { readonly what: 'cost'; readonly tabs: number };
-
-export type RenderingOptions = Common & { readonly what: 'rendering' };
-
-export type SystemComparisonOptions = Common & { readonly what: 'peers'; readonly tabs: number };
 
 export type BenchOptions =
   | RaftOptions
-  | ProtocolComparisonOptions
-  | TelemetryOptions
   | CpuCostOptions
+  | SystemComparisonOptions
+  | TelemetryOptions
   | RenderingOptions
-  | SystemComparisonOptions;
+  | PlaygroundOptions
+  | ProtocolComparisonOptions
+  | (ClusterOptions<'server-cluster'> & { readonly rooms: number; readonly minutes: number })
+  | Options<'relay' | 'seek' | 'detector-live'>;
 
 export type BenchSampleSizes = {
   readonly name: 'full' | 'quick';
@@ -58,53 +49,6 @@ export type BenchSampleSizes = {
   readonly costMs: number;
   readonly drawnFrames: number;
 };
-
-/** Thrown for invalid command-line arguments. The message describes the expected ones. */
-export class UsageError extends Error {
-  override readonly name = 'UsageError';
-}
-
-export const usage = `npm run bench -- raft [--tabs N] [--quick] [--json]
-
-Measures a Raft cluster of N tabs (3 to 9, default 5) in Chromium, with baselines from the same run.
-  --quick  take fewer samples
-  --json   print the results as JSON
-
-npm run bench -- protocols [--tabs N] [--secure] [--quick] [--json]
-
-Compares Raft, Multi-Paxos, ZAB, PBFT and PBFT with tentative execution on N tabs (4 to 9, default 4 and then 7), on a
-secure origin and on plain HTTP. Each protocol is measured against the raw round trip to its quorum.
-  --secure  measure only the secure origin
-
-npm run bench -- relay [--json]
-
-Compares commits through the server's relay with commits over direct links.
-
-npm run bench -- telemetry [--tabs N] [--spectators N] [--quick] [--json]
-
-Measures how spectator tabs (default 20) affect a cluster's commit latency.
-
-npm run bench -- cost [--tabs N] [--quick] [--json]
-
-Measures the CPU time per thread of N tabs (3 to 9, default 5), with one or all of them visible, when idle and at
-100 commands per second. Linux only.
-
-npm run bench -- rendering [--quick] [--json]
-
-Measures the main-thread time per frame of the cluster view, on a recorded trace of 30 gossip nodes.
-
-npm run bench -- --peers [--tabs N] [--quick] [--json]
-
-Compares Raft with etcd and ZAB with ZooKeeper: N tabs, one of them visible, against N processes (3 to 9, default 5).
-Requires the Debian packages etcd-server and zookeeper; their services do not need to be running.
-
-npm run bench -- detector [--help]: the failure detector, in virtual time
-npm run bench -- detector-live [--help]: the failure detector, in real browsers
-npm run bench -- seek [--help]: seeking within the last ten minutes of a run
-npm run bench -- playground [--help]: going back, branching and reloading in the playground
-npm run bench -- server-cluster [--help]: 200 rooms of 25 tabs on two servers with Redis, one of which is killed
-npm run bench -- gossip [--help]: gossip broadcast with up to 10,000 nodes, in virtual time
-npm run bench -- figure-16 [--help]: how long Raft has no leader after a crash, in virtual time`;
 
 export const benchSizes: { readonly [name in BenchSampleSizes['name']]: Omit<BenchSampleSizes, 'name'> } = {
   full: {
@@ -133,57 +77,67 @@ export const benchSizes: { readonly [name in BenchSampleSizes['name']]: Omit<Ben
   },
 };
 
-/**
- * Parses the command line. Returns null if help was requested, and throws `UsageError` for invalid arguments.
- */
-export function parseOptions(args: readonly string[]): BenchOptions | null {
-  const { values, positionals } = parse(args);
-  if (values.help) return null;
-  const [what, ...others] = values.peers ? ['peers', ...positionals] : positionals;
-  const name = values.quick ? 'quick' : 'full';
-  const common = { json: values.json, size: { name, ...benchSizes[name] } } as const;
-  if (others.length === 0) {
-    if (what === 'raft' || what === 'cost' || what === 'peers')
-      return { ...common, what, tabs: parseInteger('tabs', values.tabs ?? '5', 3, 9) };
-    if (what === 'rendering') return { ...common, what };
-    if (what === 'protocols') {
-      // PBFT needs four replicas to tolerate a Byzantine one.
-      const clusters = values.tabs === undefined ? [4, 7] : [parseInteger('tabs', values.tabs, 4, 9)];
-      return { ...common, what, clusters, isSecureOnly: values.secure };
-    }
-    if (what === 'telemetry') {
-      const tabs = parseInteger('tabs', values.tabs ?? '5', 3, 9);
-      return { ...common, what, tabs, spectators: parseInteger('spectators', values.spectators, 1, 40) };
-    }
-  }
-  throw new UsageError(
-    `Specify a benchmark: raft, protocols, telemetry, cost, rendering, --peers, detector or gossip\n\n${usage}`,
+/** Adds one subcommand per benchmark to `program`. Each passes its parsed options to `run`. */
+export function addBenchCommands(program: Command, run: (options: BenchOptions) => Promise<void>): Command {
+  const add = (what: BenchOptions['what'], description: string): Command =>
+    program
+      .command(what)
+      .description(description)
+      .option('--json', 'print the results as JSON', false)
+      .action(({ quick, ...options }) => {
+        const name = quick === true ? 'quick' : 'full';
+        return run({ ...options, what, size: { name, ...benchSizes[name] } });
+      });
+  const addSampled = (what: BenchOptions['what'], description: string): Command =>
+    add(what, description).option('--quick', 'take fewer samples');
+  const addClustered = (what: BenchOptions['what'], description: string): Command =>
+    addSampled(what, description).option('--tabs <n>', 'number of nodes', integerFrom(3, 9), 5);
+
+  addClustered('raft', 'Measures the commit latency, throughput and failover time of Raft.');
+  addSampled(
+    'protocols',
+    'Compares Raft, Multi-Paxos, ZAB and PBFT with the raw round trip to their quorums.',
+  )
+    // PBFT needs four replicas to tolerate a Byzantine one.
+    .option('--tabs <n>', 'number of nodes', (text) => [integerFrom(4, 9)(text)], [4, 7])
+    .option('--secure', 'measure only a secure origin, and not plain HTTP', false);
+  addClustered(
+    'peers',
+    'Compares Raft with etcd, and ZAB with ZooKeeper. Needs the Debian packages etcd-server and zookeeper.',
   );
+  addClustered('telemetry', "Measures how spectator tabs affect a cluster's commit latency.").option(
+    '--spectators <n>',
+    'number of spectator tabs',
+    integerFrom(1, 40),
+    20,
+  );
+  addClustered('cost', 'Measures CPU time per thread, when idle and at 100 commands per second. Linux only.');
+  addSampled(
+    'rendering',
+    'Measures the main-thread time per frame of the cluster view, for 30 gossip nodes.',
+  );
+  addSampled(
+    'detector-live',
+    'Measures how fast and how accurately five tabs detect a closed, killed or frozen tab.',
+  );
+  add('relay', "Compares commits through the server's relay with commits over direct links.");
+  add('seek', 'Measures seeking to earlier times in a run of ten minutes.');
+  add('playground', 'Measures going back, branching and reloading in the playground.')
+    .option('--minutes <n>', 'duration of the run, in virtual time', integerFrom(1, 600), 10)
+    .option('--samples <n>', 'number of earlier times', integerFrom(1, 1_000), 10);
+  add(
+    'server-cluster',
+    'Load-tests two servers and kills one of them. Needs the Debian packages redis-server and haproxy.',
+  )
+    .option('--rooms <n>', 'number of rooms', integerFrom(1, 1_000), 200)
+    .option('--tabs <n>', 'tabs per room', integerFrom(2, 100), 25)
+    .option('--minutes <n>', 'duration of the test', integerFrom(1, 600), 10);
+  return program;
 }
 
-function parseInteger(name: string, given: string, min: number, max: number): number {
-  const number = Number(given);
-  if (!Number.isInteger(number) || number < min || number > max)
-    throw new UsageError(`--${name} ${given}: expected ${min} to ${max}`);
-  return number;
-}
-
-function parse(args: readonly string[]) {
-  try {
-    return parseArgs({
-      args: [...args],
-      allowPositionals: true,
-      options: {
-        json: { type: 'boolean', default: false },
-        quick: { type: 'boolean', default: false },
-        peers: { type: 'boolean', default: false },
-        secure: { type: 'boolean', default: false },
-        help: { type: 'boolean', short: 'h', default: false },
-        tabs: { type: 'string' },
-        spectators: { type: 'string', default: '20' },
-      },
-    });
-  } catch (error) {
-    throw new UsageError(`${error instanceof Error ? error.message : error}\n\n${usage}`);
-  }
+function integerFrom(min: number, max: number): (text: string) => number {
+  return (text) => {
+    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+    throw new InvalidArgumentError(`Expected an integer from ${min} to ${max}.`);
+  };
 }

@@ -1,6 +1,4 @@
 import { mkdtemp, rm } from 'node:fs/promises';
-import process from 'node:process';
-import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
 import { asPlaywrightPage } from '../support/background.js';
@@ -16,12 +14,8 @@ import {
 import { browserOptions, createProfile, describeMachine } from './browser.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
 import { benchSizes } from './options.js';
+import { type BenchReport, createReport } from './report-parts.js';
 import { median } from './statistics.js';
-
-const usage = `npm run bench -- relay [--json]
-
-Runs Raft on five tabs, alternately over WebRTC and through the server's relay, three times each. Measures commit latency
-and throughput at the leader, and the time from connecting to the server until a tab has its first link.`;
 
 const names = ['jun', 'minji', 'tomas', 'lea'];
 const rounds = 3;
@@ -109,10 +103,11 @@ function formatTable(measured: Readonly<Record<Path, readonly RelayResult[]>>): 
   ];
 }
 
-async function main(args: readonly string[]): Promise<void> {
-  const flag = { type: 'boolean', default: false } as const;
-  const { values } = parseArgs({ args: [...args], options: { json: flag, help: { ...flag, short: 'h' } } });
-  if (values.help) return void process.stdout.write(`${usage}\n`);
+/**
+ * Runs Raft on five tabs, alternately over WebRTC and through the server's relay. Measures commit latency,
+ * throughput, and the time from connecting to the server until a tab has its first link.
+ */
+export async function benchmarkRelay(): Promise<BenchReport> {
   const profile = await createProfile();
   const machine = await describeMachine(await profile.context()).finally(() => profile.close());
   const server = await startServer();
@@ -120,19 +115,8 @@ async function main(args: readonly string[]): Promise<void> {
     const measured: Record<Path, RelayResult[]> = { direct: [], relayed: [] };
     for (let round = 0; round < rounds; round += 1)
       for (const path of ['direct', 'relayed'] as const) measured[path].push(await measure(server.url, path));
-    const { date, browser, cores, loadBefore } = machine;
-    const text = [
-      `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}`,
-      '',
-      ...formatTable(measured),
-    ];
-    process.stdout.write(`${values.json ? JSON.stringify({ machine, ...measured }) : text.join('\n')}\n`);
+    return createReport({ machine, ...measured }, formatTable(measured));
   } finally {
     await server.stop();
   }
 }
-
-main(process.argv.slice(2)).catch((error: unknown) => {
-  console.error(error);
-  process.exitCode = 1;
-});

@@ -3,7 +3,7 @@ import type { RenderingHarness } from '../pages/rendering/harness.js';
 import { createHarnessCaller, serveHarness } from '../support/harness.js';
 import type { MachineInfo } from './browser.js';
 import type { RenderingOptions } from './options.js';
-import { alignColumns, formatMachine, formatMs } from './report-parts.js';
+import { alignColumns, formatMachine, formatMs, log } from './report-parts.js';
 import { summariseSamples } from './statistics.js';
 
 /** The rendering cost of the cluster view. */
@@ -31,7 +31,6 @@ const warmUpFrames = 120;
 export async function measureRendering(
   context: BrowserContext,
   { size }: RenderingOptions,
-  log: (text: string) => void,
 ): Promise<RenderingResult> {
   const server = await serveHarness('rendering');
   try {

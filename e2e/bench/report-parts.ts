@@ -1,4 +1,13 @@
+import process from 'node:process';
 import type { MachineInfo } from './browser.js';
+
+/** A benchmark's report in both output formats. */
+export type BenchReport = { readonly text: string; readonly json: string };
+
+/** Writes progress to stderr, so that stdout contains only the report. */
+export function log(text: string): void {
+  process.stderr.write(`${text}\n`);
+}
 
 export type StorageSetup = 'opfs' | 'indexeddb';
 
@@ -59,4 +68,13 @@ export function formatMachine({
   loadBefore,
 }: MachineInfo): string {
   return `${browser} on ${cores} cores (${cpu}), ${memoryGiB} GiB, ${system}, Node ${node}; load before ${loadBefore.toFixed(2)}`;
+}
+
+/** Builds a report that starts with a description of the machine. */
+export function createReport(
+  figures: { readonly machine: MachineInfo; readonly [name: string]: unknown },
+  lines: readonly string[],
+): BenchReport {
+  const head = `${figures.machine.date}, ${formatMachine(figures.machine)}`;
+  return { text: [head, '', ...lines].join('\n'), json: JSON.stringify(figures) };
 }

@@ -1,15 +1,8 @@
-import process from 'node:process';
-import { parseArgs } from 'node:util';
-import type { Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
-import { createProfile, describeMachine } from './browser.js';
+import { describeMachine } from './browser.js';
+import { type BenchReport, createReport } from './report-parts.js';
 import { type SampleSummary, summariseSamples } from './statistics.js';
-
-const usage = `npm run bench -- seek [--json]
-
-Simulates a room for ten minutes at 1/20 speed, with a broadcast every five seconds and a leader crash every hundred.
-Then seeks to earlier times and measures how long the cluster view takes to show each one. The baseline is the time
-that the same view takes to redraw in the other theme.`;
 
 const minutes = 10;
 const sampleCount = 40;
@@ -74,44 +67,27 @@ function line(name: string, { p50, max }: SampleSummary): string {
   return `${name.padEnd(30)} ${p50.toFixed(0).padStart(5)} ${max.toFixed(0).padStart(5)}`;
 }
 
-async function main(args: readonly string[]): Promise<void> {
-  const { values } = parseArgs({
-    args: [...args],
-    options: {
-      json: { type: 'boolean', default: false },
-      help: { type: 'boolean', short: 'h', default: false },
-    },
-  });
-  if (values.help) return void process.stdout.write(`${usage}\n`);
+/**
+ * Simulates a room for ten minutes at 1/20 speed, and measures how long the cluster view takes to show
+ * earlier times. The baseline is the time that the same view takes to redraw in the other theme.
+ */
+export async function benchmarkSeek(context: BrowserContext): Promise<BenchReport> {
   const server = await serveSimulatedRoom();
-  const profile = await createProfile();
   try {
-    const context = await profile.context();
     const machine = await describeMachine(context);
     const page = await context.newPage();
     await openSimulatedRoom(server, page, 'tabs=9&voters=5&slow=20&commands=0');
     const events = await runWorkload(page);
     const seek = summariseSamples(await measureLatencies(page, 'seek', sampleCount));
     const reference = summariseSamples(await measureLatencies(page, 'theme', sampleCount));
-    const { date, browser, cores, loadBefore } = machine;
-    const text = [
-      `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}; ${events} events`,
-      '',
+    return createReport({ machine, events, seek, reference }, [
+      `${events} events`,
       `ms ${' '.repeat(29)}p50   max`,
       line('seek to an earlier time', seek),
       line('toggle the theme', reference),
       `ratio of the medians: ${(seek.p50 / reference.p50).toFixed(1)}`,
-    ];
-    process.stdout.write(
-      values.json ? `${JSON.stringify({ machine, events, seek, reference })}\n` : `${text.join('\n')}\n`,
-    );
+    ]);
   } finally {
-    await profile.close();
     await server.close();
   }
 }
-
-main(process.argv.slice(2)).catch((error: unknown) => {
-  console.error(error);
-  process.exitCode = 1;
-});

@@ -1,30 +1,6 @@
-import type { BrowserContext } from '@playwright/test';
 import type { Tab } from '../support/tabs.js';
 
 export type TrafficCount = { readonly bytes: number; readonly messages: number };
-
-declare global {
-  interface Window {
-    /** Every peer connection that this page has created. */
-    benchConnections?: RTCPeerConnection[];
-  }
-}
-
-/**
- * Makes pages opened from now on record their peer connections, so that their traffic statistics can be read.
- */
-export async function recordPeerConnections(context: BrowserContext): Promise<void> {
-  await context.addInitScript(() => {
-    const made: RTCPeerConnection[] = [];
-    window.benchConnections = made;
-    window.RTCPeerConnection = class extends RTCPeerConnection {
-      constructor(configuration?: RTCConfiguration) {
-        super(configuration);
-        made.push(this);
-      }
-    };
-  });
-}
 
 /**
  * Runs `work` and returns its result together with the WebRTC traffic that the tabs sent meanwhile. The bulk
@@ -57,7 +33,7 @@ export function readTrafficStats({
 }: Tab): Promise<{ readonly bulk: TrafficCount; readonly other: TrafficCount }> {
   return page.evaluate(async () => {
     const sum = { bulk: { bytes: 0, messages: 0 }, other: { bytes: 0, messages: 0 } };
-    for (const connection of window.benchConnections ?? []) {
+    for (const connection of window.madeConnections ?? []) {
       if (connection.connectionState !== 'connected') continue;
       const report = await connection.getStats();
       report.forEach((entry: { type: string; label?: string; bytesSent?: number; messagesSent?: number }) => {

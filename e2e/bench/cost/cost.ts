@@ -7,6 +7,7 @@ import { putAtFixedRate } from '../commits.js';
 import { sleep, waitUntil } from '../detector/room.js';
 import type { CpuCostOptions } from '../options.js';
 import { frameBytes, withBareWebRtcMesh } from '../quorum.js';
+import { log } from '../report-parts.js';
 import { readCpuCoreTimes } from '../telemetry/telemetry.js';
 import { type CpuTime, findPageThreads, type PageThreads, startCpuMeter } from './threads.js';
 
@@ -36,7 +37,6 @@ const settleMs = 3_000;
 export async function measureCpuCost(
   url: string,
   { tabs, size }: CpuCostOptions,
-  log: (text: string) => void,
 ): Promise<readonly CpuCostResult[]> {
   const browser = await launchBrowserWithBackgroundTabs(browserOptions());
   const windows = { newPage: () => browser.newPage({ type: 'window' }) };

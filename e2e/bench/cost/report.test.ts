@@ -1,16 +1,6 @@
 import { expect, test } from 'vitest';
+import { machine } from '../example-machine.js';
 import { formatCostReport } from './report.js';
-
-const machine = {
-  browser: 'Chromium 1',
-  cpu: 'a core',
-  cores: 2,
-  memoryGiB: 1,
-  system: 'Linux 1',
-  loadBefore: 0,
-  node: 'v1',
-  date: '2026-12-20',
-};
 
 test('reports the CPU cost of the leader and the followers relative to messaging without a protocol', () => {
   const leader = { main: 10, workers: 20, others: 30 };

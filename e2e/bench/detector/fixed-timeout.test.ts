@@ -1,21 +1,12 @@
 import { expect, test } from 'vitest';
-import { computeFixedTimeoutSuspicionMs, countFalseSuspicions, findLastReceivedMs } from './fixed-timeout.js';
+import { countFalseSuspicions, findLastReceivedMs } from './fixed-timeout.js';
 import type { DetectorObservation } from './observations.js';
 
 const received = (atMs: number, node = 'a'): DetectorObservation => ({ atMs, what: 'received', node });
-const ended: DetectorObservation = { atMs: 1_700, what: 'link-ended', node: 'a' };
-
-test('suspects a node one timeout after its last message, or as soon as its link closes', () => {
-  const seen = [received(1_000), received(1_500), received(1_900, 'b')];
-  expect(computeFixedTimeoutSuspicionMs(seen, 'a', 1_000, 5_000)).toBe(2_500);
-  expect(computeFixedTimeoutSuspicionMs([...seen, ended], 'a', 1_000, 5_000)).toBe(1_700);
-  expect(computeFixedTimeoutSuspicionMs(seen, 'c', 1_000, 5_000)).toBeNull();
-});
 
 test('ignores messages that arrive after the end of the observed period', () => {
   const seen = [received(1_000), received(9_000)];
   expect(findLastReceivedMs(seen, 'a', 5_000)).toBe(1_000);
-  expect(computeFixedTimeoutSuspicionMs(seen, 'a', 1_000, 5_000)).toBe(2_000);
 });
 
 test('counts a silence longer than the timeout as a false suspicion if the node later sends again', () => {

@@ -5,26 +5,6 @@ import type { DetectorObservation } from './observations.js';
  * real detector.
  */
 
-/**
- * Returns the time at which a fixed-timeout failure detector would suspect `node`, or null if the node sent
- * nothing.
- * That is `timeoutMs` after the node's last message, or when its link closes if that is earlier. Messages
- * after `untilMs` are ignored.
- */
-export function computeFixedTimeoutSuspicionMs(
-  seen: readonly DetectorObservation[],
-  node: string,
-  timeoutMs: number,
-  untilMs: number,
-): number | null {
-  const received = findLastReceivedMs(seen, node, untilMs);
-  if (received === null) return null;
-  const ended = seen.find(
-    (one) => one.node === node && one.what === 'link-ended' && one.atMs >= received && one.atMs <= untilMs,
-  );
-  return Math.min(received + timeoutMs, ended?.atMs ?? Number.POSITIVE_INFINITY);
-}
-
 /** Returns the time of the last message from `node` before `untilMs`, or null if there is none. */
 export function findLastReceivedMs(
   seen: readonly DetectorObservation[],

@@ -10,6 +10,7 @@ import { Cluster } from '../cluster.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
 import type { BenchSampleSizes, SystemComparisonOptions } from '../options.js';
 import { type DurableBaselineResult, measureDurableBaseline } from '../quorum.js';
+import { log } from '../report-parts.js';
 import { summariseSamples } from '../statistics.js';
 import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
@@ -27,17 +28,15 @@ const ours = {
   zab: { name: 'ZAB', options: { tickMs: 250, syncLimit: 20, initLimit: 100 } },
 } as const satisfies { readonly [protocol: string]: { readonly name: string; readonly options: Json } };
 
-type Logger = (text: string) => void;
-
 /**
  * Compares Quorate's Raft with etcd and its ZAB with ZooKeeper. A baseline, replication without a consensus
- * protocol, is measured before and after. Only one system runs at a time. Throws `UsageError` if a required
+ * protocol, is measured before and after. Only one system runs at a time. Throws if a required
  * program is missing.
  */
-export async function compareWithOtherSystems(
-  { tabs, size }: SystemComparisonOptions,
-  log: Logger,
-): Promise<SystemComparison> {
+export async function compareWithOtherSystems({
+  tabs,
+  size,
+}: SystemComparisonOptions): Promise<SystemComparison> {
   const etcd = findProgram('etcd', '/usr/bin', 'etcd-server');
   const java = findProgram('java', '/usr/bin', 'default-jre-headless');
   const classes = ['zookeeper.jar', 'slf4j-simple.jar'].map((jar) =>
@@ -54,11 +53,11 @@ export async function compareWithOtherSystems(
     return result;
   };
   const measureCluster = async (protocol: keyof typeof ours): Promise<WriteBenchmarkResult> =>
-    logResult(await inBrowser((context) => measureQuorate(context, server.url, protocol, tabs, size)), log);
+    logResult(await inBrowser((context) => measureQuorate(context, server.url, protocol, tabs, size)));
   const measureOtherSystem = async (starting: Promise<ComparedSystem>): Promise<WriteBenchmarkResult> => {
     const figures = await measureSystemWrites(await starting, size);
     await processes.stop();
-    return logResult(figures, log);
+    return logResult(figures);
   };
   try {
     const machine = await inBrowser(describeMachine);
@@ -72,14 +71,14 @@ export async function compareWithOtherSystems(
       { ours: raft, peer: besideRaft },
       { ours: zab, peer: besideZab },
     ];
-    return { machine, tabs, size: size.name, bare: logResult(pooled(before, after), log), pairs };
+    return { machine, tabs, size: size.name, bare: logResult(pooled(before, after)), pairs };
   } finally {
     await server.stop();
     processes.end();
   }
 }
 
-function logResult(figures: WriteBenchmarkResult, log: Logger): WriteBenchmarkResult {
+function logResult(figures: WriteBenchmarkResult): WriteBenchmarkResult {
   const { name, latency, perSecond } = figures;
   log(`${name}: ${latency.p50.toFixed(1)} ms, ${Math.round(perSecond)}/s`);
   return figures;

@@ -5,7 +5,6 @@ import { createServer, type Server } from 'node:net';
 import path from 'node:path';
 import process from 'node:process';
 import { waitUntil } from '../detector/room.js';
-import { UsageError } from '../options.js';
 
 /**
  * A set of child processes and a temporary folder for their data. Both are cleaned up when this process
@@ -75,14 +74,14 @@ const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean =>
   exitCode === null && signalCode === null;
 
 /**
- * Returns the path of a program, searching PATH and then `debianFolder`. Throws a `UsageError` that names the
+ * Returns the path of a program, searching PATH and then `debianFolder`. Throws an error that names the
  * Debian package if it is missing.
  */
 export function findProgram(program: string, debianFolder: string, debianPackage: string): string {
   const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), debianFolder];
   const found = folders.map((folder) => path.join(folder, program)).find((file) => existsSync(file));
   if (found === undefined)
-    throw new UsageError(`${program} is missing: install Debian's package ${debianPackage}`);
+    throw new Error(`${program} is missing: install Debian's package ${debianPackage}`);
   return found;
 }
 

@@ -1,18 +1,8 @@
 import { expect, test } from 'vitest';
+import { machine } from '../example-machine.js';
 import { summariseSamples } from '../statistics.js';
 import { formatComparisonJson, formatComparisonReport, type SystemComparison } from './report.js';
 import type { WriteBenchmarkResult } from './writes.js';
-
-const machine = {
-  browser: 'Chromium 1',
-  cpu: 'a core',
-  cores: 2,
-  memoryGiB: 1,
-  system: 'Linux 1',
-  loadBefore: 0,
-  node: 'v1',
-  date: '2026-12-20',
-};
 
 const figuresOf = (name: string, ms: number, perSecond: number, elections = 0): WriteBenchmarkResult => ({
   name,

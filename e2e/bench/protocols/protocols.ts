@@ -1,6 +1,7 @@
 import type { BrowserContext } from '@playwright/test';
 import { byzantineQuorumSize, majority } from '@quorate/shared/core';
 import type { Json } from '../../../client/src/api/types.js';
+import { recordConnections } from '../../support/connections.js';
 import { insecureHostname } from '../../support/harness.js';
 import type { RunningServer } from '../../support/server.js';
 import { generousRaftTimeouts } from '../../support/tabs.js';
@@ -8,9 +9,9 @@ import { Cluster } from '../cluster.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
 import type { BenchSampleSizes, ProtocolComparisonOptions } from '../options.js';
 import { measureQuorumRoundTrips } from '../quorum.js';
-import type { StorageSetup } from '../report-parts.js';
+import { log, type StorageSetup } from '../report-parts.js';
 import { summariseSamples } from '../statistics.js';
-import { measureTraffic, recordPeerConnections } from '../traffic.js';
+import { measureTraffic } from '../traffic.js';
 import {
   type ClusterBenchmarkResult,
   formatClusterTable,
@@ -19,8 +20,6 @@ import {
   protocolVariants,
   type QuorumKind,
 } from './report.js';
-
-type Logger = (text: string) => void;
 
 /**
  * A long PBFT view timeout, so that a stall on a busy machine does not make a replica start a view change and
@@ -48,14 +47,13 @@ const startOptions: {
 export async function benchmarkProtocols(
   context: BrowserContext,
   server: RunningServer,
-  { clusters, size, isSecureOnly }: ProtocolComparisonOptions,
-  log: Logger,
+  { tabs: clusterSizes, size, secure }: ProtocolComparisonOptions,
 ): Promise<readonly ClusterBenchmarkResult[]> {
-  await recordPeerConnections(context);
+  await recordConnections(context);
   const urls = { opfs: server.url, indexeddb: `http://${insecureHostname}:${server.port}` } as const;
-  const origins: readonly StorageSetup[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
+  const origins: readonly StorageSetup[] = secure ? ['opfs'] : ['opfs', 'indexeddb'];
   const measured: ClusterBenchmarkResult[] = [];
-  for (const tabs of clusters) {
+  for (const tabs of clusterSizes) {
     // Measure the baseline before and after, because the machine's speed varies over time.
     const before = await measureReferences(context, tabs, size);
     const runs: ProtocolResult[] = [];

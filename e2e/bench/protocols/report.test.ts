@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { machine } from '../example-machine.js';
 import { summariseSamples } from '../statistics.js';
 import {
   type ClusterBenchmarkResult,
@@ -7,17 +8,6 @@ import {
   type ProtocolResult,
   type ProtocolVariant,
 } from './report.js';
-
-const machine = {
-  browser: 'Chromium 1',
-  cpu: 'a processor',
-  cores: 2,
-  memoryGiB: 8,
-  system: 'Linux 1',
-  loadBefore: 0.1,
-  node: 'v20',
-  date: '2026-01-01',
-};
 
 function runOf(
   kind: ProtocolVariant,

@@ -1,17 +1,7 @@
 import { expect, test } from 'vitest';
+import { machine } from '../example-machine.js';
 import { summariseSamples } from '../statistics.js';
 import { buildReportRows, formatRaftReport, type RaftResult, type StorageSetupResult } from './report.js';
-
-const machine = {
-  browser: 'Chromium 1',
-  cpu: 'a processor',
-  cores: 2,
-  memoryGiB: 8,
-  system: 'Linux 1',
-  loadBefore: 0.1,
-  node: 'v20',
-  date: '2026-01-01',
-};
 
 function originOf(
   origin: StorageSetupResult['origin'],

@@ -1,11 +1,13 @@
 import os from 'node:os';
 import type { BrowserContext, Page } from '@playwright/test';
+import { recordConnections } from '../../support/connections.js';
 import { generousRaftTimeouts, openTab, type Tab } from '../../support/tabs.js';
 import { Cluster } from '../cluster.js';
 import { measureLatency, warmUp } from '../commits.js';
 import type { BenchSampleSizes, TelemetryOptions } from '../options.js';
+import { log } from '../report-parts.js';
 import { type SampleSummary, summariseSamples } from '../statistics.js';
-import { readTrafficStats, recordPeerConnections, type TrafficCount } from '../traffic.js';
+import { readTrafficStats, type TrafficCount } from '../traffic.js';
 
 /**
  * The commit latency and load measured in one configuration of the benchmark, such as with or without
@@ -33,8 +35,6 @@ export type TelemetryBenchmarkResult = {
   readonly states: readonly TelemetryScenarioResult[];
 };
 
-type Logger = (text: string) => void;
-
 /** Time for newly opened spectators to set up links, catch up on history and compile code. */
 const settleMs = 15_000;
 /** Number of pages opened concurrently. More would delay the cluster's heartbeats. */
@@ -56,9 +56,8 @@ export async function measureTelemetryOverhead(
   context: BrowserContext,
   url: string,
   { tabs, spectators, size }: TelemetryOptions,
-  log: Logger,
 ): Promise<TelemetryBenchmarkResult> {
-  await recordPeerConnections(context);
+  await recordConnections(context);
   const cluster = await Cluster.open(context, url, tabs);
   const leader = await cluster.start('raft', generousRaftTimeouts);
   await warmUp(leader, size);

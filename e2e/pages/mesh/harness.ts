@@ -3,20 +3,14 @@ import {
   createMesh,
   type FrameLane,
   type LinkInfo,
-  type SignalingTransport,
 } from '../../../client/src/net/index.js';
 import { createFakeIdentityProvider } from '../../../client/src/net/virtual/virtual-identity.js';
+import { createBroadcastSignaling } from '../broadcast-signaling.js';
 
 /*
  * Test page for the mesh, opened as `/?id=NODE`. Pages in one browser context signal over a BroadcastChannel,
  * and mesh events are logged for the test to read.
  */
-type Signal = {
-  readonly from: string;
-  readonly to: string;
-  readonly generation: number;
-  readonly data: unknown;
-};
 
 export type MeshLogEntry =
   | { readonly what: 'up'; readonly peer: string }
@@ -36,17 +30,7 @@ export type MeshLogEntry =
     };
 
 const self = new URLSearchParams(location.search).get('id') ?? '';
-const relay = new BroadcastChannel('mesh-signals');
-
-const signal: SignalingTransport = {
-  self,
-  send: (to, generation, data) => relay.postMessage({ from: self, to, generation, data } satisfies Signal),
-  onSignal: (handler) => {
-    relay.addEventListener('message', ({ data: { from, to, generation, data } }: MessageEvent<Signal>) => {
-      if (to === self) handler(from, generation, data);
-    });
-  },
-};
+const signal = createBroadcastSignaling(self, 'mesh-signals');
 
 /** The mesh's data channels in this page, so that tests can bypass the mesh and send invalid data. */
 const channels: RTCDataChannel[] = [];

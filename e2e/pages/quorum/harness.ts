@@ -1,9 +1,6 @@
-import {
-  createBrowserMeshDependencies,
-  createMesh,
-  type SignalingTransport,
-} from '../../../client/src/net/index.js';
+import { createBrowserMeshDependencies, createMesh } from '../../../client/src/net/index.js';
 import { createFakeIdentityProvider } from '../../../client/src/net/virtual/virtual-identity.js';
+import { createBroadcastSignaling } from '../broadcast-signaling.js';
 import type {
   MessageFromEchoWorker,
   MessageToEchoWorker,
@@ -15,24 +12,9 @@ import type {
  * Benchmark page for the baseline, opened as `/?id=NODE`. It uses Quorate's mesh and a worker that only
  * responds to frames. Pages in one browser context signal over a BroadcastChannel.
  */
-type Signal = {
-  readonly from: string;
-  readonly to: string;
-  readonly generation: number;
-  readonly data: unknown;
-};
 
 const self = new URLSearchParams(location.search).get('id') ?? '';
-const relay = new BroadcastChannel('quorum-signals');
-const signal: SignalingTransport = {
-  self,
-  send: (to, generation, data) => relay.postMessage({ from: self, to, generation, data } satisfies Signal),
-  onSignal: (handler) => {
-    relay.addEventListener('message', ({ data: { from, to, generation, data } }: MessageEvent<Signal>) => {
-      if (to === self) handler(from, generation, data);
-    });
-  },
-};
+const signal = createBroadcastSignaling(self, 'quorum-signals');
 const mesh = createMesh({
   signal,
   identity: createFakeIdentityProvider(self, queueMicrotask),

@@ -1,21 +1,12 @@
 import path from 'node:path';
-import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { parseArgs } from 'node:util';
 import type { BrowserContext } from '@playwright/test';
 import { repositoryRoot } from '../../support/root.js';
-import { createProfile, describeMachine } from '../browser.js';
+import { describeMachine } from '../browser.js';
+import type { PlaygroundOptions } from '../options.js';
+import { type BenchReport, createReport } from '../report-parts.js';
 import { summariseSamples } from '../statistics.js';
 import { type Duration, PlaygroundProbe } from './measure.js';
-
-const usage = `npm run bench -- playground [--minutes N] [--samples N] [--json]
-
-Runs five nodes in the offline playground, at real time and at 1/20 speed, with a command every five seconds and a leader
-crash every hundred. Then goes back to earlier times and branches at each, and measures the time from each input until the
-cluster view is drawn. It also measures the page's memory, and a reload, which replays the whole run.
-
-  --minutes  duration of the run, in virtual time (default: 10)
-  --samples  number of earlier times (default: 10)`;
 
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 const speeds = [1, 1 / 20];
@@ -78,36 +69,20 @@ function formatResult({ speed, back, branch, reload, megabytes }: Result): strin
   ].join('\n');
 }
 
-async function main(args: readonly string[]): Promise<void> {
-  const { values } = parseArgs({
-    args: [...args],
-    options: {
-      minutes: { type: 'string', default: '10' },
-      samples: { type: 'string', default: '10' },
-      json: { type: 'boolean', default: false },
-      help: { type: 'boolean', short: 'h', default: false },
-    },
-  });
-  if (values.help) return void process.stdout.write(`${usage}\n`);
-  const [minutes, samples] = [Number(values.minutes), Number(values.samples)];
-  if (!(minutes > 0 && samples >= 1))
-    throw new Error('--minutes must be greater than 0, and --samples must be at least 1.');
-  const profile = await createProfile();
-  try {
-    const context = await profile.context();
-    const machine = await describeMachine(context);
-    const results: Result[] = [];
-    for (const speed of speeds) results.push(await measure(context, speed, minutes, samples));
-    const { date, browser, cores, loadBefore } = machine;
-    const heading = `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}; times in ms`;
-    const text = [heading, ...results.map(formatResult)].join('\n\n');
-    process.stdout.write(`${values.json ? JSON.stringify({ machine, results }) : text}\n`);
-  } finally {
-    await profile.close();
-  }
+/**
+ * Runs five nodes in the offline playground, at real time and at 1/20 speed. Then goes back to earlier times and
+ * branches at each, and measures the time from each input until the cluster view is drawn. It also measures the
+ * page's memory, and a reload, which replays the whole run.
+ */
+export async function benchmarkPlayground(
+  context: BrowserContext,
+  { minutes, samples }: PlaygroundOptions,
+): Promise<BenchReport> {
+  const machine = await describeMachine(context);
+  const results: Result[] = [];
+  for (const speed of speeds) results.push(await measure(context, speed, minutes, samples));
+  return createReport({ machine, results }, [
+    'Times are in ms.',
+    ...results.flatMap((result) => ['', formatResult(result)]),
+  ]);
 }
-
-main(process.argv.slice(2)).catch((error: unknown) => {
-  console.error(error);
-  process.exitCode = 1;
-});

@@ -1,0 +1,13 @@
+import type { MachineInfo } from './browser.js';
+
+/** The machine in the tests of the reports. */
+export const machine: MachineInfo = {
+  browser: 'Chromium 1',
+  cpu: 'a processor',
+  cores: 2,
+  memoryGiB: 8,
+  system: 'Linux 1',
+  loadBefore: 0.1,
+  node: 'v20',
+  date: '2026-01-01',
+};
