@@ -14,7 +14,7 @@ function cli(commandLine) {
 describe.each(listProtocolNames())('%s', { timeout: 3_600_000 }, (protocol) => {
   // The unmodified protocols are simulated separately, by `npm run swarm`.
   it('has every deliberate bug (mutant) detected by the simulator', () => {
-    const { status, stdout, stderr } = cli(`mutants --protocol ${protocol} --no-baseline`);
+    const { status, stdout, stderr } = cli(`mutants --protocol ${protocol} --no-baseline --record`);
     expect(status, `${stdout}\n${stderr}`).toBe(0);
   });
 

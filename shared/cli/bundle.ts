@@ -7,7 +7,7 @@ import { applySourceEdit, type SourceEdit, SourceEditError } from '../mutants/in
 export type Bundle = { readonly moduleUrl: string; readonly remove: () => void };
 
 // The path is relative to shared/dist/cli, where the compiled file runs.
-const repositoryRoot = path.join(import.meta.dirname, '../../..');
+export const repositoryRoot = path.join(import.meta.dirname, '../../..');
 
 /**
  * Bundles a TypeScript module and its imports, applying the edits to the copy. `entry` and the edits' files are

@@ -14,6 +14,7 @@ type Options = {
   readonly only?: string;
   readonly workers: number;
   readonly baseline: boolean;
+  readonly record: boolean;
   readonly json: boolean;
 };
 
@@ -35,6 +36,7 @@ export const mutantsCommand = new Command('mutants')
   )
   .option('--only <names>', 'comma-separated list of mutants to run')
   .option('--workers <n>', 'number of threads', createIntegerOptionParser(1, 256), availableParallelism())
+  .option('--record', 'save the seeds that detect the mutants, to try them first next time', false)
   .option('--no-baseline', 'skip the run of the original protocol, which takes most of the time')
   .option(
     '--json',
@@ -46,6 +48,7 @@ export const mutantsCommand = new Command('mutants')
     const all = getMutants(protocol);
     const mutants = only === undefined ? all : selectMutants(all, only, command);
     const simulation = {
+      name: protocol,
       sourceFolder: 'shared/src',
       entry: 'shared/mutants/simulate-seed.ts',
       createTask: ({ nodes, byzantineStrategy }: Mutant): MutantTask => ({

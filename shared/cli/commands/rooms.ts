@@ -14,6 +14,7 @@ type Options = {
   readonly steps: number;
   readonly workers: number;
   readonly transcript: boolean;
+  readonly record: boolean;
   readonly mutants?: string | true;
 };
 
@@ -36,6 +37,7 @@ export const roomsCommand = new Command('rooms')
   .option('--steps <n>', 'number of random actions before all faults are cleared', parseCount, 40)
   .option('--workers <n>', 'number of threads', createIntegerOptionParser(1, 256), availableParallelism())
   .option('--transcript', 'print a line-by-line transcript', false)
+  .option('--record', 'save the seeds that detect the mutants, to try them first next time', false)
   .addOption(
     new Option(
       '--mutants [names]',
@@ -85,11 +87,11 @@ async function fuzzRooms({
 }
 
 function checkRoomMutants(
-  { mutants: names, seeds = Number.POSITIVE_INFINITY, tabs, steps, workers }: Options,
+  { mutants: names, seeds = Number.POSITIVE_INFINITY, tabs, steps, workers, record }: Options,
   command: Command,
 ): Promise<boolean> {
   const selected = typeof names === 'string' ? selectMutants(roomMutants, names, command) : roomMutants;
   const mutants = selected.map((mutant) => ({ ...mutant, maxSeeds: Math.min(seeds, mutant.maxSeeds) }));
-  const simulation = { sourceFolder: 'client/src', entry, createTask: () => ({ tabs, steps }) };
-  return checkMutants(mutants, simulation, { workers, json: false });
+  const simulation = { name: 'room', sourceFolder: 'client/src', entry, createTask: () => ({ tabs, steps }) };
+  return checkMutants(mutants, simulation, { workers, json: false, record });
 }

@@ -9,7 +9,7 @@ export type MutantResult = {
   /** The name of the violated invariant, or null if there was no violation. `reason` describes the violation. */
   readonly invariant: string | null;
   readonly reason: string;
-  /** The first seed with a violation, or null if there was none. Seeds start at 1. */
+  /** The seed with the violation, or null if there was none. */
   readonly seed: number | null;
   readonly seconds: number;
 };
