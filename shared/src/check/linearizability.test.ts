@@ -75,91 +75,79 @@ function historyOf(operations: readonly TestOperation[]): HistoryLine[] {
   return lines;
 }
 
-const verdictOf = (...operations: readonly TestOperation[]): string =>
-  checkLinearizability(historyOf(operations)).verdict;
+const expectVerdict =
+  (verdict: string) =>
+  (...operations: readonly TestOperation[]): void =>
+    expect(checkLinearizability(historyOf(operations)).verdict).toBe(verdict);
+const expectLinearizable = expectVerdict('linearizable');
+const expectViolated = expectVerdict('violated');
 
 describe('checkLinearizability accepts', () => {
   it('an empty history', () => {
-    expect(verdictOf()).toBe('linearizable');
+    expectLinearizable();
   });
 
   it('sequential operations of one process', () => {
-    expect(
-      verdictOf(
-        operation('p', 0, 1, get('/a'), ok(null)),
-        operation('p', 2, 3, put('/a', 1)),
-        operation('p', 4, 5, get('/a'), ok(1)),
-        operation('p', 6, 7, cas('/a', 1, { b: 2, a: 1 })),
-        operation('p', 8, 9, cas('/a', { a: 1, b: 2 }, 3)),
-        operation('p', 10, 11, cas('/a', 4, 5), fail),
-        operation('p', 12, 13, remove('/a')),
-        operation('p', 14, 15, get('/a'), ok(null)),
-      ),
-    ).toBe('linearizable');
+    expectLinearizable(
+      operation('p', 0, 1, get('/a'), ok(null)),
+      operation('p', 2, 3, put('/a', 1)),
+      operation('p', 4, 5, get('/a'), ok(1)),
+      operation('p', 6, 7, cas('/a', 1, { b: 2, a: 1 })),
+      operation('p', 8, 9, cas('/a', { a: 1, b: 2 }, 3)),
+      operation('p', 10, 11, cas('/a', 4, 5), fail),
+      operation('p', 12, 13, remove('/a')),
+      operation('p', 14, 15, get('/a'), ok(null)),
+    );
   });
 
   it('two concurrent reads during a write, of which only the earlier one sees the new value', () => {
-    expect(
-      verdictOf(
-        operation('w', 0, 10, put('/a', 1)),
-        operation('p', 1, 5, get('/a'), ok(1)),
-        operation('q', 2, 6, get('/a'), ok(null)),
-      ),
-    ).toBe('linearizable');
+    expectLinearizable(
+      operation('w', 0, 10, put('/a', 1)),
+      operation('p', 1, 5, get('/a'), ok(1)),
+      operation('q', 2, 6, get('/a'), ok(null)),
+    );
   });
 
   it('a write of unknown outcome that takes effect long after its timeout', () => {
-    expect(
-      verdictOf(
-        operation('w', 0, 1, put('/a', 1), info),
-        operation('p', 2, 3, get('/a'), ok(null)),
-        operation('p', 4, 5, put('/a', 2)),
-        operation('p', 6, 7, get('/a'), ok(1)),
-      ),
-    ).toBe('linearizable');
+    expectLinearizable(
+      operation('w', 0, 1, put('/a', 1), info),
+      operation('p', 2, 3, get('/a'), ok(null)),
+      operation('p', 4, 5, put('/a', 2)),
+      operation('p', 6, 7, get('/a'), ok(1)),
+    );
   });
 
   it('a write that never completes and never takes effect', () => {
-    expect(
-      verdictOf(operation('w', 0, 0, put('/a', 1), 'open'), operation('p', 2, 3, get('/a'), ok(null))),
-    ).toBe('linearizable');
+    expectLinearizable(operation('w', 0, 0, put('/a', 1), 'open'), operation('p', 2, 3, get('/a'), ok(null)));
   });
 
   it('a key whose version restarts at 1 after it is deleted', () => {
-    expect(
-      verdictOf(
-        operation('p', 0, 1, put('/a', 1, 0)),
-        operation('p', 2, 3, put('/a', 2, 1)),
-        operation('p', 4, 5, put('/a', 3, 1), fail),
-        operation('p', 6, 7, remove('/a', 2)),
-        operation('p', 8, 9, put('/a', 4, 0)),
-        operation('p', 10, 11, put('/a', 5, 1)),
-      ),
-    ).toBe('linearizable');
+    expectLinearizable(
+      operation('p', 0, 1, put('/a', 1, 0)),
+      operation('p', 2, 3, put('/a', 2, 1)),
+      operation('p', 4, 5, put('/a', 3, 1), fail),
+      operation('p', 6, 7, remove('/a', 2)),
+      operation('p', 8, 9, put('/a', 4, 0)),
+      operation('p', 10, 11, put('/a', 5, 1)),
+    );
   });
 
   it('an unconditional write that the store rejected and that therefore has no effect', () => {
-    expect(
-      verdictOf(operation('p', 0, 1, put('/a', 1), fail), operation('p', 2, 3, get('/a'), ok(null))),
-    ).toBe('linearizable');
+    expectLinearizable(operation('p', 0, 1, put('/a', 1), fail), operation('p', 2, 3, get('/a'), ok(null)));
   });
 
   it('`list` results that each match the state of the store at a single instant', () => {
-    expect(
-      verdictOf(
-        operation('p', 0, 1, put('/a/x', 1)),
-        operation('p', 2, 10, put('/a/y/z', null)),
-        operation('q', 3, 4, list('/a'), ok(['/a/x', '/a/y'])),
-        operation('q', 5, 6, list('/'), ok(['/a'])),
-        operation('q', 7, 8, list('/b'), ok([])),
-      ),
-    ).toBe('linearizable');
+    expectLinearizable(
+      operation('p', 0, 1, put('/a/x', 1)),
+      operation('p', 2, 10, put('/a/y/z', null)),
+      operation('q', 3, 4, list('/a'), ok(['/a/x', '/a/y'])),
+      operation('q', 5, 6, list('/'), ok(['/a'])),
+      operation('q', 7, 8, list('/b'), ok([])),
+    );
   });
 
   it('a read of the old value that starts at the same instant as the write completes', () => {
-    expect(verdictOf(operation('p', 0, 5, put('/a', 1)), operation('q', 5, 6, get('/a'), ok(null)))).toBe(
-      'linearizable',
-    );
+    expectLinearizable(operation('p', 0, 5, put('/a', 1)), operation('q', 5, 6, get('/a'), ok(null)));
   });
 
   it('a history in which a reopened tab reuses the id of an operation that never completed', () => {
@@ -173,115 +161,89 @@ describe('checkLinearizability accepts', () => {
 
 describe('checkLinearizability reports a violation', () => {
   it('for a stale read', () => {
-    expect(
-      verdictOf(
-        operation('p', 0, 1, put('/a', 1)),
-        operation('p', 2, 3, put('/a', 2)),
-        operation('q', 4, 5, get('/a'), ok(1)),
-      ),
-    ).toBe('violated');
+    expectViolated(
+      operation('p', 0, 1, put('/a', 1)),
+      operation('p', 2, 3, put('/a', 2)),
+      operation('q', 4, 5, get('/a'), ok(1)),
+    );
   });
 
   it('for a lost update', () => {
-    expect(verdictOf(operation('p', 0, 1, put('/a', 1)), operation('q', 2, 3, get('/a'), ok(null)))).toBe(
-      'violated',
-    );
+    expectViolated(operation('p', 0, 1, put('/a', 1)), operation('q', 2, 3, get('/a'), ok(null)));
   });
 
   it('for a command that was applied twice', () => {
-    expect(
-      verdictOf(
-        operation('p', 0, 1, put('/a', 1)),
-        operation('q', 2, 3, put('/a', 2)),
-        operation('q', 4, 5, get('/a'), ok(2)),
-        operation('q', 6, 7, get('/a'), ok(1)),
-      ),
-    ).toBe('violated');
+    expectViolated(
+      operation('p', 0, 1, put('/a', 1)),
+      operation('q', 2, 3, put('/a', 2)),
+      operation('q', 4, 5, get('/a'), ok(2)),
+      operation('q', 6, 7, get('/a'), ok(1)),
+    );
   });
 
   it('for a command of unknown outcome that was applied twice', () => {
-    expect(
-      verdictOf(
-        operation('w', 0, 1, put('/a', 1), info),
-        operation('p', 2, 3, get('/a'), ok(1)),
-        operation('p', 4, 5, put('/a', 2)),
-        operation('p', 6, 7, get('/a'), ok(2)),
-        operation('p', 8, 9, get('/a'), ok(1)),
-      ),
-    ).toBe('violated');
+    expectViolated(
+      operation('w', 0, 1, put('/a', 1), info),
+      operation('p', 2, 3, get('/a'), ok(1)),
+      operation('p', 4, 5, put('/a', 2)),
+      operation('p', 6, 7, get('/a'), ok(2)),
+      operation('p', 8, 9, get('/a'), ok(1)),
+    );
   });
 
   it('for a read of a value that is only written later', () => {
-    expect(verdictOf(operation('q', 0, 1, get('/a'), ok(1)), operation('p', 2, 3, put('/a', 1)))).toBe(
-      'violated',
-    );
+    expectViolated(operation('q', 0, 1, get('/a'), ok(1)), operation('p', 2, 3, put('/a', 1)));
   });
 
   it('for a read of a value that was never written', () => {
-    expect(verdictOf(operation('p', 0, 3, put('/a', 1)), operation('q', 1, 2, get('/a'), ok(9)))).toBe(
-      'violated',
-    );
+    expectViolated(operation('p', 0, 3, put('/a', 1)), operation('q', 1, 2, get('/a'), ok(9)));
   });
 
   it('for a read that returns an older value than an earlier read', () => {
-    expect(
-      verdictOf(
-        operation('w', 0, 10, put('/a', 1)),
-        operation('p', 1, 2, get('/a'), ok(1)),
-        operation('q', 3, 4, get('/a'), ok(null)),
-      ),
-    ).toBe('violated');
+    expectViolated(
+      operation('w', 0, 10, put('/a', 1)),
+      operation('p', 1, 2, get('/a'), ok(1)),
+      operation('q', 3, 4, get('/a'), ok(null)),
+    );
   });
 
   it('for two processes that both win the same compare-and-set', () => {
-    expect(
-      verdictOf(
-        operation('p', 0, 1, put('/a', 0)),
-        operation('p', 2, 5, cas('/a', 0, 1)),
-        operation('q', 2, 5, cas('/a', 0, 2)),
-      ),
-    ).toBe('violated');
+    expectViolated(
+      operation('p', 0, 1, put('/a', 0)),
+      operation('p', 2, 5, cas('/a', 0, 1)),
+      operation('q', 2, 5, cas('/a', 0, 2)),
+    );
   });
 
   it('for a compare-and-set that failed although its condition held', () => {
-    expect(verdictOf(operation('p', 0, 1, put('/a', 1)), operation('p', 2, 3, cas('/a', 1, 2), fail))).toBe(
-      'violated',
-    );
+    expectViolated(operation('p', 0, 1, put('/a', 1)), operation('p', 2, 3, cas('/a', 1, 2), fail));
   });
 
   it('for two processes that both create the same path', () => {
-    expect(verdictOf(operation('p', 0, 3, put('/a', 1, 0)), operation('q', 0, 3, put('/a', 2, 0)))).toBe(
-      'violated',
-    );
+    expectViolated(operation('p', 0, 3, put('/a', 1, 0)), operation('q', 0, 3, put('/a', 2, 0)));
   });
 
   it('for a deletion that succeeds with an outdated version', () => {
-    expect(
-      verdictOf(
-        operation('p', 0, 1, put('/a', 1)),
-        operation('p', 2, 3, put('/a', 2)),
-        operation('q', 4, 5, remove('/a', 1)),
-      ),
-    ).toBe('violated');
+    expectViolated(
+      operation('p', 0, 1, put('/a', 1)),
+      operation('p', 2, 3, put('/a', 2)),
+      operation('q', 4, 5, remove('/a', 1)),
+    );
   });
 
   it('for a `list` result that mixes the states of two different instants', () => {
-    expect(
-      verdictOf(
-        operation('p', 0, 1, put('/a', 1)),
-        operation('q', 2, 20, list('/'), ok(['/b'])),
-        operation('p', 3, 4, put('/b', 1)),
-        operation('p', 5, 6, put('/c', 1)),
-        operation('p', 7, 8, remove('/a')),
-      ),
-    ).toBe('violated');
+    expectViolated(
+      operation('p', 0, 1, put('/a', 1)),
+      operation('q', 2, 20, list('/'), ok(['/b'])),
+      operation('p', 3, 4, put('/b', 1)),
+      operation('p', 5, 6, put('/c', 1)),
+      operation('p', 7, 8, remove('/a')),
+    );
   });
 
   it('for a list result that includes an unwritten path or omits a written one', () => {
-    expect(verdictOf(operation('p', 0, 1, list('/'), ok(['/ghost'])))).toBe('violated');
-    expect(verdictOf(operation('p', 0, 1, put('/a/b', 1)), operation('p', 2, 3, list('/a'), ok([])))).toBe(
-      'violated',
-    );
+    expectViolated(operation('p', 0, 1, list('/'), ok(['/ghost'])));
+    expectViolated(operation('p', 0, 1, put('/a/b', 1)), operation('p', 2, 3, list('/a'), ok([])));
   });
 
   it('that names the one inconsistent key among many consistent ones', () => {

@@ -148,7 +148,8 @@ describe('secrecy of Byzantine behaviour', () => {
       harness.n1.runtime.emitKeyframes();
       harness.run(3_000);
       const exported = JSON.stringify([harness.n1.trace, harness.n1.runtime.inputs(harnessRunId, 'server')]);
-      expect(exported).not.toMatch(new RegExp(`"${strategy}"|adversary|colluders|byzantine`, 'i'));
+      // The toy protocol's own state has a key named `random`.
+      expect(exported).not.toMatch(new RegExp(`"${strategy}"(?!:)|adversary|colluders|byzantine`, 'i'));
       expect(exported.length).toBeGreaterThan(100);
     },
   );

@@ -35,7 +35,7 @@ function leading(options: object = leases): TestServer {
 /** Sends a read after `afterMs` and returns whether the leader serves it without contacting the acceptors. */
 function servesReadLocally(a: TestServer, afterMs: number): boolean {
   a.nowMs += afterMs;
-  return a.deliver('b', read).some(({ type }) => type === 'query');
+  return a.deliver('z', read).some(({ type }) => type === 'query');
 }
 
 const answerTo = (a: TestServer, from: string, ballot: number): string | undefined =>

@@ -16,7 +16,7 @@ test('a PBFT client limits its polling when one replica keeps announcing changes
     const number = asked[0]?.request.body.number;
     if (number === undefined) continue;
     renewals += 1;
-    client.receiveReply(['r0', 'r1', 'r2'], number, quiet);
+    client.receiveReply(['r0', 'r1', 'r2'], number - requestNumber(0), quiet);
   }
   expect(renewals).toBeGreaterThan(1);
   expect(renewals).toBeLessThanOrEqual(5);
@@ -45,12 +45,11 @@ test('a PBFT client stops renewing its session after a renewal is rejected', () 
   const client = createClientWithSession();
   client.write(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const update = { sessionMs: 3_000, events: [] };
-  for (const from of ['r0', 'r1', 'r2'])
-    client.receiveReply(
-      from,
-      requestNumber(3),
-      encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update }),
-    );
+  client.receiveReply(
+    ['r0', 'r1', 'r2'],
+    3,
+    encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update }),
+  );
   const refused = encodeAnswer({
     kind: 'bad-command',
     why: 'the client has already acknowledged this answer',
@@ -60,7 +59,7 @@ test('a PBFT client stops renewing its session after a renewal is rejected', () 
     const number = getSentRequests(client.advanceTime(100))[0]?.request.body.number;
     if (number === undefined) continue;
     renewals += 1;
-    client.receiveReply(['r0', 'r1', 'r2'], number, refused);
+    client.receiveReply(['r0', 'r1', 'r2'], number - requestNumber(0), refused);
   }
   expect(renewals).toBe(1);
 });
