@@ -143,7 +143,7 @@ export const detectorMutants: MutantList = {
       foundBy: ['silence-before-suspicion'],
     },
     {
-      name: 'confirm-at-once',
+      name: 'confirm-without-waiting',
       description: 'A suspicion is confirmed only after the time allowed for refuting it (SWIM 4.2).',
       edits: [
         {
@@ -171,7 +171,7 @@ export const detectorMutants: MutantList = {
       foundBy: ['reported-suspicion-needs-silence'],
     },
     {
-      name: 'spread-for-ever',
+      name: 'piggyback-updates-forever',
       description: 'An update is piggybacked on a limited number of messages (SWIM 4.1).',
       edits: [{ file: 'detector/step', find: 'member.toSend -= 1;', replace: '' }],
       nodes: 5,

@@ -12,7 +12,7 @@ const server = 'protocols/multi-paxos/multi-paxos';
 /** Mutants of phase 1, in which a new leader learns the state of every open slot. */
 const preparing: readonly Mutant[] = [
   {
-    name: 'leave-out-chosen-slots',
+    name: 'skip-fetching-chosen-values',
     description: 'A leader that is missing chosen values fetches them and does not propose in their slots.',
     edits: [
       {
@@ -26,7 +26,7 @@ const preparing: readonly Mutant[] = [
     foundBy: ['one-value-chosen', 'agreement', 'fresh-reads'],
   },
   {
-    name: 'no-op-over-what-was-accepted',
+    name: 'replace-accepted-value-with-no-op',
     description: 'A no-op fills a slot only if no promise reports an accepted value for it.',
     edits: [
       { file: proposer, find: 'return highestProposals.get(slot)?.value ?? null;', replace: 'return null;' },
@@ -36,7 +36,7 @@ const preparing: readonly Mutant[] = [
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
-    name: 'bound-by-the-lowest-ballot',
+    name: 'adopt-the-lowest-ballot',
     description: 'The leader re-proposes the accepted value with the highest ballot.',
     edits: [
       {
@@ -50,7 +50,7 @@ const preparing: readonly Mutant[] = [
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
-    name: 'lead-by-half',
+    name: 'lead-without-a-quorum',
     description: 'Phase 2 requires promises from a majority.',
     edits: [
       {
@@ -82,7 +82,7 @@ const preparing: readonly Mutant[] = [
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
-    name: 'promise-forgotten-at-once',
+    name: 'never-record-promise',
     description: 'An acceptor that has promised a ballot accepts no lower ballot.',
     edits: [
       {
@@ -166,7 +166,7 @@ const accepting: readonly Mutant[] = [
     foundBy: ['durable-before-send', 'one-value-chosen', 'agreement', 'fresh-reads', 'progress'],
   },
   {
-    name: 'chosen-by-half',
+    name: 'choose-without-a-majority',
     description: 'A value is chosen once a majority has accepted it.',
     edits: [
       {
@@ -236,7 +236,7 @@ const accepting: readonly Mutant[] = [
 /** Mutants of crash recovery. */
 const restarts: readonly Mutant[] = [
   {
-    name: 'restart-without-the-promise',
+    name: 'forget-promise-on-restart',
     description: 'A promise survives a crash.',
     edits: [
       {
@@ -250,7 +250,7 @@ const restarts: readonly Mutant[] = [
     foundBy: ['promise-kept', 'new-ballot', 'durable-before-send'],
   },
   {
-    name: 'restart-without-what-was-accepted',
+    name: 'forget-accepted-on-restart',
     description: 'An accepted value survives a crash.',
     edits: [
       {

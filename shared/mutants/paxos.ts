@@ -22,7 +22,7 @@ const acceptors: readonly Mutant[] = [
     foundBy: ['promise-kept'],
   },
   {
-    name: 'promise-goes-back',
+    name: 'promise-a-lower-ballot',
     description: 'An acceptor does not promise a lower ballot after a higher one (phase 1b).',
     edits: [
       {
@@ -36,7 +36,7 @@ const acceptors: readonly Mutant[] = [
     foundBy: ['promise-kept'],
   },
   {
-    name: 'accepting-promises-nothing',
+    name: 'accept-without-promising',
     description: 'Accepting a ballot also promises it, so the accepted ballot never decreases.',
     edits: [
       { file: acceptor, find: 'acceptor.promised = ballot; acceptor.accepted', replace: 'acceptor.accepted' },
@@ -159,7 +159,7 @@ const proposers: readonly Mutant[] = [
     foundBy: ['safe-proposal'],
   },
   {
-    name: 'propose-at-half',
+    name: 'propose-without-a-majority',
     description: 'A value is proposed only after a majority has promised.',
     edits: [
       {
@@ -229,7 +229,7 @@ const proposers: readonly Mutant[] = [
     foundBy: ['new-ballot'],
   },
   {
-    name: 'ask-once',
+    name: 'never-retransmit',
     description: 'A proposer retransmits to the acceptors that have not answered.',
     edits: [
       {
@@ -247,7 +247,7 @@ const proposers: readonly Mutant[] = [
 /** Mutants of how the chosen value is learnt and announced. */
 const learners: readonly Mutant[] = [
   {
-    name: 'learn-at-half',
+    name: 'learn-without-a-majority',
     description: 'A value is chosen only after a majority has accepted it.',
     edits: [
       {
@@ -304,7 +304,7 @@ const learners: readonly Mutant[] = [
     foundBy: ['all-learn', 'progress'],
   },
   {
-    name: 'leave-it-unfinished',
+    name: 'never-finish-abandoned-proposal',
     description: 'Another proposer completes an accepted proposal whose proposer has crashed.',
     edits: [
       {

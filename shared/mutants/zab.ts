@@ -49,7 +49,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['one-promise-per-epoch'],
   },
   {
-    name: 'lead-by-half',
+    name: 'lead-without-a-quorum',
     description: 'An epoch requires promises from a quorum (phase 1).',
     edits: [
       {
@@ -63,7 +63,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['epoch-needs-quorum'],
   },
   {
-    name: 'newest-by-transaction-alone',
+    name: 'compare-histories-by-zxid-only',
     description: 'The history with the later epoch is the newer one, whatever its last zxid (phase 1).',
     edits: [
       {
@@ -77,7 +77,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['primary-integrity', 'node-assertion'],
   },
   {
-    name: 'newest-by-epoch-alone',
+    name: 'compare-histories-by-epoch-only',
     description: 'Of two histories with the same epoch, the longer one is the newer (phase 1).',
     edits: [
       {
@@ -91,7 +91,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['primary-integrity', 'node-assertion'],
   },
   {
-    name: 'take-an-epoch-too-soon',
+    name: 'adopt-epoch-before-synchronization',
     description: 'A follower adopts an epoch only once it has the epoch’s whole initial history (phase 2).',
     edits: [{ file: follower, find: 'lastIndex(history) >= index &&', replace: '' }],
     nodes: 5,
@@ -99,7 +99,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['epoch-needs-quorum', 'primary-integrity', 'node-assertion'],
   },
   {
-    name: 'establish-too-soon',
+    name: 'propose-before-epoch-is-adopted',
     description: 'A leader proposes only after a quorum has adopted its epoch (phase 2).',
     edits: [{ file: broadcast, find: 'if (index < role.initialIndex) return;', replace: '' }],
     nodes: 5,
@@ -116,7 +116,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['epoch-needs-quorum', 'commit-needs-quorum'],
   },
   {
-    name: 'keep-what-the-leader-lacks',
+    name: 'never-truncate-history',
     description: 'A follower discards the transactions that its leader does not have (phase 2, TRUNC).',
     edits: [{ file: follower, find: 'truncateAndPersist(step, history, index + 1);', replace: '' }],
     nodes: 5,
@@ -241,7 +241,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['primary-order', 'integrity', 'node-assertion'],
   },
   {
-    name: 'count-on-across-epochs',
+    name: 'never-reset-zxid-counter',
     description: 'Each epoch numbers its transactions from 1.',
     edits: [
       {
@@ -255,7 +255,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['primary-order'],
   },
   {
-    name: 'never-send-again',
+    name: 'never-retransmit',
     description: 'Lost messages are retransmitted.',
     edits: [
       {
@@ -357,7 +357,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['sequential-consistency'],
   },
   {
-    name: 'begin-with-a-local-read',
+    name: 'local-read-after-restart',
     description:
       'A client’s first read after a restart is linearizable, because it may have seen newer state before.',
     edits: [{ file: localReads, find: 'seen > 0 &&', replace: '' }],
@@ -366,7 +366,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['sequential-consistency'],
   },
   {
-    name: 'sync-with-the-nearest',
+    name: 'sync-without-the-leader',
     description:
       'A `sync` goes to the leader, so that a later local read reflects everything committed before it.',
     edits: [{ file: localReads, find: "tryDecodeOperation(operation)?.op !== 'sync'", replace: 'true' }],

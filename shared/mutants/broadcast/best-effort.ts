@@ -32,7 +32,7 @@ const mutants: readonly Mutant[] = [
     foundBy: ['validity'],
   },
   {
-    name: 'keep-the-incarnation',
+    name: 'reuse-incarnation',
     description: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
     edits: [
       {

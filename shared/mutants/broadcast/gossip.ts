@@ -50,7 +50,7 @@ const messages: readonly Mutant[] = [
     foundBy: ['durable-incarnation'],
   },
   {
-    name: 'keep-the-incarnation',
+    name: 'reuse-incarnation',
     description: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
     edits: [
       {
@@ -64,7 +64,7 @@ const messages: readonly Mutant[] = [
     foundBy: ['new-incarnation', 'integrity'],
   },
   {
-    name: 'deliver-as-it-comes',
+    name: 'ignore-fifo-order',
     description: 'With the fifo option, a message waits for its origin’s earlier messages.',
     edits: [{ file: receive, find: 'if (!options.fifo) deliver', replace: 'if (true) deliver' }],
     nodes: 3,

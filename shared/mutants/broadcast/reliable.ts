@@ -67,7 +67,7 @@ const durability: readonly Mutant[] = [
     foundBy: ['no-duplication'],
   },
   {
-    name: 'keep-the-incarnation',
+    name: 'reuse-incarnation',
     description: 'A restarted origin uses a higher incarnation number.',
     edits: [
       {
@@ -135,7 +135,7 @@ const relaying: readonly Mutant[] = [
     foundBy: ['agreement', 'uniform-agreement', 'validity', 'progress'],
   },
   {
-    name: 'hide-what-was-dropped',
+    name: 'never-report-dropped-messages',
     description: 'A peer that lacks dropped messages is notified that they will not arrive.',
     edits: [
       {
@@ -191,7 +191,7 @@ const deliveries: readonly Mutant[] = [
     foundBy: ['delivery-needs-majority'],
   },
   {
-    name: 'take-out-of-order',
+    name: 'ignore-fifo-order',
     description: 'With FIFO order, a message waits for the earlier ones (algorithm 3.12).',
     edits: [
       { file: delivery, find: 'if (!state.options.fifo) {', replace: 'if (state.voters.length > 0) {' },
@@ -201,7 +201,7 @@ const deliveries: readonly Mutant[] = [
     foundBy: ['fifo-order'],
   },
   {
-    name: 'drop-what-is-not-delivered',
+    name: 'drop-undelivered-messages',
     description: 'The store drops only delivered messages.',
     edits: [
       {

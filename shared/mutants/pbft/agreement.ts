@@ -78,7 +78,7 @@ export const agreementMutants: readonly Mutant[] = [
     foundBy: ['prepared-needs-quorum'],
   },
   {
-    name: 'count-own-prepare-at-once',
+    name: 'count-own-prepare-before-durable',
     description: 'A replica counts its own PREPARE only once it is durable.',
     edits: [
       {
@@ -98,7 +98,7 @@ export const agreementMutants: readonly Mutant[] = [
     foundBy: ['prepared-needs-quorum'],
   },
   {
-    name: 'count-own-commit-at-once',
+    name: 'count-own-commit-before-durable',
     description: 'A replica counts its own COMMIT only once the certificate is durable.',
     edits: [
       {

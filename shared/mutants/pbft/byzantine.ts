@@ -56,7 +56,7 @@ export const byzantineMutants: readonly Mutant[] = [
     foundBy: ['new-view-valid'],
   },
   {
-    name: 'take-any-prepares-in-certificates',
+    name: 'accept-mismatched-prepares',
     description: 'A certificate’s prepares match its pre-prepare (4.4, P).',
     edits: [
       {
@@ -71,7 +71,7 @@ export const byzantineMutants: readonly Mutant[] = [
     foundBy: ['new-view-valid'],
   },
   {
-    name: 'take-the-earliest-certificate',
+    name: 'prefer-lowest-view-certificate',
     description: 'A new view proposes the batch that prepared in the highest view (4.4, O).',
     edits: [
       {

@@ -31,7 +31,7 @@ export const pbftClientMutants: readonly Mutant[] = [
     foundBy: ['linearizability'],
   },
   {
-    name: 'read-of-one-store-alone',
+    name: 'read-without-a-quorum',
     description: 'A read-only request needs a quorum of matching replies (5.1.3).',
     edits: [
       {
@@ -45,7 +45,7 @@ export const pbftClientMutants: readonly Mutant[] = [
     foundBy: ['linearizability'],
   },
   {
-    name: 'read-a-store-that-went-back',
+    name: 'read-before-catching-up',
     description: 'A restarted replica serves no reads until its store has caught up.',
     edits: [
       {

@@ -36,7 +36,7 @@ export const viewChangeMutants: readonly Mutant[] = [
     foundBy: ['view-change-complete'],
   },
   {
-    name: 'propose-null-for-what-prepared',
+    name: 'replace-prepared-batch-with-null',
     description: 'A new view re-proposes the batches that prepared (4.4, O).',
     edits: [
       {
@@ -50,7 +50,7 @@ export const viewChangeMutants: readonly Mutant[] = [
     foundBy: ['new-view-valid'],
   },
   {
-    name: 'leave-out-gaps',
+    name: 'leave-gaps-unfilled',
     description: 'A new view proposes the null request where nothing prepared (4.4).',
     edits: [
       {
@@ -65,7 +65,7 @@ export const viewChangeMutants: readonly Mutant[] = [
     foundBy: ['new-view-valid'],
   },
   {
-    name: 'begin-a-view-one-short',
+    name: 'new-view-without-a-quorum',
     description: 'A new view requires view changes from a quorum (4.4, V).',
     edits: [
       {
@@ -79,7 +79,7 @@ export const viewChangeMutants: readonly Mutant[] = [
     foundBy: ['new-view-valid'],
   },
   {
-    name: 'take-the-first-checkpoint',
+    name: 'new-view-from-older-checkpoint',
     description: 'A new view begins at the latest stable checkpoint of its view changes (4.4, min-s).',
     edits: [
       {

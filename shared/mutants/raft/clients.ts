@@ -136,7 +136,7 @@ export const raftClientMutants: readonly Mutant[] = [
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
-    name: 'write-in-any-session',
+    name: 'use-session-of-another-client',
     description:
       'Only the client that opened a session may use it. Another client would use up its sequence numbers.',
     edits: [
@@ -154,7 +154,7 @@ export const raftClientMutants: readonly Mutant[] = [
     foundBy: ['linearizability', 'progress', 'node-assertion'],
   },
   {
-    name: 'write-in-any-name',
+    name: 'impersonate-another-client',
     description: 'A server rejects a command that names a client other than its sender.',
     edits: [
       {

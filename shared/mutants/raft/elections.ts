@@ -36,7 +36,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'vote-by-last-term-alone',
-    description: 'Of two logs that end in the same term the longer one is the more up-to-date (5.4.1).',
+    description: 'If two logs end in the same term, the longer one is more up-to-date (5.4.1).',
     edits: [
       {
         file: 'protocols/raft/log',
@@ -50,8 +50,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'vote-by-length-alone',
-    description:
-      'Of two logs the one that ends in the later term is the more up-to-date, however long (5.4.1).',
+    description: 'A log that ends in a later term is more up-to-date, even if it is shorter (5.4.1).',
     edits: [
       {
         file: 'protocols/raft/log',
@@ -132,7 +131,7 @@ export const electionMutants: readonly Mutant[] = [
     foundBy: ['election-needs-quorum', 'election-safety'],
   },
   {
-    name: 'lead-on-in-a-later-term',
+    name: 'leader-ignores-higher-term',
     description: 'A leader that sees a higher term becomes a follower (5.1).',
     edits: [
       {

@@ -21,7 +21,7 @@ export const membershipMutants: readonly Mutant[] = [
     foundBy: ['commit-needs-quorum'],
   },
   {
-    name: 'joint-commits-by-the-new-alone',
+    name: 'joint-commit-ignores-old-voters',
     description: 'During joint consensus, a commit also requires a majority of the old configuration (6).',
     edits: [
       {
@@ -35,7 +35,7 @@ export const membershipMutants: readonly Mutant[] = [
     foundBy: ['commit-needs-quorum'],
   },
   {
-    name: 'joint-elects-by-the-new-alone',
+    name: 'joint-election-ignores-old-voters',
     description: 'During joint consensus, an election also requires a majority of the old configuration (6).',
     edits: [
       {
@@ -49,7 +49,7 @@ export const membershipMutants: readonly Mutant[] = [
     foundBy: ['election-needs-quorum'],
   },
   {
-    name: 'joint-elects-by-the-old-alone',
+    name: 'joint-election-ignores-new-voters',
     description: 'During joint consensus, an election also requires a majority of the new configuration (6).',
     edits: [
       {
@@ -107,7 +107,7 @@ export const membershipMutants: readonly Mutant[] = [
     foundBy: ['change-needs-own-commit'],
   },
   {
-    name: 'configuration-in-force-when-committed',
+    name: 'use-configuration-only-when-committed',
     description: 'A server uses the latest configuration in its log, whether or not it is committed (6).',
     edits: [
       { file: history, find: 'state.configuration = configuration;', replace: '' },
@@ -123,7 +123,7 @@ export const membershipMutants: readonly Mutant[] = [
     foundBy: ['configuration-in-force'],
   },
   {
-    name: 'keep-a-cut-configuration',
+    name: 'keep-truncated-configuration',
     description: 'Truncating a configuration entry also reverts its configuration (6).',
     edits: [
       {

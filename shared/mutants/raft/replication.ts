@@ -66,7 +66,7 @@ export const replicationMutants: readonly Mutant[] = [
     foundBy: ['durable-before-send'],
   },
   {
-    name: 'ack-repeated-entries-at-once',
+    name: 'ack-retransmitted-entries-before-durable',
     description:
       'Retransmitted entries that are still being written are acknowledged only once they are durable (Figure 2).',
     edits: [
@@ -96,7 +96,7 @@ export const replicationMutants: readonly Mutant[] = [
     foundBy: ['commit-needs-quorum'],
   },
   {
-    name: 'count-cut-entries-as-durable',
+    name: 'count-truncated-entries-as-durable',
     description: 'Truncated entries no longer count as durable (Figure 2).',
     edits: [
       {
@@ -110,7 +110,7 @@ export const replicationMutants: readonly Mutant[] = [
     foundBy: ['durable-before-send', 'commit-needs-quorum'],
   },
   {
-    name: 'count-cut-writes-as-durable',
+    name: 'count-truncated-writes-as-durable',
     description:
       'A write of entries that have since been truncated does not make their replacements durable (Figure 2).',
     edits: [
@@ -125,7 +125,7 @@ export const replicationMutants: readonly Mutant[] = [
     foundBy: ['durable-before-send', 'commit-needs-quorum'],
   },
   {
-    name: 'leader-cuts-its-log',
+    name: 'leader-truncates-its-log',
     description: 'A leader never deletes entries of its log, committed or not (5.3).',
     edits: [
       {

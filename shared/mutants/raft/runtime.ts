@@ -93,7 +93,7 @@ export const runtimeMutants: readonly Mutant[] = [
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
-    name: 'read-what-the-store-refused',
+    name: 'crash-on-malformed-entry',
     description:
       'Applying an entry never crashes a node, whatever a client has put into it and whether or not tracing is on.',
     edits: [

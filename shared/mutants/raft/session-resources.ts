@@ -86,7 +86,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
     foundBy: ['watch-before-read'],
   },
   {
-    name: 'read-beside-a-watch',
+    name: 'accept-read-without-session-events',
     description: 'A client with watches accepts only replies that carry its session’s events.',
     edits: [
       { file: session, find: 'if (isReadMode(mode) && ownership.sessionMs > 0)', replace: 'if (false)' },
@@ -115,7 +115,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
     foundBy: ['equal-stores', 'watch-before-read'],
   },
   {
-    name: 'outlive-its-owner',
+    name: 'keep-ephemeral-entry-after-expiry',
     description: 'An ephemeral entry is deleted when its session ends.',
     edits: [{ file: owned, find: 'return [...owned.ephemerals].sort();', replace: 'return [];' }],
     nodes: 3,

@@ -237,7 +237,7 @@ export type TraceEventBody =
       readonly statements: readonly [SignedBytes, SignedBytes];
     }
   /**
-   * Unsigned statements that this node received from `from`. A correct sender tells every node the same, so a
+   * Unsigned statements that this node received from `from`. A correct sender sends every node the same, so a
    * difference between nodes suggests equivocation. Without signatures it is not proof.
    */
   | {

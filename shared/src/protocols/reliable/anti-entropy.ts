@@ -246,7 +246,7 @@ function isMessageLost(step: ReliableBroadcastStepContext, name: NodeId, sequenc
 }
 
 /**
- * Returns whether this node has heard from enough peers to declare a message lost. Every reachable peer must
+ * Returns whether this node has replies from enough peers to declare a message lost. Every reachable peer must
  * have sent its digest, and normally a majority of the voters must be reachable. In non-uniform mode, a
  * minority suffices once connectivity has not changed for a while.
  */

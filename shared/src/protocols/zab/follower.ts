@@ -239,7 +239,7 @@ export function onPing(step: ZabStepContext, role: FollowingRole, { round, commi
 }
 
 /**
- * Tells the leader how much of the history is on disk. If `write` is given, the ACK is sent after that disk
+ * Reports to the leader how much of the history is on disk. If `write` is given, the ACK is sent after that disk
  * write completes and covers its transactions.
  */
 function acknowledge(step: ZabStepContext, role: FollowingRole, write = 0): void {

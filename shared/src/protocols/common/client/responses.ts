@@ -86,7 +86,7 @@ function sendResponses(
 }
 
 /**
- * Tells the client on this node who the new leader is, so that it need not wait for a timeout. The
+ * Notifies the client on this node of the new leader, so that it need not wait for a timeout. The
  * notification is a response message with no results.
  */
 export function notifyLocalClientOfLeader(

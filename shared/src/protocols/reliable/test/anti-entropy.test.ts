@@ -72,7 +72,7 @@ describe('anti-entropy', () => {
     expect(dropped).toEqual(['c', { type: 'dropped', holdings: [{ origin: 'a', upTo: 2, ahead: [] }] }]);
   });
 
-  test('tells a peer exactly which of the messages that it lacks have been evicted', () => {
+  test('reports to a peer exactly which of the messages that it lacks have been evicted', () => {
     const a = createStartedServer({ storeMax: 4 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let sequence = 2; sequence <= 8; sequence++) {
@@ -197,7 +197,7 @@ describe('anti-entropy', () => {
     expect(describeSentMessages(a.deliver('b', dropped))).toContain('digest to c');
   });
 
-  test('tells other peers that it cannot supply the messages that it has declared lost, even after a restart', () => {
+  test('notifies other peers that it cannot supply the messages that it has declared lost, even after a restart', () => {
     const a = createStartedServer();
     a.deliver('b', dropped);
     a.flush();
