@@ -41,12 +41,10 @@ it('still delivers signals to a slow member while a third member floods it with 
   pauseReading(ben);
   while ((await readMetric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 1_000) {
     for (let i = 0; i < 10; i++)
-      eve?.socket.emit('relay', testNodeId('ben'), Buffer.alloc(signalingLimits.maxRelayPacketBytes));
-    await eve?.request('ping', {});
+      eve.socket.emit('relay', testNodeId('ben'), Buffer.alloc(signalingLimits.maxRelayPacketBytes));
+    await eve.request('ping', {});
   }
-  expect(await ann?.request('signal', { to: testNodeId('ben'), generation: 1, data: 1 })).toEqual({
-    ok: true,
-  });
+  expect(await ann.signal(testNodeId('ben'))).toEqual({ ok: true });
 });
 
 it('issues different TURN usernames for the same node id in different rooms', async () => {

@@ -122,7 +122,7 @@ describe('LAN addresses of a running server', () => {
     const onAddressChange = vi.fn();
     const server = await startServer({ host: '0.0.0.0', readNetwork: async () => network, onAddressChange });
     const onIceServers = vi.fn();
-    (await openRoom(server, 'ann')).tabs[0]?.socket.on('iceServers', onIceServers);
+    (await openRoom(server, 'ann')).tabs[0].socket.on('iceServers', onIceServers);
     network = networkAt('172.20.10.2');
     await retryUntilPasses(() =>
       expect(onIceServers).toHaveBeenCalledWith([{ urls: expect.stringContaining('stun:172.20.10.2:') }]),

@@ -40,9 +40,7 @@ test('replies to every fuzzed event without an internal error, and other rooms a
 }, async () => {
   const random = seedRandom(2, 'events');
   const server = await startServer({ limits: highLimits });
-  const { tabs } = await openRoom(server, 'ann', 'ben');
-  const [ann, ben] = tabs;
-  if (ann === undefined || ben === undefined) throw new Error('expected a room with two tabs');
+  const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
   const eve = await openTab(server, 'eve');
   const count = full ? 5_000 : 300;
   let refused = 0;
@@ -58,9 +56,7 @@ test('replies to every fuzzed event without an internal error, and other rooms a
   expect(refused).toBeGreaterThan(count / 4);
   await flushServerEvents(ben);
   expect(ben.signals).toEqual([]);
-  expect(await ann.request('signal', { to: ben.nodeId, generation: 1, data: 'still here' })).toEqual({
-    ok: true,
-  });
+  expect(await ann.signal(ben.nodeId, 'still here')).toEqual({ ok: true });
   await retryUntilPasses(() => expect(ben.signals).toHaveLength(1));
 });
 

@@ -1,7 +1,7 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
 import {
+  deriveNodeId,
   encodeMembershipChallenge,
-  deriveNodeId as nodeIdOfKey,
   signalingLimits,
   signalingVersion,
 } from '@quorate/shared/wire';
@@ -38,7 +38,7 @@ describe('rooms', () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const eve = await openTab(server, 'eve');
-    const answer = await eve.request('join', { code, name: 'eve', nodeId: eve.nodeId, watch: true });
+    const answer = await eve.join(code, { watch: true });
     expect(answer).toMatchObject({
       ok: true,
       members: [{ name: 'ann' }, { name: 'ben' }, { name: 'eve', watch: true }],
@@ -53,8 +53,8 @@ describe('rooms', () => {
   it('passes configured TURN credentials to members unchanged', async () => {
     const iceServers = [{ urls: ['turn:10.0.0.1'], username: '1999:ü', credential: ' a+/= ' }];
     const { tabs } = await openRoom(await startServer({ iceServers }), 'ann');
-    await tabs[0]?.request('leave', {});
-    expect(await tabs[0]?.request('open', { name: 'ann', nodeId: testNodeId('ann') })).toMatchObject({
+    await tabs[0].request('leave', {});
+    expect(await tabs[0].request('open', { name: 'ann', nodeId: testNodeId('ann') })).toMatchObject({
       iceServers,
     });
   });
@@ -65,7 +65,7 @@ describe('rooms', () => {
     const keys = generateKeyPairSync('ed25519');
     const x = keys.publicKey.export({ format: 'jwk' }).x ?? '';
     const publicKey = Buffer.from(x, 'base64url').toString('hex');
-    const nodeId = nodeIdOfKey(Buffer.from(x, 'base64url'));
+    const nodeId = deriveNodeId(Buffer.from(x, 'base64url'));
     const proofOf = ({ socket }: TestTab) => ({
       publicKey,
       signature: sign(null, encodeMembershipChallenge(socket.id ?? ''), keys.privateKey).toString('hex'),
@@ -90,13 +90,12 @@ describe('rooms', () => {
   });
 
   it('reports whether a member left or was disconnected', async () => {
-    const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
-    const [ann, ben, eve] = tabs;
-    expect(await ben?.request('leave', {})).toEqual({ ok: true });
-    await retryUntilPasses(() => expect(ann?.left).toEqual([{ nodeId: ben?.nodeId, reason: 'left' }]));
-    eve?.socket.disconnect();
+    const [ann, ben, eve] = (await openRoom(await startServer(), 'ann', 'ben', 'eve')).tabs;
+    expect(await ben.request('leave', {})).toEqual({ ok: true });
+    await retryUntilPasses(() => expect(ann.left).toEqual([{ nodeId: ben.nodeId, reason: 'left' }]));
+    eve.socket.disconnect();
     await retryUntilPasses(() =>
-      expect(ann?.left.at(-1)).toEqual({ nodeId: eve?.nodeId, reason: 'disconnected' }),
+      expect(ann.left.at(-1)).toEqual({ nodeId: eve.nodeId, reason: 'disconnected' }),
     );
   });
 
@@ -105,31 +104,29 @@ describe('rooms', () => {
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
     const replaced = vi.fn();
-    ann?.socket.on('replaced', replaced);
+    ann.socket.on('replaced', replaced);
     const again = await openTab(server, 'ann');
-    const answer = await again.request('join', { code, name: 'ann', nodeId: again.nodeId });
+    const answer = await again.join(code);
     expect(answer).toMatchObject({ members: [{ name: 'ann' }, { name: 'ben' }] });
-    await retryUntilPasses(() => expect(ann?.socket.connected).toBe(false));
+    await retryUntilPasses(() => expect(ann.socket.connected).toBe(false));
     expect(replaced).toHaveBeenCalledOnce();
-    await ben?.request('signal', { to: again.nodeId, generation: 1, data: 'hello' });
+    await ben.signal(again.nodeId, 'hello');
     await retryUntilPasses(() => expect(again.signals).toHaveLength(1));
-    expect(ben?.left).toEqual([]);
+    expect(ben.left).toEqual([]);
   });
 
   it('keeps an empty room for the grace period and then deletes it', async () => {
     const server = await startServer({ limits: { emptyRoomGraceMs: 50 } });
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;
-    await ann?.request('leave', {});
-    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
-    await ann?.request('leave', {});
+    await ann.request('leave', {});
+    expect(await ann.join(code)).toMatchObject({ ok: true });
+    await ann.request('leave', {});
     await retryUntilPasses(async () => {
       const metrics = await (await fetch(`${server.url}/metrics`)).text();
       expect(metrics).toContain('quorate_rooms 0\n');
     });
-    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toEqual(
-      refusal('unknown-room'),
-    );
+    expect(await ann.join(code)).toEqual(refusal('unknown-room'));
   });
 
   it('rejects an unknown room code unless a returning member recreates the room', async () => {
@@ -137,61 +134,53 @@ describe('rooms', () => {
     const ann = await openTab(server, 'ann');
     const ben = await openTab(server, 'ben');
     const code = 'maple-otter-42';
-    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toEqual(
-      refusal('unknown-room'),
-    );
-    const known = await ann.request('join', { code, name: 'ann', nodeId: ann.nodeId, known: true });
+    expect(await ben.join(code)).toEqual(refusal('unknown-room'));
+    const known = await ann.join(code, { known: true });
     expect(known).toMatchObject({ ok: true, code, members: [{ name: 'ann' }] });
-    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
+    expect(await ben.join(code)).toMatchObject({ ok: true });
   });
 
   it('allows a connection to be in only one room', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;
-    expect(await ann?.request('open', { name: 'ann', nodeId: ann.nodeId })).toEqual(
+    expect(await ann.request('open', { name: 'ann', nodeId: ann.nodeId })).toEqual(
       refusal('already-in-room'),
     );
-    expect(await ann?.request('join', { code, name: 'ann', nodeId: testNodeId('other') })).toEqual(
+    expect(await ann.request('join', { code, name: 'ann', nodeId: testNodeId('other') })).toEqual(
       refusal('already-in-room'),
     );
-    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
+    expect(await ann.join(code)).toMatchObject({ ok: true });
   });
 });
 
 describe('signals', () => {
   it("forwards a signal only to its recipient, with the sender's id filled in by the server", async () => {
-    const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
-    const [ann, ben, eve] = tabs;
+    const [ann, ben, eve] = (await openRoom(await startServer(), 'ann', 'ben', 'eve')).tabs;
     const data = { type: 'offer', sdp: 'v=0', nested: [1, null, true] };
-    const forged = { to: ben?.nodeId, from: eve?.nodeId, generation: 7, data };
-    expect(await ann?.request('signal', forged)).toEqual({ ok: true });
-    await retryUntilPasses(() => expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 7, data }]));
-    if (eve) await flushServerEvents(eve);
-    expect(eve?.signals).toEqual([]);
+    const forged = { to: ben.nodeId, from: eve.nodeId, generation: 7, data };
+    expect(await ann.request('signal', forged)).toEqual({ ok: true });
+    await retryUntilPasses(() => expect(ben.signals).toEqual([{ from: ann.nodeId, generation: 7, data }]));
+    await flushServerEvents(eve);
+    expect(eve.signals).toEqual([]);
   });
 
   it('rejects a signal to a member of another room and delivers nothing', async () => {
     const server = await startServer();
-    const { tabs: here } = await openRoom(server, 'ann', 'ben');
-    const { tabs: there } = await openRoom(server, 'eve');
-    const [ann, ben] = here;
-    const [eve] = there;
-    const answer = await ann?.request('signal', { to: eve?.nodeId, generation: 1, data: {} });
+    const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
+    const [eve] = (await openRoom(server, 'eve')).tabs;
+    const answer = await ann.signal(eve.nodeId);
     expect(answer).toEqual(refusal('unknown-member'));
-    if (eve) await flushServerEvents(eve);
-    if (ben) await flushServerEvents(ben);
-    expect([eve?.signals, ben?.signals]).toEqual([[], []]);
+    await flushServerEvents(eve);
+    await flushServerEvents(ben);
+    expect([eve.signals, ben.signals]).toEqual([[], []]);
   });
 
   it('handles a signal sent immediately after a join, without waiting for the join reply', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann');
     const ben = await openTab(server, 'ben');
-    const answers = await Promise.all([
-      ben.request('join', { code, name: 'ben', nodeId: ben.nodeId }),
-      ben.request('signal', { to: tabs[0]?.nodeId, generation: 1, data: 'at once' }),
-    ]);
+    const answers = await Promise.all([ben.join(code), ben.signal(tabs[0].nodeId, 'at once')]);
     expect(answers).toEqual([expect.objectContaining({ ok: true }), { ok: true }]);
   });
 
@@ -199,7 +188,7 @@ describe('signals', () => {
     const server = await startServer();
     const { tabs } = await openRoom(server, 'ann');
     const stranger = await openTab(server, 'stranger');
-    const answer = await stranger.request('signal', { to: tabs[0]?.nodeId, generation: 1, data: {} });
+    const answer = await stranger.signal(tabs[0].nodeId);
     expect(answer).toEqual(refusal('not-in-room'));
   });
 });
@@ -234,38 +223,31 @@ describe('invalid requests', () => {
     'rejects %s with a clear error, without affecting other members',
     async (_what, event, payload, code, hint) => {
       const server = await startServer();
-      const { tabs } = await openRoom(server, 'ann', 'ben');
-      const [ann, ben] = tabs;
-      expect(await ann?.request(event, payload)).toEqual({
+      const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
+      expect(await ann.request(event, payload)).toEqual({
         ok: false,
         error: { code, message: expect.stringContaining(hint) },
       });
-      expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 'fine' })).toEqual({
-        ok: true,
-      });
+      expect(await ann.signal(ben.nodeId, 'fine')).toEqual({ ok: true });
       await retryUntilPasses(() =>
-        expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 1, data: 'fine' }]),
+        expect(ben.signals).toEqual([{ from: ann.nodeId, generation: 1, data: 'fine' }]),
       );
-      expect([ben?.refused, ben?.left]).toEqual([[], []]);
+      expect([ben.refused, ben.left]).toEqual([[], []]);
     },
   );
 
   it('emits a "refused" event if the request has no acknowledgement callback', async () => {
-    const { tabs } = await openRoom(await startServer(), 'ann');
-    const [ann] = tabs;
-    ann?.socket.emit('signal', { to: testNodeId('nobody'), generation: 1, data: {} }, undefined as never);
-    await retryUntilPasses(() => expect(ann?.refused).toMatchObject([{ code: 'unknown-member' }]));
+    const [ann] = (await openRoom(await startServer(), 'ann')).tabs;
+    ann.socket.emit('signal', { to: testNodeId('nobody'), generation: 1, data: {} }, undefined as never);
+    await retryUntilPasses(() => expect(ann.refused).toMatchObject([{ code: 'unknown-member' }]));
   });
 
   it('closes only the sender’s connection when a packet exceeds the size limit', async () => {
-    const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
-    const [ann, ben, eve] = tabs;
-    const oversized = { to: ben?.nodeId, generation: 1, data: 'x'.repeat(signalingLimits.maxPacketBytes) };
-    await expect(ann?.request('signal', oversized)).rejects.toThrow('disconnected');
-    await retryUntilPasses(() =>
-      expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]),
-    );
-    expect(await ben?.request('signal', { to: eve?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+    const [ann, ben, eve] = (await openRoom(await startServer(), 'ann', 'ben', 'eve')).tabs;
+    const oversized = { to: ben.nodeId, generation: 1, data: 'x'.repeat(signalingLimits.maxPacketBytes) };
+    await expect(ann.request('signal', oversized)).rejects.toThrow('disconnected');
+    await retryUntilPasses(() => expect(ben.left).toEqual([{ nodeId: ann.nodeId, reason: 'disconnected' }]));
+    expect(await ben.signal(eve.nodeId)).toEqual({ ok: true });
   });
 
   it('rejects a handshake with a different protocol version', async () => {
@@ -292,11 +274,11 @@ describe('limits', () => {
       others.map(({ request, nodeId }) => request('join', { code, name: nodeId, nodeId })),
     );
     expect(answers.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
-    await retryUntilPasses(() => expect(ann?.joined).toHaveLength(99));
+    await retryUntilPasses(() => expect(ann.joined).toHaveLength(99));
     // One session description and ten ICE candidates per peer.
     const signals = others.flatMap(({ nodeId }) => Array.from({ length: 11 }, () => nodeId));
     const passed = await Promise.all(
-      signals.map((to) => ann?.request('signal', { to, generation: 1, data: 'a candidate' })),
+      signals.map((to) => ann.request('signal', { to, generation: 1, data: 'a candidate' })),
     );
     expect(passed.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
     await retryUntilPasses(() =>
@@ -308,12 +290,10 @@ describe('limits', () => {
     const server = await startServer({ limits: { maxMembers: 2 } });
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const eve = await openTab(server, 'eve');
-    expect(await eve.request('join', { code, name: 'eve', nodeId: eve.nodeId })).toEqual(
-      refusal('room-full'),
-    );
+    expect(await eve.join(code)).toEqual(refusal('room-full'));
     const ben = await openTab(server, 'ben');
-    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
-    expect(tabs[0]?.refused).toEqual([]);
+    expect(await ben.join(code)).toMatchObject({ ok: true });
+    expect(tabs[0].refused).toEqual([]);
   });
 
   it('rejects new rooms at the room limit', async () => {
@@ -335,9 +315,8 @@ describe('limits', () => {
 
   it('rate-limits and then disconnects a flooding client while serving other clients', async () => {
     const server = await startServer({ limits: { maxMessagePoints: 20, messageWindowMs: 60_000 } });
-    const { tabs } = await openRoom(server, 'ann', 'ben');
-    const [ann, ben] = tabs;
-    const sendSignal = () => ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 });
+    const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
+    const sendSignal = () => ann.signal(ben.nodeId);
     const answers = await Promise.all(Array.from({ length: 20 }, sendSignal));
     expect(answers.filter((answer) => (answer as { ok: boolean }).ok)).toHaveLength(19);
     expect(answers.at(-1)).toMatchObject({
@@ -348,16 +327,16 @@ describe('limits', () => {
         message: expect.stringContaining('Try again'),
       },
     });
-    expect(await ben?.request('signal', { to: ann?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+    expect(await ben.signal(ann.nodeId)).toEqual({ ok: true });
     await Promise.allSettled(Array.from({ length: 100 }, sendSignal));
-    await retryUntilPasses(() => expect(ann?.socket.connected).toBe(false));
-    expect(ben?.socket.connected).toBe(true);
+    await retryUntilPasses(() => expect(ann.socket.connected).toBe(false));
+    expect(ben.socket.connected).toBe(true);
   });
 
   it('evicts an empty room to create a new one at the room limit', async () => {
     const server = await startServer({ limits: { maxRooms: 1 } });
     const { tabs } = await openRoom(server, 'ann');
-    await tabs[0]?.request('leave', {});
+    await tabs[0].request('leave', {});
     await openRoom(server, 'ben');
     expect(await readMetric(server, 'quorate_rooms')).toBe(1);
   });

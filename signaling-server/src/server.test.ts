@@ -37,12 +37,11 @@ it('fails /readyz after drain() but still lets clients join rooms', async () => 
 
 it('reports rooms, members, signals and refusals in the Prometheus text format', async () => {
   const server = await startServer();
-  const { tabs } = await openRoom(server, 'ann', 'ben');
-  const [ann, ben] = tabs;
-  await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: {} });
-  await ann?.request('signal', { to: testNodeId('nobody'), generation: 1, data: {} });
-  await ann?.request('leave', 'nonsense');
-  await ann?.request('nonsense');
+  const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
+  await ann.signal(ben.nodeId);
+  await ann.signal(testNodeId('nobody'));
+  await ann.request('leave', 'nonsense');
+  await ann.request('nonsense');
   await expect(
     waitForConnection(createSocket(server.url, undefined, 'https://evil.example')),
   ).rejects.toThrow();
@@ -144,13 +143,13 @@ it('logs refusals without session descriptions, names, addresses or room codes',
   const server = await startServer({ logger });
   const { code, tabs } = await openRoom(server, 'annabelle', 'ben');
   const [ann, ben] = tabs;
-  await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: { sdp: 'v=0 secret-sdp' } });
-  await ann?.request('signal', {
+  await ann.signal(ben.nodeId, { sdp: 'v=0 secret-sdp' });
+  await ann.request('signal', {
     to: 'v=0 secret-sdp',
     generation: 'v=0 secret-sdp',
     data: { sdp: 'v=0 secret-sdp' },
   });
-  await ann?.request('signal', { to: testNodeId('nobody'), generation: 1, data: { sdp: 'v=0 secret-sdp' } });
+  await ann.signal(testNodeId('nobody'), { sdp: 'v=0 secret-sdp' });
   const refused = lines
     .map((line): unknown => JSON.parse(line))
     .filter((line) => (line as { msg: string }).msg === 'refused');

@@ -17,7 +17,6 @@ export type {
   LinkState,
   Mesh,
   MeshListener,
-  PacketTamperingKind,
   Scheduler,
   SendOutcome,
   SignalingTransport,

@@ -7,22 +7,13 @@ export {
   decodeDocumentVersion,
   InvalidDocumentVersionError,
   type RoomDocumentVersion,
-  type SignatureVerifier,
   SignedDocumentSchema,
   type Signer,
   signFirstDocumentVersion,
   verifyDocumentSignatures,
 } from './document/signed.js';
-export {
-  type ByzantineRecords,
-  ByzantineRecordsSchema,
-  emptyByzantineRecords,
-} from './remote-commands/byzantine-records.js';
-export {
-  emptyStoredAnswers,
-  type StoredPollAnswers,
-  StoredPollAnswersSchema,
-} from './remote-commands/stored-answers.js';
+export { ByzantineRecordsSchema, emptyByzantineRecords } from './remote-commands/byzantine-records.js';
+export { emptyStoredAnswers, StoredPollAnswersSchema } from './remote-commands/stored-answers.js';
 export { Room } from './room.js';
 export type { PageEnvironment, PersistedRoomState } from './room-options.js';
 export { RoomSignals } from './room-signals.js';

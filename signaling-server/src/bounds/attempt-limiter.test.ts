@@ -1,17 +1,9 @@
 import type { IncomingMessage } from 'node:http';
 import { describe, expect, it } from 'vitest';
 import { createRequestSourceResolver } from '../proxy.js';
-import {
-  openRoom,
-  openTab,
-  readMetric,
-  retryUntilPasses,
-  startServer,
-  type TestTab,
-} from '../testing/tabs.js';
+import { openRoom, openTab, readMetric, retryUntilPasses, startServer } from '../testing/tabs.js';
 
 const refusal = (code: string) => ({ error: { code } });
-const join = ({ request, nodeId }: TestTab, code: string) => request('join', { code, name: 'guest', nodeId });
 const delayed = 'quorate_attempts_delayed_total';
 const forwardedFor = (address: string) => ({ extraHeaders: { 'x-forwarded-for': address } });
 
@@ -21,30 +13,30 @@ describe('guessing room codes', () => {
     const { code } = await openRoom(server, 'ann');
     const eve = await openTab(server, 'eve');
     for (const number of [11, 12, 13])
-      expect(await join(eve, `wrong-guess-${number}`)).toMatchObject(refusal('unknown-room'));
+      expect(await eve.join(`wrong-guess-${number}`)).toMatchObject(refusal('unknown-room'));
     for (const guess of ['wrong-guess-14', code])
-      expect(await join(eve, guess)).toMatchObject(refusal('rate-limited'));
-    expect(await join(await openTab(server, 'ben'), code)).toMatchObject({ ok: true });
+      expect(await eve.join(guess)).toMatchObject(refusal('rate-limited'));
+    expect(await (await openTab(server, 'ben')).join(code)).toMatchObject({ ok: true });
     expect(await readMetric(server, delayed)).toBe(0);
   });
 
   it('delays but does not refuse an IP address that guesses codes over many connections', async () => {
     const server = await startServer({ limits: { maxAttemptsPerAddress: 2, attemptDelayMs: 20 } });
     const { code } = await openRoom(server, 'ann');
-    for (const number of [11, 12, 13]) await join(await openTab(server, 'eve'), `wrong-guess-${number}`);
+    for (const number of [11, 12, 13]) await (await openTab(server, 'eve')).join(`wrong-guess-${number}`);
     expect(await readMetric(server, delayed)).toBe(2);
-    expect(await join(await openTab(server, 'ben'), code)).toMatchObject({ ok: true });
+    expect(await (await openTab(server, 'ben')).join(code)).toMatchObject({ ok: true });
     await openRoom(server, 'teacher');
     expect(await readMetric(server, delayed)).toBe(4);
     // A returning member is not delayed.
-    expect(await join(await openTab(server, 'ann'), code)).toMatchObject({ ok: true });
+    expect(await (await openTab(server, 'ann')).join(code)).toMatchObject({ ok: true });
     expect(await readMetric(server, delayed)).toBe(4);
   });
 
   it('disconnects a client that queues many messages while its join attempt is being delayed', async () => {
     const server = await startServer({ limits: { maxAttemptsPerAddress: 1, attemptDelayMs: 3_600_000 } });
     const eve = await openTab(server, 'eve');
-    await Promise.allSettled(Array.from({ length: 100 }, () => join(eve, 'wrong-guess-11')));
+    await Promise.allSettled(Array.from({ length: 100 }, () => eve.join('wrong-guess-11')));
     await retryUntilPasses(() => expect(eve.socket.connected).toBe(false));
   });
 });
@@ -65,7 +57,7 @@ describe('behind a proxy', () => {
       limits: { maxAttemptsPerAddress: 1, attemptDelayMs: 1 },
     });
     for (const address of ['203.0.113.1', '203.0.113.2'])
-      await join(await openTab(server, 'eve', forwardedFor(address)), 'wrong-guess-11');
+      await (await openTab(server, 'eve', forwardedFor(address))).join('wrong-guess-11');
     expect(await readMetric(server, delayed)).toBe(count);
   });
 

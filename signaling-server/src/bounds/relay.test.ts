@@ -21,12 +21,12 @@ describe('packet relay', () => {
     const server = await startServer({ limits: { maxMessagePoints: 20 } });
     const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
     const packets = [largest, ...Array.from({ length: 200 }, (_, i) => Buffer.from([i]))];
-    for (const packet of packets) ann?.socket.emit('relay', testNodeId('ben'), packet);
-    expect(await ann?.request('ping', {})).toEqual({ ok: true });
-    await retryUntilPasses(() => expect(ben?.packets).toHaveLength(packets.length));
-    expect(ben?.packets).toEqual(packets.map((packet) => ({ from: ann?.nodeId, packet })));
-    if (eve) await flushServerEvents(eve);
-    expect(eve?.packets).toEqual([]);
+    for (const packet of packets) ann.socket.emit('relay', testNodeId('ben'), packet);
+    expect(await ann.request('ping', {})).toEqual({ ok: true });
+    await retryUntilPasses(() => expect(ben.packets).toHaveLength(packets.length));
+    expect(ben.packets).toEqual(packets.map((packet) => ({ from: ann.nodeId, packet })));
+    await flushServerEvents(eve);
+    expect(eve.packets).toEqual([]);
     expect(await readMetric(server, 'quorate_relay_packets_total')).toBe(201);
     expect(await readMetric(server, 'quorate_relay_bytes_total')).toBe(largest.length + 200);
   });
@@ -37,9 +37,9 @@ describe('packet relay', () => {
     const [eve] = (await openRoom(server, 'eve')).tabs;
     const stranger = await openTab(server, 'stranger');
     for (const tab of [stranger, eve, ann]) {
-      tab?.socket.emit('relay', testNodeId('ann'), largest);
-      await tab?.request('ping', {});
-      expect([tab?.refused, tab?.packets]).toEqual([[], []]);
+      tab.socket.emit('relay', testNodeId('ann'), largest);
+      await tab.request('ping', {});
+      expect([tab.refused, tab.packets]).toEqual([[], []]);
     }
     expect(await readMetric(server, 'quorate_relay_dropped_total{reason="no-member"}')).toBe(3);
   });
@@ -48,13 +48,11 @@ describe('packet relay', () => {
     const server = await startServer({ relay: false });
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
-    ann?.socket.emit('relay', testNodeId('ben'), largest);
-    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({
-      relay: false,
-    });
+    ann.socket.emit('relay', testNodeId('ben'), largest);
+    expect(await ann.join(code)).toMatchObject({ relay: false });
     expect(await (await fetch(`${server.url}/config.json`)).json()).toMatchObject({ relay: false });
-    if (ben) await flushServerEvents(ben);
-    expect(ben?.packets).toEqual([]);
+    await flushServerEvents(ben);
+    expect(ben.packets).toEqual([]);
   });
 
   it('rejects malformed relay packets with a `bad-message` error', async () => {
@@ -67,18 +65,16 @@ describe('packet relay', () => {
       [to],
       [to, largest, 1],
     ])
-      expect(await ann?.request('relay', ...args)).toMatchObject({ error: { code: 'bad-message' } });
-    if (ben) await flushServerEvents(ben);
-    expect(ben?.packets).toEqual([]);
+      expect(await ann.request('relay', ...args)).toMatchObject({ error: { code: 'bad-message' } });
+    await flushServerEvents(ben);
+    expect(ben.packets).toEqual([]);
   });
 
   it('disconnects only the sender of a packet flood', async () => {
     const server = await startServer({ limits: { maxRelayRatePerTab: 40_000 } });
     const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
-    for (let i = 0; i < 100; i++) ann?.socket.emit('relay', testNodeId('ben'), largest);
-    await retryUntilPasses(() =>
-      expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]),
-    );
+    for (let i = 0; i < 100; i++) ann.socket.emit('relay', testNodeId('ben'), largest);
+    await retryUntilPasses(() => expect(ben.left).toEqual([{ nodeId: ann.nodeId, reason: 'disconnected' }]));
     expect(await readMetric(server, 'quorate_relay_dropped_total{reason="over-rate"}')).toBeGreaterThan(0);
     expect(await readMetric(server, 'quorate_refusals_total{reason="flood"}')).toBe(1);
   });
@@ -94,15 +90,15 @@ describe('a member that stops reading', () => {
     const resume = pauseReading(ben);
     // The kernel's socket buffers fill up first.
     while ((await readMetric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 100) {
-      for (let i = 0; i < 50; i++) ann?.socket.emit('relay', testNodeId('ben'), largest);
-      await ann?.request('ping', {});
+      for (let i = 0; i < 50; i++) ann.socket.emit('relay', testNodeId('ben'), largest);
+      await ann.request('ping', {});
     }
     expect(await readMetric(server, 'quorate_queued_bytes')).toBeLessThan(200_000 + 2 * largest.length);
-    ann?.socket.emit('relay', testNodeId('eve'), largest);
-    await retryUntilPasses(() => expect(eve?.packets).toHaveLength(1));
+    ann.socket.emit('relay', testNodeId('eve'), largest);
+    await retryUntilPasses(() => expect(eve.packets).toHaveLength(1));
     resume();
     await retryUntilPasses(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
-    expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+    expect(await ann.signal(ben.nodeId)).toEqual({ ok: true });
   });
 
   it('is disconnected if it keeps sending requests', async () => {
@@ -111,10 +107,10 @@ describe('a member that stops reading', () => {
     });
     const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
     pauseReading(ben);
-    while (ann?.left.length === 0) {
+    while (ann.left.length === 0) {
       for (let i = 0; i < 50; i++) {
         ann.socket.emit('relay', testNodeId('ben'), largest);
-        ben?.socket.emit('ping', {}, () => undefined);
+        ben.socket.emit('ping', {}, () => undefined);
       }
       await ann.request('ping', {});
     }

@@ -74,7 +74,6 @@ it('renews TURN credentials only for current room members', async () => {
   const server = await startServer({ turn, limits: { turnCredentialsTtlMs: 30 } });
   const stranger = await openTab(server, 'eve');
   const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
-  if (!ann || !ben) throw new Error('expected two members');
   await ben.request('leave', {});
   const [ofAnn, ofBen, ofStranger] = [renewalsOf(ann), renewalsOf(ben), renewalsOf(stranger)];
   await retryUntilPasses(() => expect(ofAnn.length).toBeGreaterThan(3));

@@ -10,7 +10,6 @@ import {
 } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { onTestFinished, vi } from 'vitest';
-import type { ServerLimits } from '../limits.js';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from '../server.js';
 
 type SocketOptions = Parameters<typeof io>[1];
@@ -27,11 +26,12 @@ export type TestTab = {
   readonly refused: Refusal[];
   /** Sends an arbitrary event without validation and resolves to the server's acknowledgement. */
   readonly request: (event: string, ...payload: unknown[]) => Promise<unknown>;
+  /** Requests to join a room under this tab's name and node id, with any other `fields`. */
+  readonly join: (code: string, fields?: object) => Promise<unknown>;
+  readonly signal: (to: string, data?: unknown) => Promise<unknown>;
 };
 
-export async function startServer(
-  options: SignalingServerOptions & { readonly limits?: Partial<ServerLimits> } = {},
-): Promise<SignalingServer> {
+export async function startServer(options: SignalingServerOptions = {}): Promise<SignalingServer> {
   const server = await createSignalingServer({ port: 0, host: '127.0.0.1', ...options });
   onTestFinished(() => server.close());
   return server;
@@ -86,6 +86,8 @@ export async function openTab(
     // The cast lets tests send messages that the event types forbid.
     request: (event, ...payload) =>
       (socket as Socket).timeout(5000).emitWithAck(event, ...payload) as Promise<unknown>,
+    join: (code, fields) => tab.request('join', { code, name, nodeId: tab.nodeId, ...fields }),
+    signal: (to, data = {}) => tab.request('signal', { to, generation: 1, data }),
   };
   socket.on('signal', (event) => tab.signals.push(event));
   socket.on('relay', (from, packet) => tab.packets.push({ from, packet }));
@@ -97,22 +99,26 @@ export async function openTab(
 }
 
 /** Opens a room as `first` and joins it with one tab for each of `others`. */
-export async function openRoom(
+export async function openRoom<Names extends readonly string[]>(
   server: Pick<SignalingServer, 'url'>,
   first: string,
-  ...others: string[]
-): Promise<{ readonly code: string; readonly tabs: readonly TestTab[] }> {
+  ...others: Names
+): Promise<{
+  readonly code: string;
+  readonly tabs: readonly [TestTab, ...{ [Index in keyof Names]: TestTab }];
+}> {
   const opener = await openTab(server, first);
   const answer = await opener.socket.emitWithAck('open', { name: first, nodeId: opener.nodeId });
   if (!answer.ok) throw new Error(answer.error.message);
-  const tabs = [opener];
+  const tabs: TestTab[] = [];
   for (const name of others) {
     const tab = await openTab(server, name);
     const joined = await tab.socket.emitWithAck('join', { code: answer.code, name, nodeId: tab.nodeId });
     if (!joined.ok) throw new Error(joined.error.message);
     tabs.push(tab);
   }
-  return { code: answer.code, tabs };
+  // The loop has added one tab for each name.
+  return { code: answer.code, tabs: [opener, ...(tabs as { [Index in keyof Names]: TestTab })] };
 }
 
 /** Opens a room on the server at `url` and returns the ICE servers in the reply. */
@@ -128,8 +134,8 @@ export async function flushServerEvents(tab: TestTab): Promise<void> {
 }
 
 /** Stops a tab from reading its WebSocket. Returns a function that resumes reading. */
-export function pauseReading(tab: TestTab | undefined): () => void {
-  const ws: { pause(): void; resume(): void } = Reflect.get(tab?.socket.io.engine.transport ?? {}, 'ws');
+export function pauseReading(tab: TestTab): () => void {
+  const ws: { pause(): void; resume(): void } = Reflect.get(tab.socket.io.engine.transport, 'ws');
   ws.pause();
   return () => ws.resume();
 }

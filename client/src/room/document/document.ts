@@ -10,8 +10,6 @@ import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
 
-/** The slowest speed at which a cluster can run: one simulated millisecond per real second. */
-export const minRunSpeed = minClusterSpeed;
 /**
  * Maximum number of nodes that can ever have been servers in one run, including former voters and nodes that
  * are about to become voters.
@@ -23,7 +21,7 @@ const maxServers = 64;
  */
 export const maxRunsInDocument = 16;
 
-export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minRunSpeed), v.maxValue(1));
+export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minClusterSpeed), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
 export const BreakpointIdSchema = v.pipe(v.string(), v.maxLength(64));
 export const BreakpointEntrySchema = v.object({
