@@ -15,7 +15,7 @@ import {
   type UnclaimedIdentity,
 } from '../../node/index.js';
 import { createNodeIdOwnershipProver } from '../../room/browser/signatures.js';
-import { checkDisplayName, getHostFingerprint, Quorate, Room } from '../../room/index.js';
+import { checkDisplayName, getHostFingerprint, Quorate, type Room } from '../../room/index.js';
 import { RoomSignals } from '../../room/room-signals.js';
 import { joiningText } from '../../screens/home/text.js';
 import type { RoomConnection, RoomError, StoredIdentity } from '../../stores/connection.js';

@@ -3,7 +3,7 @@ import { QuorateError } from '../../api/error.js';
 import {
   createBrowserMeshDependencies,
   createWebRtcMeshWithRelayFallback,
-  SignalingClient,
+  type SignalingClient,
 } from '../../net/index.js';
 import {
   type IdentityClaim,

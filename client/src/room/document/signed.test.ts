@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
-import * as fc from 'fast-check';
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   createSigner,
