@@ -2,7 +2,7 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { protocols } from '@quorate/shared/registry';
 import { measureSingleCommandCost } from '@quorate/shared/simulator';
 import { describe, expect, test } from 'vitest';
-import { lookUpCost } from '../model/commands/costs.js';
+import { lookUpCost } from '../features/costs/command-cost.js';
 import { getProtocolView } from './registry.js';
 
 /** Relative tolerance for message sizes, which grow as a cluster's counters gain digits. */

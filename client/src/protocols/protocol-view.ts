@@ -3,7 +3,6 @@ import type { NodeId, Observation } from '@quorate/shared/core';
 import type { HoldableEvent } from '@quorate/shared/runtime';
 import type { FunctionComponent } from 'preact';
 import type { ClusterStatus, NodeInfo } from '../api/types.js';
-import type { CostTable } from '../model/commands/costs.js';
 import type { DiagramStyle, OverlayLink } from '../model/layout/diagram-style.js';
 import type { Member } from '../model/membership/member.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
@@ -151,3 +150,10 @@ export type DisplayedRun = NarratedRun & {
 
 export type PanelProps = { readonly run: DisplayedRun };
 export type OwnStateProps = PanelProps & { readonly node: NodeId; readonly observation: Observation };
+
+type CostFigures = readonly [messages: number, bytes: number, writes: number, delays: number];
+
+/** The simulator's cost of one command by the number of voters, as listed in docs/costs.md. */
+export type CostTable = {
+  readonly [voters: number]: { readonly atLeader: CostFigures; readonly viaFollower: CostFigures };
+};

@@ -2,7 +2,6 @@ import type { ActiveFault, ByzantineStrategy, ClusterStatus, GroupInfo } from '.
 import { epochColourIndex } from '../model/layout/diagram-style.js';
 import { getNodeAppearance, isNodeIsolated } from '../model/layout/node-appearance.js';
 import type { Member, MembershipRole } from '../model/membership/member.js';
-import { isTabRunning } from '../model/membership/tabs.js';
 import { newNodeView } from '../model/view-state/reduce.js';
 import {
   emptyViewState,
@@ -70,8 +69,7 @@ export function getGroupMembers(
 ): readonly ClusterMember[] {
   const { run, voters, faults, protocol } = group;
   const nodes = Object.entries(group.nodes).map(([id, { observation }]): [string, NodeView] => {
-    const tab = stores.roster.tab(id);
-    const nodeState = tab !== undefined && isTabRunning(tab) ? 'running' : 'crashed';
+    const nodeState = stores.roster.isRunning(id) ? 'running' : 'crashed';
     return [id, { ...newNodeView(id, 0), nodeState, observation }];
   });
   const known = {

@@ -1,7 +1,6 @@
 import { byzantineQuorumSize, majority } from '@quorate/shared/core';
 import { findVoterSetWithoutMajority } from '../api/majorities.js';
 import { toleratesByzantine } from '../cluster/cluster.js';
-import { isTabRunning } from '../model/membership/tabs.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
 import type { Stores } from '../stores/index.js';
 
@@ -12,7 +11,6 @@ import type { Stores } from '../stores/index.js';
  */
 export function getQuorumConfig({ cluster, roster }: Stores<'cluster' | 'roster'>): QuorumConfig {
   const status = cluster.status.value;
-  const there = new Set(roster.tabs.filter(isTabRunning).map(({ id }) => id));
-  const voters = findVoterSetWithoutMajority(status, (id) => there.has(id)) ?? status.voters;
+  const voters = findVoterSetWithoutMajority(status, (id) => roster.isRunning(id)) ?? status.voters;
   return { voters, needed: (toleratesByzantine(cluster) ? byzantineQuorumSize : majority)(voters.length) };
 }

@@ -10,7 +10,7 @@ import { type Feature, Slot } from './feature.js';
 import { TopBar } from './frame/TopBar.js';
 import { RoomCodeDialog } from './lobby/invite/InvitePanel.js';
 import { Lobby } from './lobby/Lobby.js';
-import { RejectedUpdatesList } from './notices/RejectedUpdatesList.js';
+import { RejectedUpdatesList } from './notices/RejectedUpdates.js';
 import { RoomNotices } from './notices/RoomNotices.js';
 import { MyNodeScreen } from './phone/MyNodeScreen.js';
 import { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';

@@ -1,16 +1,10 @@
 import { appendKoreanParticle } from '../ui/text/josa.js';
 import { summarizeNames } from '../ui/text/names.ko.js';
-import { formatEntryRange } from '../ui/text/ranges.ko.js';
 import type { byzantineStateText, membershipStatusText, offlineText } from './text.js';
 
 export const offline: typeof offlineText.value = {
   translated: '브라우저 번역 때문에 화면이 갱신되지 않습니다. 번역을 끄고 이 탭을 새로고침하세요.',
   state: '오프라인',
-  voters: (who) =>
-    `${appendKoreanParticle(summarizeNames(who), '은/는')} 오프라인인데, 같은 이름의 탭이 투표권 없이 들어와 있습니다. 같은 사람이라면 브라우저가 이전 노드를 저장하지 않은 것입니다.`,
-  restoreVoter: '투표권 돌려주기',
-  unsafeRecovery: '접속 중인 노드로 강제 복구(위험)',
-  stopFirst: '실행을 종료하고 다시 시작하면 모두 투표할 수 있습니다.',
   youVoted:
     '이름이 같은 투표 노드가 오프라인입니다. 본인이라면 이 브라우저가 노드를 저장하지 않은 것입니다(시크릿 창 등). 호스트가 투표권을 돌려줄 수 있습니다.',
   host: (name) =>
@@ -18,11 +12,6 @@ export const offline: typeof offlineText.value = {
   youHosted:
     '이름이 같은 호스트가 오프라인입니다. 본인이라면 이 브라우저가 호스트 키를 저장하지 않은 것입니다(시크릿 창 등).',
   coHosts: (who) => `${appendKoreanParticle(summarizeNames(who), '이/가')} 호스트를 대신할 수 있습니다.`,
-  recovered: (name, last, committed) =>
-    `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` +
-    (committed < last
-      ? `. ${appendKoreanParticle(formatEntryRange(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.`
-      : '.'),
 };
 
 export const membershipStatus: typeof membershipStatusText.value = {

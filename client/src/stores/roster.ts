@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { NodeInfo } from '../api/types.js';
 import { type Cluster, getProtocolKind } from '../cluster/cluster.js';
-import { getEligibleVoterTabs } from '../model/membership/tabs.js';
+import { getEligibleVoterTabs, isTabRunning } from '../model/membership/tabs.js';
 import type { RoomSignals } from '../room/index.js';
 import { abbreviateNames } from '../ui/abbreviate.js';
 import { commonText } from '../ui/text/common.text.js';
@@ -53,6 +53,11 @@ export class Roster {
 
   tab(id: string): NodeInfo | undefined {
     return this.tabs.find((tab) => tab.id === id);
+  }
+
+  /** Returns whether a node's tab is open and the node has not crashed. */
+  isRunning(id: string): boolean {
+    return this.tabs.some((tab) => tab.id === id && isTabRunning(tab));
   }
 
   /** Returns the shortest form of a node's name that is unique in the cluster. */

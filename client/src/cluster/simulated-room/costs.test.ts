@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { getTabByIndex, tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
-import { measureCommandCost } from '../../model/commands/costs.js';
+import { measureCommandCost } from '../../features/costs/command-cost.js';
 import { createSimulatedRoom } from './simulated-room.js';
 
 const signed: ReadonlySet<string> = new Set(['PrePrepare', 'Prepare', 'Request']);

@@ -3,7 +3,7 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { describe, expect, test } from 'vitest';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import type { CommandResult, QuorateApi } from '../../api/types.js';
-import { DistributedQueue } from '../../model/commands/queue.js';
+import { DistributedQueue } from '../../features/coordination/queue.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 

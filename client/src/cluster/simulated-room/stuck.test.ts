@@ -5,9 +5,10 @@ import {
   waitForAgreement,
   waitForLeader,
 } from '../../../testing/simulated-room/room-helpers.js';
-import { findRejoinedVoters, restoreRejoinedVoters } from '../../model/membership/rejoined-voters.js';
+import { restoreRejoinedVoters } from '../../features/membership/actions.js';
+import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
-import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/lone-view-change.js';
+import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/LoneViewChangeNote.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 

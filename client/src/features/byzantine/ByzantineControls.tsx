@@ -10,7 +10,6 @@ import {
   isRunActive,
   requireControl,
 } from '../../cluster/cluster.js';
-import { getByzantineStrategyChoices } from '../../model/faults/byzantine-strategies.js';
 import { type Action, ActionButton, controlRun } from '../../screens/actions/action.js';
 import { faultsText } from '../../screens/cluster/inspector/text.js';
 import type { ClusterMember } from '../../screens/members.js';
@@ -18,6 +17,7 @@ import { byzantineStateText } from '../../screens/text.js';
 import { type Stores, useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
+import { getByzantineStrategyChoices } from './byzantine-strategies.js';
 import { byzantineText } from './text.js';
 import './byzantine.css';
 

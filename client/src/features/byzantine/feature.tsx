@@ -1,8 +1,7 @@
 import { toleratesByzantine } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { ByzantineControls, canMakeAnyNodeByzantine } from './ByzantineControls.js';
-import { EvidenceBanner } from './EvidenceBanner.js';
-import { EvidenceList } from './EvidenceList.js';
+import { EvidenceBanner, EvidenceList } from './Evidence.js';
 import { SecretRoleButton } from './SecretRoleButton.js';
 
 /** Lets users make nodes Byzantine, and shows the evidence against nodes that have equivocated. */

@@ -3,7 +3,6 @@ import { reservedQueuePaths } from '@quorate/shared/store';
 import { useEffect } from 'preact/hooks';
 import type { ClientApi } from '../../api/types.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { DistributedQueue, type QueueEntry } from '../../model/commands/queue.js';
 import type { RoomSignals } from '../../room/index.js';
 import {
   type Stores,
@@ -15,6 +14,7 @@ import {
 } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
+import { DistributedQueue, type QueueEntry } from './queue.js';
 import { coordinationText } from './text.js';
 import './coordination.css';
 

@@ -1,10 +1,10 @@
 import { signal, useSignal } from '@preact/signals';
-import type { CommandCost } from '../../model/commands/costs.js';
-import { lookUpCost } from '../../model/commands/costs.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { useCluster, useCommands, useRoster } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { formatNumber } from '../../ui/text/sentence.js';
+import type { CommandCost } from './command-cost.js';
+import { lookUpCost } from './command-cost.js';
 import {
   type MeasurementFailure,
   measureCommandCostInCluster,

@@ -1,6 +1,6 @@
 import type { ClientApi } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { type CommandCost, measureCommandCost } from '../../model/commands/costs.js';
+import { type CommandCost, measureCommandCost } from './command-cost.js';
 
 export const measuredCommandCount = 10;
 /** The pause between two measured commands, in cluster ms, so that they do not overlap. */

@@ -1,6 +1,6 @@
 import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/view-state/lease-spans.js';
 import { findCurrentLeader } from '../../model/view-state/state.js';
-import { NodeRowHeader } from '../../protocols/common/NodeRowHeader.js';
+import { NodeRow } from '../../protocols/common/node-table.js';
 import { useDisplayedRun } from '../../screens/use-displayed-run.js';
 import { useViewStore } from '../../stores/index.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
@@ -67,15 +67,14 @@ export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: num
         <table>
           <tbody>
             {members.map((member, i) => (
-              <tr key={member.id} class={member.look === 'crashed' ? 'crashed-row' : ''}>
-                <NodeRowHeader run={run} member={member} isLeader={member.id === leader} />
+              <NodeRow key={member.id} run={run} member={member}>
                 <td class="lease-track" style={{ '--epoch': getEpochColourCssVar(member.tint) }}>
                   {bars('granted', spansOf[i]?.granted ?? [])}
                   {bars('held', spansOf[i]?.held ?? [])}
                   {bars('both', both[i] ?? [])}
                   <i class="now" style={{ left: `${100 * passedShare}%` }} />
                 </td>
-              </tr>
+              </NodeRow>
             ))}
           </tbody>
         </table>

@@ -1,6 +1,9 @@
-import type { NodeInfo } from '../../api/types.js';
+import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import type { NodeInfo, QuorateApi } from '../../api/types.js';
+import { canControl, getRunId, supportsReconfiguration } from '../../cluster/cluster.js';
+import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { maxVoters, minVoters } from '../../model/membership/voters.js';
-import { type Action, controlRun } from '../../screens/actions/action.js';
+import { type Action, controlRoom, controlRun } from '../../screens/actions/action.js';
 import { lobbyText } from '../../screens/lobby/text.js';
 import type { ClusterMember } from '../../screens/members.js';
 import type { Stores } from '../../stores/index.js';
@@ -60,6 +63,20 @@ export const recoverUnsafely: Action = {
   perform: controlRun((control, run) => control.unsafeRecovery(run)),
 };
 
+/** Makes tabs voters again after they have lost their identity and rejoined as new nodes. */
+export const restoreVoters: Action = {
+  label: (stores) => membershipText.value[isMajorityAbsent(stores) ? 'restoreUnsafely' : 'restoreVoter'],
+  kind: (stores) => (isMajorityAbsent(stores) ? 'fault' : 'main'),
+  isAvailable: ({ cluster }) => canControl(cluster) && supportsReconfiguration(cluster),
+  perform: controlRoom((api, { cluster }) => restoreRejoinedVoters(api, getRunId(cluster))),
+};
+
+function isMajorityAbsent({ cluster, roster }: Stores): boolean {
+  return (
+    findVoterSetWithoutMajority(cluster.status.value, (id) => roster.tab(id)?.presence === 'here') !== null
+  );
+}
+
 /** Replaces the current voters. `sizeReason` returns why their number does not allow the change, or null. */
 function changeVoters(
   change: (voters: readonly string[]) => readonly string[],
@@ -77,4 +94,21 @@ function changeVoters(
 function changeInProgressReason({ cluster }: Stores): string | null {
   const { incoming, learners } = cluster.status.value;
   return incoming.length > 0 || learners.length > 0 ? membershipText.value.changing : null;
+}
+
+/**
+ * Replaces absent voters with the new nodes under which they rejoined. If a majority is absent, it first
+ * forces the cluster to continue without them, which can lose committed entries.
+ */
+export async function restoreRejoinedVoters(quorate: QuorateApi, run: string | undefined): Promise<void> {
+  const { tabs } = quorate.room();
+  const status = quorate.status();
+  const rejoined = findRejoinedVoters(tabs, status.voters);
+  const isHere = (id: string): boolean => tabs.some((tab) => tab.id === id && tab.presence === 'here');
+  const next = status.voters.map((id) => rejoined.get(id)?.id ?? id);
+  if (findVoterSetWithoutMajority(status, isHere) === null) return quorate.reconfigure(next, run);
+  const { node } = await quorate.unsafeRecovery(run);
+  // Unsafe recovery starts a new run. With groups, find the one that replaced this group's run.
+  const recoveredGroup = quorate.groups.list().find(({ voters }) => voters.includes(node));
+  await quorate.reconfigure(next.filter(isHere), recoveredGroup?.run);
 }

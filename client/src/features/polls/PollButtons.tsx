@@ -13,7 +13,7 @@ import {
 import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
-import { parseSentenceMarkup } from '../../ui/text/sentence.js';
+import { stripMarkup } from '../../ui/text/sentence.js';
 import { getPollContext } from './poll-context.js';
 import { getPoll } from './poll-state.js';
 import { getPollText } from './poll-text.js';
@@ -35,9 +35,7 @@ export function SuggestedPollButton() {
   // The playground has no class to poll.
   const [best] = connection !== null ? suggestPolls(getPollContext(stores)) : [];
   if (best === undefined) return <ActionButton action={resumeRun} />;
-  const ask = parseSentenceMarkup(getPollText(stores, best).ask)
-    .map((piece) => piece.text)
-    .join('');
+  const ask = stripMarkup(getPollText(stores, best).ask);
   return (
     <Button
       kind="main"

@@ -1,10 +1,12 @@
 import { useState } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
 import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
-import { useCluster, useRoster, useStores } from '../../stores/index.js';
+import { useCluster, useRoom, useRoster, useStores } from '../../stores/index.js';
 import { getTabs } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
+import { Sentence } from '../../ui/Sentence.js';
 import { closePollAndResume } from './close-poll.js';
+import { getPoll, isPollOwner } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 import { findUnresponsiveNodes } from './poll-validity.js';
 import { pollsText } from './text.js';
@@ -93,5 +95,25 @@ function Counts({ question }: { readonly question: PollInfo }) {
         </li>
       ))}
     </ul>
+  );
+}
+
+/** Shows the poll that this tab started, with its controls, on screens other than the cluster view. */
+export function PollBar() {
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const question = getPoll(room);
+  if (question === null || !isPollOwner(room)) return null;
+  return (
+    <section class="poll-bar">
+      <div>
+        <h2>
+          <Sentence text={getPollText({ cluster, roster }, question).ask} />
+        </h2>
+        <p>{pollsText.value.answered(question.answered, question.participants)}</p>
+      </div>
+      <PollControls question={question} />
+    </section>
   );
 }

@@ -5,35 +5,29 @@ import { showGroup } from '../../stores/group-navigation.js';
 import type { Stores } from '../../stores/index.js';
 import { getPresets, requireRoom } from '../../stores/room.js';
 
+type PollStores = Stores<'cluster' | 'room' | 'viewStore' | 'roster' | 'commands'>;
+
 /**
  * For each kind of poll, the action to perform on the cluster after the poll has closed, so that the run
  * shows the correct answer.
  */
-const followUpActions: {
-  readonly [topic: string]: (
-    stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster' | 'commands'>,
-    about: readonly string[],
-  ) => void;
-} = {
-  // This poll asks what happens once the partition heals.
-  'is-overwritten': (stores) =>
-    stores.commands.act(() => requireControl(stores.cluster).faults.clear(getRunId(stores.cluster))),
-  'stale-read': (stores, [reader = '', path = '']) =>
-    stores.commands.act(() =>
-      requireControl(stores.cluster).submit(
-        reader,
-        { op: 'get', path: `/${path}` },
-        getRunId(stores.cluster),
+const followUpActions: { readonly [topic: string]: (stores: PollStores, about: readonly string[]) => void } =
+  {
+    // This poll asks what happens once the partition heals.
+    'is-overwritten': ({ cluster, commands }) =>
+      commands.act(() => requireControl(cluster).faults.clear(getRunId(cluster))),
+    'stale-read': ({ cluster, commands }, [reader = '', path = '']) =>
+      commands.act(() =>
+        requireControl(cluster).submit(reader, { op: 'get', path: `/${path}` }, getRunId(cluster)),
       ),
-    ),
-  'next-commits': (stores) => submitPresetMessages(stores, 1),
-  'agreement-holds': (stores) => submitPresetMessages(stores, 2),
-  // Without relaying, the only remaining event that matters is the sender's restart.
-  'will-deliver': (stores, [sender]) => {
-    if (getRunProtocol(stores.cluster).isNeverRelayed === true)
-      stores.commands.act(() => requireControl(stores.cluster).restart(sender));
-  },
-};
+    'next-commits': (stores) => submitPresetMessages(stores, 1),
+    'agreement-holds': (stores) => submitPresetMessages(stores, 2),
+    // Without relaying, the only remaining event that matters is the sender's restart.
+    'will-deliver': (stores, [sender]) => {
+      if (getRunProtocol(stores.cluster).isNeverRelayed === true)
+        stores.commands.act(() => requireControl(stores.cluster).restart(sender));
+    },
+  };
 
 /** Closes a poll and resumes the run, triggering any action that is needed to produce the answer. */
 export async function closePollAndResume(
@@ -51,11 +45,7 @@ export async function closePollAndResume(
  * Submits `count` messages from the list of presets, starting at index `skipped`.
  * If this tab's node is down or not in the cluster, another correct node submits them.
  */
-export function submitPresetMessages(
-  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster' | 'commands'>,
-  count: number,
-  skipped = 0,
-): void {
+export function submitPresetMessages(stores: PollStores, count: number, skipped = 0): void {
   const { cluster, room, roster, commands } = stores;
   const run = getRunId(cluster);
   const messages = getPresets(room).values.slice(skipped, skipped + count);

@@ -1,9 +1,8 @@
 import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
 import { NewPollForm } from './NewPollForm.js';
-import { PollBar } from './PollBar.js';
 import { newPoll } from './PollButtons.js';
-import { PollControls } from './PollControls.js';
+import { PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';
 import { PollResolver } from './PollResolver.js';
 import { describePoll } from './poll-headline.js';

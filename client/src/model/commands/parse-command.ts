@@ -1,6 +1,5 @@
 import { parseValueText } from '@quorate/shared/store';
 import type { Command } from '../../api/types.js';
-import { preservesNumberPrecision } from './number-precision.js';
 
 /** The reason why a line is not a valid command. Each value has a message in the UI strings. */
 export type CommandParseError = 'empty' | 'unknown' | 'path' | 'value' | 'cas' | 'extra' | 'number';
@@ -57,4 +56,26 @@ function isInexact(typed: string): boolean {
 /** Splits a text at whitespace, keeping quoted strings and bracketed values intact. */
 function split(text: string): readonly string[] {
   return text.match(/"(?:[^"\\]|\\.)*"|\[[^\]]*\]|\{[^}]*\}|\S+/g) ?? [];
+}
+
+const texts = /"(?:[^"\\]|\\.)*"/g;
+const numbers = /-?\d+(?:\.\d+)?(?:e[+-]?\d+)?/gi;
+
+/**
+ * Returns whether every number in a JSON text survives parsing exactly. Digits beyond about the sixteenth are
+ * silently lost.
+ */
+function preservesNumberPrecision(json: string): boolean {
+  const literals = json.replaceAll(texts, '').match(numbers) ?? [];
+  return literals.every((literal) => digitsOf(literal) === digitsOf(String(Number(literal))));
+}
+
+/** Normalises a number literal to its significant digits and an exponent. */
+function digitsOf(literal: string): string | null {
+  const [, whole, fraction = '', exponent = '0'] =
+    /^-?(\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i.exec(literal) ?? [];
+  if (whole === undefined) return null;
+  const digits = `${whole}${fraction}`.replace(/^0+/, '');
+  const short = digits.replace(/0+$/, '');
+  return short === '' ? '0' : `${short}e${Number(exponent) - fraction.length + digits.length - short.length}`;
 }

@@ -226,7 +226,7 @@ function widenLabels(
 }
 
 /** Lays out a ring for many nodes, with only a name beside each disc. */
-export function layOutCompactRing(count: number, width: number, height: number, fontPx: number): RingLayout {
+function layOutCompactRing(count: number, width: number, height: number, fontPx: number): RingLayout {
   const perNode = (Math.min(width, height * 1.5) * 1.25) / Math.max(5, count);
   const most = Math.max(8, Math.min(maxNodeRadiusEm * fontPx, height * 0.105, perNode * 0.5));
   const above = most * 1.1 + 1.6 * fontPx;

@@ -1,12 +1,11 @@
 import { Fragment } from 'preact';
 import { epochColourIndex } from '../../model/layout/diagram-style.js';
 import type { Member } from '../../model/membership/member.js';
-import { findCurrentLeader } from '../../model/view-state/state.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
-import { NodeRowHeader } from '../common/NodeRowHeader.js';
+import { NodeRow } from '../common/node-table.js';
 import type { OwnStateProps, PanelProps } from '../protocol-view.js';
 import {
   computePaxosProgress,
@@ -66,7 +65,6 @@ function Table(
 ) {
   const { run } = props;
   const text = ballotsText.value;
-  const leader = findCurrentLeader(run.state);
   return (
     <div class="strips">
       <table class="compact">
@@ -82,13 +80,7 @@ function Table(
         </thead>
         <tbody>
           {props.members.map((member) => (
-            <Row
-              run={run}
-              key={member.id}
-              member={member}
-              isLeader={member.id === leader}
-              first={props.first}
-            />
+            <Row run={run} key={member.id} member={member} first={props.first} />
           ))}
         </tbody>
       </table>
@@ -119,33 +111,21 @@ export function OwnBallots({ run, observation }: OwnStateProps) {
 }
 
 function Row(
-  props: PanelProps & {
-    readonly member: Member;
-    readonly isLeader: boolean;
-    readonly first: ReportedPaxosValue | undefined;
-  },
+  props: PanelProps & { readonly member: Member; readonly first: ReportedPaxosValue | undefined },
 ) {
   const { run, member, first } = props;
   const observation = member.node?.observation ?? null;
-  const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
-  if (observation === null) {
-    return (
-      <tr class={isGone ? 'crashed-row' : ''}>
-        <NodeRowHeader run={run} member={member} isLeader={props.isLeader} />
-      </tr>
-    );
-  }
+  if (observation === null) return <NodeRow run={run} member={member} />;
   const { promised, accepted, chosen } = getPaxosNodeState(observation);
   const isDivergent = chosen !== null && first !== undefined && !isSamePaxosValue(chosen, first);
   return (
-    <tr class={isGone ? 'crashed-row' : ''}>
-      <NodeRowHeader run={run} member={member} isLeader={props.isLeader} />
+    <NodeRow run={run} member={member}>
       <td>{promised > 0 && <Ballot run={run} ballot={promised} />}</td>
       <td>{accepted !== null && <Accepted run={run} {...accepted} />}</td>
       <td class={isDivergent ? 'divergent' : ''}>
         {chosen !== null && <Value run={run} value={chosen} isDivergent={isDivergent} />}
       </td>
-    </tr>
+    </NodeRow>
   );
 }
 
@@ -153,13 +133,10 @@ function Row(
  * Shows a Paxos ballot number in that ballot's colour. The ballot's messages and the nodes that promised it
  * have the same colour.
  */
-function Ballot(props: PanelProps & { readonly ballot: number; readonly isOpen?: boolean }) {
+function Ballot(props: PanelProps & { readonly ballot: number }) {
   const { run, ballot } = props;
   return (
-    <span
-      class={`entry ${props.isOpen === true ? 'open' : ''}`}
-      style={{ '--epoch': getEpochColourCssVar(epochColourIndex(run.diagram, ballot)) }}
-    >
+    <span class="entry" style={{ '--epoch': getEpochColourCssVar(epochColourIndex(run.diagram, ballot)) }}>
       {formatNumber(ballot)}
     </span>
   );

@@ -130,7 +130,7 @@ function acceptorsOf({ members }: Narration, { voters }: QuorumConfig): readonly
 }
 
 /** Returns the running acceptors that have reported their Paxos state. */
-export function findRunningAcceptors(
+function findRunningAcceptors(
   narration: Narration,
   quorum: QuorumConfig,
 ): readonly { readonly node: NodeId; readonly ballots: PaxosNodeState }[] {

@@ -3,7 +3,6 @@ import { epochColourIndex } from '../../model/layout/diagram-style.js';
 import { computeLogColumns, type LogColumn } from '../../model/layout/log-strip.js';
 import type { Member } from '../../model/membership/member.js';
 import { findDivergentNodes, type NodeDigests } from '../../model/view-state/digests.js';
-import { findCurrentLeader } from '../../model/view-state/state.js';
 import { rootFontPx } from '../../ui/font.js';
 import { useSize } from '../../ui/hooks/useSize.js';
 import { QuorumBar } from '../../ui/QuorumBar.js';
@@ -14,8 +13,10 @@ import {
   type DivergenceByColumn,
   DivergenceSummary,
   findDivergenceByColumn,
-} from '../common/DivergenceSummary.js';
-import { NodeRowHeader } from '../common/NodeRowHeader.js';
+  getColumnKey,
+  isDivergentCell,
+  NodeRow,
+} from '../common/node-table.js';
 import type { OwnStateProps, PanelProps } from '../protocol-view.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
 import {
@@ -43,7 +44,6 @@ export function SequencesPanel({ run }: PanelProps) {
   const title = run.text.stateTitle;
   const { ref, size } = useSize<HTMLDivElement>();
   const { members } = run;
-  const leader = findCurrentLeader(run.state);
   // Ignore stopped nodes, so that their old watermarks do not hold back the displayed range.
   const slots = members.flatMap(({ node }) =>
     node?.nodeState === 'running' ? slotsOf(node.observation) : [],
@@ -74,14 +74,19 @@ export function SequencesPanel({ run }: PanelProps) {
             <Head columns={columns} divergence={divergence} hasNames />
             <tbody>
               {members.map((member) => (
-                <Row
-                  run={run}
-                  key={member.id}
-                  member={member}
-                  columns={columns}
-                  divergence={divergence}
-                  isLeader={member.id === leader}
-                />
+                <NodeRow key={member.id} run={run} member={member}>
+                  {slotsOf(member.node?.observation ?? null).map((own) =>
+                    columns.map((column) => (
+                      <CellView
+                        run={run}
+                        key={getColumnKey(column)}
+                        column={column}
+                        slots={own}
+                        isDivergent={isDivergentCell(divergence, column, member)}
+                      />
+                    )),
+                  )}
+                </NodeRow>
               ))}
             </tbody>
           </table>
@@ -110,7 +115,7 @@ function OwnRow(props: PanelProps & { readonly slots: SequenceWindowProgress }) 
         <tbody>
           <tr>
             {columns.map((column) => (
-              <CellView run={run} key={keyOf(column)} column={column} slots={props.slots} />
+              <CellView run={run} key={getColumnKey(column)} column={column} slots={props.slots} />
             ))}
           </tr>
         </tbody>
@@ -132,10 +137,6 @@ function useColumns(
   const room = Math.max(3, Math.floor(width / rootFontPx() / columnEm - names / columnEm));
   const { first, last } = getDisplayedSequenceNumberRange(slots, room);
   return computeLogColumns(last, room, first);
-}
-
-function keyOf(column: LogColumn): string {
-  return column.kind === 'fold' ? 'fold' : String(column.index);
 }
 
 function SequenceLegend(props: { readonly quorum: number; readonly isTentative: boolean }) {
@@ -245,36 +246,6 @@ function Head(props: {
         )}
       </tr>
     </thead>
-  );
-}
-
-function Row(
-  props: PanelProps & {
-    readonly member: Member;
-    readonly columns: readonly LogColumn[];
-    readonly divergence: DivergenceByColumn;
-    readonly isLeader: boolean;
-  },
-) {
-  const { run, member, columns } = props;
-  const slots = member.node?.observation?.slots;
-  const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
-  return (
-    <tr class={isGone ? 'crashed-row' : ''}>
-      <NodeRowHeader run={run} member={member} isLeader={props.isLeader} />
-      {slots !== undefined &&
-        columns.map((column) => (
-          <CellView
-            run={run}
-            key={keyOf(column)}
-            column={column}
-            slots={slots}
-            isDivergent={
-              column.kind === 'index' && props.divergence.get(column.index)?.has(member.id) === true
-            }
-          />
-        ))}
-    </tr>
   );
 }
 

@@ -4,14 +4,13 @@ import type { ChosenValue } from '../../api/types.js';
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { countVotersWithEntry, getLatestMessageCounts } from '../../model/membership/summaries.js';
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
-import type { CommandStore, SentMessage } from '../../stores/commands.js';
 import {
   type Stores,
   useCluster,
   useCommands,
-  useConnection,
   useRoom,
   useRoster,
+  useStores,
   useViewStore,
 } from '../../stores/index.js';
 import { canTypeFreely, getPresets } from '../../stores/room.js';
@@ -121,16 +120,12 @@ export function CustomMessageInput() {
  * does not shift.
  */
 export function MessageStatusPanel() {
-  const cluster = useCluster();
-  const connection = useConnection();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const commands = useCommands();
-  const sent = commands.visibleLastMessage;
-  const { title, why, isDone } =
-    sent === null
-      ? emptyStatus(commands)
-      : describeMessageStatus({ cluster, connection, viewStore, roster }, sent);
+  const stores = useStores();
+  const {
+    title = '',
+    why = stores.commands.sendDisabledReason() ?? submitText.value.hint,
+    isDone = false,
+  } = describeLastMessage(stores) ?? {};
   return (
     <div class="panel message-status" role="status">
       <p class="message-status-title">
@@ -148,16 +143,7 @@ export function MessageStatusPanel() {
  * does not shift.
  */
 export function MessageStatusLine() {
-  const cluster = useCluster();
-  const connection = useConnection();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const commands = useCommands();
-  const sent = commands.visibleLastMessage;
-  const { title, why } =
-    sent === null
-      ? { title: '', why: '' }
-      : describeMessageStatus({ cluster, connection, viewStore, roster }, sent);
+  const { title = '', why = '' } = describeLastMessage(useStores()) ?? {};
   return (
     <p class="message-status-line muted" role="status">
       <Sentence text={`${title} ${why}`} />
@@ -167,16 +153,11 @@ export function MessageStatusLine() {
 
 type MessageStatus = { readonly title: string; readonly why: string; readonly isDone: boolean };
 
-function emptyStatus(commands: CommandStore): MessageStatus {
-  return { title: '', why: commands.sendDisabledReason() ?? submitText.value.hint, isDone: false };
-}
-
-/** Describes the outcome of a submitted message, or why it is still waiting. */
-export function describeMessageStatus(
-  stores: Stores<'cluster' | 'connection' | 'viewStore' | 'roster'>,
-  { text: sent, outcome }: SentMessage,
-): MessageStatus {
-  const { cluster, roster } = stores;
+/** Describes the outcome of this tab's last message, or why it is still waiting. Null if there is none. */
+export function describeLastMessage(stores: Stores): MessageStatus | null {
+  const { cluster, roster, commands } = stores;
+  if (commands.visibleLastMessage === null) return null;
+  const { text: sent, outcome } = commands.visibleLastMessage;
   const text = submitText.value;
   const propose = proposeText.value;
   const { wording, guarantee = '' } = getRunText(cluster);
@@ -240,12 +221,7 @@ export function CommittedMessageCounts() {
   const own = findOwnPartition({ cluster, viewStore, roster })?.nodes ?? Object.keys(nodes);
   // Any tab can be an observer and report any tally, so only voters count.
   const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
-  const isRunning = (node: string): boolean =>
-    roster.tabs.some(
-      ({ id, presence, nodeState: playground }) =>
-        id === node && presence === 'here' && playground !== 'crashed',
-    );
-  const latest = getLatestMessageCounts(Object.fromEntries(reports), isRunning);
+  const latest = getLatestMessageCounts(Object.fromEntries(reports), (id) => roster.isRunning(id));
   const tally = latest?.tally ?? [];
   return (
     <section class="panel message-tally" aria-label={submit.latestChoices}>

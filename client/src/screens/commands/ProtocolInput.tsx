@@ -1,10 +1,10 @@
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { useCluster, useCommands, useConnection, useRoster, useViewStore } from '../../stores/index.js';
+import { useCluster, useCommands, useRoster, useStores } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { getRunText } from '../run-protocol.js';
 import { CommandBox } from './CommandBox.js';
-import { describeMessageStatus } from './MessageControls.js';
+import { describeLastMessage } from './MessageControls.js';
 import { TextLineInput } from './TextLineInput.js';
 import { chatText, proposeText } from './text.js';
 
@@ -42,17 +42,10 @@ function ChatBox() {
 
 /** A text input that proposes the value to choose and shows the outcome. */
 function ProposeBox() {
-  const cluster = useCluster();
-  const connection = useConnection();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const commands = useCommands();
+  const stores = useStores();
+  const { roster, commands } = stores;
   const text = proposeText.value;
-  const proposal = commands.visibleLastMessage;
-  const { title, why } =
-    proposal === null
-      ? { title: text.help, why: '' }
-      : describeMessageStatus({ cluster, connection, viewStore, roster }, proposal);
+  const { title, why } = describeLastMessage(stores) ?? { title: text.help, why: '' };
   return (
     <TextLineInput
       title={text.title(roster.self?.name ?? commonText.value.you)}

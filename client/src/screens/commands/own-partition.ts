@@ -1,5 +1,4 @@
 import { findPartitions, type NetworkPartition } from '../../model/faults/network-partitions.js';
-import { isTabRunning } from '../../model/membership/tabs.js';
 import type { Stores } from '../../stores/index.js';
 import { getQuorumConfig } from '../quorum.js';
 
@@ -9,9 +8,13 @@ export function findOwnPartition(
 ): NetworkPartition | undefined {
   const { cluster, viewStore, roster } = stores;
   const { voters } = cluster.status.value;
-  const isUp = (id: string): boolean => roster.tabs.some((tab) => tab.id === id && isTabRunning(tab));
   const faults = viewStore.faults.value.map(({ fault }) => fault);
-  const topology = { nodes: voters, clients: roster.clients, isUp, faults };
+  const topology = {
+    nodes: voters,
+    clients: roster.clients,
+    isUp: (id: string) => roster.isRunning(id),
+    faults,
+  };
   const self = roster.self?.id ?? '';
   return findPartitions(topology, getQuorumConfig(stores)).find(
     ({ clients, nodes }) => clients.includes(self) || nodes.includes(self),

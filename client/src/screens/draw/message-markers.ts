@@ -1,19 +1,22 @@
+import { type DiagramStyle, getMessageShape, messageColourIndex } from '../../model/layout/diagram-style.js';
 import {
-  type DiagramStyle,
-  getMessageShape,
-  type MessageShape,
-  messageColourIndex,
-} from '../../model/layout/diagram-style.js';
-import type { RingLayout } from '../../model/layout/geometry.js';
-import { type Box, type Point, pointAlongLink } from '../../model/layout/geometry.js';
+  type Box,
+  boxesOverlap,
+  isBoxClearOfNodes,
+  type Point,
+  pointAlongLink,
+  type RingLayout,
+} from '../../model/layout/geometry.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { didMessageContributeToEvent } from '../../model/timeline/message-relevance.js';
 import { isBackgroundProcess } from '../../model/view-state/auxiliary.js';
 import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
 import type { RenderFrame } from '../../stores/view-store.js';
-import { epochColour, type Palette } from '../../ui/theme.js';
-import { paintDropLabel } from './drop-labels.js';
+import { fontFamily } from '../../ui/font.js';
+import type { Palette } from '../../ui/theme.js';
+import { epochColour } from '../../ui/theme.js';
 import { isMessageSampled } from './lines.js';
+import { paintMessageMarker } from './marker-shapes.js';
 
 /** Minimum time for which a message is animated, in ms, so that fast messages are still visible. */
 const minVisibleMs = 260;
@@ -31,7 +34,7 @@ const staleAfterMs = 2000;
  * Above this many messages per second, the ring draws only a sample of the messages and shows the rate as a
  * number.
  */
-export const denseTrafficThreshold = 400;
+const denseTrafficThreshold = 400;
 /** In dense traffic, one in this many messages is drawn. */
 const denseSampleStep = 8;
 
@@ -58,7 +61,7 @@ export function paintRingAnimations(
   scene: RingScene,
 ): readonly DrawnMessage[] {
   paintTimers(context, frame, scene);
-  const thinned = frame.view.traffic.perSecond > denseTrafficThreshold;
+  const thinned = isTrafficDense(frame.view);
   // At real-time speed, one marker per link and direction is enough for messages without entries.
   const directions = new Set<string>();
   const tags: Box[] = [];
@@ -234,175 +237,57 @@ function paintLost(
   context.globalAlpha = 1;
 }
 
-type Place = { readonly at: Point; readonly angle: number; readonly size: number };
-type Ink = { readonly colour: string; readonly back: string; readonly on: string };
-
-/** Draws the marker of one message. The legend and the lists of queued messages use it too. */
-export function paintMessageMarker(
-  context: CanvasRenderingContext2D,
-  info: TrackedMessage['info'],
-  shape: MessageShape,
-  place: Place,
-  ink: Ink,
-): void {
-  const { size } = place;
-  context.save();
-  context.translate(place.at.x, place.at.y);
-  context.strokeStyle = ink.colour;
-  context.fillStyle = ink.back;
-  context.lineWidth = 1.8;
-  context.lineJoin = 'round';
-  if (info.answer !== undefined) paintAnswer(context, info.answer, size, shape === 'vote');
-  else if (shape === 'request') {
-    path(context, [
-      [0, -size * 0.6],
-      [size * 0.6, 0],
-      [0, size * 0.6],
-      [-size * 0.6, 0],
-    ]);
-    context.fillStyle = ink.colour;
-    context.fill();
-  } else if (isSolid(shape)) {
-    // These shapes are always filled and upright, regardless of the message's payload and direction.
-    polygon(context, shape, size);
-    context.fillStyle = ink.colour;
-    context.fill();
-    context.stroke();
-  } else {
-    context.rotate(shape === 'vote' ? 0 : uprightAngle(place.angle));
-    outline(context, shape, size);
-    if (info.entries > 0 || shape !== 'entries') context.fillStyle = ink.colour;
-    context.fill();
-    context.stroke();
-    if (info.entries > 0) paintBars(context, size, Math.min(3, info.entries), ink.on);
-  }
-  context.restore();
-}
-
-type Solid = Exclude<MessageShape, 'entries' | 'vote' | 'snapshot' | 'request'>;
-
-function isSolid(shape: MessageShape): shape is Solid {
-  return Object.hasOwn(corners, shape) || shape === 'circle';
-}
-
-/** The vertices of each polygonal shape, in units of the marker's size. */
-const corners: { readonly [S in Exclude<Solid, 'circle'>]: readonly (readonly [number, number])[] } = {
-  // A trapezium that is wide at the top and narrow at the bottom.
-  proposal: [
-    [-1.05, -0.8],
-    [1.05, -0.8],
-    [0.6, 0.8],
-    [-0.6, 0.8],
-  ],
-  square: [
-    [-0.75, -0.75],
-    [0.75, -0.75],
-    [0.75, 0.75],
-    [-0.75, 0.75],
-  ],
-  triangle: [
-    [0, -1],
-    [1, 0.8],
-    [-1, 0.8],
-  ],
-  flag: [
-    [-0.8, -0.95],
-    [0.95, -0.35],
-    [-0.5, 0.15],
-    [-0.5, 0.95],
-    [-0.8, 0.95],
-  ],
-};
-
-function polygon(context: CanvasRenderingContext2D, shape: Solid, size: number): void {
-  if (shape === 'circle') {
-    context.beginPath();
-    context.arc(0, 0, size * 0.8, 0, 2 * Math.PI);
-    return;
-  }
-  path(
-    context,
-    corners[shape].map(([x, y]) => [x * size, y * size] as const),
-  );
-}
-
-function uprightAngle(angle: number): number {
-  return Math.abs(angle) > Math.PI / 2 ? angle + Math.PI : angle;
-}
-
-function outline(
-  context: CanvasRenderingContext2D,
-  shape: 'entries' | 'vote' | 'snapshot',
-  size: number,
-): void {
-  context.beginPath();
-  if (shape === 'vote') {
-    path(context, [
-      [0, -size],
-      [size, 0],
-      [0, size],
-      [-size, 0],
-    ]);
-    return;
-  }
-  const height = shape === 'snapshot' ? size * 1.1 : size * 0.72;
-  context.roundRect(-size * 1.2, -height, size * 2.4, height * 2, shape === 'snapshot' ? 1 : size * 0.4);
-}
-
-function path(context: CanvasRenderingContext2D, points: readonly (readonly [number, number])[]): void {
-  context.beginPath();
-  for (const [x, y] of points) context.lineTo(x, y);
-  context.closePath();
-}
-
-function paintBars(context: CanvasRenderingContext2D, size: number, count: number, colour: string): void {
-  context.strokeStyle = colour;
-  context.lineWidth = Math.max(1, size * 0.18);
-  context.beginPath();
-  for (let i = 0; i < count; i++) {
-    const x = (i - (count - 1) / 2) * size * 0.55;
-    context.moveTo(x, -size * 0.35);
-    context.lineTo(x, size * 0.35);
-  }
-  context.stroke();
-}
-
-/** Draws a response as a circle with a tick or a cross, or as a diamond if it answers a vote request. */
-function paintAnswer(
-  context: CanvasRenderingContext2D,
-  answer: 'yes' | 'no',
-  size: number,
-  isVote: boolean,
-): void {
-  if (isVote)
-    path(context, [
-      [0, -size],
-      [size, 0],
-      [0, size],
-      [-size, 0],
-    ]);
-  else {
-    context.beginPath();
-    context.arc(0, 0, size * 0.8, 0, 2 * Math.PI);
-  }
-  context.fill();
-  context.stroke();
-  const arm = size * 0.34;
-  context.beginPath();
-  if (answer === 'yes') {
-    context.moveTo(-arm, 0);
-    context.lineTo(-arm * 0.2, arm * 0.8);
-    context.lineTo(arm, -arm * 0.7);
-  } else {
-    context.moveTo(-arm, -arm);
-    context.lineTo(arm, arm);
-    context.moveTo(arm, -arm);
-    context.lineTo(-arm, arm);
-  }
-  context.stroke();
-}
-
 /** Returns whether there are too many messages per second to draw each one. */
 export function isTrafficDense(view: ViewState): boolean {
   return view.traffic.perSecond > denseTrafficThreshold;
+}
+
+/**
+ * Maximum number of labels per frame that explain why a message was dropped. Further drops show only a cross.
+ */
+const maxLabels = 4;
+
+type Drawing = {
+  readonly ring: RingLayout;
+  readonly colours: Palette;
+  readonly fontPx: number;
+  /** The boxes of the labels drawn so far in this frame. */
+  readonly tags: Box[];
+};
+
+/**
+ * Draws a short label that says why a message was dropped, to the right or left of the point `at`. Draws
+ * nothing if both places would overlap a node or another label.
+ */
+function paintDropLabel(
+  context: CanvasRenderingContext2D,
+  text: string,
+  { at, beside }: { readonly at: Point; readonly beside: number },
+  scene: Drawing,
+): void {
+  const { colours, fontPx } = scene;
+  context.font = `${fontPx * 0.87}px ${fontFamily}`;
+  const [width, height] = [context.measureText(text).width + fontPx, fontPx * 1.4];
+  const top = at.y - height / 2;
+  const tag = [at.x + beside, at.x - beside - width]
+    .map((left): Box => ({ left, right: left + width, top, bottom: top + height }))
+    .find((each) => isFree(each, scene));
+  if (tag === undefined || scene.tags.length >= maxLabels) return;
+  scene.tags.push(tag);
+  context.textAlign = 'left';
+  context.textBaseline = 'middle';
+  context.fillStyle = colours.panel;
+  context.strokeStyle = colours.line;
+  context.lineWidth = 1;
+  context.beginPath();
+  context.roundRect(tag.left, tag.top, width, height, fontPx * 0.7);
+  context.fill();
+  context.stroke();
+  context.fillStyle = colours.muted;
+  context.fillText(text, tag.left + fontPx * 0.5, at.y);
+}
+
+function isFree(tag: Box, { ring, tags }: Drawing): boolean {
+  if (tag.left < 0 || tag.right > ring.width) return false;
+  return tags.every((other) => !boxesOverlap(tag, other)) && isBoxClearOfNodes(ring, tag);
 }

@@ -1,12 +1,13 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { useCommands, useConnection, useNavigation, useRoom, useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
-import type { Action } from '../actions/action.js';
-import { ShortcutList } from '../actions/ShortcutList.js';
+import { type Action, isActionAvailable } from '../actions/action.js';
+import { shortcutText } from '../actions/text.js';
 import { LoadingMessage, Slot } from '../feature.js';
 import './overlay.css';
+import '../actions/shortcuts.css';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
@@ -70,5 +71,38 @@ function ActionError() {
         {commonText.value.dismiss}
       </Button>
     </div>
+  );
+}
+
+/** The labels of the keys whose `KeyboardEvent.key` is not what is printed on them. */
+const keyLabels: { readonly [key: string]: string } = {
+  ' ': 'space',
+  ArrowLeft: '←',
+  ArrowRight: '→',
+  Escape: 'Esc',
+};
+
+/** Lists the shortcuts of the actions that this page offers. */
+function ShortcutList(props: { readonly actions: readonly Action[] }) {
+  const stores = useStores();
+  return (
+    <>
+      <h2>{shortcutText.value.title}</h2>
+      <dl class="keys">
+        {props.actions.map((action) => {
+          const { shortcut } = action;
+          if (shortcut === undefined || !isActionAvailable(action, stores)) return null;
+          const keys = shortcut.keys.map((key) => keyLabels[key] ?? key).join(' ');
+          return (
+            <div key={keys}>
+              <dt>
+                <kbd>{keys}</kbd>
+              </dt>
+              <dd>{shortcut.help?.() ?? action.label(stores)}</dd>
+            </div>
+          );
+        })}
+      </dl>
+    </>
   );
 }

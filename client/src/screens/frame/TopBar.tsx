@@ -15,7 +15,7 @@ import { clearFaults } from '../actions/run-actions.js';
 import { Slot, useIsPageReplaced } from '../feature.js';
 import { useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
-import { RejectedUpdatesBadge } from '../notices/RejectedUpdatesBadge.js';
+import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
 import { getRunText } from '../run-protocol.js';
 import { PreferenceButtons } from './PreferenceButtons.js';
 import { SpeedSlider } from './SpeedSlider.js';

@@ -1,15 +1,24 @@
+import { useSignal } from '@preact/signals';
+import { useState } from 'preact/hooks';
 import { isTabIsolated, usesRelay } from '../../api/link-path.js';
-import { useConnection, useRoom } from '../../stores/index.js';
-import { getRoomInfo } from '../../stores/room.js';
+import type { AuthFailure } from '../../api/types.js';
+import { canControl } from '../../cluster/cluster.js';
+import { requireConnection } from '../../stores/connection.js';
+import { useCluster, useConnection, useNavigation, useRoom, useRoster } from '../../stores/index.js';
+import { getRoomInfo, getTabs, isHost } from '../../stores/room.js';
+import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
-import { signalingText } from '../lobby/text.js';
+import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { formatDateTime } from '../../ui/text/format-time.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { type Action, ActionButton, controlRun } from '../actions/action.js';
+import { roomControlText, signalingText } from '../lobby/text.js';
 import { offlineText } from '../text.js';
-import { AuthenticationWarning } from './AuthenticationWarning.js';
-import { HostAbsentNotice } from './HostAbsentNotice.js';
 import { LateJoinRecap } from './LateJoinRecap.js';
-import { NodeFailureNotice } from './NodeFailureNotice.js';
-import { ReopenedRoomPrompt } from './ReopenedRoomPrompt.js';
-import { ServerOfflineNotice } from './ServerOfflineNotice.js';
+import { authFailuresText, nodeFailureText, serverOfflineText } from './text.js';
+import './notices.css';
 
 /** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
 export function RoomNotices() {
@@ -54,5 +63,186 @@ function AutoTranslationWarning() {
     <p class="error notice" role="alert">
       {offlineText.value.translated}
     </p>
+  );
+}
+
+/**
+ * Shows a dismissible security warning when an attacker has impersonated another tab, intercepted a
+ * connection or tampered with relayed packets.
+ */
+function AuthenticationWarning() {
+  const room = useRoom();
+  const roster = useRoster();
+  const closed = useSignal<readonly string[]>([]);
+  const entries = getRoomInfo(room)?.authFailures ?? [];
+  const entry = entries.findLast((each) => !closed.value.includes(caseOf(each)));
+  if (entry === undefined) return null;
+  const text = authFailuresText.value;
+  const who = markUpNodeName(roster.nameOf(entry.node));
+  const by = entry.via === null ? text.server : markUpNodeName(roster.nameOf(entry.via));
+  const { problem } = entry;
+  const sentences =
+    problem === 'changed' || problem === 'late' || problem === 'misdirected'
+      ? [text.tampered[problem](who), text.discarded(who)]
+      : [text.kinds[problem](who), text.signaledBy(by)];
+  return (
+    <p class="error notice" role="alert">
+      <Sentence text={sentences.join(' ')} />{' '}
+      <Button
+        onClick={() => {
+          closed.value = [...closed.value, caseOf(entry)];
+        }}
+      >
+        {commonText.value.close}
+      </Button>
+    </p>
+  );
+}
+
+function caseOf({ node, problem, via }: AuthFailure): string {
+  return `${node} ${problem} ${via}`;
+}
+
+/**
+ * How long the signaling server must be unreachable before the notice appears, in ms. This hides short
+ * outages such as a restart.
+ */
+const graceMs = 4_000;
+
+/** Reports that the signaling server is unreachable. */
+function ServerOfflineNotice() {
+  const room = useRoom();
+  const connection = useConnection();
+  const navigation = useNavigation();
+  const info = getRoomInfo(room);
+  const isOffline = useSustainedCondition(
+    info?.server !== 'online' && info?.signalingEnabled === true,
+    graceMs,
+  );
+  // An upgraded server that rejects this page is not offline, and has a notice of its own.
+  const isRejected = connection?.notice.value === 'server-upgraded';
+  return isOffline && !isRejected && !navigation.isProjector ? (
+    <Banner isIsolated={isTabIsolated(info)} />
+  ) : null;
+}
+
+function Banner({ isIsolated }: { readonly isIsolated: boolean }) {
+  const text = serverOfflineText.value;
+  const [isDismissed, setDismissed] = useState(false);
+  if (isDismissed && !isIsolated) return null;
+  return (
+    <section class="prompt" role="status">
+      <p>{isIsolated ? text.isolated : text.connected}</p>
+      {!isIsolated && (
+        <Button kind="quiet" onClick={() => setDismissed(true)}>
+          {commonText.value.close}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+/** How long to wait before showing the notice, which is enough for the host's page to reload. */
+const reloadGraceMs = 10_000;
+
+/**
+ * A notice that the room's host is absent.
+ * A user with the host's name is probably the host, in a browser that has lost its key. That user is directed
+ * to a co-host or offered a new room.
+ */
+function HostAbsentNotice() {
+  const cluster = useCluster();
+  const room = useRoom();
+  const navigation = useNavigation();
+  const tabs = getTabs(room);
+  const self = tabs.find((tab) => tab.self);
+  const host = tabs.find((tab) => tab.host && tab.presence !== 'here');
+  const isLong = useSustainedCondition(host !== undefined, reloadGraceMs);
+  const text = offlineText.value;
+  const coHosts = tabs.filter((tab) => tab.coHost && tab.presence === 'here');
+  const wasHost = host !== undefined && self?.chosenName === host.name;
+  if (
+    navigation.isProjector ||
+    host === undefined ||
+    !isLong ||
+    canControl(cluster) ||
+    (coHosts.length > 0 && !wasHost)
+  )
+    return null;
+  return (
+    <section class="prompt" role="status">
+      <p>
+        <Sentence text={wasHost ? text.youHosted : text.host(markUpNodeName(host.name))} />{' '}
+        {coHosts.length > 0 && (
+          <Sentence text={text.coHosts(coHosts.map(({ name }) => markUpNodeName(name)))} />
+        )}
+      </p>
+      {wasHost && coHosts.length === 0 && <ActionButton action={{ ...openNewRoom, kind: () => 'main' }} />}
+    </section>
+  );
+}
+
+const openNewRoom: Action = {
+  label: () => roomControlText.value.openNew,
+  perform: async ({ connection }) => requireConnection(connection).openNew(),
+};
+
+/**
+ * Asks a user who has returned to an empty room whether to continue it or open a new one, and shows when it
+ * was last used.
+ */
+function ReopenedRoomPrompt() {
+  const connection = useConnection();
+  const text = roomControlText.value;
+  const savedAtMs = connection?.reopened.value ?? null;
+  if (savedAtMs === null) return null;
+  return (
+    <section class="prompt" role="status">
+      <p>{text.reopened(formatDateTime(savedAtMs))}</p>
+      <div class="buttons">
+        <Button kind="main" onClick={() => requireConnection(connection).continueRoom()}>
+          {text.continueRoom}
+        </Button>
+        <ActionButton action={openNewRoom} />
+      </div>
+    </section>
+  );
+}
+
+const restartOwnNode: Action = {
+  label: () => nodeFailureText.value.restart,
+  kind: () => 'main',
+  perform: controlRun((control) => control.restart()),
+};
+
+const joinAsNewNode: Action = {
+  label: () => nodeFailureText.value.joinAsNew,
+  perform: async ({ connection }) => requireConnection(connection).joinAsNewNode?.(),
+};
+
+/** Shows why this tab's node stopped by itself, and how to recover. */
+function NodeFailureNotice() {
+  const room = useRoom();
+  const connection = useConnection();
+  const failure = connection?.nodeFailure?.value ?? null;
+  if (failure === null) return null;
+  const text = nodeFailureText.value;
+  const { isDiskUnreadable, reason } = failure;
+  return (
+    <section class="prompt">
+      <div role="alert">
+        <p class="error">
+          {isDiskUnreadable ? text.diskUnreadable : text.stopped}{' '}
+          {isDiskUnreadable && isHost(room) && text.hostWarning}
+        </p>
+        <p class="muted failure-detail" lang="en">
+          {reason}
+        </p>
+      </div>
+      <div class="buttons">
+        <ActionButton action={restartOwnNode} />
+        {isDiskUnreadable && <ActionButton action={joinAsNewNode} />}
+      </div>
+    </section>
   );
 }

@@ -1,23 +1,27 @@
 import { findLeader, majority, type Observation } from '@quorate/shared/core';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
+import { layOutRing } from '../../model/layout/geometry.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
-import { isTabRunning } from '../../model/membership/tabs.js';
 import type { RoleCardText } from '../../protocols/protocol-text.js';
 import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { getGroups, getHostName, getOwnGroup } from '../../stores/room.js';
 import type { ViewStore } from '../../stores/view-store.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { reducedMotion } from '../../ui/motion.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import { getCurrentPalette } from '../../ui/theme.js';
+import { RingDiagram } from '../cluster/diagram/RingDiagram.js';
 import { partitionsText } from '../cluster/diagram/text.js';
 import { findOwnPartition } from '../commands/own-partition.js';
 import { submitText } from '../commands/text.js';
+import { Canvas } from '../draw/Canvas.js';
+import { paintRingAnimations } from '../draw/message-markers.js';
 import type { ClusterMember } from '../members.js';
 import { getNarratedRun, getRunProtocol, getRunText } from '../run-protocol.js';
 import { offlineText } from '../text.js';
-import { OwnNodeCircle } from './OwnNodeCircle.js';
 import { myNodeText } from './text.js';
 import './my-node.css';
 
@@ -80,12 +84,11 @@ function describeLeader(stores: Stores<'cluster' | 'viewStore' | 'roster'>): str
   const submit = submitText.value;
   const { wording } = getRunText(cluster);
   const { leader, nodes, voters } = cluster.status.value;
-  const isUp = (id: string): boolean => roster.tabs.some((tab) => tab.id === id && isTabRunning(tab));
   const own = findOwnPartition(stores);
   const name = (id: string): string => markUpNodeName(roster.nameOf(id));
   if (own === undefined)
     return leader === null ? wording.commandsWaitForLeader : wording.elected(name(leader));
-  const there = own.nodes.filter(isUp);
+  const there = own.nodes.filter((id) => roster.isRunning(id));
   const led = findLeader(there.flatMap((id) => (nodes[id] ? [[id, nodes[id].observation]] : [])));
   const side = submit.partition(
     led === null ? wording.leaderlessPartition : submit.ledBy(name(led)),
@@ -188,4 +191,38 @@ function voteTallyOf(
 function realMs(viewStore: ViewStore, dueMs: number): number {
   const { timeScale } = viewStore.panels.value.clock;
   return Math.max(0, dueMs - viewStore.displayedClusterMs()) / timeScale;
+}
+
+const size = { width: 124, height: 140 };
+
+/** Draws the user's own node as it appears in the cluster view. */
+function OwnNodeCircle(props: { readonly member: ClusterMember }) {
+  const cluster = useCluster();
+  const { member } = props;
+  const place = { x: size.width / 2, y: 82 };
+  const ring = {
+    ...layOutRing(1, size.width, size.height, 14),
+    disc: 42,
+    places: [{ ...place, label: 'below' as const, labelWidth: size.width }],
+  };
+  return (
+    <div class="my-disc diagram" inert>
+      <RingDiagram members={[{ ...member, name: '', isSelf: false }]} ring={ring} />
+      <Canvas
+        class="over"
+        size={size}
+        paint={(context, frame) =>
+          paintRingAnimations(context, frame, {
+            ring,
+            places: new Map([[member.id, place]]),
+            colours: getCurrentPalette(),
+            style: getRunProtocol(cluster).diagram,
+            isReducedMotion: reducedMotion.value,
+            lostText: () => '',
+            fontPx: 14,
+          })
+        }
+      />
+    </div>
+  );
 }

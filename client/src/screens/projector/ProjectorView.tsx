@@ -1,5 +1,9 @@
 import { getProtocolName } from '../../protocols/registry.js';
-import { useCluster, useNavigation } from '../../stores/index.js';
+import { useCluster, useNavigation, useRoom, useRoster } from '../../stores/index.js';
+import { getGroups } from '../../stores/room.js';
+import { tabName } from '../../stores/roster.js';
+import { groupText } from '../../stores/text.js';
+import { QrCode } from '../../ui/QrCode.js';
 import { ClusterPanel } from '../cluster/diagram/ClusterPanel.js';
 import { Legend } from '../cluster/diagram/Legend.js';
 import { HeadlineBar } from '../cluster/headline/HeadlineBar.js';
@@ -9,8 +13,8 @@ import { ClusterPhaseIndicator } from '../cluster/results/PhaseIndicator.js';
 import { ProtocolResults } from '../cluster/results/ResultsPane.js';
 import { Slot } from '../feature.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { lobbyText } from '../lobby/text.js';
 import { getRunProtocol } from '../run-protocol.js';
-import { ProjectorLobby } from './ProjectorLobby.js';
 import './projector.css';
 import '../cluster/results/results.css';
 
@@ -50,6 +54,42 @@ export function ProjectorView() {
         <PlaybackIndicator />
         {protocol !== null && <p>{getProtocolName(protocol)}</p>}
       </footer>
+    </main>
+  );
+}
+
+/** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
+function ProjectorLobby() {
+  const room = useRoom();
+  const roster = useRoster();
+  const text = lobbyText.value;
+  const invite = useInvite();
+  const here = roster.tabs.filter(({ presence, watching }) => presence === 'here' && !watching);
+  return (
+    <main class="projector-lobby">
+      <section>
+        <h1>{text.scan}</h1>
+        <QrCode text={invite.link} label={invite.link} />
+        <p>
+          {text.orOpen} <strong>{invite.address}</strong>
+        </p>
+        <p>
+          {text.andType} <strong class="code">{formatRoomCode(invite.code)}</strong>
+        </p>
+      </section>
+      <section aria-live="polite">
+        <h2>{narrationText.value.joinedCount(here.length)}</h2>
+        <ul>
+          {here.map((tab) => {
+            const group = getGroups(room).find(({ voters }) => voters.includes(tab.id));
+            return (
+              <li key={tab.id}>
+                {tabName(tab)} {group !== undefined && <small>{groupText.value.name(group.number)}</small>}
+              </li>
+            );
+          })}
+        </ul>
+      </section>
     </main>
   );
 }

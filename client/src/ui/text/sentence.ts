@@ -94,6 +94,11 @@ export function markUpUserText(words: string): string {
   return `${isolateStart}${markUpNodeName(words)}${isolateEnd}`;
 }
 
+/** Returns a sentence as plain text, for example for a tooltip. */
+export function stripMarkup(sentence: string): string {
+  return sentence.replace(/[\u2068\u2069]/g, '');
+}
+
 export type SentencePiece = { readonly text: string; readonly kind: 'plain' | 'name' | 'quote' };
 
 /** Splits a sentence at its Unicode isolates into plain text, node names and user-written text. */

@@ -1,12 +1,14 @@
 import { useEffect } from 'preact/hooks';
 import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
+import { homeText } from '../../../screens/home/text.js';
+import { Button } from '../../../ui/Button.js';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
 import type { HostNetworkCheck, PhoneNetworkCheck } from '../index.js';
 import { NetworkCheckHostPage } from './NetworkCheckHostPage.js';
 import { NetworkCheckPhonePage } from './NetworkCheckPhonePage.js';
-import { NetworkCheckStartPage } from './NetworkCheckStartPage.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';
+import '../../../screens/home/home.css';
 
 export type NetworkCheckPage =
   | { readonly page: 'start' }
@@ -40,5 +42,42 @@ function Frame({ shown }: { readonly shown: NetworkCheckPage }) {
       {shown.page === 'host' && <NetworkCheckHostPage check={shown.check} />}
       {shown.page === 'phone' && <NetworkCheckPhonePage check={shown.check} />}
     </>
+  );
+}
+
+/** The start page of the network check, which offers to join a check by code or to host a new one. */
+function NetworkCheckStartPage() {
+  const { title, what, entry } = networkCheckText.value;
+  const { codeHint } = homeText.value;
+  return (
+    <main class="home">
+      <h1>{title}</h1>
+      <p class="intro">{what}</p>
+      <div class="entry-forms">
+        <form class="panel entry-form">
+          <h2>{entry.phoneTitle}</h2>
+          <p class="muted">{entry.phoneText}</p>
+          <label for="check-code">{entry.code}</label>
+          <input
+            id="check-code"
+            name="room"
+            class="mono"
+            placeholder={codeHint}
+            required
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck={false}
+          />
+          <Button kind="main">{entry.phoneButton}</Button>
+        </form>
+        <section class="panel entry-form">
+          <h2>{entry.hostTitle}</h2>
+          <p class="muted">{entry.hostText}</p>
+          <a class="button" href="?host=1">
+            {entry.hostButton}
+          </a>
+        </section>
+      </div>
+    </main>
   );
 }

@@ -12,7 +12,7 @@ export { countColludersNeededToBreakSafety } from './byzantine.js';
 export type { KnownByzantineNodes, PollSuggestionInput } from './poll-template.js';
 
 /** The topics of the built-in polls, in order of preference. */
-export const pollTopics = [
+const pollTopics = [
   'split-vote-winner',
   'stale-read',
   'which-entry-commits',

@@ -1,4 +1,4 @@
-import { NodeRowHeader } from '../../../protocols/common/NodeRowHeader.js';
+import { NodeRow } from '../../../protocols/common/node-table.js';
 import { useDisplayedRun } from '../../../screens/use-displayed-run.js';
 import { challengesText } from '../text.js';
 import '../../../protocols/common/node-table.css';
@@ -33,8 +33,7 @@ export function DeliveredCommands() {
         <table>
           <tbody>
             {rows.map(({ member, commands }) => (
-              <tr key={member.id} class={member.look === 'crashed' ? 'crashed-row' : ''}>
-                <NodeRowHeader run={run} member={member} isLeader={member.look === 'leader'} />
+              <NodeRow key={member.id} run={run} member={member}>
                 {positions.slice(first, first + maxColumns).map((position) => (
                   <td key={position}>
                     {commands[position] !== undefined &&
@@ -45,7 +44,7 @@ export function DeliveredCommands() {
                       ))}
                   </td>
                 ))}
-              </tr>
+              </NodeRow>
             ))}
           </tbody>
         </table>

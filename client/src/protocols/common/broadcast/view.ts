@@ -1,8 +1,13 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Observation } from '@quorate/shared/core';
+import { evictOldest, formatBroadcastId } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
 import { plainDiagram } from '../../../model/layout/diagram-style.js';
 import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import type { Member } from '../../../model/membership/member.js';
+import { withTimelineEvent } from '../../../model/narration/narration.js';
+import type { Narration, TrackedBroadcast } from '../../../model/narration/narration-state.js';
+import type { EventTime, TimelineEvent } from '../../../model/timeline/timeline-events.js';
 import type { ViewState } from '../../../model/view-state/state.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
@@ -12,7 +17,6 @@ import { eventText } from '../text.js';
 import { DeliveriesPanel } from './DeliveriesPanel.js';
 import { computeBroadcastHeadline } from './headline.js';
 import { broadcastFamilyText, broadcastText, deliveriesText } from './text.js';
-import { trackDeliveries } from './track-deliveries.js';
 
 /**
  * Delay in ms between a broadcaster's crash and the headline that explains the consequences. It leaves time
@@ -109,4 +113,35 @@ function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed:
         why: mayExplain ? (own.neverDeliveredWhy ?? own.senderCrashedWhy) : '',
       };
   }
+}
+
+/** Maximum number of broadcasts to track. The oldest are evicted first. */
+const maxBroadcasts = 64;
+
+/** Records which nodes have delivered each broadcast, and adds its first and last delivery to the timeline. */
+function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTime): Narration {
+  if (event.type !== 'delivery') return narration;
+  const { node, incarnation, origin, preview: text } = event;
+  const { members, broadcasts } = narration;
+  const name = formatBroadcastId(event);
+  const known = broadcasts.get(name);
+  // Ignore a message that the node already delivered in an earlier incarnation.
+  if (known === undefined ? event.isRecovered : known.deliveredBy.has(node)) return narration;
+  const senderIncarnation = node === origin ? incarnation : (members.get(origin)?.incarnation ?? 0);
+  const now: TrackedBroadcast = {
+    origin,
+    incarnation: senderIncarnation,
+    text,
+    ...known,
+    deliveredBy: new Set(known?.deliveredBy).add(node),
+  };
+  const next = new Map(broadcasts).set(name, now);
+  evictOldest(next, maxBroadcasts);
+  const isDeliveredByAll = [...members].every(([id, { isUp }]) => !isUp || now.deliveredBy.has(id));
+  const timelineEvent: TimelineEvent | null = isDeliveredByAll
+    ? { ...when, kind: 'delivered-by-all', node: origin, text }
+    : known === undefined
+      ? { ...when, kind: 'broadcast', node: origin, text, count: 1 }
+      : null;
+  return withTimelineEvent({ ...narration, broadcasts: next }, timelineEvent);
 }

@@ -13,9 +13,14 @@ import { useSize } from '../../../ui/hooks/useSize.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import type { PanelProps } from '../../protocol-view.js';
-import { type DivergenceByColumn, findDivergenceByColumn } from '../DivergenceSummary.js';
-import { NodeRowHeader } from '../NodeRowHeader.js';
-import { LogIndexButton, SelectedEntryLine } from './SelectedEntryLine.js';
+import {
+  type DivergenceByColumn,
+  DivergenceSummary,
+  findDivergenceByColumn,
+  getColumnKey,
+  isDivergentCell,
+  NodeRow,
+} from '../node-table.js';
 import { logText } from './text.js';
 import '../node-table.css';
 import './logs.css';
@@ -38,8 +43,7 @@ export function LogsPanel({ run }: PanelProps) {
     ...members.map(({ node }) => (node?.observation ? getLastReportedIndex(node.observation) : 0)),
   );
   const columns = useColumns(size.width, last + (leader === null ? 0 : 1));
-  const leading = members.find((member) => member.id === leader)?.node?.observation;
-  const progress = leading?.progress;
+  const leading = members.find((member) => member.id === leader);
   const divergence = findDivergentStoresByIndex(columns, run.state.stores, members);
   const fontPx = rootFontPx();
   const rowPx = Math.min(
@@ -65,14 +69,12 @@ export function LogsPanel({ run }: PanelProps) {
             <tbody>
               {members.map((member) => (
                 <Row
-                  run={run}
                   key={member.id}
+                  run={run}
                   member={member}
                   columns={columns}
                   divergence={divergence}
-                  isLeader={member.id === leader}
-                  progress={progress?.[member.id] ?? null}
-                  leaderEpoch={leading?.epoch ?? 0}
+                  leader={leading}
                 />
               ))}
             </tbody>
@@ -139,10 +141,6 @@ function LogLegend(props: PanelProps & { readonly hasPromises: boolean }) {
   );
 }
 
-function keyOf(column: LogColumn): string {
-  return column.kind === 'fold' ? 'fold' : String(column.index);
-}
-
 function Head(
   props: PanelProps & {
     readonly columns: readonly LogColumn[];
@@ -176,57 +174,34 @@ function Head(
   );
 }
 
-type Progress = { readonly match: number; readonly next: number };
-type RowProps = {
+type RowProps = PanelProps & {
   readonly member: Member;
+  readonly leader: Member | undefined;
   readonly columns: readonly LogColumn[];
   readonly divergence: DivergenceByColumn;
-  readonly isLeader: boolean;
-  readonly progress: Progress | null;
-  readonly leaderEpoch: number;
 };
 
-function Row(props: PanelProps & RowProps) {
+function Row(props: RowProps) {
   const { run, member, columns } = props;
   const text = logText.value.table;
   const observation = member.node?.observation ?? null;
-  const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
+  const promised = observation?.accepted !== undefined && (
+    <small class="promised" title={text.promisedLong(observation.epoch)}>
+      {text.promised(observation.epoch)}
+    </small>
+  );
   return (
-    <tr class={isGone ? 'crashed-row' : ''}>
-      <NodeRowHeader run={run} member={member} isLeader={props.isLeader}>
-        {observation?.accepted !== undefined && (
-          <small class="promised" title={text.promisedLong(observation.epoch)}>
-            {text.promised(observation.epoch)}
-          </small>
-        )}
-      </NodeRowHeader>
+    <NodeRow run={run} member={member} badge={promised}>
       {observation !== null &&
         columns.map((column) => (
-          <CellView
-            run={run}
-            key={keyOf(column)}
-            column={column}
-            observation={observation}
-            isDivergent={column.kind === 'index' && props.divergence.get(column.index)?.has(member.id)}
-            progress={props.isLeader ? null : props.progress}
-            leaderEpoch={props.leaderEpoch}
-          />
+          <CellView key={getColumnKey(column)} {...props} column={column} observation={observation} />
         ))}
-    </tr>
+    </NodeRow>
   );
 }
 
-type CellProps = {
-  readonly column: LogColumn;
-  readonly observation: Observation;
-  /** True if the node's store differs from the majority's after applying this entry. */
-  readonly isDivergent?: boolean | undefined;
-  readonly progress: Progress | null;
-  readonly leaderEpoch: number;
-};
-
-function CellView(props: PanelProps & CellProps) {
-  const { run, column, observation, progress } = props;
+function CellView(props: RowProps & { readonly column: LogColumn; readonly observation: Observation }) {
+  const { run, member, leader, column, observation } = props;
   const text = logText.value.table;
   const { wording } = run.text;
   if (column.kind === 'fold') {
@@ -241,13 +216,14 @@ function CellView(props: PanelProps & CellProps) {
   }
   const cell = getLogCell(observation, column.index);
   const own = run.ownCommands.get(column.index);
+  const leading = leader?.node?.observation;
+  const progress = member === leader ? undefined : leading?.progress?.[member.id];
+  const leaderColour = { '--epoch': getEpochColourCssVar(leading?.epoch ?? 0) };
   const markers = (
     <>
-      {progress?.match === column.index && (
-        <span class="match-dot" style={{ '--epoch': getEpochColourCssVar(props.leaderEpoch) }} />
-      )}
+      {progress?.match === column.index && <span class="match-dot" style={leaderColour} />}
       {progress?.next === column.index && (
-        <span class="next-arrow" style={{ '--epoch': getEpochColourCssVar(props.leaderEpoch) }}>
+        <span class="next-arrow" style={leaderColour}>
           ▽
         </span>
       )}
@@ -264,7 +240,7 @@ function CellView(props: PanelProps & CellProps) {
   }
   const state = cell.committed ? wording.committedEntry : wording.uncommittedEntry;
   const isFollowed = run.selectedEntry === column.index;
-  const isDivergent = props.isDivergent === true;
+  const isDivergent = isDivergentCell(props.divergence, column, member);
   const about = text.cell(column.index, wording.epochLabel(cell.epoch), state);
   const description = isDivergent ? `${about}; ${text.storeDiffersHere}` : about;
   return (
@@ -279,5 +255,70 @@ function CellView(props: PanelProps & CellProps) {
       </span>
       {cell.applied && <span class="tick">✓</span>}
     </td>
+  );
+}
+
+/** The index above a column of the logs. Clicking it selects or deselects that entry. */
+function LogIndexButton(props: PanelProps & { readonly index: number }) {
+  const { run, index } = props;
+  const isChosen = run.selectedEntry === index;
+  return (
+    <button
+      type="button"
+      class="index"
+      aria-pressed={isChosen}
+      aria-label={logText.value.table.follow(index)}
+      onClick={() => run.selectEntry(isChosen ? null : index)}
+    >
+      {index}
+    </button>
+  );
+}
+
+/** Describes the selected log entry. The line is always rendered, so that the layout does not shift. */
+function SelectedEntryLine({ run }: PanelProps) {
+  const text = logText.value.table;
+  const { wording } = run.text;
+  const index = run.selectedEntry;
+  if (index === null)
+    return (
+      <DivergenceSummary
+        run={run}
+        digests={run.state.stores}
+        describe={text.storeDiffers}
+        otherwise={<Idle run={run} />}
+      />
+    );
+  const cells = run.members.flatMap(({ node }) => {
+    const observation = node?.observation ?? null;
+    const cell = observation === null ? null : getLogCell(observation, index);
+    return cell?.kind === 'entry' ? [cell] : [];
+  });
+  // If the logs differ, describe the committed entry, or else the one from the newest term.
+  const cell = cells.find((each) => each.committed) ?? cells.toSorted((a, b) => b.epoch - a.epoch)[0];
+  if (cell === undefined) return <Idle run={run} />;
+  const held = cells.filter((each) => each.epoch === cell.epoch).length;
+  const own = run.ownCommands.get(index);
+  const parts = [
+    text.entry(index, wording.epochLabel(cell.epoch)),
+    text.held(held, run.members.length),
+    cell.committed ? wording.committedEntry : wording.uncommittedEntry,
+    // A spectator submits no commands, so it cannot know an entry's text.
+    ...(run.isSpectator ? [] : [own === undefined ? text.unknown : text.command(redact(own))]),
+  ];
+  return (
+    <p class="entry-line clip" role="status">
+      {parts.join(' · ')}
+    </p>
+  );
+}
+
+function Idle({ run }: PanelProps) {
+  const text = logText.value.table;
+  if (run.isSpectator) return <p class="hint entry-line">{text.choose}</p>;
+  return (
+    <p class="hint entry-line">
+      <span class="own-mark" /> {text.own} · {text.choose}
+    </p>
   );
 }

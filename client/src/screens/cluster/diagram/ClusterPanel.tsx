@@ -1,5 +1,6 @@
-import { useMemo, useRef } from 'preact/hooks';
+import { useEffect, useMemo, useReducer, useRef } from 'preact/hooks';
 import { getProtocolKind } from '../../../cluster/cluster.js';
+import type { NodePlacement } from '../../../model/layout/geometry.js';
 import { layOutRing } from '../../../model/layout/geometry.js';
 import {
   type LayoutArea,
@@ -22,9 +23,7 @@ import { ProtocolPanel } from '../../use-displayed-run.js';
 import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
 import { Legend } from './Legend.js';
 import { RingDiagram } from './RingDiagram.js';
-import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './recovery-notices.js';
 import { diagramText } from './text.js';
-import { useAnimatedPositions } from './use-animated-positions.js';
 import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
 import './cluster.css';
 
@@ -64,9 +63,7 @@ export function ClusterPanel() {
   return (
     <section class="panel cluster" aria-label={text.title}>
       <h2 class="visually-hidden">{text.title}</h2>
-      <UnsafeRecoveryWarning />
       {Notice !== undefined && <ProtocolPanel of={Notice} />}
-      <RejoinedVotersNotice />
       <Slot name="aboveDiagram" />
       <div
         class="diagram"
@@ -165,4 +162,35 @@ function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
       </table>
     </div>
   );
+}
+
+/** The duration of the animation in ms, long enough to follow each node. */
+const animationMs = 700;
+
+/**
+ * Animates the nodes from their previous positions to `places` whenever `key` changes. With reduced motion
+ * they move at once.
+ */
+function useAnimatedPositions(places: readonly NodePlacement[], key: string): readonly NodePlacement[] {
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
+  const glide = useRef({ key, from: places, begunMs: -animationMs });
+  const drawn = useRef(places);
+  const nowMs = performance.now();
+  if (glide.current.key !== key) glide.current = { key, from: drawn.current, begunMs: nowMs };
+  const { from, begunMs } = glide.current;
+  const share = reducedMotion.value ? 1 : Math.min(1, (nowMs - begunMs) / animationMs);
+  const isFinished = share === 1 || from.length !== places.length;
+  useEffect(() => {
+    if (isFinished) return undefined;
+    const frame = requestAnimationFrame(() => redraw(undefined));
+    return () => cancelAnimationFrame(frame);
+  });
+  drawn.current = isFinished ? places : places.map((place, i) => between(from[i] ?? place, place, share));
+  return drawn.current;
+}
+
+function between(from: NodePlacement, to: NodePlacement, share: number): NodePlacement {
+  // Smoothstep easing.
+  const eased = share * share * (3 - 2 * share);
+  return { ...to, x: from.x + (to.x - from.x) * eased, y: from.y + (to.y - from.y) * eased };
 }

@@ -7,7 +7,7 @@ import { linkText } from '../../lobby/text.js';
 import { useClusterMembers } from '../../members.js';
 import { getRunProtocol } from '../../run-protocol.js';
 import { MessageMarker } from './MessageMarker.js';
-import { usePassiveView } from './passive-view.js';
+import { usePassiveView } from './RingDiagram.js';
 import { diagramText } from './text.js';
 import './ring.css';
 

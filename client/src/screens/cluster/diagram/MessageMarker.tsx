@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { getMessageShape, messageColourIndex } from '../../../model/layout/diagram-style.js';
 import { useCluster } from '../../../stores/index.js';
 import { epochColour, getCurrentPalette, theme } from '../../../ui/theme.js';
-import { paintMessageMarker } from '../../draw/message-markers.js';
+import { paintMessageMarker } from '../../draw/marker-shapes.js';
 import { getRunProtocol } from '../../run-protocol.js';
 
 const box = { width: 30, height: 20 };
@@ -17,7 +17,7 @@ export function MessageMarker(props: { readonly info: MessageDisplayInfo; readon
   const style = getRunProtocol(cluster).diagram;
   const tint = props.isExample === true ? 0 : messageColourIndex(style, props.info);
   const ref = useRef<HTMLCanvasElement>(null);
-  const { kind, epoch, entries, answer } = props.info;
+  const { kind, entries, answer } = props.info;
   const shown = theme.value;
   useLayoutEffect(() => {
     const context = ref.current?.getContext('2d') ?? null;
@@ -30,21 +30,14 @@ export function MessageMarker(props: { readonly info: MessageDisplayInfo; readon
       back: colours.panel,
       on: tint === 0 ? colours.panel : colours.onEpoch,
     };
-    const info: MessageDisplayInfo = {
-      kind,
-      epoch,
-      entries,
-      summary: {},
-      ...(answer === undefined ? {} : { answer }),
-    };
     const shape = getMessageShape(style, kind);
     paintMessageMarker(
       context,
-      info,
+      props.info,
       shape,
       { at: { x: box.width / 2, y: box.height / 2 }, angle: 0, size: 7.5 },
       ink,
     );
-  }, [kind, epoch, tint, entries, answer, shown, style]);
+  }, [kind, tint, entries, answer, shown, style]);
   return <canvas ref={ref} class="mark" width={box.width * 2} height={box.height * 2} />;
 }

@@ -1,3 +1,4 @@
+import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import { ByzantineNodeMarks } from '../../../ui/byzantine-marks.js';
 import { rootFontPx } from '../../../ui/font.js';
 import { crownPath } from '../../../ui/icons.js';
@@ -19,7 +20,7 @@ const maxFontToRadiusRatio = 1.6;
  */
 export function NodeCircleSymbols({ member, disc }: Props) {
   const { look, number, tint } = member;
-  if (isMemberDown(member)) {
+  if (!isNodeShownAsRunning(look)) {
     const arm = disc * 0.28;
     const cross = `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`;
     return (
@@ -53,8 +54,4 @@ export function NodeCircleSymbols({ member, disc }: Props) {
       )}
     </>
   );
-}
-
-export function isMemberDown({ look }: ClusterMember): boolean {
-  return look === 'crashed' || look === 'left' || look === 'stopped';
 }

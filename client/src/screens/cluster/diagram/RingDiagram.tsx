@@ -1,3 +1,4 @@
+import type { NodeId } from '@quorate/shared/core';
 import { affectsLink } from '@quorate/shared/faults';
 import type { ComponentChildren } from 'preact';
 import { getLinkPathBetween } from '../../../api/link-path.js';
@@ -15,14 +16,15 @@ import {
   pointAlongLink,
   pointTowards,
 } from '../../../model/layout/geometry.js';
+import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import { useNavigation, useRoom, useSelection, useViewStore } from '../../../stores/index.js';
 import { fitTextLines, fitTextParts } from '../../../ui/fit-text.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { type ClusterMember, describeMemberState } from '../../members.js';
+import type { ClusterMember } from '../../members.js';
+import { describeMemberState } from '../../members.js';
 import { faultsText } from '../inspector/text.js';
-import { isMemberDown, NodeCircleSymbols } from './NodeCircleSymbols.js';
+import { NodeCircleSymbols } from './NodeCircleSymbols.js';
 import { PartitionBoxes } from './PartitionBoxes.js';
-import { usePassiveView } from './passive-view.js';
 import { diagramText } from './text.js';
 import './ring.css';
 
@@ -213,7 +215,7 @@ function Disc(props: DiscProps) {
       )}
       <circle class="fill" r={disc} style={{ '--epoch': getEpochColourCssVar(member.tint) }} />
       <NodeCircleSymbols member={member} disc={disc} />
-      {!isMemberDown(member) && <Votes {...props} />}
+      {isNodeShownAsRunning(member.look) && <Votes {...props} />}
       {(props.members.length <= maxLabelledNodes || isChosen) && (
         <Label member={member} ring={ring} at={at} state={state} />
       )}
@@ -300,4 +302,18 @@ function Label(props: LabelProps) {
         ))}
     </g>
   );
+}
+
+/**
+ * Returns the selected node's name and passive view (its backup peers in an overlay). Returns null if no node is
+ * selected or it has no such peers.
+ */
+export function usePassiveView(
+  members: readonly ClusterMember[],
+): { readonly name: string; readonly nodes: ReadonlySet<NodeId> } | null {
+  const selection = useSelection();
+  const chosen = members.find(({ id }) => id === selection.inspectedNode.value);
+  if (chosen === undefined) return null;
+  const nodes = chosen.protocol.overlay?.getPassiveView(chosen);
+  return nodes === undefined || nodes.size === 0 ? null : { name: chosen.name, nodes };
 }

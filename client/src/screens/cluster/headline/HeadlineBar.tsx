@@ -1,10 +1,20 @@
+import { useRef } from 'preact/hooks';
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import { findLeaders, headlineDisplayDurationMs } from '../../../model/narration/current-state.js';
+import { describeEquivocation } from '../../../protocols/common/describe-event.js';
+import { describeInvariant } from '../../../protocols/common/invariant-text.js';
 import { eventText } from '../../../protocols/common/text.js';
-import { type Stores, useCluster, useRoster, useStores, useViewStore } from '../../../stores/index.js';
+import {
+  type Stores,
+  useCluster,
+  useRoom,
+  useRoster,
+  useStores,
+  useViewStore,
+} from '../../../stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Sentence } from '../../../ui/Sentence.js';
-import { markUpNodeName, parseSentenceMarkup } from '../../../ui/text/sentence.js';
+import { markUpNodeName, stripMarkup } from '../../../ui/text/sentence.js';
 import { ActionButton } from '../../actions/action.js';
 import { goToNow, replaySlowly, stepBack } from '../../actions/run-actions.js';
 import type { HeadlineText } from '../../feature.js';
@@ -16,11 +26,13 @@ import { UserText } from '../../UserText.js';
 import { partitionsText } from '../diagram/text.js';
 import { usePartitions } from '../diagram/use-partitions.js';
 import { isPollPending } from '../playback/poll-pause.js';
+import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/accused-nodes.js';
 import { describeViolation } from '../safety/describe-violation.js';
+import { explainViolation } from '../safety/InvariantsPanel.js';
+import { safetyText } from '../safety/text.js';
 import { describePartition } from './describe-partition.js';
 import { Timeline } from './Timeline.js';
 import { narrationText } from './text.js';
-import { useAlarmHeadline } from './use-alarm.js';
 import './headline.css';
 
 /**
@@ -42,11 +54,11 @@ export function HeadlineBar() {
       >
         {headlineText !== null && (
           <>
-            <h1 title={plain(headlineText.text)}>
+            <h1 title={stripMarkup(headlineText.text)}>
               {/* Make user-written text clickable here, because the headline is where the host most wants to hide it. */}
               <Sentence text={headlineText.text} quote={(word) => <UserText text={word} />} />
             </h1>
-            <p title={plain(headlineText.why)}>
+            <p title={stripMarkup(headlineText.why)}>
               <Sentence text={headlineText.why} />
             </p>
           </>
@@ -98,13 +110,14 @@ function usePartitionHeadline(): HeadlineText | null {
   const roster = useRoster();
   const partitions = usePartitions(useClusterMembers());
   const text = narrationText.value;
+  const { voters, needed } = getQuorumConfig({ cluster, roster });
   // Broadcast protocols have neither quorums nor a leader.
   if (getProtocolKind(cluster) === 'broadcast') return null;
   if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
     const largest = Math.max(...partitions.map(({ up }) => up));
     return {
       text: eventText.value.noQuorum,
-      why: partitionsText.value.noQuorumWhy(getQuorumConfig({ cluster, roster }).needed, largest),
+      why: partitionsText.value.noQuorumWhy(needed, largest),
     };
   }
   const [leader, ...others] = findLeaders(viewStore.panels.value.narration);
@@ -115,20 +128,10 @@ function usePartitionHeadline(): HeadlineText | null {
     text: getRunText(cluster).wording.leaderInMinority(
       markUpNodeName(roster.nameOf(leader)),
       partition.up,
-      getQuorumConfig({ cluster, roster }).voters.length,
+      voters.length,
     ),
-    why: text.leaderInMinorityWhy(
-      getQuorumConfig({ cluster, roster }).needed,
-      getQuorumConfig({ cluster, roster }).voters.length,
-    ),
+    why: text.leaderInMinorityWhy(needed, voters.length),
   };
-}
-
-/** Strips the markup from a sentence, for the tooltip that shows it in full on a narrow screen. */
-function plain(sentence: string): string {
-  return parseSentenceMarkup(sentence)
-    .map(({ text }) => text)
-    .join('');
 }
 
 /** Returns the headline for the current state of the run, ignoring polls. */
@@ -141,4 +144,41 @@ export function describeCurrentState(
     last?.kind === 'cut' && viewStore.localNowMs() - last.seenMs < headlineDisplayDurationMs;
   const cut = isRecentCut ? describePartition(stores, last.links) : null;
   return cut ?? getRunProtocol(cluster).describeRun(getNarratedRun(stores));
+}
+
+/** How long the headline reports a new invariant violation or new evidence of equivocation, in ms. */
+const alarmMs = 20_000;
+
+/**
+ * Returns a headline for a recently violated invariant or for new evidence against a node, or null if there
+ * is neither.
+ */
+function useAlarmHeadline(): { readonly text: string; readonly why: string } | null {
+  const cluster = useCluster();
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const stores = { cluster, room, viewStore, roster };
+  const safety = viewStore.safety.value;
+  const last = useRef({ what: '', sinceMs: 0 });
+  const violated = safety?.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
+  const accused = getAccusedNodesAtDisplayedTime(stores).nodes;
+  const what = [...violated.map(({ invariant }) => invariant), ...accused].join();
+  if (last.current.what !== what) last.current = { what, sinceMs: performance.now() };
+  const isRecent = what !== '' && performance.now() - last.current.sinceMs < alarmMs;
+  if (!isRecent || viewStore.past.shown.value !== null) return null;
+  const text = safetyText.value;
+  const [first] = violated;
+  const { events: timelineEvents } = viewStore.panels.value.narration;
+  const equivocation = timelineEvents.findLast(
+    (timelineEvent) => timelineEvent.kind === 'equivocation' && accused.includes(timelineEvent.node),
+  );
+  if (first === undefined && equivocation?.kind === 'equivocation')
+    return describeEquivocation(getNarratedRun(stores), equivocation);
+  if (first === undefined || safety === null)
+    return { text: `${describeAccusedNodes(stores).description}.`, why: text.byzantineWhy };
+  return {
+    text: text.isViolated(describeInvariant(getRunText(cluster).invariants, first).name),
+    why: explainViolation(first, safety, stores),
+  };
 }

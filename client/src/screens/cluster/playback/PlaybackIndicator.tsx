@@ -55,7 +55,7 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
 }
 
 /** Describes why the run is paused, if a reason was given. */
-export function describePauseReason(
+function describePauseReason(
   { cluster, connection }: Stores<'cluster' | 'connection'>,
   stoppedAt: ClusterStatus['stoppedAt'],
 ): string {

@@ -11,10 +11,10 @@ import { QrCode } from '../../../ui/QrCode.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
 import { Slot } from '../../feature.js';
-import { lobbyText, signalingText } from '../text.js';
-import { HostKey } from './HostKey.js';
+import { lobbyText, roomControlText, signalingText } from '../text.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
 import './invite.css';
+import './host-key.css';
 
 const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
 
@@ -139,8 +139,6 @@ export function RoomCodeDialog() {
   );
 }
 
-import './invite.css';
-
 /** Shows in one sentence whether the signaling server is reachable and whether the room still needs it. */
 function ServerStatusLine() {
   const room = useRoom();
@@ -150,4 +148,32 @@ function ServerStatusLine() {
   if (info?.signalingEnabled === false) return <p class="hint">{signalingText.value.waits}</p>;
   if (info?.server === 'online') return <p class="hint routine">{text.serverOnly}</p>;
   return <p class="hint">{info?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
+}
+
+/**
+ * Shows the key that identifies the room's host, so that users can check that all screens show the same one.
+ * A hint explains why this tab trusts the key.
+ */
+function HostKey() {
+  const room = useRoom();
+  const text = roomControlText.value;
+  const info = getRoomInfo(room);
+  if (info === null || info.hostKey === null || info.trust === null) return null;
+  return (
+    <div class={`host-key ${info.trust}`}>
+      <p>
+        <span class="muted">
+          {info.trust === 'first-use' && <span aria-hidden="true">△ </span>}
+          {text.hostKey}
+        </span>{' '}
+        <span class="mono">{inGroups(info.hostKey)}</span>
+      </p>
+      <p class="hint">{text.trust[info.trust]}</p>
+    </div>
+  );
+}
+
+/** Splits a key into groups of four characters for reading aloud. */
+function inGroups(key: string): string {
+  return key.match(/.{1,4}/g)?.join(' ') ?? key;
 }

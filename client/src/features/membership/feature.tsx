@@ -1,10 +1,19 @@
 import { canControl, isRunActive, supportsReconfiguration } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { MembershipPanel } from './MembershipPanel.js';
+import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './recovery-notices.js';
 import { membershipText } from './text.js';
 
 /** Lets the host add and remove voters and transfer the leadership. */
 export const membership: Feature = {
+  slots: {
+    aboveDiagram: () => (
+      <>
+        <UnsafeRecoveryWarning />
+        <RejoinedVotersNotice />
+      </>
+    ),
+  },
   sidePanels: [
     {
       name: 'membership',

@@ -1,5 +1,6 @@
 import { clientInstanceName, type NodeId, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import type { CostTable } from '../../protocols/protocol-view.js';
 
 /** The total cost of one command across all nodes. */
 export type CommandCost = {
@@ -121,13 +122,6 @@ function medianOf(commands: readonly Command[], asked: number, writes: number): 
     delays: median(({ delays }) => delays),
   };
 }
-
-type CostFigures = readonly [messages: number, bytes: number, writes: number, delays: number];
-
-/** The simulator's cost of one command by the number of voters, as listed in docs/costs.md. */
-export type CostTable = {
-  readonly [voters: number]: { readonly atLeader: CostFigures; readonly viaFollower: CostFigures };
-};
 
 /** Returns the cost that a table lists for a configuration, or undefined if it lists none. */
 export function lookUpCost(

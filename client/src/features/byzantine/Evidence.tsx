@@ -6,8 +6,12 @@ import {
   parseEquivocationPosition,
 } from '../../model/faults/evidence.js';
 import { getProposalCommands } from '../../model/narration/proposals.js';
+import {
+  describeAccusedNodes,
+  getAccusedNodesAtDisplayedTime,
+} from '../../screens/cluster/safety/accused-nodes.js';
 import { safetyText } from '../../screens/cluster/safety/text.js';
-import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
+import { useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -194,4 +198,35 @@ function Row({ row }: { readonly row: EvidenceRow }) {
 
 function shortened(value: string): string {
   return value.length > shownDigits + 2 ? `${value.slice(0, shownDigits)}…` : value;
+}
+
+/**
+ * A banner that announces that a node has equivocated. It hides the node's name at first, so that the class
+ * can work out which node it was.
+ */
+export function EvidenceBanner() {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const stores = { cluster, viewStore, roster };
+  const text = evidenceText.value;
+  if (getAccusedNodesAtDisplayedTime(stores).nodes.length === 0) return null;
+  const { description, isRevealed } = describeAccusedNodes(stores);
+  return (
+    <section class="panel evidence" aria-label={text.title}>
+      <h2>{text.title}</h2>
+      <p role="status">
+        <span aria-hidden="true">✗</span> {description}
+      </p>
+      <Button
+        kind="quiet"
+        onClick={() => {
+          navigation.overlay.value = 'evidence';
+        }}
+      >
+        {isRevealed ? text.show : text.showWho}
+      </Button>
+    </section>
+  );
 }

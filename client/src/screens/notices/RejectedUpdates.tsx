@@ -1,12 +1,46 @@
+import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { useRoster } from '../../stores/index.js';
+import { useNavigation, useRoom, useRoster } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { formatTimeOfDay } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { roomControlText } from '../lobby/text.js';
-import { seenRejectionCount, useRejectedRoomUpdates } from './RejectedUpdatesBadge.js';
 import { rejectedUpdatesText } from './text.js';
 import './notices.css';
+
+/** The number of rejected updates to the room's settings that the user has already seen. */
+const seenRejectionCount = signal(0);
+
+/**
+ * A badge that counts the rejected updates to the room's shared settings and opens their list. It is hidden
+ * if there are none.
+ */
+export function RejectedUpdatesBadge() {
+  const navigation = useNavigation();
+  const text = roomControlText.value;
+  const count = useRejectedRoomUpdates().reduce((sum, entry) => sum + entry.count, 0);
+  if (count === 0) return null;
+  const hasUnseen = count > seenRejectionCount.value;
+  return (
+    <button
+      type="button"
+      class={`chip refused ${hasUnseen ? 'has-updates' : ''}`}
+      title={text.refusedText}
+      onClick={() => {
+        navigation.overlay.value = 'refused';
+      }}
+    >
+      {text.refused(count)}
+    </button>
+  );
+}
+
+/** Returns the rejected updates to the room's shared settings, oldest first. */
+function useRejectedRoomUpdates() {
+  const room = useRoom();
+  return getRoomInfo(room)?.rejectedUpdates ?? [];
+}
 
 /** Lists the rejected updates to the room's shared settings, newest first. */
 export function RejectedUpdatesList() {
