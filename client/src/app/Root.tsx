@@ -11,7 +11,7 @@ import { topBarText } from '../screens/frame/text.js';
 import { HomePage } from '../screens/home/HomePage.js';
 import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
-import { useCluster, useConnection, useNavigation, useRoom } from '../stores/index.js';
+import { useConnection, useRoom, useStores } from '../stores/index.js';
 import { getRoomInfo, isSpectator } from '../stores/room.js';
 import { errorsText, noticesText } from '../stores/text.js';
 import { loadFonts } from '../ui/mount-page.js';
@@ -22,8 +22,7 @@ import { loadRunScreens } from './load-run-screens.js';
 
 /** The root component of the application. `getActions` returns the actions for the shortcut help. */
 export function Root(props: { readonly getActions: () => readonly Action[] }) {
-  const room = useRoom();
-  const navigation = useNavigation();
+  const { room, navigation } = useStores();
   const page = usePage();
   const isWrongHost = getRoomInfo(room)?.hostMismatch ?? false;
   const isRoom = page === 'room' && !isWrongHost;
@@ -109,8 +108,7 @@ function Page() {
 
 /** The page of a room until the run screens have loaded. It confirms to a student that they have joined. */
 function LoadingPage() {
-  const cluster = useCluster();
-  const room = useRoom();
+  const { cluster, room } = useStores();
   const isStudent = room !== null && !canControl(cluster) && !isSpectator(room);
   return (
     <main class="home">

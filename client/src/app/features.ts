@@ -3,7 +3,7 @@ import { coordination } from '../features/coordination/feature.js';
 import { costs } from '../features/costs/feature.js';
 import { groups } from '../features/groups/feature.js';
 import { leases } from '../features/leases/feature.js';
-import { membership } from '../features/membership/feature..js';
+import { membership } from '../features/membership/feature.js';
 import { playground } from '../features/playground/feature.js';
 import { polls } from '../features/polls/feature.js';
 import { recordings } from '../features/recordings/feature.js';

@@ -1,4 +1,4 @@
-import { useCommands, useConnection, useNavigation, useRoom } from '../stores/index.js';
+import { useStores } from '../stores/index.js';
 import { canManageRoom, getRoomInfo, requireRoom } from '../stores/room.js';
 import { redact } from '../ui/redaction/redact.js';
 import { createRedactor } from '../ui/redaction/redactor.js';
@@ -18,10 +18,7 @@ type Props = {
  * again to restore it.
  */
 export function UserText({ text, short = text, isRepeat = false }: Props) {
-  const room = useRoom();
-  const connection = useConnection();
-  const commands = useCommands();
-  const navigation = useNavigation();
+  const { room, connection, commands, navigation } = useStores();
   const redacted = redact(text);
   const isHidden = redacted !== text;
   const shown = isHidden ? redacted : short;

@@ -11,7 +11,8 @@ import {
 } from '../model/view-state/state.js';
 import type { NodeStatus, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
-import { type Stores, useCluster, useNavigation, useRoster, useViewStore } from '../stores/index.js';
+import type { Stores } from '../stores/index.js';
+import { useStores } from '../stores/index.js';
 import { commonText } from '../ui/text/common.text.js';
 import { faultsText } from './cluster/inspector/text.js';
 import { findAgreementViolation } from './cluster/safety/violation.js';
@@ -24,11 +25,8 @@ export type ClusterMember = Member & NodeStatus & { readonly protocol: ProtocolV
 
 /** Returns the cluster's nodes in ring order, with their current display state. */
 export function useClusterMembers(): readonly ClusterMember[] {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const navigation = useNavigation();
-  return getClusterMembers({ cluster, viewStore, roster, navigation });
+  const stores = useStores();
+  return getClusterMembers(stores);
 }
 
 /**

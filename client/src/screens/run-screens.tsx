@@ -1,4 +1,5 @@
-import { type Stores, useNavigation, useRoom } from '../stores/index.js';
+import type { Stores } from '../stores/index.js';
+import { useStores } from '../stores/index.js';
 import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
 import { EventLogPanel } from './cluster/events/EventLogPanel.js';
@@ -45,8 +46,7 @@ export const runScreens: Feature = {
 };
 
 function SelectedScreen() {
-  const navigation = useNavigation();
-  const room = useRoom();
+  const { room, navigation } = useStores();
   if (navigation.isProjector) return <ProjectorView />;
   switch (navigation.view.value) {
     case 'lobby':

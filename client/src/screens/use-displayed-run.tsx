@@ -1,14 +1,6 @@
 import type { FunctionComponent } from 'preact';
 import type { DisplayedRun, PanelProps } from '../protocols/protocol-view.js';
-import {
-  useCluster,
-  useCommands,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useSelection,
-  useViewStore,
-} from '../stores/index.js';
+import { useStores } from '../stores/index.js';
 import { isSpectator } from '../stores/room.js';
 import { ActionButton } from './actions/action.js';
 import { findAgreementViolation } from './cluster/safety/violation.js';
@@ -19,9 +11,9 @@ import { UserText } from './UserText.js';
 
 /** Returns what a protocol's panels need to know about the displayed run. */
 export function useDisplayedRun(): DisplayedRun {
-  const stores = { cluster: useCluster(), room: useRoom(), viewStore: useViewStore(), roster: useRoster() };
-  const { isProjector } = useNavigation();
-  const selection = useSelection();
+  const stores = useStores();
+  const { commands, selection } = stores;
+  const { isProjector } = stores.navigation;
   return {
     ...getNarratedRun(stores),
     diagram: getRunProtocol(stores.cluster).diagram,
@@ -30,7 +22,7 @@ export function useDisplayedRun(): DisplayedRun {
     isProjector,
     isSpectator: isSpectator(stores.room),
     ownNode: isProjector ? null : (stores.roster.self?.id ?? null),
-    ownCommands: useCommands().ownCommands.value,
+    ownCommands: commands.ownCommands.value,
     isAgreementViolated: () => findAgreementViolation(stores) !== null,
     inspectedNode: selection.inspectedNode.value,
     toggleInspector: (node) => selection.toggleInspector(node),

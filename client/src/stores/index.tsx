@@ -27,7 +27,7 @@ type AllStores = {
 
 /**
  * The named stores, or by default all of them. A function that needs several lists them in its parameter's
- * type, such as `Stores<'cluster' | 'roster'>`. A component calls each store's hook.
+ * type, such as `Stores<'cluster' | 'roster'>`.
  */
 export type Stores<Name extends keyof AllStores = keyof AllStores> = Pick<AllStores, Name>;
 
@@ -45,74 +45,26 @@ export function createStores(
   return { cluster, room, connection, viewStore, roster, commands, navigation, selection, timeline };
 }
 
-/** Returns the provider of a new context, and a hook that reads it and throws outside that provider. */
-function createStoreContext<Name extends keyof AllStores>(name: Name) {
-  const context = createContext<AllStores[Name] | undefined>(undefined);
-  const useStore = (): AllStores[Name] => {
-    const store = useContext(context);
-    if (store === undefined) throw new Error(`No StoresProvider supplies the ${name}.`);
-    return store;
-  };
-  return [context.Provider, useStore] as const;
-}
+const StoresContext = createContext<Stores | null>(null);
 
-const [ClusterProvider, useCluster] = createStoreContext('cluster');
-const [RoomProvider, useRoom] = createStoreContext('room');
-const [ConnectionProvider, useConnection] = createStoreContext('connection');
-const [ViewStoreProvider, useViewStore] = createStoreContext('viewStore');
-const [RosterProvider, useRoster] = createStoreContext('roster');
-const [CommandsProvider, useCommands] = createStoreContext('commands');
-const [NavigationProvider, useNavigation] = createStoreContext('navigation');
-const [SelectionProvider, useSelection] = createStoreContext('selection');
-const [TimelineProvider, useTimeline] = createStoreContext('timeline');
-
-export {
-  useCluster,
-  useCommands,
-  useConnection,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useSelection,
-  useTimeline,
-  useViewStore,
-};
-
-/** Makes each store available to its hook. */
+/** Makes the stores available to the hooks below. */
 export function StoresProvider(props: { readonly stores: Stores; readonly children: ComponentChildren }) {
-  const { stores } = props;
-  return (
-    <ClusterProvider value={stores.cluster}>
-      <RoomProvider value={stores.room}>
-        <ConnectionProvider value={stores.connection}>
-          <ViewStoreProvider value={stores.viewStore}>
-            <RosterProvider value={stores.roster}>
-              <CommandsProvider value={stores.commands}>
-                <NavigationProvider value={stores.navigation}>
-                  <SelectionProvider value={stores.selection}>
-                    <TimelineProvider value={stores.timeline}>{props.children}</TimelineProvider>
-                  </SelectionProvider>
-                </NavigationProvider>
-              </CommandsProvider>
-            </RosterProvider>
-          </ViewStoreProvider>
-        </ConnectionProvider>
-      </RoomProvider>
-    </ClusterProvider>
-  );
+  return <StoresContext.Provider value={props.stores}>{props.children}</StoresContext.Provider>;
 }
 
-/** Returns all stores, for code that passes them on to slots and actions. */
+/** Returns the stores, for a component that needs several. Throws outside a `StoresProvider`. */
 export function useStores(): Stores {
-  return {
-    cluster: useCluster(),
-    room: useRoom(),
-    connection: useConnection(),
-    viewStore: useViewStore(),
-    roster: useRoster(),
-    commands: useCommands(),
-    navigation: useNavigation(),
-    selection: useSelection(),
-    timeline: useTimeline(),
-  };
+  const stores = useContext(StoresContext);
+  if (stores === null) throw new Error('No StoresProvider supplies the stores.');
+  return stores;
 }
+
+export const useCluster = () => useStores().cluster;
+export const useRoom = () => useStores().room;
+export const useConnection = () => useStores().connection;
+export const useViewStore = () => useStores().viewStore;
+export const useRoster = () => useStores().roster;
+export const useCommands = () => useStores().commands;
+export const useNavigation = () => useStores().navigation;
+export const useSelection = () => useStores().selection;
+export const useTimeline = () => useStores().timeline;

@@ -14,7 +14,7 @@ import { type Action, ActionButton, controlRun } from '../../screens/actions/act
 import { faultsText } from '../../screens/cluster/inspector/text.js';
 import type { ClusterMember } from '../../screens/members.js';
 import { byzantineStateText } from '../../screens/text.js';
-import { type Stores, useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
+import { type Stores, useCluster, useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { getByzantineStrategyChoices } from './byzantine-strategies.js';
@@ -33,9 +33,8 @@ export function canMakeAnyNodeByzantine({ cluster, room }: Stores<'cluster' | 'r
  * They start collapsed, so that a projected screen does not reveal which nodes are secretly Byzantine.
  */
 export function ByzantineControls(props: Props) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const connection = useConnection();
+  const stores = useStores();
+  const { cluster, connection } = stores;
   const { member, isOwn } = props;
   const [isOpen, setOpen] = useState(false);
   const ref = useRef<HTMLDivElement>(null);
@@ -44,7 +43,7 @@ export function ByzantineControls(props: Props) {
     if (isOpen) ref.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   const text = byzantineText.value;
-  const canManage = canMakeAnyNodeByzantine({ cluster, room });
+  const canManage = canMakeAnyNodeByzantine(stores);
   if (!isRunActive(cluster) || (!isOwn && !member.isSelf && !canManage)) return null;
   return (
     <div class="byzantine-controls" ref={ref}>
@@ -54,10 +53,7 @@ export function ByzantineControls(props: Props) {
         </Button>
       </div>
       {isOpen && (
-        <StrategyChoices
-          member={member}
-          disabledReason={findDisabledReason({ cluster, room }, member, canManage)}
-        />
+        <StrategyChoices member={member} disabledReason={findDisabledReason(stores, member, canManage)} />
       )}
     </div>
   );
@@ -109,8 +105,7 @@ function StrategyCheckbox(props: {
   readonly isOn: boolean;
   readonly isDisabled: boolean;
 }) {
-  const cluster = useCluster();
-  const commands = useCommands();
+  const { cluster, commands } = useStores();
   const text = byzantineText.value;
   const { member, strategy, isOn, isDisabled } = props;
   const node = member.id;

@@ -11,7 +11,7 @@ import {
   getAccusedNodesAtDisplayedTime,
 } from '../../screens/cluster/safety/accused-nodes.js';
 import { safetyText } from '../../screens/cluster/safety/text.js';
-import { useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
+import { useCluster, useRoster, useStores, useViewStore } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -205,11 +205,7 @@ function shortened(value: string): string {
  * can work out which node it was.
  */
 export function EvidenceBanner() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const navigation = useNavigation();
-  const stores = { cluster, viewStore, roster };
+  const stores = useStores();
   const text = evidenceText.value;
   if (getAccusedNodesAtDisplayedTime(stores).nodes.length === 0) return null;
   const { description, isRevealed } = describeAccusedNodes(stores);
@@ -222,7 +218,7 @@ export function EvidenceBanner() {
       <Button
         kind="quiet"
         onClick={() => {
-          navigation.overlay.value = 'evidence';
+          stores.navigation.overlay.value = 'evidence';
         }}
       >
         {isRevealed ? text.show : text.showWho}

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { byzantineStateText } from '../../screens/text.js';
-import { useCluster, useRoster } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { byzantineText } from './text.js';
 import './byzantine.css';
 
@@ -9,8 +9,7 @@ import './byzantine.css';
  * its presence reveals nothing.
  */
 export function SecretRoleButton() {
-  const cluster = useCluster();
-  const roster = useRoster();
+  const { cluster, roster } = useStores();
   const text = byzantineText.value;
   const [isHeld, setHeld] = useState(false);
   const [hold, release] = [() => setHeld(true), () => setHeld(false)];

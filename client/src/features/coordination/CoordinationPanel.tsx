@@ -4,14 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { ClientApi } from '../../api/types.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
-import {
-  type Stores,
-  useCluster,
-  useCommands,
-  useNavigation,
-  useRoom,
-  useRoster,
-} from '../../stores/index.js';
+import { type Stores, useRoster, useStores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { DistributedQueue, type QueueEntry } from './queue.js';
@@ -52,10 +45,10 @@ export function CoordinationPanel() {
 }
 
 function Recipes() {
-  const cluster = useCluster();
-  const commands = useCommands();
+  const stores = useStores();
+  const { cluster } = stores;
   const text = coordinationText.value;
-  const { attendance, lock } = queuesOf({ cluster, commands });
+  const { attendance, lock } = queuesOf(stores);
   useFollowed(attendance);
   useFollowed(lock);
   if (getProtocolKind(cluster) !== 'log' || !cluster.status.value.isMember) return null;
@@ -79,9 +72,7 @@ function Recipes() {
  * entries.
  */
 function useFollowed(queue: DistributedQueue): void {
-  const cluster = useCluster();
-  const commands = useCommands();
-  const navigation = useNavigation();
+  const { cluster, commands, navigation } = useStores();
   const isLoaded = queue.entries.value !== null;
   const follows =
     navigation.view.value === 'cluster' &&
@@ -102,8 +93,7 @@ function visibleEntriesOf(room: RoomSignals | null, queue: DistributedQueue): re
 }
 
 function Attendance({ queue }: { readonly queue: DistributedQueue }) {
-  const room = useRoom();
-  const roster = useRoster();
+  const { room, roster } = useStores();
   const text = coordinationText.value;
   const entries = visibleEntriesOf(room, queue);
   return (
@@ -124,9 +114,7 @@ function Attendance({ queue }: { readonly queue: DistributedQueue }) {
 }
 
 function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
+  const { cluster, room, roster } = useStores();
   const text = coordinationText.value;
   const entries = visibleEntriesOf(room, queue);
   const own = queue.own.value;
@@ -158,8 +146,7 @@ function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
 }
 
 function Join(props: { readonly queue: DistributedQueue; readonly join: string; readonly leave: string }) {
-  const roster = useRoster();
-  const commands = useCommands();
+  const { roster, commands } = useStores();
   const { queue } = props;
   const own = queue.own.value;
   const act = (): Promise<void> =>

@@ -1,6 +1,6 @@
 import { signal, useSignal } from '@preact/signals';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
-import { useCluster, useCommands, useRoster } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { CommandCost } from './command-cost.js';
@@ -41,9 +41,7 @@ function storeMeasurement(counted: CommandCostMeasurement): void {
  * room's measurements together with the simulator's.
  */
 export function CostsPanel() {
-  const cluster = useCluster();
-  const roster = useRoster();
-  const commands = useCommands();
+  const { cluster, roster, commands } = useStores();
   const done = useSignal<number | null>(null);
   const error = useSignal<MeasurementFailure | null>(null);
   const { status } = cluster;

@@ -10,15 +10,7 @@ import { formatSpeed } from '../../screens/frame/SpeedSlider.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { type ClusterMember, getGroupMembers } from '../../screens/members.js';
 import { showGroup } from '../../stores/group-navigation.js';
-import {
-  useCluster,
-  useCommands,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useSelection,
-  useViewStore,
-} from '../../stores/index.js';
+import { useRoom, useRoster, useStores } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
@@ -43,25 +35,15 @@ export function GroupOverview() {
 }
 
 function GroupCard(props: { readonly group: GroupInfo }) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  const selection = useSelection();
+  const stores = useStores();
   const text = groupsText.value;
   const { group } = props;
-  const members = getGroupMembers({ cluster, viewStore, roster, navigation }, group);
+  const members = getGroupMembers(stores, group);
   return (
     <article class={group.own ? 'panel group-card own' : 'panel group-card'}>
       <header>
         <h2>
-          <button
-            type="button"
-            class="group-open"
-            onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
-          >
+          <button type="button" class="group-open" onClick={() => showGroup(stores, group.run)}>
             {groupText.value.name(group.number)}
           </button>
           {group.own && <small>{text.yours}</small>}

@@ -1,7 +1,7 @@
 import { canControl, supportsReconfiguration } from '../../cluster/cluster.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { ActionButton } from '../../screens/actions/action.js';
-import { useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { restoreVoters } from './actions.js';
@@ -13,10 +13,7 @@ import '../../screens/cluster/diagram/cluster.css';
  * make them voters again.
  */
 export function RejoinedVotersNotice() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const navigation = useNavigation();
+  const { cluster, viewStore, roster, navigation } = useStores();
   const text = membershipText.value;
   const { status } = cluster;
   const rejoined = findRejoinedVoters(roster.tabs, status.value.voters);
@@ -37,8 +34,7 @@ export function RejoinedVotersNotice() {
  * committed entries may have been lost.
  */
 export function UnsafeRecoveryWarning() {
-  const cluster = useCluster();
-  const roster = useRoster();
+  const { cluster, roster } = useStores();
   const { recoveredFrom } = cluster.status.value;
   if (recoveredFrom === null) return null;
   const { node, lastIndex, committedIndex } = recoveredFrom;

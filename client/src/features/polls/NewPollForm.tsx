@@ -1,14 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { PollInput, PollsApi } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
-import {
-  useCluster,
-  useCommands,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useViewStore,
-} from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { getPresets, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -32,13 +25,8 @@ function warmUp(choices: readonly string[]): PollInput {
 
 /** A form that lists the applicable built-in polls and lets the host write a custom one. */
 export function NewPollForm() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  const stores = { cluster, viewStore, roster, commands };
+  const stores = useStores();
+  const { cluster, room, commands, navigation } = stores;
   const text = pollsText.value;
   const [about, setAbout] = useState('');
   const [choices, setChoices] = useState<readonly string[]>(['', '']);

@@ -2,14 +2,7 @@ import { isRunActive } from '../../cluster/cluster.js';
 import type { Action } from '../../screens/actions/action.js';
 import { ActionButton, controlRun } from '../../screens/actions/action.js';
 import { narrationText } from '../../screens/cluster/headline/text.js';
-import {
-  useCluster,
-  useCommands,
-  useConnection,
-  useRoom,
-  useRoster,
-  useViewStore,
-} from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
@@ -22,13 +15,8 @@ import { pollsText } from './text.js';
 
 /** A button that starts the built-in poll that best fits the current state of the run. */
 export function SuggestedPollButton() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const connection = useConnection();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const commands = useCommands();
-  const stores = { cluster, viewStore, roster, commands };
+  const stores = useStores();
+  const { room, connection, commands } = stores;
   const text = pollsText.value;
   usePeriodicRerender(500);
   if (!canManageRoom(room) || getPoll(room) !== null) return null;

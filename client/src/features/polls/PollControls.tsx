@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
 import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
-import { useCluster, useRoom, useRoster, useStores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { getTabs } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -77,9 +77,8 @@ function withdrawPoll({ phase }: PollInfo): Action {
 
 /** Shows how many students picked each choice, before and after the discussion. */
 function Counts({ question }: { readonly question: PollInfo }) {
-  const cluster = useCluster();
-  const roster = useRoster();
-  const { choices } = getPollText({ cluster, roster }, question);
+  const stores = useStores();
+  const { choices } = getPollText(stores, question);
   const { first, last } = question.counts ?? { first: null, last: [] };
   const most = Math.max(1, ...last, ...(first ?? []));
   return (
@@ -100,16 +99,15 @@ function Counts({ question }: { readonly question: PollInfo }) {
 
 /** Shows the poll that this tab started, with its controls, on screens other than the cluster view. */
 export function PollBar() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
+  const stores = useStores();
+  const { room } = stores;
   const question = getPoll(room);
   if (question === null || !isPollOwner(room)) return null;
   return (
     <section class="poll-bar">
       <div>
         <h2>
-          <Sentence text={getPollText({ cluster, roster }, question).ask} />
+          <Sentence text={getPollText(stores, question).ask} />
         </h2>
         <p>{pollsText.value.answered(question.answered, question.participants)}</p>
       </div>

@@ -1,6 +1,6 @@
 import type { PollInfo } from '../../api/types.js';
 import { computeLabelOffset, labelAnchors, layOutRing } from '../../model/layout/geometry.js';
-import { useNavigation, useRoster } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { fitTextParts } from '../../ui/fit-text.js';
 import { rootFontPx } from '../../ui/font.js';
 import { useSize } from '../../ui/hooks/useSize.js';
@@ -16,8 +16,7 @@ type Props = { readonly question: PollInfo; readonly texts: PollText };
  * timeouts and their missing entries. Every tab shows the same diagram.
  */
 export function PollDiagram({ question, texts }: Props) {
-  const roster = useRoster();
-  const navigation = useNavigation();
+  const { roster, navigation } = useStores();
   const text = pollsText.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const fontPx = rootFontPx() * (navigation.isProjector ? 1.3 : 1);

@@ -1,6 +1,6 @@
 import type { PollInfo } from '../../api/types.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
-import { useCluster, useCommands, useNavigation, useRoom, useRoster } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
@@ -18,14 +18,11 @@ const delayNoticeMs = 1_000;
 
 /** The full-screen page that students and projector views see during a poll. */
 export function PollPage() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
-  const commands = useCommands();
-  const navigation = useNavigation();
+  const stores = useStores();
+  const { room, commands, navigation } = stores;
   const question = getPoll(room);
   if (question === null) return null;
-  const texts = getPollText({ cluster, roster }, question);
+  const texts = getPollText(stores, question);
   if (navigation.isProjector) return <ProjectorPoll question={question} texts={texts} />;
   return (
     <>
@@ -55,9 +52,7 @@ function Step({ question, texts }: Props) {
 type Props = { readonly question: PollInfo; readonly texts: PollText };
 
 function OpenPoll({ question, texts }: Props) {
-  const room = useRoom();
-  const roster = useRoster();
-  const commands = useCommands();
+  const { room, roster, commands } = useStores();
   const text = pollsText.value;
   const { pending } = question;
   const chosen = pending ?? question.ownAnswer;
@@ -108,13 +103,12 @@ function ClosedPoll({ question, texts }: Props) {
 }
 
 function PollResult({ question, texts }: Props) {
-  const cluster = useCluster();
-  const roster = useRoster();
+  const stores = useStores();
   const text = pollsText.value;
   const { ownAnswer, correctChoice } = question;
   const chosen = ownAnswer === null ? undefined : texts.choices[ownAnswer];
   const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
-  const why = explainPollResult({ cluster, roster }, question);
+  const why = explainPollResult(stores, question);
   return (
     <main class="poll-page poll-waiting">
       <p class="poll-before">

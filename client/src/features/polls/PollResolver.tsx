@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { type Cluster, getRunId, requireControl } from '../../cluster/cluster.js';
-import { useCluster, useCommands, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { getTabs, requireRoom } from '../../stores/room.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { getPollContext } from './poll-context.js';
@@ -15,11 +15,8 @@ import { findCorrectPollChoice } from './templates/index.js';
  * started the poll, and renders nothing.
  */
 export function PollResolver() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const commands = useCommands();
+  const stores = useStores();
+  const { cluster, room, commands } = stores;
   const closed = useRef<{
     readonly serial: number;
     watchedMs: number;
@@ -28,7 +25,7 @@ export function PollResolver() {
   } | null>(null);
   usePeriodicRerender(500);
   const question = getPoll(room);
-  const context = getPollContext({ cluster, viewStore, roster, commands });
+  const context = getPollContext(stores);
   useEffect(() => {
     // Events in another group's run cannot resolve the poll.
     if (question?.phase !== 'closed' || question.run !== (getRunId(cluster) ?? null)) return;

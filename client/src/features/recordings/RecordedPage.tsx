@@ -9,14 +9,7 @@ import { Overlay } from '../../screens/frame/Overlay.js';
 import { PreferenceButtons } from '../../screens/frame/PreferenceButtons.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { getRunText } from '../../screens/run-protocol.js';
-import {
-  type Stores,
-  StoresProvider,
-  useCluster,
-  useNavigation,
-  useTimeline,
-  useViewStore,
-} from '../../stores/index.js';
+import { type Stores, StoresProvider, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
 import { replayFailure, showFailure } from './failure.js';
@@ -101,11 +94,10 @@ export function RecordedPage({ runs }: Props) {
 
 /** Describes the failure that the simulator found: the violated invariant and its cause. */
 function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
-  const viewStore = useViewStore();
-  const navigation = useNavigation();
-  const timeline = useTimeline();
+  const stores = useStores();
+  const { cluster, viewStore } = stores;
   const text = recordingsText.value;
-  const { invariants } = getRunText(useCluster());
+  const { invariants } = getRunText(cluster);
   const { invariant, description, reason, atMs } = failure;
   const violated = invariant === null ? null : describeInvariant(invariants, { invariant, description });
   const isUnreported =
@@ -122,9 +114,7 @@ function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
       </div>
       {atMs !== null && (
         <div class="buttons">
-          <Button onClick={() => showFailure({ viewStore, navigation, timeline })}>
-            {text.showViolation}
-          </Button>
+          <Button onClick={() => showFailure(stores)}>{text.showViolation}</Button>
           <Button onClick={() => replayFailure(viewStore)}>{text.replayViolation}</Button>
         </div>
       )}

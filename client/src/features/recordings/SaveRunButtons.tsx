@@ -2,7 +2,8 @@ import { quorateVersion } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { isRunActive } from '../../cluster/cluster.js';
 import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
-import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import type { Stores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/hooks/useTransientText.js';
@@ -12,15 +13,12 @@ import './recorded.css';
 
 /** Buttons that download the displayed run as a recording or as a ShiViz log. */
 export function SaveRunButtons() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
+  const stores = useStores();
   const text = recordingsText.value;
   const [feedback, setFeedback] = useTransientText();
-  if (!isRunActive(cluster)) return null;
+  if (!isRunActive(stores.cluster)) return null;
   const save = (ending: string, linesOf: (run: RecordedRun) => readonly string[]): void => {
-    const run = buildRecording({ cluster, room, viewStore, roster });
+    const run = buildRecording(stores);
     saveLines(`quorate-${run.protocol}.${ending}`, linesOf(run));
     // Messages are not recorded at real-time speed, because there are too many.
     const hasMessages = run.events.some(({ type }) => type === 'delivered');

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { type CommandParseError, parseCommand } from '../../model/commands/parse-command.js';
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
 import type { SentCommand } from '../../stores/commands.js';
-import { type Stores, useCluster, useCommands, useRoster } from '../../stores/index.js';
+import { type Stores, useCommands, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -77,14 +77,13 @@ export function CommandBox(props: { readonly title: string }) {
 }
 
 function Result(props: { readonly sent: SentCommand }) {
-  const cluster = useCluster();
-  const roster = useRoster();
+  const stores = useStores();
   const { sent } = props;
   const { outcome } = sent;
   const isDone = outcome.type === 'result' && outcome.result.ok;
   return (
     <li class={outcome.type === 'error' ? 'error' : isDone ? 'done' : ''}>
-      <code>{redact(sent.text)}</code> {isDone && <CheckIcon />} {outcomeText(outcome, { cluster, roster })}
+      <code>{redact(sent.text)}</code> {isDone && <CheckIcon />} {outcomeText(outcome, stores)}
     </li>
   );
 }

@@ -4,15 +4,8 @@ import type { ChosenValue } from '../../api/types.js';
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { countVotersWithEntry, getLatestMessageCounts } from '../../model/membership/summaries.js';
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
-import {
-  type Stores,
-  useCluster,
-  useCommands,
-  useRoom,
-  useRoster,
-  useStores,
-  useViewStore,
-} from '../../stores/index.js';
+import type { Stores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { canTypeFreely, getPresets } from '../../stores/room.js';
 import type { Roster } from '../../stores/roster.js';
 import { Button } from '../../ui/Button.js';
@@ -37,10 +30,8 @@ const maxMessageLength = 32;
 
 /** Buttons that submit the preset messages, plus a text field if this tab may type its own. */
 export function PresetButtons() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const commands = useCommands();
-  useSession({ cluster, commands, roster: useRoster() });
+  const { cluster, room, roster, commands } = useStores();
+  useSession({ cluster, commands, roster: roster });
   const { values } = getPresets(room);
   const sent = commands.visibleLastMessage?.text;
   return (
@@ -85,8 +76,7 @@ function useSession({ cluster, commands, roster }: Stores<'cluster' | 'commands'
 
 /** A text field that submits a custom message from this tab's node. */
 export function CustomMessageInput() {
-  const roster = useRoster();
-  const commands = useCommands();
+  const { roster, commands } = useStores();
   const text = submitText.value;
   const [message, setMessage] = useState('');
   const disabledReason = commands.sendDisabledReason();
@@ -212,13 +202,12 @@ function choiceText(roster: Roster, own: string, choice: ChosenValue): string {
 
 /** Shows a tally of the users' messages, in which each user's latest committed message counts once. */
 export function CommittedMessageCounts() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
+  const stores = useStores();
+  const { cluster, roster } = stores;
   const submit = submitText.value;
   const { nodes, voters } = cluster.status.value;
   // During a partition, use only the summaries from this tab's side.
-  const own = findOwnPartition({ cluster, viewStore, roster })?.nodes ?? Object.keys(nodes);
+  const own = findOwnPartition(stores)?.nodes ?? Object.keys(nodes);
   // Any tab can be an observer and report any tally, so only voters count.
   const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
   const latest = getLatestMessageCounts(Object.fromEntries(reports), (id) => roster.isRunning(id));

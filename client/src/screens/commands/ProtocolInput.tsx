@@ -1,5 +1,5 @@
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { useCluster, useCommands, useRoster, useStores } from '../../stores/index.js';
+import { useCluster, useStores } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { getRunText } from '../run-protocol.js';
@@ -26,9 +26,7 @@ export function ProtocolInput(props: { readonly title: string }) {
 
 /** A text input that broadcasts a message to all nodes. */
 function ChatBox() {
-  const cluster = useCluster();
-  const roster = useRoster();
-  const commands = useCommands();
+  const { cluster, roster, commands } = useStores();
   const text = chatText.value;
   return (
     <TextLineInput

@@ -247,14 +247,6 @@ export function isTrafficDense(view: ViewState): boolean {
  */
 const maxLabels = 4;
 
-type Drawing = {
-  readonly ring: RingLayout;
-  readonly colours: Palette;
-  readonly fontPx: number;
-  /** The boxes of the labels drawn so far in this frame. */
-  readonly tags: Box[];
-};
-
 /**
  * Draws a short label that says why a message was dropped, to the right or left of the point `at`. Draws
  * nothing if both places would overlap a node or another label.

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { useCommands, useConnection, useNavigation, useRoom, useStores } from '../../stores/index.js';
+import { useCommands, useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
@@ -14,9 +14,7 @@ import '../actions/shortcuts.css';
  * is too large for a panel.
  */
 export function Overlay(props: { readonly actions: readonly Action[] }) {
-  const room = useRoom();
-  const connection = useConnection();
-  const navigation = useNavigation();
+  const { room, connection, navigation } = useStores();
   const ref = useRef<HTMLDialogElement>(null);
   const own = navigation.overlay.value;
   // A projector view mirrors the dialog that the host or a co-host has open, without controls.

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../cluster/cluster.js';
 import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
-import { useConnection, useNavigation, useRoom, useStores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import type { NavigationStore, ViewName } from '../../stores/navigation.js';
 import { canManageRoom, getGroups, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
@@ -27,9 +27,8 @@ import './bar.css';
  * button.
  */
 export function TopBar() {
-  const room = useRoom();
-  const connection = useConnection();
   const stores = useStores();
+  const { room, connection } = stores;
   const isPageReplaced = useIsPageReplaced();
   const info = getRoomInfo(room);
   return (
@@ -117,8 +116,7 @@ export function showsAllGroups(navigation: NavigationStore): boolean {
 }
 
 function ViewTabs() {
-  const navigation = useNavigation();
-  const room = useRoom();
+  const { room, navigation } = useStores();
   const text = viewsText.value;
   const views: readonly ViewName[] = ['lobby', 'cluster', 'my-node'];
   return (

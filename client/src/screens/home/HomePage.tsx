@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { StoredIdentity } from '../../stores/connection.js';
 import { requireConnection } from '../../stores/connection.js';
 import type { Stores } from '../../stores/index.js';
-import { useCommands, useConnection } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { parseInvitation } from './invitation.js';
 import { homeText } from './text.js';
@@ -36,12 +36,11 @@ export function HomePage() {
 }
 
 function HostForm() {
-  const connection = useConnection();
-  const commands = useCommands();
+  const stores = useStores();
   const text = homeText.value;
   const [name, setName] = useState('');
   const disabledReason = name.trim() === '' ? text.needName : null;
-  const open = (): void => enterRoom({ connection, commands }, { host: name.trim() });
+  const open = (): void => enterRoom(stores, { host: name.trim() });
   return (
     <form
       class="panel entry-form"
@@ -62,10 +61,9 @@ function HostForm() {
 }
 
 function JoinForm() {
-  const connection = useConnection();
-  const commands = useCommands();
+  const stores = useStores();
   const text = homeText.value;
-  const invitedTo = requireConnection(connection).invitedTo;
+  const invitedTo = requireConnection(stores.connection).invitedTo;
   const [code, setCode] = useState(invitedTo?.room ?? '');
   const [name, setName] = useState('');
   const typed = parseInvitation(code);
@@ -74,7 +72,7 @@ function JoinForm() {
   const key = typed.key ?? (invitedTo?.room === room ? invitedTo.key : null);
   const noCode = room === '' ? text.needCode : null;
   const disabledReason = noCode ?? (name.trim() === '' ? text.needName : null);
-  const join = (): void => enterRoom({ connection, commands }, { room, key, name: name.trim() });
+  const join = (): void => enterRoom(stores, { room, key, name: name.trim() });
   return (
     <form
       class="panel entry-form"
@@ -94,7 +92,7 @@ function JoinForm() {
         <Button
           kind="quiet"
           disabledReason={noCode}
-          onClick={() => enterRoom({ connection, commands }, { room, key, watch: true })}
+          onClick={() => enterRoom(stores, { room, key, watch: true })}
         >
           {text.watchButton}
         </Button>
@@ -140,8 +138,8 @@ function Field(props: FieldProps) {
 }
 
 function StoredIdentities() {
-  const connection = useConnection();
-  const commands = useCommands();
+  const stores = useStores();
+  const { connection } = stores;
   const text = homeText.value;
   const [identities, setIdentities] = useState<readonly StoredIdentity[]>([]);
   useEffect(() => {
@@ -172,7 +170,7 @@ function StoredIdentities() {
             <Button
               key={`${room} ${name}`}
               disabledReason={held === true ? text.inUse(name) : null}
-              onClick={() => enterRoom({ connection, commands }, { room, key: null, name })}
+              onClick={() => enterRoom(stores, { room, key: null, name })}
             >
               {text.rejoinButton(name, room)}
             </Button>

@@ -1,5 +1,5 @@
 import { isRunActive } from '../../cluster/cluster.js';
-import { useCluster, useRoom, useRoster } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { Slot } from '../feature.js';
 import { InvitePanel } from './invite/InvitePanel.js';
 import { MeshDiagram } from './MeshDiagram.js';
@@ -15,17 +15,15 @@ import './lobby.css';
  * run.
  */
 export function Lobby() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
-  const isPlanning = getVoterChoice({ cluster, room, roster }).isDivided && !isRunActive(cluster);
+  const stores = useStores();
+  const isPlanning = getVoterChoice(stores).isDivided && !isRunActive(stores.cluster);
   return (
     <main class={isPlanning ? 'lobby planning' : 'lobby'}>
       <InvitePanel />
       <Slot name="lobbyDiagram">
         <MeshDiagram />
       </Slot>
-      {isWaitingForHost({ cluster, room }) ? <WaitingPanel /> : <StartPanel />}
+      {isWaitingForHost(stores) ? <WaitingPanel /> : <StartPanel />}
       <TabList />
       <PermissionsPanel />
     </main>

@@ -3,7 +3,7 @@ import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../ap
 import type { TabInfo } from '../../api/types.js';
 import { layOutUnlabelledRing, type Point, pointTowards } from '../../model/layout/geometry.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
-import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../stores/room.js';
 import { rootFontPx } from '../../ui/font.js';
 import { useSize } from '../../ui/hooks/useSize.js';
@@ -34,10 +34,8 @@ function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
 
 /** Draws the room's tabs in a ring, with the state of the link between each pair. */
 export function MeshDiagram() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
-  const stores = { cluster, room, roster };
+  const stores = useStores();
+  const { room } = stores;
   const { voters } = getVoterChoice(stores);
   const text = lobbyText.value;
   const { ref, size } = useSize<HTMLDivElement>();
@@ -113,8 +111,7 @@ function MeshLink(props: {
 
 /** A link that opens the network check in a new tab, so that the room keeps running. */
 function CheckLink() {
-  const room = useRoom();
-  const connection = useConnection();
+  const { room, connection } = useStores();
   if (!canManageRoom(room) || connection === null) return null;
   return (
     <a href="check/?host=1" target="_blank" rel="noopener">

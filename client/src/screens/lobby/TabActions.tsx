@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { TabInfo } from '../../api/types.js';
-import { useCommands, useRoom } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { isHost, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
@@ -15,8 +15,8 @@ const maxNameLength = 32;
  * The buttons with which the host or a co-host renames or removes a tab. The host can also make it a co-host.
  */
 export function TabActions(props: { readonly tab: TabInfo; readonly close: () => void }) {
-  const room = useRoom();
-  const commands = useCommands();
+  const stores = useStores();
+  const { room, commands } = stores;
   const text = roomControlText.value;
   const { tab, close } = props;
   const [name, setName] = useState<string | null>(null);

@@ -4,7 +4,7 @@ import type { TabInfo } from '../../api/types.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { countTabs, getTabRole } from '../../model/membership/tab-counts.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
-import { useCluster, useRoom, useStores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../stores/room.js';
 import { tabName } from '../../stores/roster.js';
 import { getNameInitial } from '../../ui/initial.js';
@@ -58,9 +58,9 @@ function Row(props: {
   readonly voters: readonly string[];
   readonly canVote: boolean;
 }) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const lobby = getLobbyText({ cluster, room });
+  const stores = useStores();
+  const { cluster, room } = stores;
+  const lobby = getLobbyText(stores);
   const text = roomControlText.value;
   const { tab } = props;
   const part = getTabRole(tab, props.voters);

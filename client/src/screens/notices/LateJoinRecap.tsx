@@ -2,7 +2,7 @@ import { useEffect } from 'preact/hooks';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { describeEvent } from '../../protocols/common/describe-event.js';
-import { useCluster, useRoom, useRoster, useTimeline, useViewStore } from '../../stores/index.js';
+import { useStores, useTimeline } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { describePartition } from '../cluster/headline/describe-partition.js';
@@ -22,11 +22,8 @@ export function LateJoinRecap() {
 }
 
 function Headlines(props: { readonly joinedMs: number }) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const timeline = useTimeline();
+  const stores = useStores();
+  const { cluster, viewStore, timeline } = stores;
   const text = narrationText.value;
   const timelineEvents = createRecapForLateJoiner(viewStore.now.value.narration, props.joinedMs);
   const dismiss = (): void => {
@@ -38,7 +35,6 @@ function Headlines(props: { readonly joinedMs: number }) {
     return () => document.removeEventListener('click', dismiss);
   }, [cluster]);
   if (timelineEvents.length === 0) return null;
-  const stores = { cluster, room, viewStore, roster };
   const describe = (event: TimelineEvent): string =>
     event.kind === 'cut'
       ? (describePartition(stores, event.links)?.text ?? text.timeline.connected)

@@ -4,7 +4,7 @@ import { isTabIsolated, usesRelay } from '../../api/link-path.js';
 import type { AuthFailure } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
 import { requireConnection } from '../../stores/connection.js';
-import { useCluster, useConnection, useNavigation, useRoom, useRoster } from '../../stores/index.js';
+import { useConnection, useRoom, useStores } from '../../stores/index.js';
 import { getRoomInfo, getTabs, isHost } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
@@ -22,8 +22,7 @@ import './notices.css';
 
 /** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
 export function RoomNotices() {
-  const room = useRoom();
-  const connection = useConnection();
+  const { room, connection } = useStores();
   return (
     <>
       <AutoTranslationWarning />
@@ -71,8 +70,7 @@ function AutoTranslationWarning() {
  * connection or tampered with relayed packets.
  */
 function AuthenticationWarning() {
-  const room = useRoom();
-  const roster = useRoster();
+  const { room, roster } = useStores();
   const closed = useSignal<readonly string[]>([]);
   const entries = getRoomInfo(room)?.authFailures ?? [];
   const entry = entries.findLast((each) => !closed.value.includes(caseOf(each)));
@@ -111,9 +109,7 @@ const graceMs = 4_000;
 
 /** Reports that the signaling server is unreachable. */
 function ServerOfflineNotice() {
-  const room = useRoom();
-  const connection = useConnection();
-  const navigation = useNavigation();
+  const { room, connection, navigation } = useStores();
   const info = getRoomInfo(room);
   const isOffline = useSustainedCondition(
     info?.server !== 'online' && info?.signalingEnabled === true,
@@ -151,9 +147,7 @@ const reloadGraceMs = 10_000;
  * to a co-host or offered a new room.
  */
 function HostAbsentNotice() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const navigation = useNavigation();
+  const { cluster, room, navigation } = useStores();
   const tabs = getTabs(room);
   const self = tabs.find((tab) => tab.self);
   const host = tabs.find((tab) => tab.host && tab.presence !== 'here');
@@ -222,8 +216,7 @@ const joinAsNewNode: Action = {
 
 /** Shows why this tab's node stopped by itself, and how to recover. */
 function NodeFailureNotice() {
-  const room = useRoom();
-  const connection = useConnection();
+  const { room, connection } = useStores();
   const failure = connection?.nodeFailure?.value ?? null;
   if (failure === null) return null;
   const text = nodeFailureText.value;

@@ -1,5 +1,5 @@
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
-import { useCluster, useNavigation, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { useRoom, useStores } from '../../stores/index.js';
 import { canTypeFreely, getOwnGroup, getPresets, requireRoom } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
@@ -22,9 +22,7 @@ import './my-node.css';
 
 /** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
 export function MyNodeScreen() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
+  const { cluster, room, roster } = useStores();
   const ownGroup = getOwnGroup(room);
   const members = useClusterMembers();
   const { self } = roster;
@@ -72,20 +70,15 @@ function OwnFaults(props: { readonly member: ClusterMember }) {
  * the phone does not have to download traces.
  */
 function Voters() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const navigation = useNavigation();
+  const stores = useStores();
+  const { cluster, viewStore } = stores;
   const { run, protocol, voters, nodes } = cluster.status.value;
   if (run === null || protocol === null) return null;
   const faults = viewStore.faults.value;
   return (
     <section class="voter-diagram" aria-label={myNodeText.value.voters}>
       <GroupRing
-        members={getGroupMembers(
-          { cluster, viewStore, roster, navigation },
-          { run, protocol, voters, nodes, faults },
-        )}
+        members={getGroupMembers(stores, { run, protocol, voters, nodes, faults })}
         faults={faults}
       />
     </section>
@@ -94,8 +87,7 @@ function Voters() {
 
 /** Lets the student submit a message, and shows its outcome and the messages committed so far. */
 function MessageSection() {
-  const cluster = useCluster();
-  const room = useRoom();
+  const { cluster, room } = useStores();
   return (
     <section class="message-section" aria-label={getPresets(room).topic}>
       <h2>{getPresets(room).topic}</h2>

@@ -4,7 +4,7 @@ import { layOutRing } from '../../model/layout/geometry.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import type { RoleCardText } from '../../protocols/protocol-text.js';
-import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { type Stores, useCluster, useStores } from '../../stores/index.js';
 import { getGroups, getHostName, getOwnGroup } from '../../stores/room.js';
 import type { ViewStore } from '../../stores/view-store.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
@@ -27,12 +27,9 @@ import './my-node.css';
 
 /** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
 export function RoleCard(props: { readonly member: ClusterMember | undefined }) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
+  const stores = useStores();
   usePeriodicRerender(200);
-  const { title, of, part, next } = roleTextOf({ cluster, room, viewStore, roster }, props.member);
+  const { title, of, part, next } = roleTextOf(stores, props.member);
   return (
     <section class="panel role">
       {props.member !== undefined && <OwnNodeCircle member={props.member} />}
@@ -50,7 +47,7 @@ export function RoleCard(props: { readonly member: ClusterMember | undefined }) 
           <Sentence text={next} />
         </p>
       )}
-      {props.member !== undefined && roster.self?.nodeState !== 'crashed' && <OwnPartitionNote />}
+      {props.member !== undefined && stores.roster.self?.nodeState !== 'crashed' && <OwnPartitionNote />}
     </section>
   );
 }
@@ -100,10 +97,9 @@ function describeLeader(stores: Stores<'cluster' | 'viewStore' | 'roster'>): str
 
 /** Says which side of a network partition the user's own node is on. Renders nothing without a partition. */
 function OwnPartitionNote() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const own = findOwnPartition({ cluster, viewStore, roster });
+  const stores = useStores();
+  const { cluster } = stores;
+  const own = findOwnPartition(stores);
   if (own === undefined || getProtocolKind(cluster) === 'broadcast') return null;
   const { length } = cluster.status.value.voters;
   return <p class="own-partition">{partitionsText.value.own(own.up, length, own.hasQuorum)}</p>;

@@ -1,7 +1,8 @@
 import { computed, effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { convertTimelinePositionToTime } from '../../model/timeline/timeline-position.js';
-import { type Stores, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import type { Stores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 
 /**
@@ -9,10 +10,8 @@ import { getRoomInfo } from '../../stores/room.js';
  * viewing. Renders nothing.
  */
 export function ProjectorReplaySync() {
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  useEffect(() => mirrorHostReplays({ room, viewStore, roster }), [viewStore]);
+  const stores = useStores();
+  useEffect(() => mirrorHostReplays(stores), [stores.viewStore]);
   return null;
 }
 

@@ -1,5 +1,5 @@
 import { getProtocolName } from '../../protocols/registry.js';
-import { useCluster, useNavigation, useRoom, useRoster } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
 import { tabName } from '../../stores/roster.js';
 import { groupText } from '../../stores/text.js';
@@ -23,8 +23,7 @@ import '../cluster/results/results.css';
  * controls.
  */
 export function ProjectorView() {
-  const cluster = useCluster();
-  const navigation = useNavigation();
+  const { cluster, navigation } = useStores();
   const invite = useInvite();
   const { protocol } = cluster.status.value;
   const { History, phase } = getRunProtocol(cluster);
@@ -60,8 +59,7 @@ export function ProjectorView() {
 
 /** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
 function ProjectorLobby() {
-  const room = useRoom();
-  const roster = useRoster();
+  const { room, roster } = useStores();
   const text = lobbyText.value;
   const invite = useInvite();
   const here = roster.tabs.filter(({ presence, watching }) => presence === 'here' && !watching);

@@ -7,7 +7,7 @@ import {
   layOutPartitions,
   type PartitionLayout,
 } from '../../../model/layout/partition-layout.js';
-import { useCluster, useNavigation, useViewStore } from '../../../stores/index.js';
+import { useCluster, useStores } from '../../../stores/index.js';
 import { rootFontPx } from '../../../ui/font.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
 import { reducedMotion } from '../../../ui/motion.js';
@@ -29,9 +29,7 @@ import './cluster.css';
 
 /** The panel that draws the ring of nodes, the messages between them and the legend. */
 export function ClusterPanel() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const navigation = useNavigation();
+  const { cluster, viewStore, navigation } = useStores();
   const text = diagramText.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const all = useClusterMembers();

@@ -1,7 +1,7 @@
 import { getLinkPathBetween } from '../../../api/link-path.js';
 import type { LinkPath } from '../../../api/types.js';
 import type { OverlayLink } from '../../../model/layout/diagram-style.js';
-import { useCluster, useNavigation } from '../../../stores/index.js';
+import { useCluster, useStores } from '../../../stores/index.js';
 import { ByzantineIcon } from '../../../ui/byzantine-marks.js';
 import { linkText } from '../../lobby/text.js';
 import { useClusterMembers } from '../../members.js';
@@ -13,8 +13,7 @@ import './ring.css';
 
 /** The legend for the markers in the cluster diagram. */
 export function Legend() {
-  const cluster = useCluster();
-  const navigation = useNavigation();
+  const { cluster, navigation } = useStores();
   const { diagram, overlay, text } = getRunProtocol(cluster);
   const { legend } = diagramText.value;
   return (

@@ -2,7 +2,7 @@ import { getProtocolKind } from '../../../cluster/cluster.js';
 import type { NetworkPartition } from '../../../model/faults/network-partitions.js';
 import type { Box } from '../../../model/layout/geometry.js';
 import { hasTwoLineTitle, titleLineHeightEm } from '../../../model/layout/partition-layout.js';
-import { useCluster, useRoster } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { getQuorumConfig } from '../../quorum.js';
 import { partitionsText } from './text.js';
 import './cluster.css';
@@ -18,10 +18,9 @@ type Props = {
  * of clients.
  */
 export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
-  const cluster = useCluster();
-  const roster = useRoster();
-  const kind = getProtocolKind(cluster);
-  const { voters } = getQuorumConfig({ cluster, roster });
+  const stores = useStores();
+  const kind = getProtocolKind(stores.cluster);
+  const { voters } = getQuorumConfig(stores);
   const text = partitionsText.value;
   return (
     <g class="partitions">

@@ -17,7 +17,7 @@ import {
   pointTowards,
 } from '../../../model/layout/geometry.js';
 import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
-import { useNavigation, useRoom, useSelection, useViewStore } from '../../../stores/index.js';
+import { useNavigation, useSelection, useStores, useViewStore } from '../../../stores/index.js';
 import { fitTextLines, fitTextParts } from '../../../ui/fit-text.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import type { ClusterMember } from '../../members.js';
@@ -181,8 +181,7 @@ const maxLabelledNodes = 48;
 type DiscProps = Props & { readonly member: ClusterMember; readonly at: NodePlacement };
 
 function Disc(props: DiscProps) {
-  const room = useRoom();
-  const selection = useSelection();
+  const { room, selection } = useStores();
   const { member, at, ring } = props;
   const { disc } = ring;
   const flashed = room?.flashed.value ?? null;

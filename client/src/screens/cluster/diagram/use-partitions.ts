@@ -1,18 +1,17 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { findPartitions, type NetworkPartition } from '../../../model/faults/network-partitions.js';
 import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
-import { useCluster, useRoster, useViewStore } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import type { ClusterMember } from '../../members.js';
 import { getQuorumConfig } from '../../quorum.js';
 
 /** Returns the network partitions among the given nodes, or an empty list if they are all connected. */
 export function usePartitions(members: readonly ClusterMember[]): readonly NetworkPartition[] {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
+  const stores = useStores();
+  const { viewStore, roster } = stores;
   const faults = viewStore.faults.value;
   const { clients } = roster;
-  const quorum = getQuorumConfig({ cluster, roster });
+  const quorum = getQuorumConfig(stores);
   const nodes = members.map(({ id }) => id);
   const up = new Set(members.filter(({ look }) => isNodeShownAsRunning(look)).map(({ id }) => id));
   return useMemo(() => {

@@ -1,5 +1,5 @@
 import type { EventLogItem } from '../../../model/view-state/state.js';
-import { useCluster, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import type { TraceJump } from '../../../stores/timeline.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { Sentence } from '../../../ui/Sentence.js';
@@ -16,11 +16,9 @@ const shown = 14;
 
 /** Lists the latest events of the run as sentences, newest first. */
 export function EventLogPanel() {
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const timeline = useTimeline();
+  const { cluster, viewStore, roster, timeline } = useStores();
   const text = eventLogText.value;
-  const { events } = getRunText(useCluster());
+  const { events } = getRunText(cluster);
   const view = viewStore.panels.value;
   const jump = timeline.jumpedTo.value;
   // A recording of a simulation runs at full speed, so show milliseconds, as its transcript does.

@@ -1,4 +1,4 @@
-import { useTimeline, useViewStore } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { safetyText } from '../safety/text.js';
@@ -6,8 +6,7 @@ import './events.css';
 
 /** Describes the event that the user has jumped to, with a button that returns to the live view. */
 export function JumpBanner() {
-  const viewStore = useViewStore();
-  const timeline = useTimeline();
+  const { viewStore, timeline } = useStores();
   const jump = timeline.jumpedTo.value;
   if (jump === null || jump.run !== viewStore.panels.value.run) return null;
   return (

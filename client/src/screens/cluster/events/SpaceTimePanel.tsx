@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import type { ProtocolText } from '../../../protocols/protocol-text.js';
-import { useCluster, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import type { RenderFrame } from '../../../stores/view-store.js';
 import { rootFontPx } from '../../../ui/font.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
@@ -21,10 +21,7 @@ import './events.css';
 
 /** The panel with the space-time diagram, which has one column per node and time running downwards. */
 export function SpaceTimePanel() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const timeline = useTimeline();
+  const { cluster, viewStore, roster, timeline } = useStores();
   const text = spaceTimeText.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const pointer = useRef<{ x: number; y: number } | null>(null);

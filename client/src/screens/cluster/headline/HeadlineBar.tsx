@@ -4,14 +4,8 @@ import { findLeaders, headlineDisplayDurationMs } from '../../../model/narration
 import { describeEquivocation } from '../../../protocols/common/describe-event.js';
 import { describeInvariant } from '../../../protocols/common/invariant-text.js';
 import { eventText } from '../../../protocols/common/text.js';
-import {
-  type Stores,
-  useCluster,
-  useRoom,
-  useRoster,
-  useStores,
-  useViewStore,
-} from '../../../stores/index.js';
+import type { Stores } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName, stripMarkup } from '../../../ui/text/sentence.js';
@@ -105,12 +99,11 @@ export function chooseHeadline(
  * otherwise.
  */
 function usePartitionHeadline(): HeadlineText | null {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
+  const stores = useStores();
+  const { cluster, viewStore, roster } = stores;
   const partitions = usePartitions(useClusterMembers());
   const text = narrationText.value;
-  const { voters, needed } = getQuorumConfig({ cluster, roster });
+  const { voters, needed } = getQuorumConfig(stores);
   // Broadcast protocols have neither quorums nor a leader.
   if (getProtocolKind(cluster) === 'broadcast') return null;
   if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
@@ -154,11 +147,8 @@ const alarmMs = 20_000;
  * is neither.
  */
 function useAlarmHeadline(): { readonly text: string; readonly why: string } | null {
-  const cluster = useCluster();
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const stores = { cluster, room, viewStore, roster };
+  const stores = useStores();
+  const { cluster, viewStore } = stores;
   const safety = viewStore.safety.value;
   const last = useRef({ what: '', sinceMs: 0 });
   const violated = safety?.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];

@@ -7,14 +7,8 @@ import {
   convertTimeToTimelinePosition,
 } from '../../../model/timeline/timeline-position.js';
 import { getEventLabel } from '../../../protocols/common/describe-event.js';
-import {
-  type Stores,
-  useCluster,
-  useNavigation,
-  useRoster,
-  useTimeline,
-  useViewStore,
-} from '../../../stores/index.js';
+import type { Stores } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { Slot } from '../../feature.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
@@ -28,11 +22,8 @@ const narrowPx = 720;
 
 /** A timeline of the run's events, on which the user can go back to any time. */
 export function Timeline() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const navigation = useNavigation();
-  const timeline = useTimeline();
+  const stores = useStores();
+  const { cluster, viewStore, navigation, timeline } = stores;
   const text = narrationText.value;
   const { narration } = viewStore.timelineView.value;
   const { events: timelineEvents } = narration;
@@ -73,7 +64,7 @@ export function Timeline() {
         step="any"
         value={position}
         aria-label={text.time}
-        aria-valuetext={past === null ? now : getTimelineEventLabel({ cluster, roster }, timelineEvents[at])}
+        aria-valuetext={past === null ? now : getTimelineEventLabel(stores, timelineEvents[at])}
         onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
       />
       <Slot name="timelineMarks" props={{ first, end }} />
@@ -81,7 +72,7 @@ export function Timeline() {
         {shown.map((timelineEvent, i) => (
           <li key={first + i} class={at === first + i ? 'shown' : ''}>
             <button type="button" onClick={() => go(first + i)}>
-              {getTimelineEventLabel({ cluster, roster }, timelineEvent)}
+              {getTimelineEventLabel(stores, timelineEvent)}
             </button>
           </li>
         ))}

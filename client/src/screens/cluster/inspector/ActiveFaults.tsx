@@ -5,7 +5,7 @@ import {
   type LinkFaultListItem,
 } from '../../../model/faults/fault-lines.js';
 import { findVotersWithClosedTabs } from '../../../model/membership/tabs.js';
-import { useCluster, useRoster } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { ActionButton } from '../../actions/action.js';
@@ -23,8 +23,7 @@ const maxNames = 5;
  * fault with no effect is not mistaken for a tolerated one.
  */
 export function ActiveFaults() {
-  const cluster = useCluster();
-  const roster = useRoster();
+  const { cluster, roster } = useStores();
   const text = faultsText.value;
   const lines = groupFaultsForDisplay(cluster.faults.value);
   const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);

@@ -1,6 +1,6 @@
 import { getProtocolKind, isRunActive } from '../../../cluster/cluster.js';
 import { deliveriesText } from '../../../protocols/common/broadcast/text.js';
-import { useCluster, useRoom, useRoster, useSelection } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { isSpectator } from '../../../stores/room.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
@@ -21,8 +21,7 @@ import './inspector.css';
  * Frequently changing content comes last and has a fixed height, so that the buttons do not move.
  */
 export function NodeInspector() {
-  const cluster = useCluster();
-  const selection = useSelection();
+  const { cluster, selection } = useStores();
   const members = useClusterMembers();
   const member = members.find((each) => each.id === selection.node.value);
   return (
@@ -78,8 +77,7 @@ function NodeHead(props: { readonly member: ClusterMember }) {
 
 /** While the run is paused, explains that messages and timers can be triggered one at a time. */
 function SingleStepHint() {
-  const cluster = useCluster();
-  const room = useRoom();
+  const { cluster, room } = useStores();
   const text = stepText.value;
   if (!isRunActive(cluster) || !cluster.status.value.paused || isSpectator(room)) return null;
   return (
@@ -94,8 +92,7 @@ const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 
 /** Lists every field of the state that a node's protocol reports. */
 function NodeStateFields(props: { readonly member: ClusterMember }) {
-  const cluster = useCluster();
-  const roster = useRoster();
+  const { cluster, roster } = useStores();
   const text = inspectorText.value;
   const { hiddenFields = [] } = props.member.protocol;
   const { fields, fieldValues, indices, wording } = props.member.protocol.text.value;

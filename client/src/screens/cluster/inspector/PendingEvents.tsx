@@ -2,7 +2,7 @@ import type { MessageDisplayInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import { getInboxMessages } from '../../../model/view-state/flights.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
-import { useCluster, useStores, useViewStore } from '../../../stores/index.js';
+import { useStores, useViewStore } from '../../../stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
@@ -44,8 +44,7 @@ export function PendingEventsSection(props: { readonly node: string; readonly na
 
 /** Lists a node's timers and its queued messages in order of delivery, at a fixed height. */
 export function PendingEventsList(props: { readonly node: string }) {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
+  const { cluster, viewStore } = useStores();
   const view = viewStore.panels.value;
   const inbox = getInboxMessages(view, props.node);
   const { paused } = cluster.status.value;
@@ -137,9 +136,9 @@ function describePayload(info: MessageDisplayInfo): string {
 
 /** Lists a node's timers with their remaining time. */
 function Timers(props: { readonly node: string }) {
-  const viewStore = useViewStore();
+  const { cluster, viewStore } = useStores();
   usePeriodicRerender(200);
-  const labels = getRunText(useCluster()).timers;
+  const labels = getRunText(cluster).timers;
   const timers = Object.entries(viewStore.panels.value.nodes.get(props.node)?.timers ?? {});
   const nowMs = viewStore.displayedClusterMs();
   // Show durations in real time, as the user experiences them.

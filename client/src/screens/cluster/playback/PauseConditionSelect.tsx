@@ -1,7 +1,7 @@
 import type { ProtocolKind } from '@quorate/shared/core';
 import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
 import { type Cluster, getProtocolKind, getRunId, requireControl } from '../../../cluster/cluster.js';
-import { useCluster, useCommands } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { getRunText } from '../../run-protocol.js';
 import { stepText } from './text.js';
 import './playback.css';
@@ -16,8 +16,7 @@ const milestonesOf: { readonly [Kind in ProtocolKind]: readonly PauseTrigger[] }
 
 /** A drop-down that resumes the run until a chosen milestone, such as a vote or a commit. */
 export function PauseConditionSelect() {
-  const cluster = useCluster();
-  const commands = useCommands();
+  const { cluster, commands } = useStores();
   const text = stepText.value;
   const { until } = cluster.status.value;
   const disabledReason = commands.controlsDisabledReason();

@@ -1,14 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import type { ClusterStatus } from '../../../api/types.js';
 import { getRunId, isRunActive } from '../../../cluster/cluster.js';
-import {
-  type Stores,
-  useCluster,
-  useConnection,
-  useNavigation,
-  useRoom,
-  useViewStore,
-} from '../../../stores/index.js';
+import type { Stores } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { getRoomInfo } from '../../../stores/room.js';
 import { PauseIcon } from '../../../ui/icons.js';
 import { formatSpeed } from '../../frame/SpeedSlider.js';
@@ -23,11 +17,8 @@ import './playback.css';
  * simulation speed.
  */
 export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren }) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const connection = useConnection();
-  const viewStore = useViewStore();
-  const navigation = useNavigation();
+  const stores = useStores();
+  const { cluster, room, viewStore, navigation } = stores;
   const { paused, pace, stoppedAt } = cluster.status.value;
   if (!isRunActive(cluster)) return null;
   if (viewStore.past.shown.value !== null)
@@ -47,7 +38,7 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
   if (paused)
     return (
       <p class="playback-indicator paused" role="status">
-        <PauseIcon /> {describePauseReason({ cluster, connection }, stoppedAt)}
+        <PauseIcon /> {describePauseReason(stores, stoppedAt)}
         {hint}
       </p>
     );

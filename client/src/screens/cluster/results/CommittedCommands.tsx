@@ -1,5 +1,5 @@
 import { epochColourIndex } from '../../../model/layout/diagram-style.js';
-import { useCluster, useRoster, useViewStore } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { elideCommonPrefix } from '../../../ui/abbreviate.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
@@ -13,9 +13,7 @@ const maxShown = 12;
 
 /** Lists the most recently committed commands in log order. */
 export function CommittedCommands() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
+  const { cluster, viewStore, roster } = useStores();
   const text = narrationText.value;
   const { committedSoFar } = getRunText(cluster).wording;
   const { committed } = viewStore.panels.value.narration;

@@ -2,7 +2,7 @@ import { getProtocolKind } from '../../../cluster/cluster.js';
 import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import { isTabRunning } from '../../../model/membership/tabs.js';
 import type { ProtocolView } from '../../../protocols/protocol-view.js';
-import { useCluster, useRoster } from '../../../stores/index.js';
+import { useCluster, useStores } from '../../../stores/index.js';
 import { type ClusterMember, useClusterMembers } from '../../members.js';
 import { getRunProtocol } from '../../run-protocol.js';
 import { narrationText } from '../headline/text.js';
@@ -20,8 +20,7 @@ export function ClusterPhaseIndicator() {
 
 /** Lists the protocol's phases and marks the one that the user's own node is in. */
 export function OwnPhaseIndicator({ member }: { readonly member: ClusterMember }) {
-  const cluster = useCluster();
-  const roster = useRoster();
+  const { cluster, roster } = useStores();
   const { nodes } = cluster.status.value;
   const { protocol } = member;
   const own = member.node?.observation ?? null;

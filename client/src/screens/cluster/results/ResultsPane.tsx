@@ -2,7 +2,7 @@ import { getProtocolKind } from '../../../cluster/cluster.js';
 import { findFirstDivergence } from '../../../model/view-state/digests.js';
 import { DeliveriesPanel } from '../../../protocols/common/broadcast/DeliveriesPanel.js';
 import type { Stores } from '../../../stores/index.js';
-import { useCluster, useNavigation, useRoom, useRoster, useStores } from '../../../stores/index.js';
+import { useCluster, useRoom, useStores } from '../../../stores/index.js';
 import { canTypeFreely } from '../../../stores/room.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { commonText } from '../../../ui/text/common.text.js';
@@ -21,10 +21,8 @@ import './results.css';
 
 /** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
 export function ResultsPane() {
-  const cluster = useCluster();
-  const roster = useRoster();
-  const navigation = useNavigation();
   const stores = useStores();
+  const { cluster, roster, navigation } = stores;
   const views = getViews(stores);
   const ask = commandText.value.title(roster.self?.name ?? commonText.value.you);
   const title = getProtocolKind(cluster) === 'log' ? resultsText.value.title : null;
@@ -54,8 +52,7 @@ export function ResultsPane() {
 
 /** Renders the input that suits the protocol and this tab's permissions. */
 function CommandInput(props: { readonly title: string }) {
-  const cluster = useCluster();
-  const room = useRoom();
+  const { cluster, room } = useStores();
   const kind = getProtocolKind(cluster);
   return kind === 'log' || !canTypeFreely(room) ? <MessageInput {...props} /> : <ProtocolInput {...props} />;
 }

@@ -4,15 +4,7 @@ import type { SafetyReport } from '../../../api/types.js';
 import type { Cluster } from '../../../cluster/cluster.js';
 import { eventToLocalTime, localToClusterTime } from '../../../model/view-state/clock.js';
 import { describeInvariant } from '../../../protocols/common/invariant-text.js';
-import {
-  type Stores,
-  useCluster,
-  useNavigation,
-  useRoster,
-  useSelection,
-  useTimeline,
-  useViewStore,
-} from '../../../stores/index.js';
+import { type Stores, useCluster, useStores } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
@@ -50,8 +42,7 @@ export function summariseInvariants(
  * links to the trace events that show it.
  */
 export function InvariantsPanel() {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
+  const { cluster, viewStore } = useStores();
   const safety = getDisplayedSafetyReport({ viewStore });
   const text = safetyText.value;
   if (safety === null) return null;
@@ -160,8 +151,7 @@ function Verdict(props: { readonly invariant: InvariantVerdict; readonly childre
 
 /** Names the likely cause of a violation, such as the nodes that may be Byzantine. */
 function LikelyCause({ invariant, safety }: InvariantProps) {
-  const cluster = useCluster();
-  const roster = useRoster();
+  const { cluster, roster } = useStores();
   const text = safetyText.value;
   const toleranceWarning = describeExceededTolerance(safety, cluster);
   if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
@@ -176,13 +166,7 @@ function LikelyCause({ invariant, safety }: InvariantProps) {
 }
 
 function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const navigation = useNavigation();
-  const selection = useSelection();
-  const timeline = useTimeline();
-  const stores = { cluster, viewStore, roster, navigation, selection, timeline };
+  const stores = useStores();
   const text = safetyText.value;
   const [found] = invariant.violations;
   if (found === undefined) return null;
@@ -196,7 +180,7 @@ function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
       <div class="buttons">
         {found.sides.map(({ event }) => (
           <Button key={`${event.node} ${event.seq}`} onClick={() => jump(stores, event, description)}>
-            {text.show(roster.nameOf(event.node))}
+            {text.show(stores.roster.nameOf(event.node))}
           </Button>
         ))}
       </div>

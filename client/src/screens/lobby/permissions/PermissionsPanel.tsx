@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { StudentPermissions } from '../../../api/types.js';
-import { useCommands, useRoom } from '../../../stores/index.js';
+import { useRoom, useStores } from '../../../stores/index.js';
 import { canManageRoom, getRoomInfo, isHost, isSpectator, requireRoom } from '../../../stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
@@ -41,8 +41,7 @@ import './permissions.css';
 const choices: readonly StudentPermissions[] = ['nothing', 'own-node', 'everything'];
 
 function StudentsChoice() {
-  const room = useRoom();
-  const commands = useCommands();
+  const { room, commands } = useStores();
   const text = roomSettingsText.value;
   const students = getRoomInfo(room)?.studentPermissions;
   return (

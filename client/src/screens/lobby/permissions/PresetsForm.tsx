@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { useCommands, useRoom } from '../../../stores/index.js';
+import { useStores } from '../../../stores/index.js';
 import { getPresets, getRoomInfo, requireRoom } from '../../../stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { commonText } from '../../../ui/text/common.text.js';
@@ -10,8 +10,7 @@ import './permissions.css';
 
 /** A form in which the host or a co-host edits the preset messages that users submit with one press. */
 export function PresetsForm() {
-  const room = useRoom();
-  const commands = useCommands();
+  const { room, commands } = useStores();
   const text = roomSettingsText.value;
   const [isOpen, setOpen] = useState(false);
   const { topic, values, allowFreeText } = getPresets(room);
@@ -65,8 +64,7 @@ export function PresetsForm() {
  * Lists the words that the host has redacted from all screens, in clear text, so that each can be restored.
  */
 function HiddenWords() {
-  const room = useRoom();
-  const commands = useCommands();
+  const { room, commands } = useStores();
   const hidden = getRoomInfo(room)?.hiddenWords ?? [];
   const text = submitText.value;
   if (hidden.length === 0) return null;
