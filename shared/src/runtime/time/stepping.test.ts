@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import type { Observation, ProtocolKind } from '../../core/index.js';
-import { type PauseTrigger } from '../breakpoints/breakpoint.js';
+import type { PauseTrigger } from '../breakpoints/breakpoint.js';
 import { PauseTriggerDetector } from './stepping.js';
 
 const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as const;

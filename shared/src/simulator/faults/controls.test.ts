@@ -6,7 +6,7 @@ import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import { raft } from '../../protocols/raft/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
 import type { VirtualNode } from '../cluster/node.js';
-import { SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { PlaybackFaultInjector } from './controls.js';
 
 const slow = 1 / 20;

@@ -6,7 +6,7 @@ import { listProtocolNames } from '../../manifest.js';
 import { protocols } from '../../registry.js';
 import { decodeLogCommand } from '../../store/index.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
-import { SeedCluster } from '../seeds/seed-cluster.js';
+import type { SeedCluster } from '../seeds/seed-cluster.js';
 import { HostileClient } from './hostile-client.js';
 
 /** Returns whether a log entry holds something that no correct client submits. */

@@ -15,7 +15,7 @@ import {
   makeReconfigureRequest,
   makeStableConfiguration,
   makeVoteResponse,
-  RaftCluster,
+  type RaftCluster,
   type RaftFlight,
   type TestServer,
   testNowMs,

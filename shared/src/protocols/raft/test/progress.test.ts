@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
 import { lastIndex } from '../log.js';
 import type { RaftFollowerProgress } from '../state.js';
-import { createClusterWithLeader, RaftCluster, type RaftFlight } from './index.js';
+import { createClusterWithLeader, type RaftCluster, type RaftFlight } from './index.js';
 
 function progress(cluster: RaftCluster, node: string): RaftFollowerProgress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');

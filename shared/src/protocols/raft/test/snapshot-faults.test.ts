@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
-import { createClusterWithLeader, RaftCluster } from './index.js';
+import { createClusterWithLeader, type RaftCluster } from './index.js';
 
 /** Creates three servers in which s1 has compacted far beyond the log of s3, which was unreachable. */
 function behind(): RaftCluster {

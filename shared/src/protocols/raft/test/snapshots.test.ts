@@ -15,7 +15,7 @@ import {
   makeAppendSuccess,
   makeVoteRequest,
   makeVoteResponse,
-  RaftCluster,
+  type RaftCluster,
   TestServer,
   testNowMs,
 } from './index.js';
