@@ -46,7 +46,7 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
     challenge: session.controls,
     actions: createChallengeActions(session.controls),
   });
-  Object.assign(window, { quorate: session.api });
+  Object.assign(window, { quorate: createSimulationApi(session.cluster) });
   return session.enter();
 }
 

@@ -5,9 +5,9 @@ import { leaveQuorumWithOneAcceptance } from '../../src/lessons/scenarios/interr
 import { crashMidBroadcast } from '../../src/lessons/scenarios/mid-broadcast-crash/script.js';
 import { lunch, prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
 import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
-import { createSimulatedStage } from '../../src/lessons/stage/simulated-stage.js';
 import type { Stage } from '../../src/lessons/stage/stage.js';
 import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
+import { createRoomStage } from './room-stage.js';
 
 /*
  * Named cluster states for developing and testing the UI. Each runs in a simulated room of nine tabs, with
@@ -92,7 +92,7 @@ const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => 
     await broadcast(stage, 3, 'kimbap');
     await stage.setSpeed(slow);
     await stage.setFaults(stage.isolationFaults(...takeNodes(2, without(voters, await stage.untilLeader()))));
-    stage.beginRequest(nodeAt(stage, 3), (client) => client.broadcast('tea'));
+    stage.beginSubmit(nodeAt(stage, 3), 'tea');
     await stage.sleep(7_000);
   },
   zab: async (stage) => {
@@ -103,7 +103,7 @@ const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => 
   },
   paxos: async (stage) => {
     await start(stage, 'paxos');
-    await stage.request(nodeAt(stage, 1), (client) => client.propose('red'));
+    await stage.submit(nodeAt(stage, 1), 'red');
     await stage.sleep(1_000);
   },
   'paxos-partial-accept': async (stage) => {
@@ -167,7 +167,7 @@ export const uiFixtureNames: readonly string[] = Object.keys(scripts);
 export function setUpUiFixture(name: string, sim: SimulatedRoom): Promise<void> {
   const script = scripts[name];
   if (script === undefined) throw new RangeError(`there is no fixture named ${name}`);
-  return script(createSimulatedStage(sim), sim);
+  return script(createRoomStage(sim), sim);
 }
 
 /** Starts a protocol on the first tabs, lets it settle, and returns the voters. */
@@ -191,7 +191,7 @@ function nodeAt(stage: Stage, tab: number): NodeId {
 
 async function broadcast(stage: Stage, tab: number, ...messages: readonly string[]): Promise<void> {
   for (const message of messages) {
-    await stage.request(nodeAt(stage, tab), (client) => client.broadcast(message));
+    await stage.submit(nodeAt(stage, tab), message);
     await stage.sleep(300);
   }
 }
@@ -208,7 +208,7 @@ async function openPoll(sim: SimulatedRoom, poll: Parameters<PollsApi['open']>[0
 async function leaveLeaderInMinority(stage: Stage): Promise<NodeId> {
   const voters = await start(stage, 'raft');
   // Open every client's session now, because the minority could not commit one.
-  for (const node of voters) await stage.request(node, (client) => client.broadcast('kimbap'));
+  for (const node of voters) await stage.submit(node, 'kimbap');
   const leader = await stage.untilLeader();
   const [follower, ...majority] = takeNodes(4, without(voters, leader));
   // Freeze the minority. With CheckQuorum, the leader would step down at one of its next heartbeats.
@@ -216,8 +216,8 @@ async function leaveLeaderInMinority(stage: Stage): Promise<NodeId> {
   await stage.hold({ event: 'timeout', timer: 'heartbeat' }, [leader]);
   await stage.setFaults(createPartitionFaults([leader, follower], majority, stage.clients));
   const next = await stage.untilLeader(majority);
-  stage.beginRequest(leader, (client) => client.broadcast('pizza'));
-  stage.beginRequest(next, (client) => client.broadcast('bulgogi'));
+  stage.beginSubmit(leader, 'pizza');
+  stage.beginSubmit(next, 'bulgogi');
   await stage.releaseAll();
   return leader;
 }

@@ -1,4 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { setUpUiFixture } from '../../../testing/dev/ui-fixtures.js';
 import { createTabStores } from '../../../testing/live/stores.js';
@@ -13,7 +14,6 @@ import { scenarios } from '../../lessons/scenarios/all.js';
 import { getActiveSecretScenario } from '../../lessons/scenarios/byzantine/scenario.js';
 import { needsLeader } from '../../lessons/scenarios/preconditions.js';
 import { createScenarioAction, type Scenario } from '../../lessons/scenarios/scenario.js';
-import { Stage } from '../../lessons/stage/stage.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
@@ -116,12 +116,9 @@ test.each(['raft', 'multi-paxos', 'zab', 'pbft'])(
   '%s: after the leader’s crash, no election starts before the poll, however slow the host’s page is',
   async (protocol) => {
     const stores = await openScreen(protocol, 4);
-    const { sim, cluster, quorate } = connectionOf(stores);
+    const { sim, quorate } = connectionOf(stores);
     await sim.waitFor(quorate.pace.set(1));
-    const stage = new Stage(cluster, {
-      sleep: async (ms) => sim.advance(ms + 3_000),
-      waitFor: (call) => sim.waitFor(call).finally(() => sim.advance(3_000)),
-    });
+    const stage = createRoomStage(sim, 3_000);
     const epochOf = (node: string): number => stage.observe(node)?.epoch ?? 0;
     const epoch = epochOf(await stage.untilLeader());
     await scenarioNamed('crash').setUp(stage, stores);

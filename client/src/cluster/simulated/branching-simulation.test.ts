@@ -80,6 +80,17 @@ test('undoes or omits both directions of a link cut that the user made with one 
   expect(simulation.cluster.faults.value).toEqual([]);
 });
 
+test('releases the messages that a script was holding at the point to which the user goes back', async () => {
+  const { simulation, pass, minji } = await createHistory();
+  const { control } = simulation.cluster;
+  const hold = await control.breakpoints.add({ action: 'hold', on: { event: 'send' } });
+  await pass(control.crash(minji));
+  await pass(control.breakpoints.remove(hold));
+  await simulation.undo();
+  expect(simulation.cluster.control.breakpoints.list()).toEqual([]);
+  expect(simulation.cluster.nodes.value[1]?.nodeState).toBe('running');
+});
+
 test('undoes an unsafe recovery', async () => {
   const { simulation, pass, minji } = await createHistory();
   const { control, status } = simulation.cluster;

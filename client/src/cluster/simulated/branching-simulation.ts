@@ -180,6 +180,15 @@ export class BranchingSimulation implements ClusterRewind {
     this.#violationCount = this.#countViolations();
     this.#run = run;
     this.#publish({ shown: { ...shown, branch: run.history.branch }, others }, parentTrace);
+    await this.#releaseAbandonedHolds();
+  }
+
+  /** Removes the holds of a script that was interrupted at this point, because it no longer runs to do so. */
+  async #releaseAbandonedHolds(): Promise<void> {
+    if (this.#cluster.readStatus().run === null) return;
+    const { breakpoints } = this.#cluster.control;
+    for (const { id, breakpoint } of breakpoints.list())
+      if (breakpoint.action === 'hold' && breakpoint.untilResume !== true) await breakpoints.remove(id);
   }
 
   /** Replays up to the end of a branch. Resolves to false if the user stopped the replay. */

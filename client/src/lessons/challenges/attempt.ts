@@ -1,6 +1,5 @@
-import type { SimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
-import { createSimulatedStage } from '../stage/simulated-stage.js';
-import type { Stage } from '../stage/stage.js';
+import type { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { Stage } from '../stage/stage.js';
 import type { Challenge, ChallengeNodes, ChallengeVerdict } from './challenge.js';
 
 /**
@@ -8,8 +7,10 @@ import type { Challenge, ChallengeNodes, ChallengeVerdict } from './challenge.js
  * covers.
  */
 const movePlaybackMs = 4_000;
-/** Maximum time for a simulated node's trace events to reach the host tab, where the attempt is evaluated. */
-const traceDelayMs = 1_000;
+/** Time between two frames of the animation. A replay takes the same steps, so that it rounds times alike. */
+const frameMs = 20;
+/** Time for the effects that a move has while the run is paused, such as a restart or a fired timer. */
+const settleMs = 1_000;
 
 /**
  * One attempt at a challenge. Virtual time advances only during moves, so the same moves always give the same
@@ -17,27 +18,27 @@ const traceDelayMs = 1_000;
  */
 export class ChallengeAttempt {
   readonly challenge: Challenge;
-  readonly sim: SimulatedRoom;
+  readonly cluster: SimulatedCluster;
   readonly actors: ChallengeNodes;
   readonly #stage: Stage;
   readonly #moves: number[] = [];
   #verdict: ChallengeVerdict = { state: 'open', reason: null };
 
-  private constructor(challenge: Challenge, sim: SimulatedRoom, stage: Stage, actors: ChallengeNodes) {
+  private constructor(challenge: Challenge, cluster: SimulatedCluster, stage: Stage, actors: ChallengeNodes) {
     this.challenge = challenge;
-    this.sim = sim;
+    this.cluster = cluster;
     this.#stage = stage;
     this.actors = actors;
   }
 
   static async begin({
     challenge,
-    sim,
-  }: Pick<ChallengeAttempt, 'challenge' | 'sim'>): Promise<ChallengeAttempt> {
-    const stage = createSimulatedStage(sim);
+    cluster,
+  }: Pick<ChallengeAttempt, 'challenge' | 'cluster'>): Promise<ChallengeAttempt> {
+    const stage = new Stage(cluster, cluster);
     const actors = await challenge.setUp(stage);
-    await pauseAndSync(stage);
-    return new ChallengeAttempt(challenge, sim, stage, actors);
+    await pauseAndSettle(stage);
+    return new ChallengeAttempt(challenge, cluster, stage, actors);
   }
 
   /** The indexes of the moves made so far. */
@@ -50,40 +51,37 @@ export class ChallengeAttempt {
   }
 
   /**
-   * Makes the move with index `at`. Resolves to the virtual time at which the move ends: advance the
-   * simulation to it and then call `finishMove`. Throws a `RangeError` if the move does not exist.
+   * Makes the move with index `at`, and evaluates the result. To animate the move, pass a function that waits
+   * until `elapsedMs` of real time has passed since it began. Throws a `RangeError` if the move does not exist.
    */
-  async makeMove(at: number): Promise<number> {
+  async makeMove(at: number, waitForFrame?: (elapsedMs: number) => Promise<void>): Promise<ChallengeVerdict> {
     const move = this.challenge.moves[at];
     if (move === undefined)
       throw new RangeError(`there is no move ${at}: the challenge has ${this.challenge.moves.length} moves`);
+    const stage = this.#stage;
     this.#moves.push(at);
-    await move.play?.(this.#stage, this.actors);
-    if (move.durationMs === 0) return this.sim.clock.now();
-    await this.#stage.setSpeed(move.durationMs / movePlaybackMs);
-    await this.#stage.resume();
-    return this.sim.clock.now() + movePlaybackMs;
-  }
-
-  /** Pauses the cluster after a move and evaluates the result. */
-  async finishMove(): Promise<ChallengeVerdict> {
-    await pauseAndSync(this.#stage);
-    this.#verdict = this.challenge.evaluate(this.#stage, this.actors);
+    await move.play?.(stage, this.actors);
+    if (move.durationMs > 0) {
+      await stage.setSpeed(move.durationMs / movePlaybackMs);
+      await stage.resume();
+      for (let elapsedMs = frameMs; elapsedMs <= movePlaybackMs; elapsedMs += frameMs) {
+        await waitForFrame?.(elapsedMs);
+        this.cluster.advance(frameMs);
+      }
+    }
+    await pauseAndSettle(stage);
+    this.#verdict = this.challenge.evaluate(stage, this.actors);
     return this.#verdict;
   }
 
-  /** Makes the given moves in order, without real-time playback, and returns the final verdict. */
+  /** Makes the given moves in order, without animation, and returns the final verdict. */
   async replay(moves: readonly number[]): Promise<ChallengeVerdict> {
-    for (const move of moves) {
-      this.sim.clock.advanceTo(await this.makeMove(move));
-      await this.finishMove();
-    }
+    for (const move of moves) await this.makeMove(move);
     return this.#verdict;
   }
 }
 
-async function pauseAndSync(stage: Stage): Promise<void> {
+async function pauseAndSettle(stage: Stage): Promise<void> {
   if (!stage.status.paused) await stage.pause();
-  // A move can have effects while the run is paused, such as a restart or a fired timer.
-  await stage.sleep(traceDelayMs);
+  await stage.sleep(settleMs);
 }

@@ -57,8 +57,8 @@ export type ChallengeVerdict = { readonly decisiveEvent?: AttemptDecidingEvent |
  */
 export type Challenge<Actors extends ChallengeNodes = ChallengeNodes> = {
   readonly text: ReadonlySignal<ChallengeText>;
-  /** Number of tabs, including the host's, which usually only observes. */
-  readonly tabs: number;
+  /** Number of nodes, including the teacher's. That is the first, and usually only a client. */
+  readonly nodeCount: number;
   /** An extra panel to display: which nodes hold a lease, or which messages each node has delivered. */
   readonly shows?: 'leases' | 'deliveries';
   /**

@@ -59,7 +59,7 @@ test.each(challengeNames.slice(2))('random moves solve %s in fewer than 5% of at
     if (known === undefined) {
       const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenge, 'anybody'));
       let state = 'open';
-      for (const move of moves) if (state === 'open') state = (await attempt.replay([move])).state;
+      for (const move of moves) if (state === 'open') state = (await attempt.makeMove(move)).state;
       decided.set(attempt.moves.join(), state === 'solved');
     }
     const end = prefixes.find((prefix) => decided.has(prefix)) ?? '';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { playChallenge, referenceSolutions } from '../../../testing/challenges/solutions.js';
+import { yieldToEventLoop } from '../../browser/next-turn.js';
 import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
 
 test.each(challengeNames)('the challenge %s is solved by its reference solution', async (name) => {
@@ -12,25 +13,20 @@ test.each(challengeNames)('the challenge %s is solved by its reference solution'
   expect(Object.keys(strings.moves).sort()).toEqual(moves.map((move) => move.name).sort());
 });
 
-test('the same moves in a challenge produce the same trace, whatever the size of the time steps', async () => {
-  const attempts = [0.7, 1_000].map(async (piece) => {
+test('the same moves in a challenge produce the same trace, whether or not they are animated', async () => {
+  const attempts = [yieldToEventLoop, undefined].map(async (waitForFrame) => {
     const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges.lostEntry, 'Minji'));
-    for (const move of [0, 1, 3]) {
-      const untilMs = await attempt.makeMove(move);
-      const { clock } = attempt.sim;
-      while (clock.now() < untilMs) clock.advanceTo(Math.min(clock.now() + piece, untilMs));
-      await attempt.finishMove();
-    }
-    return attempt.sim.host.quorate.trace().map(({ node, type, atMs }) => `${node} ${type} ${atMs}`);
+    for (const move of [0, 1, 3]) await attempt.makeMove(move, waitForFrame);
+    return attempt.cluster.trace().map(({ node, type, atMs }) => `${node} ${type} ${atMs}`);
   });
-  const [pieces = [], whole] = await Promise.all(attempts);
-  expect(pieces.length).toBeGreaterThan(100);
-  expect(pieces).toEqual(whole);
+  const [animated = [], replayed] = await Promise.all(attempts);
+  expect(animated.length).toBeGreaterThan(100);
+  expect(animated).toEqual(replayed);
 });
 
 test('the trace shows the cluster as paused when an attempt begins', async () => {
-  const { sim } = await ChallengeAttempt.begin(createChallengeSetup(challenges.staleRead, 'Minji'));
-  expect(sim.host.quorate.trace().findLast(({ type }) => type === 'pace')).toMatchObject({ paused: true });
+  const { cluster } = await ChallengeAttempt.begin(createChallengeSetup(challenges.staleRead, 'Minji'));
+  expect(cluster.trace().findLast(({ type }) => type === 'pace')).toMatchObject({ paused: true });
 });
 
 test.each([
@@ -47,8 +43,8 @@ test.each([
 
 test('randomises a challenge differently for each student name, and identically for the same name', () => {
   const setupFor = (name: string): string => {
-    const { challenge, sim } = createChallengeSetup(challenges.lostEntry, name);
-    return [...sim.tabs, ...challenge.moves].map((each) => each.name).join();
+    const { challenge, cluster } = createChallengeSetup(challenges.lostEntry, name);
+    return [...cluster.nodes.value, ...challenge.moves].map((each) => each.name).join();
   };
   expect(setupFor('Minji')).toBe(setupFor('Minji'));
   expect(new Set(['Minji', 'Tom', 'Zoe', '하준'].map(setupFor)).size).toBe(4);
@@ -64,9 +60,10 @@ test.each([
 ] as const)('in the challenge %s, repeating the move %s injects no additional faults', async (name, move) => {
   const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges[name], 'S0'));
   const index = attempt.challenge.moves.findIndex((each) => each.name === move);
+  const listFaults = () => attempt.cluster.faults.value.map(({ id, fault }) => ({ id, fault }));
   await attempt.replay([index]);
-  const faults = attempt.sim.host.room.runInView?.faults;
+  const faults = listFaults();
   await attempt.replay([index]);
   expect(faults).not.toHaveLength(0);
-  expect(attempt.sim.host.room.runInView?.faults).toEqual(faults);
+  expect(listFaults()).toEqual(faults);
 });

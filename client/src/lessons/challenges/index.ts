@@ -1,5 +1,5 @@
 import { nextFloat, nextUint32, type RandomState, seedRandom } from '@quorate/shared/core';
-import { createSimulatedRoom, type SimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
+import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { toStudentNameKey } from './answers.js';
 import type { Challenge } from './challenge.js';
 
@@ -18,8 +18,8 @@ const seed = 1;
 const teacher = 'Kim';
 const students = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'];
 
-/** A challenge and a fresh simulated room in which to attempt it. */
-export type ChallengeSetup = { readonly challenge: Challenge; readonly sim: SimulatedRoom };
+/** A challenge and a fresh cluster in which to attempt it. */
+export type ChallengeSetup = { readonly challenge: Challenge; readonly cluster: SimulatedCluster };
 
 /**
  * Creates a randomised version of a challenge, using the student's name as the seed. Node roles and the order
@@ -27,9 +27,9 @@ export type ChallengeSetup = { readonly challenge: Challenge; readonly sim: Simu
  */
 export function createChallengeSetup(challenge: Challenge, name: string): ChallengeSetup {
   const rng = seedRandom(seed, toStudentNameKey(name));
-  const names = [teacher, ...shuffled(rng, students)];
-  const sim = createSimulatedRoom(challenge.tabs, nextUint32(rng), { names, isFast: true });
-  return { challenge: { ...challenge, moves: shuffled(rng, challenge.moves) }, sim };
+  const names = [teacher, ...shuffled(rng, students)].slice(0, challenge.nodeCount);
+  const cluster = new SimulatedCluster({ names, seed: nextUint32(rng), revealsByzantineNodes: true });
+  return { challenge: { ...challenge, moves: shuffled(rng, challenge.moves) }, cluster };
 }
 
 function shuffled<Item>(rng: RandomState, items: readonly Item[]): readonly Item[] {

@@ -17,7 +17,8 @@ export const challenges: typeof challengesText.value = {
   saveTitle: '네트워크 없이 어느 컴퓨터에서나 열리는 파일 하나입니다',
   problems: {
     damaged: '일부가 빠졌거나 손상된 줄입니다. 다시 보내 달라고 하세요.',
-    mismatch: '확인하지 못했습니다. 전송 중에 손상되었을 수 있으니 다시 보내 달라고 하세요.',
+    mismatch:
+      '확인하지 못했습니다. 전송 중에 손상되었거나 이전 버전의 Quorate에서 만든 답일 수 있으니 다시 보내 달라고 하세요.',
     error: '이 줄을 재생하다가 오류가 났습니다. 더 짧은 풀이를 보내 달라고 하세요.',
     homework: '수업 중에 만든 숙제의 답입니다. 그때 저장한 숙제 파일에서 확인하세요.',
     otherVersion: '다른 버전의 Quorate에서 만든 줄입니다. 그 버전에서 확인하세요.',

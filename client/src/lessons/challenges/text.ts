@@ -19,7 +19,8 @@ export const challengesText = defineText('challenges', {
   saveTitle: 'A single file that opens on any computer, without a network',
   problems: {
     damaged: 'This line is incomplete or damaged. Ask for it again.',
-    mismatch: 'Could not be verified. The line may have been damaged in transit: ask for it again.',
+    mismatch:
+      'Could not be verified. The line may have been damaged in transit, or come from an older copy of Quorate: ask for it again.',
     error: 'Quorate failed to replay this line. Ask for a shorter solution.',
     homework: 'This answers homework set from a live run. Check it in the homework file that you saved.',
     otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import type { Json } from '../../api/types.js';
 import { createSimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
 import { takeNodes } from '../stage/nodes.js';
-import { createSimulatedStage } from '../stage/simulated-stage.js';
-import { Stage, StageCancelledError } from '../stage/stage.js';
+import { StageCancelledError } from '../stage/stage.js';
 import { leaveQuorumWithOneAcceptance } from './interrupted-proposal/script.js';
 import { chooseReceivers, crashMidBroadcast } from './mid-broadcast-crash/script.js';
 import { splitVote } from './split-vote/script.js';
@@ -18,10 +18,7 @@ const lagMs = 700;
 /** Starts a run whose voters are the tabs other than the host. */
 async function start(protocol: string, count: number, options: Json = {}) {
   const sim = createSimulatedRoom(count + 1, 1, { isFast: true });
-  const stage = new Stage(createSimulatedStage(sim).cluster, {
-    sleep: async (ms) => sim.advance(ms + lagMs),
-    waitFor: (call) => sim.waitFor(call).finally(() => sim.advance(lagMs)),
-  });
+  const stage = createRoomStage(sim, lagMs);
   const voters = sim.tabs.slice(1).map(({ id }) => id);
   await stage.start({ protocol, voters, options });
   await stage.sleep(2_000);
@@ -81,7 +78,8 @@ test.each([5, 7])(
     expect(running.filter((node) => stage.observe(node)?.lastIndex !== 0)).toEqual([acceptor]);
     await stage.resume();
     const [rival] = takeNodes(1, running.toReversed());
-    expect(await stage.request(rival, (client) => client.propose('blue'))).toMatchObject({ value: 'red' });
+    await stage.submit(rival, 'blue');
+    expect(await stage.until(() => stage.observe(rival)?.detail['chosenValue'])).toBe('red');
   },
 );
 

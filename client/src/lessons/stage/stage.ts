@@ -1,21 +1,28 @@
 import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { FaultInput } from '@quorate/shared/faults';
+import { findManifest } from '@quorate/shared/manifest';
 import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../../api/error.js';
-import type { ClientApi, ClusterStatus, Command, PauseReason, StartOptions } from '../../api/types.js';
+import type {
+  ClusterStatus,
+  Command,
+  OperationHistoryEvent,
+  PauseReason,
+  StartOptions,
+} from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
 
-/** How time passes while a script waits: by itself on real tabs, or on demand in a simulation. */
+/** How time passes while a script waits. A `SimulatedCluster` is such a clock, and takes no real time. */
 export type StageClock = {
-  sleep(ms: number): Promise<void>;
+  advance(ms: number): Promise<void> | void;
   /** Lets time pass until a call to the cluster has settled, and returns its result. */
   waitFor<Result>(call: Promise<Result>): Promise<Result>;
 };
 
 const realTime: StageClock = {
-  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+  advance: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   waitFor: (call) => call,
 };
 
@@ -38,6 +45,8 @@ export type Hold = {
 type ServerState = { readonly observation: Observation; readonly timers: readonly string[] | null };
 
 const pollIntervalMs = 10;
+/** Time after a pause for the writes in progress to reach the disk, so that a crash does not lose them. */
+const diskWriteMs = 10;
 /** `until` gives up after this much real time and this much cluster time have both passed. */
 const timeout = { realMs: 60_000, clusterMs: 5_000 };
 const leaderRoles: ReadonlySet<string | undefined> = new Set(['leader', 'leading', 'primary']);
@@ -148,8 +157,15 @@ export class Stage {
 
   /** Waits for `ms` of real time, which passes even while the run is paused. */
   async sleep(ms: number): Promise<void> {
-    await this.#clock.sleep(ms);
+    await this.#clock.advance(ms);
     this.#throwIfCancelled();
+  }
+
+  /** Runs for `clusterMs` of cluster time, and pauses. The duration is exact only in virtual time. */
+  async runFor(clusterMs: number): Promise<void> {
+    await this.resume();
+    await this.sleep(clusterMs / this.status.pace);
+    await this.pause();
   }
 
   /* Breakpoints */
@@ -267,28 +283,27 @@ export class Stage {
 
   /* Requests */
 
-  /** Makes any node submit a command, and waits until it has the result. */
-  submit(node: NodeId, command: Command): Promise<void> {
-    return this.control((control, run) => control.submit(node, command, run));
+  /**
+   * Makes any node submit a request, and waits until it has the result. A string is proposed if the protocol
+   * chooses a single value, and broadcast otherwise.
+   */
+  submit(node: NodeId, request: Command | string): Promise<void> {
+    return this.control(() => this.#send(node, request));
   }
 
-  /** Returns a node's client API. Throws if the node runs in another real tab. */
-  client(node: NodeId): ClientApi {
-    const client = this.#control.clientOf(node);
-    if (client === null) throw new QuorateError('unsupported', `This page cannot send requests as ${node}.`);
-    return client;
-  }
-
-  /** Makes a request through a node's client API, and waits for the result. */
-  request<Result>(node: NodeId, call: (client: ClientApi) => Promise<Result>): Promise<Result> {
-    return this.control(() => call(this.client(node)));
-  }
-
-  /** Starts a request that the situation may keep from completing. It is expected to fail or time out then. */
-  beginRequest(node: NodeId, call: (client: ClientApi) => Promise<unknown>): void {
-    call(this.client(node)).catch((error: unknown) => {
+  /** Like `submit`, but does not wait. The situation may keep the request from completing, or make it fail. */
+  beginSubmit(node: NodeId, request: Command | string): void {
+    this.#send(node, request).catch((error: unknown) => {
       if (!(error instanceof QuorateError)) throw error;
     });
+  }
+
+  /** Returns the store commands that a node has submitted, with their results. Throws if it is in another tab. */
+  history(node: NodeId): readonly OperationHistoryEvent[] {
+    const client = this.#control.clientOf(node);
+    if (client === null)
+      throw new QuorateError('unsupported', `This page cannot read the history of ${node}.`);
+    return client.history();
   }
 
   /** Makes the script throw a `StageCancelledError` when its current action or wait ends. */
@@ -298,6 +313,16 @@ export class Stage {
 
   #throwIfCancelled(): void {
     if (this.#isCancelled || (this.status.run ?? undefined) !== this.#run) throw new StageCancelledError();
+  }
+
+  async #send(node: NodeId, request: Command | string): Promise<void> {
+    const [control, run] = [this.#control, this.#run];
+    if (typeof request === 'string') {
+      const isDecision = findManifest(this.status.protocol ?? '')?.kind === 'decision';
+      return control[isDecision ? 'propose' : 'broadcast'](node, request, run);
+    }
+    // Only the node's client records the command in its history.
+    await (control.clientOf(node)?.submit(request) ?? control.submit(node, request, run));
   }
 
   #addBreakpoint(breakpoint: Breakpoint): Promise<string> {
@@ -319,6 +344,7 @@ export class Stage {
       const { paused, voters } = this.status;
       return !paused || voters.every((node) => !this.isUp(node) || this.#pausedNodes.has(node));
     });
+    await this.sleep(diskWriteMs);
   }
 
   #stateOf(node: NodeId): ServerState | undefined {

@@ -62,11 +62,13 @@ export type SimulationAction = Readonly<v.InferOutput<typeof simulationActionSch
 
 /**
  * Returns whether an action is one that users would not think of undoing: it pauses or resumes the cluster,
- * changes its speed, or opens a client session (an empty proposal).
+ * changes its speed or breakpoints, or opens a client session (an empty proposal).
  */
 export function isPassiveAction(action: SimulationAction): boolean {
   if (action.type === 'propose') return action.operation.length === 0;
-  return ['pause', 'resume', 'runUntil', 'setSpeed'].includes(action.type);
+  return ['pause', 'resume', 'runUntil', 'setSpeed', 'addBreakpoint', 'removeBreakpoints'].includes(
+    action.type,
+  );
 }
 
 /**

@@ -193,7 +193,7 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
       const own = active.filter(({ node }) => node === id);
       const plan = (colluding.find(({ node }) => node === id) ?? own.at(-1))?.plan ?? 0;
       const partners = colluding.flatMap((each) => (each.plan === plan ? each.node : [])).sort();
-      const colluders = partners.includes(id) ? partners : [];
+      const colluders = partners.includes(id) ? partners : [id];
       const strategies = own
         .map(({ strategy }) => strategy)
         .filter((strategy) => strategy !== 'colluding' || colluders.length > tolerated);

@@ -19,7 +19,7 @@ const askMs = 2_000;
  */
 export const adoptedValueChallenge: Challenge<Nodes<5>> = {
   text,
-  tabs: 6,
+  nodeCount: 6,
   setUp: async (stage) => {
     const [proposer, acceptor, one, other, last] = takeNodes(
       5,
@@ -35,7 +35,7 @@ export const adoptedValueChallenge: Challenge<Nodes<5>> = {
     {
       name: 'proposeBlue',
       durationMs: 500,
-      play: (stage, [, one]) => stage.beginRequest(one, (client) => client.propose('blue')),
+      play: (stage, [, one]) => stage.beginSubmit(one, 'blue'),
     },
     {
       name: 'restart',

@@ -2,18 +2,14 @@ import type { NodeId } from '@quorate/shared/core';
 import { type Nodes, takeNodes, without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import type { AttemptDecidingEvent } from '../challenge.js';
-import { startProtocol } from './set-up.js';
+import { slowMotion, startProtocol } from './set-up.js';
 
 /** Minimum election timeout. A node that has received a leader's message within this time refuses to vote. */
 const minElectionTimeoutMs = 150;
 /** Maximum election timeout. The wide range means that the first candidate usually has no rival. */
 const maxElectionTimeoutMs = 3_000;
-/**
- * Simulation speed just before the cluster is paused ahead of an election timeout. It is slow so that the
- * pause reaches all nodes before the timeout fires.
- */
-const pace = 1 / 10;
-const slowlyMs = 50;
+/** Time for a crashed leader's last heartbeat to arrive and restart the election timers. */
+const lastHeartbeatMs = 10;
 /**
  * Minimum time between the election timeouts of the first two nodes to time out. It lets the first finish its
  * election before the second becomes a candidate.
@@ -39,30 +35,22 @@ export async function setUpRaftWithCrashedLeader(
     await stage.sleep(minElectionTimeoutMs);
     if (!stage.isLeader(leader)) continue;
     await stage.crash(leader);
-    await stage.pause();
+    await stage.runFor(lastHeartbeatMs);
     const waitsMs = (node: NodeId): number => remainingElectionTimeout(stage, node);
     const rest = takeNodes(
       4,
       without(voters, leader).toSorted((a, b) => waitsMs(a) - waitsMs(b)),
     );
     const [first, second] = rest;
-    const soonMs = minElectionTimeoutMs + remainingTimeoutMs + slowlyMs;
+    const soonMs = minElectionTimeoutMs + remainingTimeoutMs;
     if (waitsMs(first) > soonMs && waitsMs(second) > waitsMs(first) + minTimeoutGapMs) {
-      await runFor(stage, waitsMs(first) - remainingTimeoutMs - slowlyMs, 1);
-      await runFor(stage, waitsMs(first) - remainingTimeoutMs, pace);
+      await stage.runFor(waitsMs(first) - remainingTimeoutMs);
+      await stage.setSpeed(slowMotion);
       return rest;
     }
     await stage.resume();
     await stage.restart(leader);
   }
-}
-
-/** Runs a paused cluster for `clusterMs` of cluster time at the given speed, and pauses it again. */
-async function runFor(stage: Stage, clusterMs: number, timeScale: number): Promise<void> {
-  await stage.setSpeed(timeScale);
-  await stage.resume();
-  await stage.sleep(clusterMs / timeScale);
-  await stage.pause();
 }
 
 /**

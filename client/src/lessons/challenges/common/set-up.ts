@@ -3,9 +3,9 @@ import type { StartOptions } from '../../../api/types.js';
 import { type Nodes, takeNodes, without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 
-/* Set-up steps that several challenges share. The first tab is the host's, and it only observes. */
+/* Set-up steps that several challenges share. The first node is the teacher's, and it is only a client. */
 
-/** Starts a protocol with every tab except the host's as a voter, and returns the voters. */
+/** Starts a protocol with every node except the teacher's as a voter, and returns the voters. */
 export async function startProtocol(
   stage: Stage,
   protocol: string,
@@ -36,7 +36,7 @@ export async function startPbft(stage: Stage): Promise<Nodes<4>> {
 
 /** Commits a greeting from each node. That opens their sessions, so later log entries are only commands. */
 export async function greet(stage: Stage, ...nodes: readonly NodeId[]): Promise<void> {
-  for (const node of nodes) await stage.request(node, (client) => client.broadcast('hello'));
+  for (const node of nodes) await stage.submit(node, 'hello');
   await stage.sleep(1_000);
 }
 
@@ -47,9 +47,7 @@ export const slowMotion = 1 / 20;
 export async function appendAtLeaderOnly(stage: Stage, leader: NodeId, message: string): Promise<void> {
   await greet(stage, leader);
   await stage.setSpeed(slowMotion);
-  await stage.runTo({ event: 'send', minEntries: 1 }, [leader], () =>
-    stage.beginRequest(leader, (client) => client.broadcast(message)),
-  );
+  await stage.runTo({ event: 'send', minEntries: 1 }, [leader], () => stage.beginSubmit(leader, message));
   await stage.releaseAll();
 }
 

@@ -25,7 +25,7 @@ const options = {
  */
 export const raftFigure8Challenge: Challenge<Nodes<5>> = {
   text,
-  tabs: 6,
+  nodeCount: 6,
   setUp: async (stage) => {
     const [leader, second, third, fourth, last] = await startWithLeader(stage, 'raft', options);
     await greet(stage, leader);
@@ -38,7 +38,7 @@ export const raftFigure8Challenge: Challenge<Nodes<5>> = {
     };
     // (a) The entry is replicated to two nodes.
     await stage.setFaults(stage.isolationFaults(leader, second));
-    stage.beginRequest(leader, (client) => client.broadcast('pizza'));
+    stage.beginSubmit(leader, 'pizza');
     await replicateTo(second);
     await stage.crash(leader);
     // (b) Another node becomes leader and appends an entry that it does not replicate.

@@ -11,7 +11,7 @@ import { text } from './text.js';
  */
 export const lostEntryChallenge: Challenge<Nodes<5>> = {
   text,
-  tabs: 6,
+  nodeCount: 6,
   setUp: async (stage) => {
     const actors = await startWithLeader(stage, 'raft');
     await appendAtLeaderOnly(stage, actors[0], 'pizza');

@@ -9,7 +9,7 @@ import { text } from './text.js';
 /** Best-effort broadcast challenge: get a message delivered at some nodes but never at the others. */
 export const partialBroadcastChallenge: Challenge<Nodes<5>> = {
   text,
-  tabs: 6,
+  nodeCount: 6,
   setUp: async (stage) => {
     await stage.start({ protocol: 'best-effort', voters: stage.nodes });
     await stage.sleep(1_000);
@@ -25,7 +25,7 @@ export const partialBroadcastChallenge: Challenge<Nodes<5>> = {
     {
       name: 'broadcast',
       durationMs: 300,
-      play: (stage, [sender]) => stage.beginRequest(sender, (client) => client.broadcast('hello')),
+      play: (stage, [sender]) => stage.beginSubmit(sender, 'hello'),
     },
     {
       name: 'crash',

@@ -12,7 +12,7 @@ import { text } from './text.js';
  */
 export const pbftDivergenceChallenge: Challenge<Nodes<4>> = {
   text,
-  tabs: 5,
+  nodeCount: 5,
   shows: 'deliveries',
   setUp: async (stage) => {
     const actors = await startPbft(stage);
@@ -33,8 +33,8 @@ export const pbftDivergenceChallenge: Challenge<Nodes<4>> = {
       name: 'submitTwo',
       durationMs: 1_000,
       play: (stage, [, , one, two]) => {
-        stage.beginRequest(one, (client) => client.broadcast('tea'));
-        stage.beginRequest(two, (client) => client.broadcast('pizza'));
+        stage.beginSubmit(one, 'tea');
+        stage.beginSubmit(two, 'pizza');
       },
     },
   ],

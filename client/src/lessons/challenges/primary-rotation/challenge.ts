@@ -12,7 +12,7 @@ const faulty = 1;
  */
 export const primaryRotationChallenge: Challenge<Nodes<4>> = {
   text,
-  tabs: 5,
+  nodeCount: 5,
   setUp: async (stage) => {
     const actors = await startPbft(stage);
     await greet(stage, ...stage.clients);
@@ -33,7 +33,7 @@ export const primaryRotationChallenge: Challenge<Nodes<4>> = {
       name: 'submit',
       durationMs: 2_000,
       play: (stage) => {
-        for (const node of stage.clients) stage.beginRequest(node, (client) => client.broadcast('tea'));
+        for (const node of stage.clients) stage.beginSubmit(node, 'tea');
       },
     },
   ],

@@ -16,16 +16,13 @@ const cutMs = 60;
  */
 export const rescuedEntryChallenge: Challenge<Nodes<4>> = {
   text,
-  tabs: 6,
+  nodeCount: 6,
   setUp: async (stage) => {
     const [leader, ...rest] = await startWithLeader(stage, 'zab');
     await appendAtLeaderOnly(stage, leader, 'pizza');
     await stage.setFaults(stage.isolationFaults(leader));
     await stage.crash(leader);
-    await stage.resume();
-    const elected = await stage.until(() =>
-      rest.find((node) => stage.observe(node)?.role === 'prospective-leader'),
-    );
+    const elected = await stage.runTo({ event: 'note', code: 'prospective-leader-elected' }, rest);
     return takeNodes(4, [leader, ...without(rest, elected)]);
   },
   moves: [

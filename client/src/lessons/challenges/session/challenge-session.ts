@@ -1,11 +1,7 @@
 import { signal } from '@preact/signals';
-import type { QuorateApi } from '../../../api/types.js';
-import { runInRealTime } from '../../../cluster/real-time.js';
-import { SimulatedCluster } from '../../../cluster/simulated-cluster.js';
+import type { SimulatedCluster } from '../../../cluster/simulated/simulated-cluster.js';
 import { navigateTo } from '../../../features/playground/playground-url.js';
 import { addVersionParam } from '../../../features/playground/url-version.js';
-import { browserPageEnvironment } from '../../../room/browser/page.js';
-import { RoomSignals } from '../../../room/index.js';
 import { type ChallengeRoute, formatChallengeQuery } from '../../routes.js';
 import {
   ChallengeAttempt,
@@ -27,8 +23,6 @@ import { loadPlayerName, savePlayerName } from './player.js';
 export class ChallengeSession {
   readonly cluster: SimulatedCluster;
   readonly controls: ChallengeControls;
-  /** The API of the simulated host, for `window.quorate`. */
-  readonly api: QuorateApi;
   readonly #setup: ReturnType<typeof createChallengeSetup>;
   readonly #challengeState = signal<ChallengeState | null>(null);
   readonly #grader = new ChallengeGrader();
@@ -39,12 +33,7 @@ export class ChallengeSession {
     const name = address.name === '' ? loadPlayerName() : address.name;
     this.#address = { ...address, name };
     this.#setup = createChallengeSetup(challenges[address.challenge], name);
-    const { host } = this.#setup.sim;
-    const room = new RoomSignals(host.quorate);
-    room.setTraceScope('run');
-    room.follow(host.room);
-    this.cluster = new SimulatedCluster(room, { revealsByzantineNodes: true });
-    this.api = host.quorate;
+    this.cluster = this.#setup.cluster;
     this.controls = {
       open: (challenge) => navigateTo(`?${new URLSearchParams({ challenge, name })}`),
       name,
@@ -74,10 +63,8 @@ export class ChallengeSession {
   /** Sets up the challenge and replays the moves in the URL. */
   async enter(): Promise<void> {
     const address = this.#address;
-    await this.cluster.fastForward(async () => {
-      this.#attempt = await ChallengeAttempt.begin(this.#setup);
-      await this.#attempt.replay(address.moves);
-    });
+    this.#attempt = await ChallengeAttempt.begin(this.#setup);
+    await this.#attempt.replay(address.moves);
     // The name may have come from local storage, so write it to the URL.
     if (!address.isGrading) history.replaceState(null, '', addVersionParam(formatChallengeQuery(address)));
     this.#publishState(false);
@@ -94,29 +81,17 @@ export class ChallengeSession {
     if (attempt.moves.length >= maxMovesPerAttempt) throw new Error(challengesText.peek().tooLong);
     this.#publishState(true);
     try {
-      await this.#playUntil(await attempt.makeMove(move));
-      await attempt.finishMove();
+      const startMs = performance.now();
+      await attempt.makeMove(
+        move,
+        (elapsedMs) => new Promise((resolve) => setTimeout(resolve, startMs + elapsedMs - performance.now())),
+      );
     } finally {
       // Record the move even after a failure, so that Undo removes this move and not the one before it.
       this.#address = { ...this.#address, moves: attempt.moves };
       this.#publishState(false);
     }
     history.replaceState(null, '', addVersionParam(formatChallengeQuery(this.#address)));
-  }
-
-  /** Advances the simulation in real time until its clock reaches exactly `untilMs`. */
-  #playUntil(untilMs: number): Promise<void> {
-    const { clock } = this.#setup.sim;
-    return new Promise((resolve) => {
-      if (clock.now() >= untilMs) return resolve();
-      const stop = runInRealTime(browserPageEnvironment.scheduler, (ms) => {
-        if (clock.now() >= untilMs) return;
-        clock.advanceTo(Math.min(clock.now() + ms, untilMs));
-        if (clock.now() < untilMs) return;
-        stop();
-        resolve();
-      });
-    });
   }
 
   #publishState(isPlaying: boolean): void {

@@ -35,6 +35,14 @@ test("flags a student's answer if replaying its moves throws, and still grades t
   expect(warn).toHaveBeenCalledOnce();
 });
 
+test('accepts a line that was handed in when challenges still ran in a simulated room', async () => {
+  const grader = new ChallengeGrader();
+  await grader.grade(
+    formatStudentAnswer({ challenge, moves: [1, 3, 2, 0], name: 'Zoe', why: 'two of four' }),
+  );
+  expect(gradesOf(grader)).toEqual(['solved']);
+});
+
 test('grades the student answers with the fewest moves first', async () => {
   const grader = new ChallengeGrader();
   const press = vi.spyOn(ChallengeAttempt.prototype, 'makeMove');

@@ -52,7 +52,7 @@ export class ChallengeGrader {
       for (const move of moves) {
         await yieldToEventLoop();
         if (this.#parsed !== parsed) return 'pending';
-        await attempt.replay([move]);
+        await attempt.makeMove(move);
       }
       // The page produces an answer line only for a solved challenge, so any other result means that the line
       // was altered.

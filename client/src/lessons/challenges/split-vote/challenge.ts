@@ -21,7 +21,7 @@ const majority = 3;
 /** Raft challenge: cause a split vote without dropping any message. */
 export const splitVoteChallenge: Challenge<Nodes<4>> = {
   text,
-  tabs: 6,
+  nodeCount: 6,
   setUp: async (stage) =>
     takeNodes(4, (await setUpRaftWithCrashedLeader(stage, remainingTimeoutMs)).toReversed()),
   moves: [

@@ -16,14 +16,13 @@ const slowRate = 0.01;
 /** Multi-Paxos challenge: make the lease holder serve a stale read. */
 export const staleReadChallenge: Challenge<Nodes<5>> = {
   text,
-  tabs: 6,
+  nodeCount: 6,
   shows: 'leases',
   setUp: async (stage) => {
     const actors = await startWithLeader(stage, 'multi-paxos');
-    const [leader, writer] = actors;
-    // Open the leader's session now, because it could not be committed during a partition.
-    await stage.request(leader, (client) => client.openSession());
-    await stage.submit(writer, { op: 'put', path, value: before });
+    const [leader] = actors;
+    // This also opens the leader's session, which could not be committed during a partition.
+    await stage.submit(leader, { op: 'put', path, value: before });
     await stage.sleep(1_000);
     return actors;
   },
@@ -41,24 +40,17 @@ export const staleReadChallenge: Challenge<Nodes<5>> = {
     {
       name: 'write',
       durationMs: 500,
-      play: (stage, [, writer]) =>
-        stage.beginRequest(writer, (client) => client.submit({ op: 'put', path, value: after })),
+      play: (stage, [, writer]) => stage.beginSubmit(writer, { op: 'put', path, value: after }),
     },
     {
       name: 'read',
       durationMs: 500,
-      play: (stage, [leader]) => stage.beginRequest(leader, (client) => client.submit({ op: 'get', path })),
+      play: (stage, [leader]) => stage.beginSubmit(leader, { op: 'get', path }),
     },
   ],
   evaluate: (stage, [leader, writer]) => {
-    const changed = stage
-      .client(writer)
-      .history()
-      .find(({ type, value }) => type === 'ok' && value === after);
-    const reads = stage
-      .client(leader)
-      .history()
-      .filter(({ f }) => f === 'get');
+    const changed = stage.history(writer).find(({ type, value }) => type === 'ok' && value === after);
+    const reads = stage.history(leader).filter(({ f }) => f === 'get');
     const request = reads.findLast(({ type }) => type === 'invoke');
     const response = reads.findLast(({ type }) => type !== 'invoke');
     if (request === undefined) return { state: 'open', reason: null };

@@ -19,7 +19,7 @@ const slowMs = 120;
  */
 export const underdogElectionChallenge: Challenge<Nodes<2>> = {
   text,
-  tabs: 6,
+  nodeCount: 6,
   setUp: async (stage) => {
     const [rival, , , last] = await setUpRaftWithCrashedLeader(stage, remainingTimeoutMs);
     await stage.addFaults([{ kind: 'delay', from: last, to: '*', ms: extraDelayMs }]);

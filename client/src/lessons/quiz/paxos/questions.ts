@@ -1,9 +1,9 @@
-import { assert, seedRandom, shuffled } from '@quorate/shared/core';
-import type { PaxosState, PaxosValue } from '@quorate/shared/protocols/paxos';
-import { decodePayloadForDisplay } from '@quorate/shared/wire';
+import { assert, type MessageDisplayInfo, seedRandom } from '@quorate/shared/core';
+import type { Stage } from '../../stage/stage.js';
 import { createExampleValueGenerator, pickQuizScenarios } from '../sampling.js';
-import { type CapturedProposal, PaxosQuizCluster } from './paxos-cluster.js';
+import { type CapturedRequest, nameOf, startQuizCluster, student } from '../set-up.js';
 import {
+  type ProposedValues,
   paxosAcceptScenarios,
   paxosRejectScenarios,
   paxosRuleByScenario,
@@ -11,7 +11,8 @@ import {
   runProposerValueScenario,
 } from './scenarios.js';
 
-const maxValueLength = 40;
+/** Timeouts long enough that no proposer retries during a scenario. */
+const options = { retryMs: 5_000, backoffMs: 1_000, askMs: 2_000 };
 
 /** A quiz question in which the student plays a Paxos acceptor that receives a Prepare or Accept message. */
 export type PaxosAcceptorQuestion = {
@@ -23,7 +24,7 @@ export type PaxosAcceptorQuestion = {
     readonly promised: number;
     readonly accepted: { readonly number: number; readonly value: string } | null;
   };
-  /** The request. Its value is null for a Prepare message. */
+  /** The request, with the sender's name. Its value is null for a Prepare message. */
   readonly asked: { readonly from: string; readonly number: number; readonly value: string | null };
   readonly answer: 'yes' | 'no';
 };
@@ -65,61 +66,66 @@ export async function generatePaxosQuiz(
     ['highestValue'],
   );
   for (const scenario of sampled) {
-    const cluster = new PaxosQuizCluster(visibleState);
-    await cluster.begin(seed);
-    const [a, b, c, d] = shuffled(random, cluster.others);
-    assert(a !== undefined && b !== undefined && c !== undefined && d !== undefined, 'expected five nodes');
-    const values = [nextValue(), nextValue(), nextValue()] as const;
+    const { stage, peers } = await startQuizCluster(random, 'paxos', options);
+    const values = new Map(stage.nodes.map((node) => [node, nextValue()]));
+    const valueFor: ProposedValues = (node) => {
+      const value = values.get(node);
+      assert(value !== undefined, 'every node has a value to propose');
+      return value;
+    };
     if (scenario === 'highestValue') {
-      questions.push(
-        proposerQuestion(values[2], await runProposerValueScenario(cluster, [a, b, c, d], values)),
-      );
-      continue;
+      await runProposerValueScenario(stage, peers, valueFor);
+      questions.push(toProposerQuestion(stage, valueFor));
+    } else {
+      const captured = await paxosScenarios[scenario](stage, peers, valueFor);
+      const rule = paxosRuleByScenario[scenario];
+      questions.push({ protocol: 'paxos', scenario, rule, ...toAcceptorQuestion(stage, captured, valueFor) });
     }
-    const arrival = await paxosScenarios[scenario](cluster, [a, b, c, d], values);
-    const { from, message, stateBefore: known, answer } = arrival;
-    assert(
-      message.type === 'prepare' || message.type === 'accept',
-      'a scenario must deliver a Prepare or Accept message',
-    );
-    const value = message.type === 'accept' ? valueText(message.value) : null;
-    const asked = { from, number: message.ballot, value };
-    questions.push({
-      protocol: 'paxos',
-      scenario,
-      rule: paxosRuleByScenario[scenario],
-      known,
-      asked,
-      answer,
-    });
   }
   return questions;
 }
 
-function proposerQuestion(wanted: string, { promises, accept }: CapturedProposal): PaxosProposerQuestion {
-  const priorAccepts = promises
-    .flatMap(({ from, accepted }) =>
-      accepted === null ? [] : [{ from, number: accepted.ballot, value: valueText(accepted.value) }],
-    )
-    // Sort by node, so that the order does not reveal the answer.
-    .sort((one, other) => one.from.localeCompare(other.from));
-  const answer = valueText(accept.value);
+function toAcceptorQuestion(
+  stage: Stage,
+  { from, request, stateBefore: { detail }, answer }: CapturedRequest,
+  valueFor: ProposedValues,
+): Pick<PaxosAcceptorQuestion, 'known' | 'asked' | 'answer'> {
+  const { promised, accepted, acceptedValue } = detail;
   return {
-    protocol: 'paxos',
-    scenario: 'highestValue',
-    rule: 'propose',
-    wanted,
-    number: accept.ballot,
-    priorAccepts,
+    known: {
+      promised: Number(promised),
+      accepted:
+        acceptedValue === undefined ? null : { number: Number(accepted), value: String(acceptedValue) },
+    },
+    asked: { from: nameOf(stage, from), number: request.epoch, value: readValue(request, valueFor) },
     answer,
   };
 }
 
-function visibleState({ acceptor: { promised, accepted } }: PaxosState): PaxosAcceptorQuestion['known'] {
-  if (accepted === null) return { promised, accepted };
-  return { promised, accepted: { number: accepted.ballot, value: valueText(accepted.value) } };
+/** Builds the question from the promises that the student's node has received, and the value that it proposed. */
+function toProposerQuestion(stage: Stage, valueFor: ProposedValues): PaxosProposerQuestion {
+  const priorAccepts = stage.events().flatMap((event) => {
+    if (event.type !== 'delivered' || event.node !== student || event.info.kind !== 'Promise') return [];
+    const value = readValue(event.info, valueFor);
+    const number = Number(event.info.summary['accepted']);
+    return value === null ? [] : { from: nameOf(stage, event.from), number, value };
+  });
+  // A proposer's own acceptor is the first to accept its proposal.
+  const { accepted, acceptedValue } = stage.observe(student)?.detail ?? {};
+  assert(acceptedValue !== undefined, "the student's node must receive a quorum of promises");
+  return {
+    protocol: 'paxos',
+    scenario: 'highestValue',
+    rule: 'propose',
+    wanted: valueFor(student),
+    number: Number(accepted),
+    // Sort by name, so that the order does not reveal the answer.
+    priorAccepts: priorAccepts.sort((one, other) => one.from.localeCompare(other.from)),
+    answer: String(acceptedValue),
+  };
 }
 
-function valueText({ payload }: PaxosValue): string {
-  return String(decodePayloadForDisplay(payload, maxValueLength));
+/** Returns the value in a message, or null if it has none. The trace names only the value's first proposer. */
+function readValue({ summary: { by } }: MessageDisplayInfo, valueFor: ProposedValues): string | null {
+  return typeof by === 'string' ? valueFor(by) : null;
 }

@@ -1,10 +1,20 @@
-import { assert, type NodeId, seedRandom, shuffled } from '@quorate/shared/core';
-import type { RaftMessage, RaftState } from '@quorate/shared/protocols/raft';
-import { formatLogEntryText } from '@quorate/shared/store';
-import type { CapturedMessage } from '../quiz-cluster.js';
+import {
+  getEpochAtIndex,
+  nextInt,
+  type Observation,
+  type RandomState,
+  seedRandom,
+} from '@quorate/shared/core';
+import type { Stage } from '../../stage/stage.js';
 import { createExampleValueGenerator, pickQuizScenarios } from '../sampling.js';
-import { RaftQuizCluster } from './raft-cluster.js';
-import { raftAcceptScenarios, raftRejectScenarios, raftRuleByScenario, raftScenarios } from './scenarios.js';
+import { type CapturedRequest, nameOf, startQuizCluster, submit } from '../set-up.js';
+import {
+  elect,
+  raftAcceptScenarios,
+  raftRejectScenarios,
+  raftRuleByScenario,
+  raftScenarios,
+} from './scenarios.js';
 
 /** A log entry as the quiz shows it. Its value is null for the no-op entry of a new leader. */
 type Entry = { readonly index: number; readonly term: number; readonly value: string | null };
@@ -14,8 +24,8 @@ type Entry = { readonly index: number; readonly term: number; readonly value: st
  */
 type VisibleState = {
   readonly term: number;
-  /** The candidate that the node voted for in the current term. */
-  readonly votedFor: NodeId | null;
+  /** The name of the candidate that the node voted for in the current term. */
+  readonly votedFor: string | null;
   readonly leads: boolean;
   /** The most recent entries of the node's log. */
   readonly log: readonly Entry[];
@@ -24,7 +34,8 @@ type VisibleState = {
 /** A RequestVote or AppendEntries message as the quiz shows it. */
 type RaftRequest = {
   readonly wants: 'vote' | 'entries';
-  readonly from: NodeId;
+  /** The sender's name. */
+  readonly from: string;
   readonly term: number;
   /**
    * The candidate's last log entry for RequestVote, or the entry that precedes the new ones for
@@ -47,77 +58,93 @@ export type RaftQuestion = {
 /** Maximum number of log entries included in a question. */
 const maxShownEntries = 8;
 
-/**
- * Generates a Raft quiz by running sampled scenarios in one cluster. The same seed gives the same questions.
- */
+/** Raft as in the paper, with timeouts long enough that no timer fires during a scenario. */
+const options = {
+  preVote: false,
+  checkQuorum: false,
+  electionTimeoutMinMs: 30_000,
+  electionTimeoutMaxMs: 60_000,
+  heartbeatMs: 10_000,
+};
+
+/** Generates the questions of a Raft quiz. Each comes from running a randomly chosen scenario in a new cluster. */
 export async function generateRaftQuiz(seed: number): Promise<readonly RaftQuestion[]> {
   const random = seedRandom(seed, 'be-node');
   const nextValue = createExampleValueGenerator(random);
-  const cluster = new RaftQuizCluster(visibleState);
-  await cluster.begin(seed);
-  await cluster.stabilise();
-  // Open a session for every node, so that it can later append commands while partitioned.
-  for (const node of [...cluster.others, ...cluster.others]) await cluster.submit(node, nextValue());
-  const questions: RaftQuestion[] = [];
-  for (const scenario of pickQuizScenarios<RaftQuestion['scenario']>(
+  const scenarios = pickQuizScenarios<RaftQuestion['scenario']>(
     random,
     raftAcceptScenarios,
     raftRejectScenarios,
-  )) {
-    const leader = await cluster.stabilise();
-    const [a, b, c] = shuffled(
-      random,
-      cluster.others.filter((node) => node !== leader),
-    );
-    assert(a !== undefined && b !== undefined && c !== undefined, 'expected five nodes');
-    await cluster.submit(leader, nextValue(), nextValue());
-    const arrival = await raftScenarios[scenario](
-      cluster,
-      [leader, a, b, c],
-      [nextValue(), nextValue(), nextValue()],
-    );
+  );
+  const questions: RaftQuestion[] = [];
+  for (const scenario of scenarios) {
+    const { stage, peers } = await startWithLog(random, nextValue);
+    const captured = await raftScenarios[scenario](stage, peers, [nextValue(), nextValue(), nextValue()]);
     questions.push({
       protocol: 'raft',
       scenario,
       rule: raftRuleByScenario[scenario],
-      known: arrival.stateBefore,
-      asked: toRequest(arrival),
-      answer: arrival.answer,
+      known: toVisibleState(stage, captured.stateBefore),
+      asked: toRequest(stage, captured),
+      answer: captured.answer,
     });
   }
   return questions;
 }
 
-function visibleState({ currentTerm, votedFor, role, log }: RaftState): VisibleState {
-  const from = Math.max(0, log.entries.length - maxShownEntries);
+/**
+ * Starts a cluster whose first peer is the leader, after a random number of terms. The log is long enough that
+ * no question shows the entry that opened the client's session.
+ */
+async function startWithLog(
+  random: RandomState,
+  nextValue: () => string,
+): ReturnType<typeof startQuizCluster> {
+  const { stage, peers } = await startQuizCluster(random, 'raft', options);
+  const [leader, ...followers] = peers;
+  for (const node of [...followers.slice(0, nextInt(random, 1, followers.length)), leader]) {
+    await elect(stage, node);
+    await submit(stage, leader, nextValue(), nextValue());
+  }
+  return { stage, peers };
+}
+
+function toVisibleState(stage: Stage, state: Observation): VisibleState {
+  const { epoch, role, lastIndex, detail } = state;
+  const count = Math.min(maxShownEntries, lastIndex);
   return {
-    term: currentTerm,
-    votedFor,
-    leads: role.name === 'leader',
-    log: entriesFrom(log.offset + from + 1, log.entries.slice(from)),
+    term: epoch,
+    votedFor: typeof detail['votedFor'] === 'string' ? nameOf(stage, detail['votedFor']) : null,
+    leads: role === 'leader',
+    log: readEntries(stage, state, lastIndex - count, count),
   };
 }
 
-function entriesFrom(first: number, entries: RaftState['log']['entries']): readonly Entry[] {
-  return entries.map((entry, i) => ({
-    index: first + i,
-    term: entry.term,
-    value: entry.kind === 'command' ? formatLogEntryText(entry.command) : null,
-  }));
+function toRequest(stage: Stage, { from, request }: CapturedRequest): RaftRequest {
+  const { kind, epoch: term, summary } = request;
+  const sender = { from: nameOf(stage, from), term };
+  if (kind === 'RequestVote') {
+    const last = { index: Number(summary['lastLogIndex']), term: Number(summary['lastLogTerm']) };
+    return { ...sender, wants: 'vote', last, entries: [] };
+  }
+  const last = { index: Number(summary['prevLogIndex']), term: Number(summary['prevLogTerm']) };
+  // A leader creates entries only in its own term, and the scenarios capture only its newest ones.
+  const entries = readEntries(stage, { logEpochs: [[last.index + 1, term]] }, last.index, request.entries);
+  return { ...sender, wants: 'entries', last, entries };
 }
 
-function toRequest({ from, message }: CapturedMessage<RaftMessage, VisibleState>): RaftRequest {
-  switch (message.type) {
-    case 'requestVote': {
-      const { term, lastLogIndex: index, lastLogTerm } = message;
-      return { wants: 'vote', from, term, last: { index, term: lastLogTerm }, entries: [] };
-    }
-    case 'appendEntries': {
-      const { term, prevLogIndex: index, prevLogTerm, entries } = message;
-      const last = { index, term: prevLogTerm };
-      return { wants: 'entries', from, term, last, entries: entriesFrom(index + 1, [...entries]) };
-    }
-    default:
-      throw new RangeError(`a ${message.type} message cannot be used as a quiz question`);
-  }
+/** Returns `count` entries of a log, starting after index `after`. Leaders report the values in the trace. */
+function readEntries(
+  stage: Stage,
+  log: Pick<Observation, 'logEpochs'>,
+  after: number,
+  count: number,
+): readonly Entry[] {
+  const reported = stage.events().flatMap((event) => (event.type === 'entryText' ? event.entries : []));
+  return Array.from({ length: count }, (_, i) => {
+    const index = after + 1 + i;
+    const term = getEpochAtIndex(log, index);
+    const value = reported.find((entry) => entry[0] === index && entry[1] === term)?.[3] ?? null;
+    return { index, term, value };
+  });
 }

@@ -1,155 +1,154 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { RaftMessage } from '@quorate/shared/protocols/raft';
-import { type CapturedMessage, studentNodeId } from '../quiz-cluster.js';
-import type { RaftQuizCluster } from './raft-cluster.js';
+import { assert, type NodeId } from '@quorate/shared/core';
+import type { FaultInput } from '@quorate/shared/faults';
+import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import type { Stage } from '../../stage/stage.js';
+import { type CapturedRequest, capture, hold, settle, student, submit } from '../set-up.js';
 
 /**
- * The nodes other than the one that the student plays: the leader at the start of the scenario, and three
- * followers.
+ * A script that sets up one quiz question. It drives the cluster until the question's request reaches the
+ * student's node, and returns that request. `values` are commands that the script may submit.
  */
-export type RaftQuizPeerIds = readonly [leader: NodeId, a: NodeId, b: NodeId, c: NodeId];
-
-/**
- * A script that sets up one quiz question. It drives the cluster until the question's message reaches the
- * student's node, and returns that message. `values` are commands that the script may submit.
- */
-type Scenario = <Seen>(
-  cluster: RaftQuizCluster<Seen>,
-  cast: RaftQuizPeerIds,
+type Scenario = (
+  stage: Stage,
+  peers: readonly [leader: NodeId, a: NodeId, b: NodeId, c: NodeId],
   values: readonly [string, string, string],
-) => Promise<CapturedMessage<RaftMessage, Seen>>;
+) => Promise<CapturedRequest>;
 
-const to = (others: readonly NodeId[], from: NodeId) => others.map((other) => [from, other] as const);
+/** Returns the faults that cut the links from one node to others, in that direction only. */
+function cut(from: NodeId, ...others: readonly NodeId[]): readonly FaultInput[] {
+  return others.map((to) => ({ kind: 'cut', from, to }));
+}
 
-/** Returns the links in both directions between `node` and each of `others`. */
-const isolate = (node: NodeId, others: readonly NodeId[]) =>
-  others.flatMap((other) => [[node, other] as const, [other, node] as const]);
+function startElection(stage: Stage, node: NodeId): Promise<void> {
+  return stage.fireTimer(node, 'election');
+}
+
+/** Starts an election at a node and asserts that it wins. */
+export async function elect(stage: Stage, node: NodeId): Promise<void> {
+  await startElection(stage, node);
+  await settle(stage);
+  assert(stage.isLeader(node), 'the candidate must win the election');
+}
+
+/** Starts an election at a node, and captures its RequestVote. */
+function captureVoteRequest(stage: Stage, candidate: NodeId): Promise<CapturedRequest> {
+  return capture(stage, 'RequestVote', candidate, () => startElection(stage, candidate));
+}
+
+/** Starts an election that the node wins, and captures its first AppendEntries. */
+function captureNewLeader(stage: Stage, candidate: NodeId): Promise<CapturedRequest> {
+  return capture(stage, 'AppendEntries', candidate, () => startElection(stage, candidate));
+}
+
+/** Submits a command at a leader, and captures the AppendEntries that carries it. */
+function captureEntry(stage: Stage, leader: NodeId, value: string): Promise<CapturedRequest> {
+  return capture(stage, 'AppendEntries', leader, () => stage.beginSubmit(leader, value));
+}
 
 /**
  * Quiz scenarios in which the correct answer is to grant the vote or accept the entries. The UI looks up each
  * answer's explanation by the scenario's key.
  */
 export const raftAcceptScenarios = {
-  newTerm: (cluster, [, a]) => cluster.capture('requestVote', a, () => cluster.startElection(a)),
+  newTerm: (stage, [, a]) => captureVoteRequest(stage, a),
 
-  duplicateRequest: async (cluster, [leader, a, b, c]) => {
-    await cluster.cut(...isolate(a, [leader, b, c]));
-    await cluster.control('hold', 'RequestVote', a, studentNodeId);
-    await cluster.startElection(a);
-    await cluster.settle();
-    await cluster.control('copy', 'RequestVote', a, studentNodeId);
-    await cluster.settle();
-    return cluster.capture('requestVote', a, () =>
-      cluster.control('deliver', 'RequestVote', a, studentNodeId),
-    );
+  duplicateRequest: async (stage, [leader, a, b, c]) => {
+    await stage.setFaults([...cut(a, leader, b, c), { kind: 'duplicate', from: a, to: student }]);
+    await startElection(stage, a);
+    await stage.runTo({ event: 'receive', kind: 'RequestVote' }, [student]);
+    return capture(stage, 'RequestVote', a);
   },
 
-  longerLog: async (cluster, [leader, a], [value]) => {
-    await cluster.cut([leader, studentNodeId]);
-    await cluster.submit(leader, value);
-    await cluster.cut();
-    return cluster.capture('requestVote', a, () => cluster.startElection(a));
+  longerLog: async (stage, [leader, a], [value]) => {
+    await stage.setFaults(cut(leader, student));
+    await submit(stage, leader, value);
+    return captureVoteRequest(stage, a);
   },
 
-  newerLog: async (cluster, [leader, a, b, c], values) => {
-    await cluster.cut(...to([a, b, c], leader));
-    await cluster.submit(leader, ...values);
-    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]), [a, studentNodeId]);
-    await cluster.elect(a);
-    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
-    return cluster.capture('requestVote', b, () => cluster.startElection(b));
+  newerLog: async (stage, [leader, a, b, c], values) => {
+    await stage.setFaults(cut(leader, a, b, c));
+    await submit(stage, leader, ...values);
+    await stage.setFaults([...stage.isolationFaults(leader), ...cut(a, student)]);
+    await elect(stage, a);
+    return captureVoteRequest(stage, b);
   },
 
-  leaderStepsDown: async (cluster, [, a]) => {
-    await cluster.elect(studentNodeId);
-    return cluster.capture('requestVote', a, () => cluster.startElection(a));
+  leaderStepsDown: async (stage, [, a]) => {
+    await elect(stage, student);
+    return captureVoteRequest(stage, a);
   },
 
-  nextEntry: (cluster, [leader], [value]) =>
-    cluster.capture('appendEntries', leader, () => cluster.submit(leader, value)),
+  nextEntry: (stage, [leader], [value]) => captureEntry(stage, leader, value),
 
-  otherValue: async (cluster, [leader, a, b, c], [value]) => {
-    await cluster.cut(...to([a, b, c], leader));
-    await cluster.submit(leader, value);
-    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
-    return cluster.capture('appendEntries', a, () => cluster.startElection(a));
+  otherValue: async (stage, [leader, a, b, c], [value]) => {
+    await stage.setFaults(cut(leader, a, b, c));
+    await submit(stage, leader, value);
+    await stage.setFaults(stage.isolationFaults(leader));
+    return captureNewLeader(stage, a);
   },
 
-  otherWon: async (cluster, [leader, a, b, c]) => {
-    await cluster.cut(...isolate(studentNodeId, [leader, b, c]));
-    await cluster.startElection(studentNodeId);
-    return cluster.capture('appendEntries', a, () => cluster.startElection(a));
+  otherWon: async (stage, [leader, a, b, c]) => {
+    await stage.setFaults(createLinkCutFaults([student], [leader, b, c]));
+    await startElection(stage, student);
+    return captureNewLeader(stage, a);
   },
 } as const satisfies { readonly [name: string]: Scenario };
 
 /** Quiz scenarios in which the correct answer is to reject the request. */
 export const raftRejectScenarios = {
-  lateRequest: async (cluster, [leader, a, b, c]) => {
-    const [fromA, fromB] = [to([leader, b, c], a), to([leader, a, c], b)];
-    await cluster.control('hold', 'RequestVote', a, studentNodeId);
-    await cluster.cut(...fromA, ...fromB, [b, studentNodeId]);
-    await cluster.startElection(a);
-    await cluster.startElection(b);
-    await cluster.settle();
-    await cluster.cut(...fromA, ...fromB);
-    await cluster.startElection(b);
-    await cluster.settle();
-    return cluster.capture('requestVote', a, () =>
-      cluster.control('deliver', 'RequestVote', a, studentNodeId),
-    );
+  lateRequest: async (stage, [leader, a, b, c]) => {
+    const held = await hold(stage, 'RequestVote', a, student);
+    await stage.setFaults([...cut(a, leader, b, c), ...cut(b, leader, a, c)]);
+    for (const candidate of [a, b, b]) await startElection(stage, candidate);
+    await settle(stage);
+    return capture(stage, 'RequestVote', a, held.release);
   },
 
-  votedAlready: async (cluster, [leader, a, b, c]) => {
-    await cluster.cut(...to([leader, b, c], a), ...to([leader, a, c], b));
-    await cluster.control('hold', 'RequestVote', b, studentNodeId);
-    await cluster.startElection(a);
-    await cluster.startElection(b);
-    await cluster.settle();
-    return cluster.capture('requestVote', b, () =>
-      cluster.control('deliver', 'RequestVote', b, studentNodeId),
-    );
+  votedAlready: async (stage, [leader, a, b, c]) => {
+    await stage.setFaults([...cut(a, leader, b, c), ...cut(b, leader, a, c)]);
+    await startElection(stage, a);
+    await settle(stage);
+    return captureVoteRequest(stage, b);
   },
 
-  shorterLog: async (cluster, [leader, a], [value]) => {
-    await cluster.cut([leader, a]);
-    await cluster.submit(leader, value);
-    await cluster.cut();
-    return cluster.capture('requestVote', a, () => cluster.startElection(a));
+  shorterLog: async (stage, [leader, a], [value]) => {
+    await stage.setFaults(cut(leader, a));
+    await submit(stage, leader, value);
+    return captureVoteRequest(stage, a);
   },
 
-  olderLog: async (cluster, [leader, a, b, c], values) => {
-    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
-    await cluster.submit(leader, ...values);
-    await cluster.elect(a);
+  olderLog: async (stage, [leader, a, b, c], values) => {
+    await stage.setFaults(stage.isolationFaults(leader));
+    await submit(stage, leader, ...values);
+    await elect(stage, a);
     // The old leader learns the new term but does not receive the new leader's entries.
-    await cluster.cut(...isolate(leader, [a, c, studentNodeId]));
-    await cluster.control('hold', 'AppendEntries', b, leader);
-    await cluster.elect(b);
-    await cluster.cut();
-    return cluster.capture('requestVote', leader, () => cluster.startElection(leader));
+    await stage.setFaults(createLinkCutFaults([leader], [a, c, student]));
+    await hold(stage, 'AppendEntries', b, leader);
+    await elect(stage, b);
+    await stage.setFaults([]);
+    return captureVoteRequest(stage, leader);
   },
 
-  oldLeader: async (cluster, [leader, a, b, c], [value]) => {
-    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
-    await cluster.elect(a);
-    await cluster.cut();
-    return cluster.capture('appendEntries', leader, () => cluster.submit(leader, value));
+  oldLeader: async (stage, [leader, a], [value]) => {
+    await stage.setFaults(stage.isolationFaults(leader));
+    await elect(stage, a);
+    await stage.setFaults([]);
+    return captureEntry(stage, leader, value);
   },
 
-  missingEntry: async (cluster, [leader], [value, second]) => {
-    await cluster.cut([leader, studentNodeId]);
-    await cluster.submit(leader, value);
-    await cluster.cut();
-    return cluster.capture('appendEntries', leader, () => cluster.submit(leader, second));
+  missingEntry: async (stage, [leader], [value, second]) => {
+    await stage.setFaults(cut(leader, student));
+    await submit(stage, leader, value);
+    await stage.setFaults([]);
+    return captureEntry(stage, leader, second);
   },
 
-  previousEntryMismatch: async (cluster, [leader, a, b, c], [value]) => {
-    await cluster.cut(...to([a, b, c], leader));
-    await cluster.submit(leader, value);
-    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]), [a, studentNodeId]);
-    await cluster.elect(a);
-    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
-    return cluster.capture('appendEntries', b, () => cluster.startElection(b));
+  previousEntryMismatch: async (stage, [leader, a, b, c], [value]) => {
+    await stage.setFaults(cut(leader, a, b, c));
+    await submit(stage, leader, value);
+    await stage.setFaults([...stage.isolationFaults(leader), ...cut(a, student)]);
+    await elect(stage, a);
+    return captureNewLeader(stage, b);
   },
 } as const satisfies { readonly [name: string]: Scenario };
 

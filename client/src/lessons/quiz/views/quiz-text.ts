@@ -1,15 +1,12 @@
 import { getProtocolName } from '../../../protocols/registry.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import type { QuizQuestion } from '../index.js';
+import { studentName } from '../names.js';
 import { quizText } from '../text.js';
 
-/** The display names of the quiz's nodes, keyed by id. The node that the student plays has none. */
-const names: { readonly [node: string]: string } = { n2: 'Ada', n3: 'Jun', n4: 'Minji', n5: 'Lea' };
-
 /** Returns a node's name for use in a sentence. */
-export function quizNodeName(node: string): string {
-  const name = names[node];
-  return name === undefined ? quizText.value.yourself : markUpNodeName(name);
+export function quizNodeName(name: string): string {
+  return name === studentName ? quizText.value.yourself : markUpNodeName(name);
 }
 
 /** Returns a sentence that describes the incoming message. */
@@ -74,7 +71,7 @@ export function explainAnswer(stop: QuizQuestion): string {
   const who = quizNodeName(asked.from);
   return protocol === 'paxos'
     ? paxos.because[scenario](who, known.accepted?.value ?? '')
-    : raft.because[scenario](who, quizNodeName(known.votedFor ?? ''));
+    : raft.because[scenario](who, quizNodeName(known.votedFor ?? studentName));
 }
 
 /** Returns the protocol rule that determined the answer, with its reference in the paper. */

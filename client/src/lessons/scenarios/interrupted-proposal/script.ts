@@ -24,7 +24,7 @@ export async function interruptProposal(
     await stage.hold({ event: 'send', minEntries: 1, to: promisers }, [proposer]),
   ];
   await stage.runTo({ event: 'send', kind: 'Accepted' }, [acceptor], () =>
-    stage.beginRequest(proposer, (client) => client.propose(value)),
+    stage.beginSubmit(proposer, value),
   );
   await stage.crash(proposer);
   for (const hold of holds) await hold.release();

@@ -24,13 +24,15 @@ export async function crashMidBroadcast(
   const hold = await stage.hold({ event: 'send', minEntries: 1, exceptTo: reached }, reached);
   await stage.resume();
   const { traceCursor } = stage.status;
-  const { sequence } = await stage.request(sender, (client) => client.broadcast(message));
+  await stage.submit(sender, message);
   await stage.until(() => {
-    const deliverers = stage
+    const deliveries = stage
       .events(traceCursor)
-      .filter((event) => event.type === 'delivery' && event.origin === sender && event.sequence === sequence)
-      .map(({ node }) => node);
-    return reached.every((node) => deliverers.includes(node));
+      .flatMap((event) => (event.type === 'delivery' && event.origin === sender ? event : []));
+    const sequence = deliveries.find(({ node, preview }) => node === sender && preview === message)?.sequence;
+    return reached.every((node) =>
+      deliveries.some((each) => each.node === node && each.sequence === sequence),
+    );
   });
   await hold.releaseOnResume();
   await stage.pause('poll');
