@@ -1,12 +1,12 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { normaliseRoomCode } from '@quorate/shared/wire';
 import {
-  HostNetworkCheck,
   type NetworkCheckAddresses,
-  type NetworkCheckResults,
-  PhoneNetworkCheck,
   resolveNetworkCheckAddresses,
-} from '../features/network-check/index.js';
+} from '../features/network-check/addresses.js';
+import type { NetworkCheckResults } from '../features/network-check/findings.js';
+import { HostNetworkCheck } from '../features/network-check/host-check.js';
+import { PhoneNetworkCheck } from '../features/network-check/phone-check.js';
 import type { NetworkCheckPage } from '../features/network-check/views/mount.js';
 import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';

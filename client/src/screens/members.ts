@@ -15,7 +15,7 @@ import type { Stores } from '../stores/index.js';
 import { useStores } from '../stores/index.js';
 import { commonText } from '../ui/text/common.text.js';
 import { faultsText } from './cluster/inspector/text.js';
-import { findAgreementViolation } from './cluster/safety/violation.js';
+import { findAgreementViolation } from './cluster/safety/displayed-safety.js';
 import { nodeStateText } from './lobby/text.js';
 import { getRunProtocol } from './run-protocol.js';
 import { byzantineStateText, membershipStatusText, offlineText } from './text.js';

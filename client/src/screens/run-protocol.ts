@@ -1,11 +1,14 @@
+import { byzantineQuorumSize, majority } from '@quorate/shared/core';
+import { findVoterSetWithoutMajority } from '../api/majorities.js';
 import type { Cluster } from '../cluster/cluster.js';
+import { toleratesByzantine } from '../cluster/cluster.js';
+import type { QuorumConfig } from '../model/membership/voters.js';
 import { idleView } from '../protocols/idle-view.js';
 import type { ProtocolText } from '../protocols/protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
 import type { Stores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
-import { getQuorumConfig } from './quorum.js';
 
 const lastShown = new WeakMap<Cluster, ProtocolView>();
 
@@ -41,4 +44,15 @@ function isKnownByzantine({ cluster, room }: Stores<'cluster' | 'room'>, node: s
   const poll = getRoomInfo(room)?.poll;
   const isAnswer = poll?.topic === 'who-is-byzantine' && poll.choices[poll.correctChoice ?? -1] === node;
   return isAnswer || cluster.byzantineNodes.value.some((each) => each.node === node && each.revealed);
+}
+
+/**
+ * Returns the voters and the quorum size of the displayed cluster.
+ * During a membership change, both the old and the new voters need a majority. If one of these sets lacks it,
+ * that set is returned.
+ */
+export function getQuorumConfig({ cluster, roster }: Stores<'cluster' | 'roster'>): QuorumConfig {
+  const status = cluster.status.value;
+  const voters = findVoterSetWithoutMajority(status, (id) => roster.isRunning(id)) ?? status.voters;
+  return { voters, needed: (toleratesByzantine(cluster) ? byzantineQuorumSize : majority)(voters.length) };
 }

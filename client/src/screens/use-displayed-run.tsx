@@ -3,7 +3,7 @@ import type { DisplayedRun, PanelProps } from '../protocols/protocol-view.js';
 import { useStores } from '../stores/index.js';
 import { isSpectator } from '../stores/room.js';
 import { ActionButton } from './actions/action.js';
-import { findAgreementViolation } from './cluster/safety/violation.js';
+import { findAgreementViolation } from './cluster/safety/displayed-safety.js';
 import { broadcastBurst } from './commands/broadcast-numbers.js';
 import { useClusterMembers } from './members.js';
 import { getNarratedRun, getRunProtocol } from './run-protocol.js';

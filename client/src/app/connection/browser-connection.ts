@@ -1,7 +1,7 @@
 import { computed, effect, type Signal, signal } from '@preact/signals';
 import { QuorateError } from '../../api/error.js';
 import { withTimeout } from '../../browser/index.js';
-import { isNetworkCheckRoom } from '../../features/network-check/index.js';
+import { isNetworkCheckRoom } from '../../features/network-check/members.js';
 import { reloadIfOutdated } from '../../net/browser/outdated.js';
 import { SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
 import {

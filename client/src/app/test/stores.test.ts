@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { fakeTabInfo } from '../../../testing/api/tab.js';
 import type { ClusterStatus, GroupInfo, TraceScope } from '../../api/types.js';
+import { controlRun, performAction } from '../../screens/actions/action.js';
 import { reducers } from '../../screens/reducers.js';
 import { createStores, type Stores } from '../../stores/index.js';
 import { followTraceScope } from '../trace-scope.js';
@@ -99,4 +100,18 @@ test('clears the selected node when the next run starts', () => {
   selectRun(null);
   selectRun('second');
   expect(stores.selection.chosenNode.value).toBeNull();
+});
+
+test('shows the error of an action that rejects, and keeps it when an action without a promise follows', async () => {
+  const { stores } = makeStores();
+  const label = () => 'Test';
+  performAction(
+    { label, perform: controlRun((_, run) => Promise.reject(new Error(`${run} failed`))) },
+    stores,
+  );
+  await vi.waitFor(() => expect(stores.commands.actionError.value).toBe('first failed'));
+  performAction({ label, perform: () => undefined }, stores);
+  expect(stores.commands.actionError.value).toBe('first failed');
+  performAction({ label, perform: async () => undefined }, stores);
+  expect(stores.commands.actionError.value).toBeNull();
 });

@@ -9,7 +9,7 @@ import { getProposalCommands } from '../../model/narration/proposals.js';
 import {
   describeAccusedNodes,
   getAccusedNodesAtDisplayedTime,
-} from '../../screens/cluster/safety/accused-nodes.js';
+} from '../../screens/cluster/safety/displayed-safety.js';
 import { safetyText } from '../../screens/cluster/safety/text.js';
 import { useCluster, useRoster, useStores, useViewStore } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';

@@ -1,8 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { isTabRunning } from '../../model/membership/tabs.js';
 import { findCurrentLeader } from '../../model/view-state/state.js';
-import { getQuorumConfig } from '../../screens/quorum.js';
-import { getRunText } from '../../screens/run-protocol.js';
+import { getQuorumConfig, getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom } from '../../stores/room.js';
 import { without } from '../stage/nodes.js';

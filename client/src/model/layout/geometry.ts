@@ -296,3 +296,9 @@ export function pointTowards(from: Point, to: Point, radius: number): Point {
   if (length === 0) return from;
   return { x: from.x + ((to.x - from.x) * radius) / length, y: from.y + ((to.y - from.y) * radius) / length };
 }
+
+/** Returns the attributes of an SVG line between two points that stops `gap` short of each. */
+export function computeLineEnds(from: Point, to: Point, gap: number) {
+  const [start, end] = [pointTowards(from, to, gap), pointTowards(to, from, gap)];
+  return { x1: start.x, y1: start.y, x2: end.x, y2: end.y };
+}

@@ -2,7 +2,7 @@ import type { Observation } from '@quorate/shared/core';
 import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
-import { computePbftPrepareProgress } from '../../protocols/pbft/prepare-progress.js';
+import { computePbftPrepareProgress } from '../../protocols/pbft/PreparedLogView.js';
 import { protocolViews } from '../../protocols/registry.js';
 import { applyTraceEvent } from './narration.js';
 import type { Narration } from './narration-state.js';

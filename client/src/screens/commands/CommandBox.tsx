@@ -4,11 +4,10 @@ import { type CommandParseError, parseCommand } from '../../model/commands/parse
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
 import type { SentCommand } from '../../stores/commands.js';
 import { type Stores, useCommands, useStores } from '../../stores/index.js';
-import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getRunText } from '../run-protocol.js';
-import { commandFieldId } from './TextLineInput.js';
+import { TextLineInput } from './TextLineInput.js';
 import { commandText } from './text.js';
 import './command.css';
 
@@ -21,47 +20,24 @@ const broadcastPattern = /^\s*say\s+(.*\S)\s*$/is;
 export function CommandBox(props: { readonly title: string }) {
   const commands = useCommands();
   const text = commandText.value;
-  const [line, setLine] = useState('');
   const [problem, setProblem] = useState<CommandParseError | null>(null);
-  const disabledReason = commands.sendDisabledReason();
-  const send = (): void => {
+  const send = (line: string): boolean => {
     const message = broadcastPattern.exec(line)?.[1];
     if (message !== undefined) {
       setProblem(null);
-      setLine('');
-      return commands.act(() => commands.client().broadcast(message));
+      commands.act(() => commands.client().broadcast(message));
+      return true;
     }
     const parsed = parseCommand(line);
     setProblem(parsed.ok ? null : parsed.problem);
-    if (!parsed.ok) return;
-    commands.submit(parsed.command);
-    setLine('');
+    if (parsed.ok) commands.submit(parsed.command);
+    return parsed.ok;
   };
   return (
-    <form
-      class="command"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (disabledReason === null) send();
-      }}
-    >
-      <label for={commandFieldId}>{props.title}</label>
-      <div class="line">
-        <input
-          id={commandFieldId}
-          class="mono"
-          value={line}
-          placeholder={text.placeholder}
-          autocomplete="off"
-          autocapitalize="off"
-          spellcheck={false}
-          onInput={(event) => setLine(event.currentTarget.value)}
-        />
-        <Button disabledReason={disabledReason}>{text.send}</Button>
-      </div>
+    <TextLineInput title={props.title} placeholder={text.placeholder} isCode send={send}>
       {problem === null ? (
         <p class="hint" title={text.helpLong}>
-          {disabledReason ?? text.help}
+          {commands.sendDisabledReason() ?? text.help}
         </p>
       ) : (
         <p class="error" role="alert">
@@ -72,7 +48,7 @@ export function CommandBox(props: { readonly title: string }) {
         {commands.historyDisabledReason() === null &&
           commands.sent.value.map((sent) => <Result key={sent.key} sent={sent} />)}
       </ul>
-    </form>
+    </TextLineInput>
   );
 }
 

@@ -15,8 +15,7 @@ import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { isPollPending } from '../cluster/playback/poll-pause.js';
-import { getQuorumConfig } from '../quorum.js';
-import { getRunText } from '../run-protocol.js';
+import { getQuorumConfig, getRunText } from '../run-protocol.js';
 import { UserText } from '../UserText.js';
 import { findOwnPartition } from './own-partition.js';
 import { proposeText, submitText } from './text.js';
@@ -31,7 +30,7 @@ const maxMessageLength = 32;
 /** Buttons that submit the preset messages, plus a text field if this tab may type its own. */
 export function PresetButtons() {
   const { cluster, room, roster, commands } = useStores();
-  useSession({ cluster, commands, roster: roster });
+  useSession({ cluster, commands, roster });
   const { values } = getPresets(room);
   const sent = commands.visibleLastMessage?.text;
   return (

@@ -16,40 +16,36 @@ export function ProtocolInput(props: { readonly title: string }) {
   const cluster = useCluster();
   switch (getProtocolKind(cluster)) {
     case 'broadcast':
-      return <ChatBox />;
     case 'decision':
-      return <ProposeBox />;
+      return <MessageBox />;
     case 'log':
       return <CommandBox title={props.title} />;
   }
 }
 
-/** A text input that broadcasts a message to all nodes. */
-function ChatBox() {
-  const { cluster, roster, commands } = useStores();
-  const text = chatText.value;
-  return (
-    <TextLineInput
-      title={text.title(roster.self?.name ?? commonText.value.you)}
-      placeholder={text.placeholder}
-      help={getRunText(cluster).guarantee}
-      send={(line) => commands.act(() => commands.client().broadcast(line))}
-    />
-  );
-}
-
-/** A text input that proposes the value to choose and shows the outcome. */
-function ProposeBox() {
+/** A text input that broadcasts a message, or proposes a value and shows the outcome. */
+function MessageBox() {
   const stores = useStores();
-  const { roster, commands } = stores;
-  const text = proposeText.value;
-  const { title, why } = describeLastMessage(stores) ?? { title: text.help, why: '' };
+  const { cluster, roster, commands } = stores;
+  const isProposal = getProtocolKind(cluster) === 'decision';
+  const text = isProposal ? proposeText.value : chatText.value;
+  const send = (line: string): boolean => {
+    if (line === '') return false;
+    if (isProposal) commands.sendMessage(line);
+    else commands.act(() => commands.client().broadcast(line));
+    return true;
+  };
+  const { title, why } = describeLastMessage(stores) ?? { title: proposeText.value.help, why: '' };
+  const help = isProposal ? <Sentence text={`${title} ${why}`.trim()} /> : getRunText(cluster).guarantee;
   return (
     <TextLineInput
       title={text.title(roster.self?.name ?? commonText.value.you)}
       placeholder={text.placeholder}
-      help={<Sentence text={`${title} ${why}`.trim()} />}
-      send={(line) => commands.sendMessage(line)}
-    />
+      send={send}
+    >
+      <p class="hint" role="status">
+        {commands.sendDisabledReason() ?? help}
+      </p>
+    </TextLineInput>
   );
 }

@@ -9,15 +9,19 @@ import './command.css';
 export const commandFieldId = 'command';
 /** Maximum length of a line. Longer ones would be truncated and indistinguishable in the cluster view. */
 const maxLineLength = 200;
+const codeAttributes = { class: 'mono', autocapitalize: 'off', spellcheck: false } as const;
 
 type Props = {
   readonly title: string;
   readonly placeholder: string;
-  readonly help: ComponentChildren;
-  readonly send: (line: string) => void;
+  /** True for a command, which is shown in a monospace font and has no length limit. */
+  readonly isCode?: boolean;
+  /** Returns whether the line was accepted, in which case the input is cleared. */
+  readonly send: (line: string) => boolean;
+  readonly children: ComponentChildren;
 };
 
-/** A one-line input whose text is sent to the cluster without being parsed. */
+/** A one-line input whose text is sent to the cluster. Its children appear below it. */
 export function TextLineInput(props: Props) {
   const commands = useCommands();
   const [line, setLine] = useState('');
@@ -27,9 +31,7 @@ export function TextLineInput(props: Props) {
       class="command"
       onSubmit={(event) => {
         event.preventDefault();
-        if (disabledReason !== null || line.trim() === '') return;
-        props.send(line.trim());
-        setLine('');
+        if (disabledReason === null && props.send(line.trim())) setLine('');
       }}
     >
       <label for={commandFieldId}>{props.title}</label>
@@ -37,16 +39,14 @@ export function TextLineInput(props: Props) {
         <input
           id={commandFieldId}
           value={line}
-          maxLength={maxLineLength}
+          {...(props.isCode === true ? codeAttributes : { maxLength: maxLineLength })}
           placeholder={props.placeholder}
           autocomplete="off"
           onInput={(event) => setLine(event.currentTarget.value)}
         />
         <Button disabledReason={disabledReason}>{commandText.value.send}</Button>
       </div>
-      <p class="hint" role="status">
-        {disabledReason ?? props.help}
-      </p>
+      {props.children}
     </form>
   );
 }

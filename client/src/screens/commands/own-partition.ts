@@ -1,6 +1,6 @@
 import { findPartitions, type NetworkPartition } from '../../model/faults/network-partitions.js';
 import type { Stores } from '../../stores/index.js';
-import { getQuorumConfig } from '../quorum.js';
+import { getQuorumConfig } from '../run-protocol.js';
 
 /** Returns the side of a network partition that this tab is on, or undefined if it is on none. */
 export function findOwnPartition(

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../api/link-path.js';
 import type { TabInfo } from '../../api/types.js';
-import { layOutUnlabelledRing, type Point, pointTowards } from '../../model/layout/geometry.js';
+import { computeLineEnds, layOutUnlabelledRing } from '../../model/layout/geometry.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../stores/room.js';
@@ -70,7 +70,13 @@ export function MeshDiagram() {
                 const to = places[i + 1 + j];
                 const look = linkBetween(a, b, isFull);
                 if (from === undefined || to === undefined || look === 'none') return null;
-                return <MeshLink key={`${a.id}:${b.id}`} from={from} to={to} look={look} disc={disc} />;
+                return (
+                  <line
+                    key={`${a.id}:${b.id}`}
+                    class={`mesh-link ${look}`}
+                    {...computeLineEnds(from, to, disc)}
+                  />
+                );
               }),
             )}
             {tabs.map((tab, i) => {
@@ -96,17 +102,6 @@ export function MeshDiagram() {
       <p class="hint legend-line">{getLobbyText(stores).meshLegend.join('  ·  ')}</p>
     </section>
   );
-}
-
-function MeshLink(props: {
-  readonly from: Point;
-  readonly to: Point;
-  readonly look: LinkLook;
-  readonly disc: number;
-}) {
-  const start = pointTowards(props.from, props.to, props.disc);
-  const end = pointTowards(props.to, props.from, props.disc);
-  return <line class={`mesh-link ${props.look}`} x1={start.x} y1={start.y} x2={end.x} y2={end.y} />;
 }
 
 /** A link that opens the network check in a new tab, so that the room keeps running. */

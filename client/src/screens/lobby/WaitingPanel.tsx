@@ -2,11 +2,11 @@ import { canControl, isRunActive } from '../../cluster/cluster.js';
 import type { Stores } from '../../stores/index.js';
 import { useRoom } from '../../stores/index.js';
 import { getHostName, isSpectator } from '../../stores/room.js';
+import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';
 import { ActionButton } from '../actions/action.js';
 import { leaveRoom } from '../actions/page-actions.js';
 import { topBarText } from '../frame/text.js';
 import { joiningText } from '../home/text.js';
-import { KeepScreenOnHint } from './KeepScreenOnHint.js';
 import { lobbyText } from './text.js';
 import './lobby.css';
 
@@ -36,4 +36,10 @@ export function LeaveButton() {
 /** Whether this tab has joined and has nothing to do until the host starts a run. */
 export function isWaitingForHost({ cluster, room }: Stores<'cluster' | 'room'>): boolean {
   return !isRunActive(cluster) && !canControl(cluster) && !isSpectator(room);
+}
+
+/** Asks the user to keep the screen on if their phone grants no wake lock, for example over plain HTTP. */
+export function KeepScreenOnHint() {
+  if (canKeepScreenOn.value || !matchMedia('(pointer: coarse)').matches) return null;
+  return <p class="muted">{lobbyText.value.keepScreenOn}</p>;
 }

@@ -1,10 +1,13 @@
 import { useSignal } from '@preact/signals';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { isTabIsolated, usesRelay } from '../../api/link-path.js';
 import type { AuthFailure } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
+import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
+import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
+import { describeEvent } from '../../protocols/common/describe-event.js';
 import { requireConnection } from '../../stores/connection.js';
-import { useConnection, useRoom, useStores } from '../../stores/index.js';
+import { useConnection, useRoom, useStores, useTimeline } from '../../stores/index.js';
 import { getRoomInfo, getTabs, isHost } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
@@ -14,9 +17,12 @@ import { commonText } from '../../ui/text/common.text.js';
 import { formatDateTime } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, ActionButton, controlRun } from '../actions/action.js';
+import { describePartition } from '../cluster/headline/describe-partition.js';
+import { narrationText } from '../cluster/headline/text.js';
+import { useIsPageReplaced } from '../feature.js';
 import { roomControlText, signalingText } from '../lobby/text.js';
+import { getNarratedRun } from '../run-protocol.js';
 import { offlineText } from '../text.js';
-import { LateJoinRecap } from './LateJoinRecap.js';
 import { authFailuresText, nodeFailureText, serverOfflineText } from './text.js';
 import './notices.css';
 
@@ -236,6 +242,51 @@ function NodeFailureNotice() {
         <ActionButton action={restartOwnNode} />
         {isDiskUnreadable && <ActionButton action={joinAsNewNode} />}
       </div>
+    </section>
+  );
+}
+
+/** Shows a late joiner a one-time recap of the run. It is hidden while a poll is on screen. */
+function LateJoinRecap() {
+  const timeline = useTimeline();
+  const isPageReplaced = useIsPageReplaced();
+  const { lateJoin } = timeline;
+  return lateJoin.value !== null && timeline.hasJoinedLate && !isPageReplaced ? (
+    <Headlines joinedMs={lateJoin.value.joinedMs} />
+  ) : null;
+}
+
+function Headlines(props: { readonly joinedMs: number }) {
+  const stores = useStores();
+  const { cluster, viewStore, timeline } = stores;
+  const text = narrationText.value;
+  const timelineEvents = createRecapForLateJoiner(viewStore.now.value.narration, props.joinedMs);
+  const dismiss = (): void => {
+    timeline.lateJoin.value = null;
+  };
+  useEffect(() => {
+    // Any click dismisses the recap, even before it has content.
+    document.addEventListener('click', dismiss);
+    return () => document.removeEventListener('click', dismiss);
+  }, [cluster]);
+  if (timelineEvents.length === 0) return null;
+  const describe = (event: TimelineEvent): string =>
+    event.kind === 'cut'
+      ? (describePartition(stores, event.links)?.text ?? text.timeline.connected)
+      : describeEvent(getNarratedRun(stores), event);
+  return (
+    <section class="prompt recap" aria-label={text.recap}>
+      <h2>{text.recap}</h2>
+      <ol>
+        {timelineEvents.map((timelineEvent) => (
+          <li key={timelineEvent.kind}>
+            <Sentence text={describe(timelineEvent)} />
+          </li>
+        ))}
+      </ol>
+      <Button kind="main" onClick={dismiss}>
+        {text.gotIt}
+      </Button>
     </section>
   );
 }

@@ -13,7 +13,7 @@ import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../co
 import { ProtocolInput } from '../commands/ProtocolInput.js';
 import { commandText, submitText } from '../commands/text.js';
 import { Slot } from '../feature.js';
-import { KeepScreenOnHint } from '../lobby/KeepScreenOnHint.js';
+import { KeepScreenOnHint } from '../lobby/WaitingPanel.js';
 import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
 import { useDisplayedRun } from '../use-displayed-run.js';
 import { RoleCard } from './RoleCard.js';

@@ -4,17 +4,16 @@ import { formatBrowserName } from '../../../screens/lobby/tab-text.js';
 import { lobbyText } from '../../../screens/lobby/text.js';
 import { Button } from '../../../ui/Button.js';
 import { QrCode } from '../../../ui/QrCode.js';
+import { listRequiredFirewallRules } from '../firewall-rules.js';
+import type { HostNetworkCheck, RunningNetworkCheck } from '../host-check.js';
+import type { PhoneStatus } from '../phone-list.js';
 import {
   computePhoneVerdict,
   getNetworkCheckStatus,
-  type HostNetworkCheck,
   isBlockingFailure,
-  listRequiredFirewallRules,
   networkCheckNames,
-  type PhoneStatus,
-  type RunningNetworkCheck,
   summariseChecks,
-} from '../index.js';
+} from '../verdict.js';
 import { describeOutcome, formatAddress } from './check-text.js';
 import { PrintableReport } from './PrintableReport.js';
 import { CheckSummary, StatusIcon, TextWithCode } from './parts.js';

@@ -1,11 +1,8 @@
 import { formatDateTime } from '../../../ui/text/format-time.js';
-import {
-  computePhoneVerdict,
-  getNetworkCheckStatus,
-  listRequiredFirewallRules,
-  type PartialNetworkCheckResults,
-  type RunningNetworkCheck,
-} from '../index.js';
+import type { PartialNetworkCheckResults } from '../findings.js';
+import { listRequiredFirewallRules } from '../firewall-rules.js';
+import type { RunningNetworkCheck } from '../host-check.js';
+import { computePhoneVerdict, getNetworkCheckStatus } from '../verdict.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';
 

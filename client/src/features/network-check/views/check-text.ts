@@ -1,5 +1,6 @@
 import { language } from '../../../ui/text/language.js';
-import { getNetworkCheckStatus, type NetworkCheckName, type PartialNetworkCheckResults } from '../index.js';
+import type { PartialNetworkCheckResults } from '../findings.js';
+import { getNetworkCheckStatus, type NetworkCheckName } from '../verdict.js';
 import { networkCheckText } from './text.js';
 
 const units = [

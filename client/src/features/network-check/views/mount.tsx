@@ -3,9 +3,17 @@ import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButton
 import { homeText } from '../../../screens/home/text.js';
 import { Button } from '../../../ui/Button.js';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
-import type { HostNetworkCheck, PhoneNetworkCheck } from '../index.js';
+import type { HostNetworkCheck } from '../host-check.js';
+import type { PhoneNetworkCheck } from '../phone-check.js';
+import {
+  computePhoneVerdict,
+  getNetworkCheckStatus,
+  isBlockingFailure,
+  networkCheckNames,
+} from '../verdict.js';
+import { describeOutcome } from './check-text.js';
 import { NetworkCheckHostPage } from './NetworkCheckHostPage.js';
-import { NetworkCheckPhonePage } from './NetworkCheckPhonePage.js';
+import { CheckSummary, StatusIcon } from './parts.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';
 import '../../../screens/home/home.css';
@@ -77,6 +85,52 @@ function NetworkCheckStartPage() {
             {entry.hostButton}
           </a>
         </section>
+      </div>
+    </main>
+  );
+}
+
+/** Shows one phone's network check results, with advice. */
+function NetworkCheckPhonePage({ check }: { readonly check: PhoneNetworkCheck }) {
+  const { phone: text, names, errors } = networkCheckText.value;
+  const found = check.found.value;
+  const verdict = computePhoneVerdict(found);
+  // A finished result stays valid after the teacher closes the check, so ignore later errors.
+  const error = verdict === null ? check.error.value : null;
+  const [headline, advice] =
+    verdict !== null
+      ? [text.headlines[verdict.path], text.advice[verdict.advice]]
+      : error !== null
+        ? errors[error]
+        : [text.checking, text.wait];
+  const isOut = verdict?.path === 'out';
+  return (
+    <main class="check-phone">
+      <CheckSummary headline={headline} advice={advice} isBad={isOut || error !== null} />
+      {error === null && (
+        <dl class="panel">
+          {networkCheckNames.map((each) => (
+            <div key={each}>
+              <dt>
+                <StatusIcon
+                  mark={getNetworkCheckStatus(each, found)}
+                  isFault={isBlockingFailure(each, found)}
+                />
+                {names[each]}
+              </dt>
+              <dd>{describeOutcome(each, found)[1]}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      <div class="buttons">
+        <Button onClick={() => location.reload()}>{text.again}</Button>
+        {error === 'no-check' && (
+          <a class="button" href="?">
+            {text.otherCode}
+          </a>
+        )}
+        {check.number.value !== null && <p class="muted">{text.number(check.number.value)}</p>}
       </div>
     </main>
   );

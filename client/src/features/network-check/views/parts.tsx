@@ -1,4 +1,4 @@
-import type { NetworkCheckStatus } from '../index.js';
+import type { NetworkCheckStatus } from '../verdict.js';
 import './network-check.css';
 
 const glyphs: { readonly [mark in NetworkCheckStatus]: string } = {

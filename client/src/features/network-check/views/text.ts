@@ -1,12 +1,8 @@
 import { defineText } from '../../../ui/text/language.js';
-import type {
-  FirewallRule,
-  NetworkAdvice,
-  NetworkCheckError,
-  NetworkCheckName,
-  NetworkCheckResults,
-  PhoneVerdict,
-} from '../index.js';
+import type { NetworkCheckError } from '../check-error.js';
+import type { NetworkCheckResults } from '../findings.js';
+import type { FirewallRule } from '../firewall-rules.js';
+import type { NetworkAdvice, NetworkCheckName, PhoneVerdict } from '../verdict.js';
 
 type Texts<Key extends string> = { readonly [key in Key]: string };
 /**

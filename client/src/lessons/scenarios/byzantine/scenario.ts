@@ -1,13 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { toleratesByzantine } from '../../../cluster/cluster.js';
-import { getByzantineKnowledge } from '../../../features/polls/byzantine-knowledge.js';
 import { submitPresetMessages } from '../../../features/polls/close-poll.js';
+import { getByzantineKnowledge } from '../../../features/polls/poll-context.js';
 import {
   countColludersNeededToBreakSafety,
   type PollTopic,
 } from '../../../features/polls/templates/index.js';
-import { getQuorumConfig } from '../../../screens/quorum.js';
+import { getQuorumConfig } from '../../../screens/run-protocol.js';
 import type { Stores } from '../../../stores/index.js';
 import { without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';

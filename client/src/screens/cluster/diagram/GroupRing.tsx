@@ -2,10 +2,10 @@ import { affectsLink, type FaultWithId } from '@quorate/shared/faults';
 import { useMemo } from 'preact/hooks';
 import {
   computeLabelOffset,
+  computeLineEnds,
   labelAnchors,
   layOutRing,
   type NodePlacement,
-  pointTowards,
   type RingLayout,
 } from '../../../model/layout/geometry.js';
 import { fitTextParts } from '../../../ui/fit-text.js';
@@ -62,16 +62,11 @@ function Links({ members, faults, ring }: Props & { readonly ring: RingLayout })
         members.slice(i + 1).map((b, j) => {
           const [from, to] = [ring.places[i], ring.places[i + 1 + j]];
           if (from === undefined || to === undefined) return null;
-          const start = pointTowards(from, to, ring.disc * 1.35);
-          const end = pointTowards(to, from, ring.disc * 1.35);
           return (
             <line
               key={`${a.id}:${b.id}`}
               class={isCut(a.id, b.id) ? 'link cut' : 'link'}
-              x1={start.x}
-              y1={start.y}
-              x2={end.x}
-              y2={end.y}
+              {...computeLineEnds(from, to, ring.disc * 1.35)}
             />
           );
         }),

@@ -3,7 +3,7 @@ import type { NetworkPartition } from '../../../model/faults/network-partitions.
 import type { Box } from '../../../model/layout/geometry.js';
 import { hasTwoLineTitle, titleLineHeightEm } from '../../../model/layout/partition-layout.js';
 import { useStores } from '../../../stores/index.js';
-import { getQuorumConfig } from '../../quorum.js';
+import { getQuorumConfig } from '../../run-protocol.js';
 import { partitionsText } from './text.js';
 import './cluster.css';
 

@@ -9,6 +9,7 @@ import { linkKey, type OverlayLink } from '../../../model/layout/diagram-style.j
 import {
   type Box,
   computeLabelOffset,
+  computeLineEnds,
   labelAnchors,
   type NodePlacement,
   type RingLayout as Places,
@@ -112,8 +113,6 @@ function Link(props: {
   const { from, to, disc } = props;
   const isCut = props.marks.includes('cut');
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-  const start = pointTowards(from, to, disc * 1.35);
-  const end = pointTowards(to, from, disc * 1.35);
   const arm = Math.max(4, disc * 0.2);
   const marks: { readonly [F in LinkFaultKind]: string } = {
     cut: props.isOneWay
@@ -126,10 +125,7 @@ function Link(props: {
     <>
       <line
         class={`link ${isCut ? 'cut' : `${props.look} ${props.path}`}`}
-        x1={start.x}
-        y1={start.y}
-        x2={end.x}
-        y2={end.y}
+        {...computeLineEnds(from, to, disc * 1.35)}
       />
       {(isCut ? (['cut'] as const) : props.marks).map((kind) => {
         const at = pointAlongLink(from, to, disc, markShares[kind]);

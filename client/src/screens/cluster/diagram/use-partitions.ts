@@ -3,7 +3,7 @@ import { findPartitions, type NetworkPartition } from '../../../model/faults/net
 import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import { useStores } from '../../../stores/index.js';
 import type { ClusterMember } from '../../members.js';
-import { getQuorumConfig } from '../../quorum.js';
+import { getQuorumConfig } from '../../run-protocol.js';
 
 /** Returns the network partitions among the given nodes, or an empty list if they are all connected. */
 export function usePartitions(members: readonly ClusterMember[]): readonly NetworkPartition[] {

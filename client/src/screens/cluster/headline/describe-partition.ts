@@ -2,7 +2,7 @@ import { classifyPartition } from '../../../model/narration/cuts.js';
 import type { CutLinks } from '../../../model/timeline/timeline-events.js';
 import type { Stores } from '../../../stores/index.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
-import { getQuorumConfig } from '../../quorum.js';
+import { getQuorumConfig } from '../../run-protocol.js';
 import { narrationText } from './text.js';
 
 /**

@@ -1,21 +1,26 @@
 import { getProtocolKind } from '../../../cluster/cluster.js';
+import { epochColourIndex } from '../../../model/layout/diagram-style.js';
 import { findFirstDivergence } from '../../../model/view-state/digests.js';
 import { DeliveriesPanel } from '../../../protocols/common/broadcast/DeliveriesPanel.js';
 import type { Stores } from '../../../stores/index.js';
 import { useCluster, useRoom, useStores } from '../../../stores/index.js';
 import { canTypeFreely } from '../../../stores/room.js';
+import { elideCommonPrefix } from '../../../ui/abbreviate.js';
+import { redact } from '../../../ui/redaction/redact.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { commonText } from '../../../ui/text/common.text.js';
+import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../../commands/MessageControls.js';
 import { ProtocolInput } from '../../commands/ProtocolInput.js';
 import { commandText, submitText } from '../../commands/text.js';
 import type { Panel } from '../../feature.js';
 import { getAvailablePanels, Slot } from '../../feature.js';
-import { getRunProtocol } from '../../run-protocol.js';
+import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { UserText } from '../../UserText.js';
 import { ProtocolPanel } from '../../use-displayed-run.js';
-import { findAgreementViolation } from '../safety/violation.js';
+import { narrationText } from '../headline/text.js';
+import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { resultsText } from '../text.js';
-import { CommittedCommands } from './CommittedCommands.js';
 import { ClusterPhaseIndicator } from './PhaseIndicator.js';
 import './results.css';
 
@@ -124,4 +129,46 @@ function getViews(stores: Stores): readonly Panel[] {
 
 function shownOf(views: readonly Panel[], chosen: string | null): Panel {
   return views.find(({ name }) => name === chosen) ?? views[0] ?? nodesView;
+}
+
+/** The number of recent commands to display. */
+const maxShown = 12;
+
+/** Lists the most recently committed commands in log order. */
+function CommittedCommands() {
+  const { cluster, viewStore, roster } = useStores();
+  const text = narrationText.value;
+  const { committedSoFar } = getRunText(cluster).wording;
+  const { committed } = viewStore.panels.value.narration;
+  const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
+  const texts = inOrder.map((entry) => entry.text);
+  return (
+    <section class="committed-commands" aria-label={committedSoFar}>
+      <h3>
+        {committedSoFar} {committed.size > 0 && <small>{text.commandCount(committed.size)}</small>}
+      </h3>
+      {inOrder.length === 0 ? (
+        <p class="empty">{text.nothingCommitted}</p>
+      ) : (
+        <ul class="command-list">
+          {inOrder.map((entry, place) => (
+            <li
+              key={entry.index}
+              style={{
+                order: -place,
+                '--epoch': getEpochColourCssVar(
+                  epochColourIndex(getRunProtocol(cluster).diagram, entry.epoch),
+                ),
+              }}
+            >
+              <strong title={redact(entry.text)}>
+                <UserText text={entry.text} short={elideCommonPrefix(entry.text, texts)} isRepeat />
+              </strong>{' '}
+              <small>{roster.nameOf(entry.author)}</small>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
 }

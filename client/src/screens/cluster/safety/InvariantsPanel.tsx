@@ -10,8 +10,7 @@ import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { Slot } from '../../feature.js';
 import { getRunText } from '../../run-protocol.js';
-import { getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
-import { getDisplayedSafetyReport } from './displayed-safety.js';
+import { getAccusedNodesAtDisplayedTime, getDisplayedSafetyReport } from './displayed-safety.js';
 import { safetyText } from './text.js';
 import './invariants.css';
 

@@ -4,9 +4,9 @@ import type { Stores } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
+import { findAgreementViolation } from './displayed-safety.js';
 import { describeFirstConflict } from './InvariantsPanel.js';
 import { safetyText } from './text.js';
-import { findAgreementViolation } from './violation.js';
 
 /**
  * Returns the headline for an agreement violation: what conflicts, and which nodes are known to be Byzantine.
