@@ -1,5 +1,5 @@
 import type { Observation } from '@quorate/shared/core';
-import type { EventSentenceFormatters } from '../ui/text/sentence.js';
+import type { EventSentenceFormatters } from '../ui/text/event-sentences.js';
 import type { InvariantText } from './common/invariant-text.js';
 import { invariantsText, wordingText } from './common/text.js';
 

@@ -28,6 +28,7 @@ function makeStores() {
     faults: signal([]),
     status,
     control: { clientOf: () => ({ submit }) },
+    nowMs: () => 0,
     onTrace: () => () => undefined,
   };
   const room = {

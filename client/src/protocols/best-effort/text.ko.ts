@@ -1,5 +1,5 @@
+import { formatEventField, getNodeNameFromField } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { formatEventField, getNodeNameFromField } from '../../ui/text/sentence.js';
 import type { bestEffortText } from './text.js';
 
 export const bestEffort: typeof bestEffortText.value = {

@@ -1,5 +1,5 @@
+import { defineSentences, formatEventField, getNodeNameFromField } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
-import { defineSentences, formatEventField, getNodeNameFromField } from '../../ui/text/sentence.js';
 import type { BroadcastText } from '../common/broadcast/view.js';
 
 /** Text for best-effort broadcast. */

@@ -1,6 +1,10 @@
+import {
+  formatEventField,
+  getNodeNameFromField,
+  getReportingNodeNames,
+} from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
-import { formatEventField, getNodeNameFromField, getReportingNodeNames } from '../../ui/text/sentence.js';
 import type { ballotFamilyText } from './ballots.text.js';
 
 export const ballotFamily: typeof ballotFamilyText.value = {

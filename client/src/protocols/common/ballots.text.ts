@@ -1,11 +1,11 @@
-import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
 import {
   defineSentences,
   formatEventField,
   getNodeNameFromField,
   getReportingNodeNames,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
 import type { SharedText } from '../protocol-text.js';
 import { nameInvariants } from './invariant-text.js';
 

@@ -1,6 +1,10 @@
+import {
+  formatEventField,
+  formatRangeFromFields,
+  getNodeNameFromField,
+} from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { formatBroadcastRange } from '../../ui/text/ranges.ko.js';
-import { formatEventField, formatRangeFromFields, getNodeNameFromField } from '../../ui/text/sentence.js';
 import type { gossipText } from './text.js';
 
 const neighbourDown: { readonly [why: string]: string } = {

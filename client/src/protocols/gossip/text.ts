@@ -1,12 +1,12 @@
-import { defineText } from '../../ui/text/language.js';
-import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
 import {
   defineSentences,
-  formatCount,
   formatEventField,
   formatRangeFromFields,
   getNodeNameFromField,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { defineText } from '../../ui/text/language.js';
+import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
+import { formatCount } from '../../ui/text/sentence.js';
 import type { BroadcastText } from '../common/broadcast/view.js';
 
 /** Reasons for removing a gossip neighbour. */

@@ -1,6 +1,7 @@
+import { formatEventField } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
-import { formatEventField, formatNumber } from '../../ui/text/sentence.js';
+import { formatNumber } from '../../ui/text/sentence.js';
 import type { multiPaxosText } from './text.js';
 
 export const multiPaxos: typeof multiPaxosText.value = {

@@ -1,12 +1,7 @@
+import { defineSentences, formatEventField } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
-import {
-  defineSentences,
-  formatCount,
-  formatEventField,
-  formatNumber,
-  pluralize,
-} from '../../ui/text/sentence.js';
+import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 import type { LogText } from '../common/log/describe.js';
 
 /** Text for Multi-Paxos. A value is chosen as soon as a quorum accepts it, so an open slot is "accepted". */

@@ -1,11 +1,11 @@
-import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
 import {
   formatEventField,
-  formatNumber,
   getNodeNameFromField,
   getReportingNodeNames,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import { formatNumber } from '../../ui/text/sentence.js';
 import type { ballotsText, paxosText } from './text.js';
 
 export const paxos: typeof paxosText.value = {

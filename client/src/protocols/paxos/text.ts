@@ -1,14 +1,12 @@
-import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
 import {
   defineSentences,
-  formatCount,
   formatEventField,
-  formatNumber,
   getNodeNameFromField,
   getReportingNodeNames,
-  pluralize,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 import type { ConsensusText } from '../common/consensus.js';
 
 /** Text for single-decree Paxos. */

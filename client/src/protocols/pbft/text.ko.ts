@@ -1,13 +1,13 @@
-import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
 import {
   formatEventField,
-  formatNumber,
   getNodeNameFromField,
   getNodeNamesFromField,
   getReasonText,
   getReportingNodeNames,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import { formatNumber } from '../../ui/text/sentence.js';
 import type { pbftText, sequencesText } from './text.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {

@@ -1,16 +1,14 @@
-import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
 import {
   defineSentences,
-  formatCount,
   formatEventField,
-  formatNumber,
   getNodeNameFromField,
   getNodeNamesFromField,
   getReasonText,
   getReportingNodeNames,
-  pluralize,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 import { nameInvariants } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 

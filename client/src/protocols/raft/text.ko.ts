@@ -1,16 +1,16 @@
-import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
-import { formatEntryRange } from '../../ui/text/ranges.ko.js';
 import {
   formatEventField,
-  formatNumber,
   formatRangeFromFields,
   getNodeNameFromField,
   getNodeNamesFromField,
   getReasonText,
   getRejectionReasonText,
   getReportingNodeNames,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import { formatEntryRange } from '../../ui/text/ranges.ko.js';
+import { formatNumber } from '../../ui/text/sentence.js';
 import type { raftText } from './text.js';
 
 const voteRejections: { readonly [reason: string]: (to: string) => string } = {

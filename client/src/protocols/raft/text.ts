@@ -1,19 +1,17 @@
-import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
-import { formatEntryRange } from '../../ui/text/ranges.en.js';
 import {
   defineSentences,
-  formatCount,
   formatEventField,
-  formatNumber,
   formatRangeFromFields,
   getNodeNameFromField,
   getNodeNamesFromField,
   getReasonText,
   getRejectionReasonText,
   getReportingNodeNames,
-  pluralize,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import { formatEntryRange } from '../../ui/text/ranges.en.js';
+import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 import { nameInvariants } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 

@@ -1,12 +1,12 @@
-import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
-import { formatBroadcastRange } from '../../ui/text/ranges.ko.js';
 import {
   formatEventField,
   formatRangeFromFields,
   getNodeNameFromField,
   getReportingNodeNames,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import { formatBroadcastRange } from '../../ui/text/ranges.ko.js';
 import type { reliableText } from './text.js';
 
 export const reliable: typeof reliableText.value = {

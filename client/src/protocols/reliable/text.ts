@@ -1,13 +1,13 @@
-import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
-import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
 import {
   defineSentences,
   formatEventField,
   formatRangeFromFields,
   getNodeNameFromField,
   getReportingNodeNames,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
 import type { BroadcastText } from '../common/broadcast/view.js';
 
 /** Text for reliable broadcast and its failure detector. */

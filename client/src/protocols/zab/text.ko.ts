@@ -1,12 +1,12 @@
-import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
 import {
   formatEventField,
-  formatNumber,
   getNodeNameFromField,
   getReasonText,
   getReportingNodeNames,
-} from '../../ui/text/sentence.js';
+} from '../../ui/text/event-sentences.js';
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import { formatNumber } from '../../ui/text/sentence.js';
 import type { zabText } from './text.js';
 
 const reasons: { readonly [reason: string]: string } = {

@@ -1,5 +1,4 @@
 import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
-import { getPrimaryForView, type ReplicaGroup } from './certificates.js';
 import { markCheckpointStable } from './checkpoints.js';
 import { computeViewChangeDigest, nullRequestDigest } from './digests.js';
 import { rollBackTentativeExecution } from './execution.js';
@@ -14,6 +13,7 @@ import {
   type StableCheckpoint,
 } from './messages.js';
 import { acceptPrePrepare, processEarlyPrePrepares } from './normal-case.js';
+import { getPrimaryForView, type ReplicaGroup } from './replica-group.js';
 import { resubmitPendingRequests } from './requests.js';
 import { findStoredBatch, getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
 import { initialCheckpoint, type NewViewRecord, type PbftState, type SequenceSlot } from './state.js';

@@ -1,5 +1,4 @@
 import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
-import { getPrimaryForView } from './certificates.js';
 import { computeBatchDigest, nullRequestDigest } from './digests.js';
 import type {
   Batch,
@@ -12,6 +11,7 @@ import type {
   SignedPrePrepare,
   SignedPrepare,
 } from './messages.js';
+import { getPrimaryForView } from './replica-group.js';
 import {
   getMatchingPrepares,
   getOrCreateSlot,

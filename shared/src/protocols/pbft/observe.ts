@@ -8,8 +8,8 @@ import {
   type SequenceNumberProgress,
   type SequenceWindowProgress,
 } from '../../core/index.js';
-import { getPrimaryForView } from './certificates.js';
 import type { ProposalBody } from './messages.js';
+import { getPrimaryForView } from './replica-group.js';
 import { getSlotPhase, getSortedSlots } from './slots.js';
 import type { PbftState, SequenceSlot } from './state.js';
 import { isPrimary } from './step.js';

@@ -1,5 +1,4 @@
 import { addTraceNote, type NodeId } from '../../core/index.js';
-import { getPrimaryForView } from './certificates.js';
 import {
   type Batch,
   maxReplyBytes,
@@ -9,6 +8,7 @@ import {
   type Request,
   type RequestKey,
 } from './messages.js';
+import { getPrimaryForView } from './replica-group.js';
 import type { CachedReply, PbftState, PendingRequest } from './state.js';
 import { isPrimary, isReplica, type PbftStepContext, sendToClient, sendToReplica } from './step.js';
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/index.js';
-import { getPrimaryForView } from './certificates.js';
 import type { Batch, Digest, SequenceNumber, SignedPrepare } from './messages.js';
+import { getPrimaryForView } from './replica-group.js';
 import type { PbftState, SequenceSlot } from './state.js';
 
 /**

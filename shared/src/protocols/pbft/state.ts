@@ -7,7 +7,6 @@ import {
   type ProcessInit,
   type WriteId,
 } from '../../core/index.js';
-import { createReplicaGroup, type ReplicaGroup } from './certificates.js';
 import type {
   Batch,
   CheckpointStateMetadata,
@@ -25,6 +24,7 @@ import type {
   StableCheckpoint,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
+import { createReplicaGroup, type ReplicaGroup } from './replica-group.js';
 
 /**
  * A batch of requests stored on disk, with its digest. One sequence number can have several stored batches,

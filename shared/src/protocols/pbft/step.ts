@@ -8,8 +8,8 @@ import {
   serverInstanceName,
   type WriteId,
 } from '../../core/index.js';
-import { getPrimaryForView } from './certificates.js';
 import type { PbftMessage, ReadReplyMessage, ReplyMessage } from './messages.js';
+import { getPrimaryForView } from './replica-group.js';
 import type { PbftState } from './state.js';
 
 export type PbftStepContext = DiskWritingStepContext<PbftState, PbftMessage>;

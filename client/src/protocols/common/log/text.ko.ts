@@ -1,13 +1,13 @@
-import { appendKoreanParticle } from '../../../ui/text/josa.js';
-import { summarizeNames } from '../../../ui/text/names.ko.js';
-import { formatEntryRange } from '../../../ui/text/ranges.ko.js';
 import {
   formatEventField,
-  formatNumber,
   formatRangeFromFields,
   getNodeNameFromField,
   getNodeNamesFromField,
-} from '../../../ui/text/sentence.js';
+} from '../../../ui/text/event-sentences.js';
+import { appendKoreanParticle } from '../../../ui/text/josa.js';
+import { summarizeNames } from '../../../ui/text/names.ko.js';
+import { formatEntryRange } from '../../../ui/text/ranges.ko.js';
+import { formatNumber } from '../../../ui/text/sentence.js';
 import type { logFamilyText, logText } from './text.js';
 
 export const logFamily: typeof logFamilyText.value = {

@@ -1,15 +1,14 @@
-import { defineText } from '../../../ui/text/language.js';
-import { summarizeNames } from '../../../ui/text/names.en.js';
-import { formatEntryRange } from '../../../ui/text/ranges.en.js';
 import {
   defineSentences,
-  formatCount,
   formatEventField,
-  formatNumber,
   formatRangeFromFields,
   getNodeNameFromField,
   getNodeNamesFromField,
-} from '../../../ui/text/sentence.js';
+} from '../../../ui/text/event-sentences.js';
+import { defineText } from '../../../ui/text/language.js';
+import { summarizeNames } from '../../../ui/text/names.en.js';
+import { formatEntryRange } from '../../../ui/text/ranges.en.js';
+import { formatCount, formatNumber } from '../../../ui/text/sentence.js';
 import type { SharedText } from '../../protocol-text.js';
 
 /** The names and event log sentences that all replicated logs share. */

@@ -3,7 +3,7 @@ import { useStores } from '../../../stores/index.js';
 import type { TraceJump } from '../../../stores/timeline.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { Sentence } from '../../../ui/Sentence.js';
-import type { EventSentenceFormatters } from '../../../ui/text/sentence.js';
+import type { EventSentenceFormatters } from '../../../ui/text/event-sentences.js';
 import { formatNumber, markUpNodeName } from '../../../ui/text/sentence.js';
 import { Slot } from '../../feature.js';
 import { getRunText } from '../../run-protocol.js';

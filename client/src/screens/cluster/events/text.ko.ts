@@ -1,5 +1,6 @@
+import { formatEventField } from '../../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../../ui/text/josa.js';
-import { formatEventField, formatNumber } from '../../../ui/text/sentence.js';
+import { formatNumber } from '../../../ui/text/sentence.js';
 import type { eventLogText, spaceTimeText, traceGapsText } from './text.js';
 
 export const eventLog: typeof eventLogText.value = {

@@ -1,10 +1,6 @@
+import { type EventSentenceFormatters, formatEventField } from '../../../ui/text/event-sentences.js';
 import { defineText } from '../../../ui/text/language.js';
-import {
-  type EventSentenceFormatters,
-  formatCount,
-  formatEventField,
-  formatNumber,
-} from '../../../ui/text/sentence.js';
+import { formatCount, formatNumber } from '../../../ui/text/sentence.js';
 
 export const eventLogText = defineText('eventLog', {
   title: 'Events',

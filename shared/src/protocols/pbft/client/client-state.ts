@@ -1,8 +1,8 @@
 import type { Effect, Epoch, NodeId, RequestId, WriteId } from '../../../core/index.js';
 import { createEmptySessionResources, type SessionResources } from '../../common/client/index.js';
-import { createReplicaGroup, type ReplicaGroup } from '../certificates.js';
 import type { PbftMessage, Request } from '../messages.js';
 import type { PbftOptions } from '../options.js';
+import { createReplicaGroup, type ReplicaGroup } from '../replica-group.js';
 
 /**
  * An operation that awaits its result. It comes from the local user, or from the client itself when it opens

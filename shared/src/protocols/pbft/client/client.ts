@@ -8,9 +8,9 @@ import {
 } from '../../../core/index.js';
 import { isSessionExpiryClaim } from '../../../store/index.js';
 import { updateSessionRenewalForCommand } from '../../common/client/index.js';
-import { getPrimaryForView } from '../certificates.js';
 import type { PbftMessage } from '../messages.js';
 import type { PbftOptions } from '../options.js';
+import { getPrimaryForView } from '../replica-group.js';
 import {
   type ClientState,
   createClient,

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/index.js';
-import { getPrimaryForView } from '../certificates.js';
+import { getPrimaryForView } from '../replica-group.js';
 import type {
   ClientState,
   InFlightRequest,

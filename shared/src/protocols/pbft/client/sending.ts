@@ -1,6 +1,5 @@
 import { clientInstanceName, type NodeId, serverInstanceName } from '../../../core/index.js';
 import { encodeEnvelope } from '../../../store/index.js';
-import { getPrimaryForView } from '../certificates.js';
 import {
   maxOperationsPerRequest,
   maxReadsPerClient,
@@ -8,6 +7,7 @@ import {
   type Request,
   targetRequestSizeBytes,
 } from '../messages.js';
+import { getPrimaryForView } from '../replica-group.js';
 import {
   type ClientState,
   type InFlightRequest,

@@ -1,5 +1,5 @@
 import { type Epoch, equalBytes, type NodeId } from '../../../core/index.js';
-import type { ReplicaGroup } from '../certificates.js';
+import type { ReplicaGroup } from '../replica-group.js';
 import type { InFlightRequest } from './client-state.js';
 
 type Votes = InFlightRequest['votes'][number];

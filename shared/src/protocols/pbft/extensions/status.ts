@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/index.js';
-import { getPrimaryForView } from '../certificates.js';
 import { startStateTransferIfBehind } from '../checkpoints.js';
 import type { Batch, Digest, SequenceNumber, StatusMessage } from '../messages.js';
 import { getMissingBatchDigests } from '../new-view.js';
+import { getPrimaryForView } from '../replica-group.js';
 import { matchesRequest } from '../requests.js';
 import {
   findStoredBatch,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
-  createReplicaGroup,
   findCheckpointProof,
   validateCheckpointProof,
   validatePreparedCertificate,
   validateViewChange,
 } from '../certificates.js';
 import type { SignedCheckpoint } from '../messages.js';
+import { createReplicaGroup } from '../replica-group.js';
 import {
   makeCertificate,
   makePrepare,

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { type NodeId, type Signed, type SignedClaim, serverInstanceName } from '../../../core/index.js';
-import { createReplicaGroup, getPrimaryForView } from '../certificates.js';
 import { computeNewViewDigest } from '../digests.js';
 import type { CheckpointBody, NewViewBody, ProposalBody } from '../messages.js';
+import { createReplicaGroup, getPrimaryForView } from '../replica-group.js';
 import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from '../schemas.js';
 
 /**
