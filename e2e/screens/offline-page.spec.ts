@@ -4,6 +4,12 @@ import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { quorateVersion } from '@quorate/shared/core';
+import { deflate, encodeValue } from '@quorate/shared/wire';
+import {
+  decodeSavedRun,
+  encodeSavedRun,
+  maxSavedDurationMs,
+} from '../../client/src/cluster/simulated/saved-run.js';
 import {
   challengeNames,
   challenges,
@@ -197,6 +203,59 @@ test('the playground can fork a simulation at an earlier time and keeps both bra
   await page.reload();
   await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
   await expect(page.getByRole('button', { name: 'First branch' })).toBeVisible();
+});
+
+test('the playground submits from any node, undoes that, and replays its link in another page', async ({
+  page,
+  context,
+}) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  await page.goto(`${file}?tabs=4`);
+  await page.getByLabel('Jun is a voter').uncheck();
+  await page.getByRole('button', { name: 'Start Raft' }).click();
+  await page.getByLabel('Your node').selectOption('Jun');
+  await page.getByLabel('your own word').fill('pizza');
+  await page.getByRole('button', { name: 'Submit via Jun' }).click();
+  const committed = { name: /Jun’s “pizza” is committed/ };
+  await expect(page.getByRole('heading', committed)).toBeVisible({ timeout: 60_000 });
+  const before = page.url();
+  await expect(page).not.toHaveURL(before);
+
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await expect(other.getByRole('heading', committed)).toBeVisible();
+  await other.close();
+
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(page.getByRole('button', { name: 'New branch' })).toHaveAttribute('aria-current', 'true');
+  await expect(page.getByRole('button', { name: 'Submit via Jun' })).toBeVisible();
+  await expect(page.getByText('pizza')).toHaveCount(0);
+  expect(errors).toEqual([]);
+});
+
+test('the playground shows the progress of a long replay, which the user can stop @full', async ({
+  page,
+}) => {
+  await page.goto(`${file}?tabs=5`);
+  await page.getByRole('button', { name: 'Start Raft' }).waitFor();
+  await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
+  await expect(page).toHaveURL(/~/);
+  const saved = decodeSavedRun(page.url().split('~')[1] ?? '');
+  if (saved === null) throw new Error('The URL has no run.');
+  const anHour = encodeSavedRun({ ...saved, branch: { actions: [], nowMs: maxSavedDurationMs } });
+  await page.goto('about:blank');
+  await page.goto(`${file}?tabs=5#cluster~${anHour}`, { waitUntil: 'commit' });
+  await expect(page.getByRole('progressbar')).toBeVisible();
+  await page.getByRole('button', { name: 'Stop here' }).click();
+  await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
+});
+
+test('a playground link in an older format shows a notice and an empty playground', async ({ page }) => {
+  const encoded = Buffer.from(deflate(encodeValue({ format: 2, nowMs: 900, actions: [] })));
+  await page.goto(`${file}?tabs=3#cluster~${encoded.toString('base64url')}`);
+  await expect(page.getByRole('alert')).toContainText('another version of Quorate');
+  await expect(page.getByRole('button', { name: 'Start Raft' })).toBeVisible();
 });
 
 test('opening a truncated URL shows instructions, and the rest of the page still works', async ({ page }) => {

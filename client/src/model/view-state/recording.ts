@@ -108,7 +108,8 @@ export class TraceRecording {
   addDown(clock: DisplayClock, localMs: number, down: ReadonlySet<NodeId>): boolean {
     let isLate = false;
     for (const node of down) {
-      if (this.#gone.has(node)) continue;
+      // A crash that the node reported itself is already recorded, at its exact time.
+      if (this.#gone.has(node) || this.#lastOf(node, this.#items.length)?.type === 'crashed') continue;
       this.#addGone(clock, node, localMs);
       isLate ||= localMs - (this.#gone.get(node)?.localMs ?? localMs) > lateMs;
     }
@@ -161,14 +162,14 @@ export class TraceRecording {
   }
 
   /**
-   * Returns the time and incarnation of a node's last event among the first `end` items, ignoring
+   * Returns the time, incarnation and type of a node's last event among the first `end` items, ignoring
    * incarnations above `maxIncarnation`.
    */
   #lastOf(
     node: NodeId,
     end: number,
     maxIncarnation = Number.POSITIVE_INFINITY,
-  ): { readonly localMs: number; readonly incarnation: number } | null {
+  ): { readonly localMs: number; readonly incarnation: number; readonly type: TraceEvent['type'] } | null {
     for (let i = end - 1; i >= 0; i--) {
       const { what, localMs = 0 } = this.#items[i] ?? {};
       if (
@@ -177,7 +178,7 @@ export class TraceRecording {
         what.event.node === node &&
         what.event.incarnation <= maxIncarnation
       )
-        return { localMs, incarnation: what.event.incarnation };
+        return { localMs, incarnation: what.event.incarnation, type: what.event.type };
     }
     return null;
   }
@@ -211,9 +212,11 @@ export class TraceRecording {
     const behind = [...items.splice(index), ...added].sort((a, b) => a.localMs - b.localMs);
     for (const item of behind) items.push(item);
     this.#checkpoints = this.#checkpoints.filter(({ count }) => count <= index);
-    if (items.length - (this.#checkpoints.at(-1)?.count ?? 0) > checkpointInterval + unsettledTailLength)
-      this.#checkpointAt({ ...clock, paused: false }, items.length - unsettledTailLength);
-    if (items.length > maxRecordedItems) this.#forgetOldest();
+    // Add at most one checkpoint, so that a long history in one batch is not reduced until it is viewed.
+    const nextCount = (this.#checkpoints.at(-1)?.count ?? 0) + checkpointInterval;
+    if (items.length > nextCount + unsettledTailLength)
+      this.#checkpointAt({ ...clock, paused: false }, nextCount);
+    if (items.length > maxRecordedItems) this.#forgetOldest(clock);
     return isLate;
   }
 
@@ -236,7 +239,8 @@ export class TraceRecording {
     return checkpoint;
   }
 
-  #forgetOldest(): void {
+  #forgetOldest(clock: DisplayClock): void {
+    this.#checkpointAt({ ...clock, paused: false }, maxRecordedItems / 8 + checkpointInterval);
     const first = this.#checkpoints.find(({ count }) => count >= maxRecordedItems / 8);
     if (first === undefined) return;
     this.#items.splice(0, first.count);
