@@ -29,6 +29,8 @@ const exampleNames = [
   'Kofi',
   '서연 Seoyeon',
 ];
+/** With this seed the first leader is not the user's own node, which therefore survives the leader's crash. */
+const seed = 11;
 /** Interval between URL updates. Browsers allow only about three history updates per second. */
 const urlUpdateIntervalMs = 400;
 /** Interval between URL updates while the user does nothing and only the simulation time changes. */
@@ -56,6 +58,7 @@ export class Playground implements PlaygroundState {
     const names = Array.from({ length: nodeCount }, (_, i) => exampleNames[i] ?? `node ${i + 1}`);
     this.#simulation = new BranchingSimulation({
       names,
+      seed,
       onProgress,
       onShow: (cluster) => this.#show(cluster),
     });
