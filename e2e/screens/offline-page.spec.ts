@@ -211,7 +211,7 @@ test('the playground submits from any node, undoes that, and replays its link in
 }) => {
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
-  await page.goto(`${file}?tabs=4`);
+  await page.goto(`${file}?tabs=5`);
   await page.getByLabel('Jun is a voter').uncheck();
   await page.getByRole('button', { name: 'Start Raft' }).click();
   await page.getByLabel('Your node').selectOption('Jun');

@@ -22,11 +22,11 @@ test("gives the user's tab the name that they chose, and gives no simulated tab 
   ]);
 });
 
-test('converts the timestamps of simulated trace events to the page’s clock', async () => {
+test('displays trace events on the simulated room’s clock, which follows real time', async () => {
   const app = new SimulatedConnection(3);
   const late: number[] = [];
   app.cluster.onTrace((events) => {
-    for (const { wallMs } of events) late.push(performance.timeOrigin + performance.now() - wallMs);
+    for (const { wallMs } of events) late.push(app.cluster.nowMs() - wallMs);
   });
   await app.host('Ada');
   await app.sim.waitFor(app.quorate.start({ protocol: 'raft' }));
