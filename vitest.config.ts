@@ -8,7 +8,7 @@ const inVirtualTime = [
   'client/src/{net/mesh,node}/*.test.ts',
   'client/src/{api,lessons/challenges,lessons/scenarios,lessons/quiz,features/polls/templates,node/worker}/**/*.test.ts',
   'client/src/room/{api,control-plane,data-plane,document,remote-commands,tools}/*.test.ts',
-  'client/src/room/{tabs,trace}/!(auth-failures|evidence-log).test.ts',
+  'client/src/{monitor,room/tabs,room/trace}/!(auth-failures|evidence-log).test.ts',
 ];
 
 export default defineConfig({

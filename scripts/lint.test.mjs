@@ -95,9 +95,8 @@ const forbidden = [
 
 const pureFolders = [
   ...['check', 'core', 'protocols/raft', 'runtime'].map((folder) => `shared/src/${folder}`),
-  ...['net', 'node/worker', 'room', 'room/api', 'cluster/simulated-room'].map(
-    (folder) => `client/src/${folder}`,
-  ),
+  ...['net', 'node/worker', 'room', 'room/api'].map((folder) => `client/src/${folder}`),
+  'client/testing/simulated-room',
 ];
 
 describe('lint rules for folders whose code must be deterministic', () => {
@@ -107,7 +106,7 @@ describe('lint rules for folders whose code must be deterministic', () => {
         what: `${what} in ${folder}`,
         rule,
         code,
-        file: `${folder}/wrong-${i}.ts`,
+        file: `${folder}/virtual-wrong-${i}.ts`,
       })),
     );
     const broken = lint(Object.fromEntries(cases.map(({ file, code }) => [file, code])));

@@ -1,5 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
+import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import type { ClientApi } from '../api/types.js';
 import { RoomSignals } from '../room/index.js';
 import {
@@ -13,7 +14,6 @@ import { LiveCluster } from './live-cluster.js';
 import { RecordedCluster } from './recorded-cluster.js';
 import { simulateScenario } from './recordings/simulated-run.js';
 import { BranchingSimulation } from './simulated/branching-simulation.js';
-import { createSimulatedRoom } from './simulated-room/simulated-room.js';
 
 /* The contract of `Cluster`. Each implementation runs the tests of every capability that it has. */
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../net/virtual/virtual-network.js';
+import { VirtualClock } from '../../testing/net/virtual-network.js';
 import { runInRealTime } from './real-time.js';
 
 test('advances virtual time in step with real time, and catches up by at most 100 ms after the machine has slept', () => {

@@ -1,6 +1,7 @@
 import type { AdminAction } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { VirtualClock } from '../net/virtual/virtual-network.js';
+import { VirtualClock } from '../../testing/net/virtual-network.js';
+import { createFakeKeyPair } from '../../testing/node/virtual-ports.js';
 import {
   type FetchInputsOutcome,
   NodeHandle,
@@ -8,7 +9,6 @@ import {
   type RequestOutcome,
 } from './node-handle.js';
 import { maxCachedPublicKeys } from './node-settings.js';
-import { createFakeKeyPair } from './virtual-ports.js';
 import type { FromWorkerMessage, ToWorkerMessage, WorkerRequest } from './worker/messages.js';
 
 /** A fake worker that only records the messages posted to it. */

@@ -4,6 +4,7 @@ import { generateMalformedBytes, mutateBytes, mutateValue } from '@quorate/share
 import { parseTraceEvent } from '@quorate/shared/trace';
 import { decodeValue, encodeValue, inflate, WireError } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
+import { VirtualClock } from '../../testing/net/virtual-network.js';
 import {
   createSigner,
   openTestRoom,
@@ -20,7 +21,6 @@ import {
 import { decodeLinkMessage, encodeLinkMessage } from '../net/mesh/link-messages.js';
 import { decodeForwardingMessage, encodeForwardingMessage } from '../net/signaling/forwarding-messages.js';
 import { parseSignal } from '../net/signaling/signals.js';
-import { VirtualClock } from '../net/virtual/virtual-network.js';
 import {
   ControlMessageError,
   controlPlaneVersion,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulatedRoom } from '../cluster/simulated-room/simulated-room.js';
+import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import { RoomSignals } from './room-signals.js';
 
 test('exposes the room’s state as reactive signals and throttles status updates', async () => {

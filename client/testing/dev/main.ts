@@ -1,5 +1,5 @@
 import { mountRoomPage } from '../../src/app/mount.js';
-import { type SimulatedRoom, simulatedRoomCode } from '../../src/cluster/simulated-room/simulated-room.js';
+import { type SimulatedRoom, simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import { SimulatedConnection } from './simulated-connection.js';
 import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
 

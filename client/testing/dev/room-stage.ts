@@ -1,7 +1,7 @@
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
-import type { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
 import { Stage } from '../../src/lessons/stage/stage.js';
 import { RoomSignals } from '../../src/room/index.js';
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 
 /**
  * Returns a stage that controls a simulated room from its host's tab, in virtual time. After each of the

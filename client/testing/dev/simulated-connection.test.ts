@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { simulatedRoomCode } from '../../src/cluster/simulated-room/simulated-room.js';
+import { simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import { SimulatedConnection } from './simulated-connection.js';
 
 beforeEach(() => {

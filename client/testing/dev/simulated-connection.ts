@@ -3,16 +3,16 @@ import { QuorateError } from '../../src/api/error.js';
 import { parseRoomCode } from '../../src/app/connection/validation.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { runInRealTime } from '../../src/cluster/real-time.js';
-import {
-  createSimulatedRoom,
-  type SimulatedRoom,
-  simulatedRoomCode,
-} from '../../src/cluster/simulated-room/simulated-room.js';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
 import { browserPageEnvironment } from '../../src/room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../src/room/index.js';
 import { RoomSignals } from '../../src/room/room-signals.js';
 import type { RoomConnection, RoomError, StoredIdentity } from '../../src/stores/connection.js';
+import {
+  createSimulatedRoom,
+  type SimulatedRoom,
+  simulatedRoomCode,
+} from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 const hostIndex = 0;
 const exampleNames = [

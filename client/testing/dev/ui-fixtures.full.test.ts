@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
+import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
 import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
 
 test.each(uiFixtureNames)('sets up the UI fixture %s without errors', async (name) => {

@@ -1,12 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { PollsApi } from '../../src/api/types.js';
-import type { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
 import { leaveQuorumWithOneAcceptance } from '../../src/lessons/scenarios/interrupted-proposal/script.js';
 import { crashMidBroadcast } from '../../src/lessons/scenarios/mid-broadcast-crash/script.js';
 import { lunch, prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
 import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
 import type { Stage } from '../../src/lessons/stage/stage.js';
 import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { createRoomStage } from './room-stage.js';
 
 /*

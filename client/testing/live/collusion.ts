@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import { createSimulatedRoom, type SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
 import {
   getTabByIndex,
   tabsExcept,
   waitForAgreement,
   waitForLeader,
 } from '../simulated-room/room-helpers.js';
+import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 type Interlude = 'nothing' | 'commit' | 'view-change' | 'reload-host' | 'reload-colluders';
 

@@ -14,12 +14,8 @@ import {
 } from '../../src/net/signaling/forwarding-messages.js';
 import { type ConnectionSignal, parseSignal } from '../../src/net/signaling/signals.js';
 import type { SignalingTransport } from '../../src/net/types.js';
-import { createFakePublicKey, createFakeSignature } from '../../src/net/virtual/virtual-identity.js';
-import type {
-  RelayedSignal,
-  VirtualNetwork,
-  VirtualSignalingServer,
-} from '../../src/net/virtual/virtual-network.js';
+import { createFakePublicKey, createFakeSignature } from './virtual-identity.js';
+import type { RelayedSignal, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /* Malicious peers and servers for the mesh tests. */
 

@@ -2,13 +2,9 @@ import type { FrameLane } from '../../src/net/framing/index.js';
 import type { MeshIdentityProvider } from '../../src/net/mesh/identity.js';
 import { createMesh } from '../../src/net/mesh/mesh.js';
 import type { Mesh } from '../../src/net/types.js';
-import { createFakeIdentityProvider } from '../../src/net/virtual/virtual-identity.js';
-import {
-  VirtualClock,
-  VirtualNetwork,
-  VirtualSignalingServer,
-} from '../../src/net/virtual/virtual-network.js';
 import { ScriptedPeer } from './attackers.js';
+import { createFakeIdentityProvider } from './virtual-identity.js';
+import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /** A simulated page: its mesh and a record of the events that the mesh emitted. */
 export type VirtualPage = {

@@ -9,13 +9,9 @@ import type {
 } from '../../src/net/relay/ports.js';
 import { createRelayMesh } from '../../src/net/relay/relay-mesh.js';
 import type { Mesh } from '../../src/net/types.js';
-import { createFakeIdentityProvider } from '../../src/net/virtual/virtual-identity.js';
-import {
-  VirtualClock,
-  VirtualNetwork,
-  VirtualSignalingServer,
-} from '../../src/net/virtual/virtual-network.js';
 import { recordMeshEvents } from './mesh-harness.js';
+import { createFakeIdentityProvider } from './virtual-identity.js';
+import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
 

@@ -1,7 +1,7 @@
 import { QuorateError } from '../../src/api/error.js';
 import type { QuorateErrorCode } from '../../src/api/types.js';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
 import type { RoomDocumentVersion } from '../../src/room/index.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { isPermitted, type RequiredPermission } from './permissions.js';
 import type { UserAction } from './user-actions.js';
 

@@ -1,8 +1,8 @@
 import { nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
 import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
 import type { RoomDocumentVersion, TabRecord } from '../../src/room/index.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 /** The tab name that a forged room document assigns. If any tab shows it, the forgery was accepted. */
 export const forgedDocumentTabName = 'forged';

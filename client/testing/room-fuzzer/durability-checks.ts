@@ -1,6 +1,6 @@
 import { findManifest } from '@quorate/shared/manifest';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
 import type { RoomDocument } from '../../src/room/index.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { ActionHistory, ActionOutcome, PerformedAction } from './action-history.js';
 import { uncheckedRenameTabName } from './attacks.js';
 import type { RoomViolation } from './invariants.js';

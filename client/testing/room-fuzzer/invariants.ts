@@ -1,7 +1,7 @@
 import type { TabInfo } from '../../src/api/types.js';
-import type { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
 import type { RoomDocumentVersion } from '../../src/room/index.js';
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { ActionHistory } from './action-history.js';
 import { forgedDocumentTabName, removedSenderForgeryMarker, uncheckedRenameTabName } from './attacks.js';
 

@@ -1,8 +1,8 @@
 import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
 import { deriveNodeId } from '@quorate/shared/wire';
-import type { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
-import { createFakeKeyPair } from '../../src/node/virtual-ports.js';
+import { createFakeKeyPair } from '../node/virtual-ports.js';
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 const hourMs = 3_600_000;
 

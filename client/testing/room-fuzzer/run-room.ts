@@ -1,8 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
-import { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
+import { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { ActionHistory } from './action-history.js';
 import { sendForgedTabRecord, sendUnauthorisedMessage } from './attacks.js';
 import { findLostRename, findVerifiablePuts } from './durability-checks.js';

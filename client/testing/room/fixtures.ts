@@ -1,6 +1,5 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { equalBytes, type NodeId } from '@quorate/shared/core';
-import { createFakeSignature } from '../../src/net/virtual/virtual-identity.js';
 import { deriveNodeId } from '../../src/node/index.js';
 import { applyDocumentChange } from '../../src/room/document/apply-change.js';
 import type { DocumentChange } from '../../src/room/document/changes.js';
@@ -14,6 +13,7 @@ import {
 } from '../../src/room/document/signed.js';
 import type { TabRecord } from '../../src/room/tabs/roster.js';
 import type { DoneCallback } from '../../src/room/tools/done.js';
+import { createFakeSignature } from '../net/virtual-identity.js';
 
 /*
  * Test fixtures for a room and its signers. A signature is just a hash of the key and the bytes, so signing

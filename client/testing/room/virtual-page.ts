@@ -1,5 +1,5 @@
-import { VirtualClock } from '../../src/net/virtual/virtual-network.js';
 import type { PageEnvironment } from '../../src/room/room-options.js';
+import { VirtualClock } from '../net/virtual-network.js';
 import { verifyFakeSignature } from './fixtures.js';
 
 /**

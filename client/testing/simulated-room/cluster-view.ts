@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
 import { applyEventsToRunViews, type RunViews } from '../../src/model/view-state/reduce-runs.js';
 import type { ViewState } from '../../src/model/view-state/state.js';
 import { getProtocolView } from '../../src/protocols/registry.js';
+import type { VirtualTab } from './virtual-tab.js';
 
 /**
  * Builds the cluster view's state from a tab's trace events as they arrive. Returns a function that reads the

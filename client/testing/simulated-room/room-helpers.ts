@@ -1,5 +1,5 @@
-import type { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
+import type { SimulatedRoom } from './simulated-room.js';
+import type { VirtualTab } from './virtual-tab.js';
 
 const leaderRoles: ReadonlySet<string | null> = new Set(['leader', 'leading', 'primary']);
 

@@ -1,5 +1,5 @@
 import { encodeFrame } from '@quorate/shared/wire';
-import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
+import type { VirtualTab } from './virtual-tab.js';
 
 let messages = 1_000_000;
 

@@ -4,7 +4,7 @@ import {
   type FrameLane,
   type LinkInfo,
 } from '../../../client/src/net/index.js';
-import { createFakeIdentityProvider } from '../../../client/src/net/virtual/virtual-identity.js';
+import { createFakeIdentityProvider } from '../../../client/testing/net/virtual-identity.js';
 import { createBroadcastSignaling } from '../broadcast-signaling.js';
 
 /*

@@ -1,5 +1,5 @@
 import { createBrowserMeshDependencies, createMesh } from '../../../client/src/net/index.js';
-import { createFakeIdentityProvider } from '../../../client/src/net/virtual/virtual-identity.js';
+import { createFakeIdentityProvider } from '../../../client/testing/net/virtual-identity.js';
 import { createBroadcastSignaling } from '../broadcast-signaling.js';
 import type {
   MessageFromEchoWorker,

@@ -1,8 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { encodeValue } from '@quorate/shared/wire';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
 import { createSigner, openTestRoom, testRoomCode } from '../../../testing/room/fixtures.js';
-import { createFakeSignature } from '../../net/virtual/virtual-identity.js';
 import { emptyStoredRoom, RoomStorage } from './room-storage.js';
 
 /** Replaces IndexedDB with a single record. */

@@ -4,8 +4,8 @@ import { SimulatedConnection } from '../../../testing/dev/simulated-connection.j
 import { setUpUiFixture } from '../../../testing/dev/ui-fixtures.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
 import { getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
-import { simulatedRoomCode } from '../../cluster/simulated-room/simulated-room.js';
 import { closePollAndResume } from '../../features/polls/close-poll.js';
 import { getPollContext } from '../../features/polls/poll-context.js';
 import { getPoll } from '../../features/polls/poll-state.js';

@@ -115,7 +115,7 @@ test('a new branch of the simulation shows the same timeline as its parent branc
 });
 
 test('pauses the simulation at the first invariant violation if the user has enabled that option', async () => {
-  const { now, pass } = await openPlayground(3);
+  const { now, pass } = await openPlayground(4);
   const { controls, quorate } = now();
   await Promise.all([quorate.start({ protocol: 'raft' }), pass(5_000)]);
   controls.setPauseOnViolation(true);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { Json } from '../../api/types.js';
-import { createSimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
 import { takeNodes } from '../stage/nodes.js';
 import { StageCancelledError } from '../stage/stage.js';
 import { leaveQuorumWithOneAcceptance } from './interrupted-proposal/script.js';

@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createFakeIdentityProvider } from '../../../testing/net/virtual-identity.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import {
   type ChannelName,
   type FrameLane,
@@ -8,8 +10,6 @@ import {
   MessageWriter,
   PeerProtocolViolation,
 } from '../framing/index.js';
-import { createFakeIdentityProvider } from '../virtual/virtual-identity.js';
-import { VirtualClock } from '../virtual/virtual-network.js';
 import type { Connection, ConnectionEvents } from './connection.js';
 import { Handshake } from './handshake.js';
 import { Link } from './link.js';

@@ -6,8 +6,8 @@ import {
   getLinkInfo,
   getLinkState,
 } from '../../../testing/net/mesh-harness.js';
+import type { RelayedSignal } from '../../../testing/net/virtual-network.js';
 import type { SendOutcome } from '../types.js';
-import type { RelayedSignal } from '../virtual/virtual-network.js';
 
 describe('the mesh: connection requests', () => {
   it('creates a single link when two tabs each request a link to the other', () => {

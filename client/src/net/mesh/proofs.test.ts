@@ -9,8 +9,8 @@ import {
   getLinkInfo,
   getLinkState,
 } from '../../../testing/net/mesh-harness.js';
+import { createFakeIdentityProvider, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
 import { authFailureReasons } from '../types.js';
-import { createFakeIdentityProvider, createFakePublicKey } from '../virtual/virtual-identity.js';
 import { encodeLinkMessage, LINK_PROTOCOL_VERSION, type LinkMessage } from './link-messages.js';
 import type { SignedHandshakeData } from './link-proof.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../virtual/virtual-network.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { MultipathLink } from './handover.js';
 
 test('resends an acknowledgement that was dropped because the send queue was full, so that the peer can continue sending', () => {

@@ -1,7 +1,11 @@
 import { deriveNodeId } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
-import { createFakeKeyPair, createFakeSignatureScheme, createVirtualWorkerClock } from '../virtual-ports.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
+import {
+  createFakeKeyPair,
+  createFakeSignatureScheme,
+  createVirtualWorkerClock,
+} from '../../../testing/node/virtual-ports.js';
 import { NodeCrypto } from './crypto.js';
 
 test("a signature verifies only while the signer's genuine public key is registered", () => {

@@ -2,10 +2,14 @@ import { getProcessNamesForNode } from '@quorate/shared/core';
 import { DiskError } from '@quorate/shared/runtime';
 import { deriveNodeId, encodeTraceEvents, encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { createChannelPair } from '../../../testing/node/virtual-channel.js';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
-import { VirtualDisks } from '../virtual-disks.js';
-import { createFakeKeyPair, createFakeSignatureScheme, createVirtualWorkerClock } from '../virtual-ports.js';
+import { VirtualDisks } from '../../../testing/node/virtual-disks.js';
+import {
+  createFakeKeyPair,
+  createFakeSignatureScheme,
+  createVirtualWorkerClock,
+} from '../../../testing/node/virtual-ports.js';
 import { NodeWorker } from './node-worker.js';
 import * as registry from './registry.js';
 

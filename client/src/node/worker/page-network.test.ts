@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
-import { createVirtualWorkerClock } from '../virtual-ports.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
+import { createVirtualWorkerClock } from '../../../testing/node/virtual-ports.js';
 import type { FromWorkerMessage } from './messages.js';
 import { WorkerNetwork } from './page-network.js';
 import { WorkerChannels } from './worker-channels.js';

@@ -1,7 +1,7 @@
 import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { decodeTraceEvents, encodeTraceEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { TraceReporter } from './trace-reporter.js';
 
 let seq = 0;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { createChannelPair } from '../../../testing/node/virtual-channel.js';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
 import { WorkerChannels } from './worker-channels.js';
 
 /**

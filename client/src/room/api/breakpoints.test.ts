@@ -4,8 +4,8 @@ import {
   tabsExcept,
   waitForLeader,
 } from '../../../testing/simulated-room/room-helpers.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { Breakpoint } from '../../api/types.js';
-import { createSimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
 
 async function start(protocol: string, tabs = 3) {
   const sim = createSimulatedRoom(tabs, 1, { isFast: true });

@@ -1,7 +1,7 @@
 import { deflate, encodedValueLimits, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { FrameLane, Mesh, MeshListener } from '../../net/index.js';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
 import { ControlPlane } from './control-plane.js';
 import {
   type ControlMessage,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 
 test("a server accepts a student's membership change only if students have full permissions", async () => {
   const lesson = createSimulatedRoom(3, 1);

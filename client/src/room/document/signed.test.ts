@@ -3,6 +3,7 @@ import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
 import {
   createSigner,
   openTestRoom,
@@ -11,7 +12,6 @@ import {
   testRoomCode,
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
-import { createFakeSignature } from '../../net/virtual/virtual-identity.js';
 import type { RoomDocument } from './document.js';
 import {
   compareDocumentVersions,

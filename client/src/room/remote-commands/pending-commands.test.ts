@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { RemoteCommand } from '../control-plane/remote-command.js';
 import { PendingCommands } from './pending-commands.js';
 

@@ -1,5 +1,6 @@
 import type { RequestResult } from '@quorate/shared/runtime';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import {
   createSigner,
   createTabRecord,
@@ -9,7 +10,6 @@ import {
   testRoomCode,
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
 import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';

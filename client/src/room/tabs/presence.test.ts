@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { TabPresenceTracker } from './presence.js';
 import type { TabRecord } from './roster.js';
 

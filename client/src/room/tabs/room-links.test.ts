@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { DoneCallback } from '../tools/done.js';
 import { unusedLinkLingerMs } from './link-request-set.js';
 import { RoomTopology } from './overlay-links.js';

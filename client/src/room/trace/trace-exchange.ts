@@ -163,14 +163,6 @@ export class TraceExchange {
   }
 
   /**
-   * Sets whether this page skips decoding non-essential trace events, such as individual messages. It still
-   * requests and stores everything, so other tabs see no difference.
-   */
-  setSkimming(isSkimming: boolean): void {
-    this.#reader.isSkimming = isSkimming;
-  }
-
-  /**
    * Fetches a run's trace events for a limited time, on behalf of a script. `run` defaults to the displayed
    * run.
    */

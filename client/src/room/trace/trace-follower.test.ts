@@ -1,6 +1,6 @@
 import { encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { controlPlaneVersion } from '../control-plane/messages.js';
 import { findNextHop } from './next-hop.js';
 import { TraceFetcher } from './trace-follower.js';

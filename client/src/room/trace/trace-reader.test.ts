@@ -1,6 +1,6 @@
 import { encodeTraceEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../../net/virtual/virtual-network.js';
+import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 

@@ -31,8 +31,6 @@ export type TraceReaderDependencies = {
  * which they were written.
  */
 export class TraceReader {
-  /** When true, non-essential trace events, such as individual messages, are not decoded. */
-  isSkimming = false;
   readonly #context: TraceReaderDependencies;
   readonly #read = new Map<NodeId, TraceCursor>();
   #isDue = false;
@@ -105,8 +103,7 @@ export class TraceReader {
 
   #readChunk({ node, chunk }: NodeTraceChunk): void {
     const { onEvents, onInvalid } = this.#context;
-    const detail = this.isSkimming ? null : chunk.detail;
-    const parts = [chunk.essential, detail].map((part) => (part === null ? [] : eventsIn(part)));
+    const parts = [chunk.essential, chunk.detail].map((part) => (part === null ? [] : eventsIn(part)));
     const bad = parts.find((part) => part instanceof Error);
     if (bad !== undefined) onInvalid(node, bad.message);
     const events = parts.flatMap((part) => (part instanceof Error ? [] : part));

@@ -1,0 +1,78 @@
+import { getQueueEntryPrefix, reservedQueuePaths, storeLimits } from '@quorate/shared/store';
+import { expect, test } from 'vitest';
+import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { getLatestMessageCounts } from '../../model/membership/summaries.js';
+
+/** Starts a run in which the first `count` tabs vote, and one more does not. */
+async function start(protocol: string, count: number): Promise<SimulatedRoom> {
+  const sim = createSimulatedRoom(count + 1, 1);
+  const voters = sim.tabs.slice(0, count).map(({ id }) => id);
+  await sim.waitFor(sim.host.quorate.start({ protocol, voters }));
+  return sim;
+}
+
+test('a message from a removed tab is left out of the message tally until the tab is readmitted', async () => {
+  const sim = await start('raft', 3);
+  const { quorate } = sim.host;
+  const eve = sim.tab(3);
+  const tally = () => Object.fromEntries(getLatestMessageCounts(quorate.status().nodes)?.tally ?? []);
+  await sim.waitFor(quorate.broadcast('pizza'));
+  await sim.waitFor(eve.quorate.broadcast('broccoli'));
+  sim.advance(1_000);
+  expect(tally()).toEqual({ pizza: 1, broccoli: 1 });
+  await sim.waitFor(quorate.members.remove(eve.id));
+  sim.advance(1_000);
+  expect(tally()).toEqual({ pizza: 1 });
+  await sim.waitFor(quorate.members.readmit(eve.id));
+  sim.advance(1_000);
+  expect(tally()).toEqual({ pizza: 1, broccoli: 1 });
+});
+
+test('the state that a voter has reported is discarded when it is removed from the room', async () => {
+  const sim = await start('raft', 3);
+  const { quorate } = sim.host;
+  const { id } = sim.tab(2);
+  sim.advanceUntil(() => id in quorate.status().nodes);
+  await sim.waitFor(quorate.members.remove(id));
+  sim.advance(1_000);
+  expect(quorate.status().nodes).not.toHaveProperty(id);
+});
+
+test.each([
+  ['raft', 3],
+  ['pbft', 4],
+])(
+  '%s: a removed tab loses its locks without waiting for its session to time out',
+  async (protocol, count) => {
+    const sim = await start(protocol, count);
+    const { quorate } = sim.host;
+    const eve = sim.tab(count);
+    const queues = [...Object.values(reservedQueuePaths), '/lock'];
+    const entry = { value: 'Eve', ephemeral: true, sequential: true, sessionMs: storeLimits.sessionMs.max };
+    for (const queue of queues)
+      await sim.waitFor(eve.quorate.submit({ op: 'create', path: getQueueEntryPrefix(queue), ...entry }));
+    await sim.waitFor(quorate.members.remove(eve.id));
+    sim.advance(2_000);
+    for (const path of queues)
+      expect(await sim.waitFor(quorate.submit({ op: 'list', path }))).toMatchObject({ paths: [] });
+  },
+);
+
+test('the poll answers of a removed tab stop counting, before and after the result is revealed', async () => {
+  const sim = createSimulatedRoom(4, 1);
+  const { quorate } = sim.host;
+  const [ada, eve, mal] = [sim.tab(1), sim.tab(2), sim.tab(3)];
+  await sim.waitFor(quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'broccoli'] }));
+  sim.advance(1_000);
+  for (const tab of [ada, eve, mal]) await sim.waitFor(tab.quorate.polls.answer(tab === ada ? 0 : 1));
+  await sim.waitFor(quorate.polls.discuss());
+  await sim.waitFor(quorate.members.remove(eve.id));
+  expect(quorate.room().poll?.counts).toEqual({ first: [1, 1], last: [1, 1] });
+  await sim.waitFor(quorate.polls.reveal(0));
+  await sim.waitFor(quorate.members.remove(mal.id));
+  sim.advance(1_000);
+  expect(ada.quorate.room().poll).toMatchObject({
+    correctChoice: 0,
+    counts: { first: [1, 0], last: [1, 0] },
+  });
+});

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { observeViewState, toComparableViewState } from '../../../testing/simulated-room/cluster-view.js';
+import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+
+test('a cluster view that was opened late and hidden for a while matches one that was always visible', async () => {
+  const sim = createSimulatedRoom(6, 3);
+  const { tabs, host } = sim;
+  const [always, late] = [sim.tab(3), sim.tab(4)];
+  for (const { room } of [always, late]) room.trace.setScope('run');
+  const view = observeViewState(always);
+  late.setHidden(true);
+  await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: tabs.slice(0, 3).map(({ id }) => id) }));
+  const write = async (value: number): Promise<void> => {
+    await sim.waitFor(always.quorate.submit({ op: 'put', path: '/a', value }));
+    sim.advance(500);
+  };
+  const voters = tabs.slice(0, 3);
+  const first = waitForLeader(sim, voters);
+  for (let value = 0; value < 5; value += 1) await write(value);
+  late.setHidden(false);
+  const lateView = observeViewState(late);
+  sim.advance(1_000);
+  await sim.waitFor(host.quorate.crash(first.id));
+  late.setHidden(true);
+  waitForLeader(sim, tabsExcept(voters, first));
+  for (let value = 5; value < 9; value += 1) await write(value);
+  late.setHidden(false);
+  // Reload the students' tabs and then the host's, before another tab opens its view for the first time.
+  for (const reloaded of [...tabsExcept(voters, host, first), host]) {
+    reloaded.close();
+    sim.advance(1_000);
+    reloaded.open();
+    await write(9);
+  }
+  sim.tab(5).room.trace.setScope('run');
+  const lastView = observeViewState(sim.tab(5));
+  sim.advance(1_000);
+  await sim.waitFor(host.quorate.pause());
+  sim.advance(3_000);
+  for (const other of [lateView, lastView])
+    expect(toComparableViewState(other())).toEqual(toComparableViewState(view()));
+});

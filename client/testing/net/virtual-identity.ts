@@ -1,0 +1,44 @@
+import { sha512 } from '@noble/hashes/sha2.js';
+import { nextInt, seedRandom } from '@quorate/shared/core';
+import type { MeshIdentityProvider } from '../../src/net/mesh/identity.js';
+
+const KEY_BYTES = 32;
+
+/*
+ * Fake identities for tests. A key is just the encoded id, so pages can have readable names. A signature is a
+ * hash of the key and the message: it matches only that pair, but a test can forge it.
+ */
+
+export function createFakePublicKey(id: string): Uint8Array<ArrayBuffer> {
+  const key = new Uint8Array(KEY_BYTES);
+  key.set(new TextEncoder().encode(id));
+  return key;
+}
+
+export function createFakeSignature(key: Uint8Array, bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+  return sha512(new Uint8Array([...key, ...bytes]));
+}
+
+let identities = 0;
+
+/** Creates a fake `MeshIdentityProvider` whose callbacks run asynchronously through `soon`. */
+export function createFakeIdentityProvider(
+  id: string,
+  soon: (run: () => void) => void,
+  room = 'room',
+): MeshIdentityProvider {
+  const publicKey = createFakePublicKey(id);
+  identities += 1;
+  const random = seedRandom(identities, 'identity');
+  return {
+    room,
+    publicKey,
+    nodeIdOf: (key) => new TextDecoder().decode(key.subarray(0, key.indexOf(0))),
+    randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(random, 0, 255)),
+    sign: (bytes, done) => soon(() => done(createFakeSignature(publicKey, bytes))),
+    verify: (key, bytes, signature, done) => {
+      const expected = createFakeSignature(key, bytes);
+      soon(() => done(expected.every((byte, index) => byte === signature[index])));
+    },
+  };
+}

@@ -1,0 +1,454 @@
+import { type NodeId, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
+import { deriveNodeId, encodeTraceEvents, encodeTraceEventsUncompressed } from '@quorate/shared/wire';
+import {
+  type ConnectionEvents,
+  createMesh,
+  type Mesh,
+  type MeshIdentityProvider,
+} from '../../src/net/index.js';
+import { NodeHandle, type NodeListener } from '../../src/node/index.js';
+import type { StoredKeys } from '../../src/node/keys/index.js';
+import {
+  compareDocumentVersions,
+  createRoomDocument,
+  emptyByzantineRecords,
+  emptyStoredAnswers,
+  type PageEnvironment,
+  type PersistedRoomState,
+  Quorate,
+  Room,
+  type RoomDocumentVersion,
+  type Signer,
+  signFirstDocumentVersion,
+  type TabRecord,
+} from '../../src/room/index.js';
+import { createFakeSignature } from '../net/virtual-identity.js';
+import type {
+  VirtualClock,
+  VirtualConnection,
+  VirtualNetwork,
+  VirtualSignalingServer,
+} from '../net/virtual-network.js';
+import type { VirtualDisks } from '../node/virtual-disks.js';
+import { createFakeKeyPair, createFakeSignatureScheme } from '../node/virtual-ports.js';
+import { startVirtualWorker } from '../node/virtual-worker.js';
+import { SimulatedPageScheduler } from './page-scheduler.js';
+import type { SimulatedSignalingServer, VirtualServerConnection } from './virtual-server.js';
+
+const noSecrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
+/**
+ * Maximum time that a page takes, after it is unfrozen, to notice that another page has taken over its node.
+ * A page checks this whenever it renews its lease on the node's identity.
+ */
+const takeoverDetectionMs = 2_000;
+/** Time allowed for a superseded page to shut down and close its connections. */
+const shutdownGraceMs = 5_000;
+
+/** The clock, network, server, disks and settings that all tabs of a simulated room share. */
+export type SimulationEnvironment = {
+  readonly code: string;
+  readonly seed: number;
+  readonly clock: VirtualClock;
+  readonly network: VirtualNetwork;
+  readonly relay: VirtualSignalingServer;
+  readonly server: SimulatedSignalingServer;
+  readonly disks: VirtualDisks;
+  /** The prefix of the host's node id, as it appears in an invitation link. */
+  readonly hostKey: string | null;
+  /** Maximum number of tabs for which the room forms a full mesh. Defaults to the production value. */
+  readonly maxFullMeshTabs?: number | undefined;
+  /**
+   * Whether to use a faster but less compact trace encoding, for simulations that do not measure message
+   * sizes.
+   */
+  readonly isFast?: boolean | undefined;
+  /** Called when a tab adopts a new version of the room document. */
+  readonly onVersion?: ((tab: VirtualTab, version: RoomDocumentVersion) => void) | undefined;
+};
+
+/** The objects that exist only while a tab's page is open. */
+type OpenPage = {
+  readonly scheduler: SimulatedPageScheduler;
+  readonly events: EventTarget;
+  readonly connections: readonly VirtualConnection[];
+  readonly mesh: Mesh;
+  readonly room: Room;
+  readonly quorate: Quorate;
+  readonly serverConnection: VirtualServerConnection;
+};
+
+/**
+ * A browser tab in a simulated room. Its identity, disk and stored room state survive closing and reopening,
+ * as they do in a browser profile.
+ */
+export class VirtualTab {
+  readonly name: string;
+  /** Whether the tab only watches the room and runs no node. */
+  readonly isWatching: boolean;
+  /** Why the tab's participation has ended, or null if it has not. */
+  endReason: 'ended' | 'removed' | null = null;
+  isHidden = false;
+  /** The nodes whose traces this tab subscribes to. */
+  tracedNodes: Parameters<Room['trace']['setScope']>[0] = 'nothing';
+  /** Whether the page keeps running after the host has removed it, as a malicious client would. */
+  ignoresRemoval = false;
+  readonly #environment: SimulationEnvironment;
+  #keys: StoredKeys;
+  #id: NodeId;
+  readonly #rng: RandomState;
+  readonly #visibility = new Set<() => void>();
+  /** The newest room document version in this tab's storage. */
+  #version: RoomDocumentVersion | null = null;
+  #activeVersion: RoomDocumentVersion | null = null;
+  #tabs: readonly TabRecord[] = [];
+  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers'> = noSecrets;
+  #generation = 0;
+  #profiles = 1;
+  #clockOffsetMs = 0;
+  #page: OpenPage | null = null;
+  /**
+   * A superseded page of this tab, which may not have noticed yet that a new page has taken over its node.
+   */
+  #previousPage: OpenPage | null = null;
+  #haltedAtMs = Number.POSITIVE_INFINITY;
+
+  constructor(name: string, environment: SimulationEnvironment, isWatching = false) {
+    this.name = name;
+    this.isWatching = isWatching;
+    this.#environment = environment;
+    this.#keys = createFakeKeyPair(name);
+    this.#id = deriveNodeId(this.#keys.publicKey);
+    this.#rng = seedRandom(environment.seed, name);
+  }
+
+  get id(): NodeId {
+    return this.#id;
+  }
+
+  get isOpen(): boolean {
+    return this.#page !== null;
+  }
+
+  get isFrozen(): boolean {
+    return this.#page !== null && !this.#page.scheduler.isAwake;
+  }
+
+  /** The room document version that the open page uses, or the stored version if the tab is closed. */
+  get version(): RoomDocumentVersion | null {
+    return this.#page === null ? this.#version : this.#activeVersion;
+  }
+
+  get room(): Room {
+    return this.#open.room;
+  }
+
+  /** This tab's `window.quorate` API. */
+  get quorate(): Quorate {
+    return this.#open.quorate;
+  }
+
+  get mesh(): Mesh {
+    return this.#open.mesh;
+  }
+
+  get #open(): OpenPage {
+    if (this.#page === null) throw new Error(`the tab ${this.name} is closed`);
+    return this.#page;
+  }
+
+  /** Creates and signs the initial room document, with this tab as the host. */
+  createRoomDocument(): void {
+    const { publicKey } = this.#keys;
+    const signer: Signer = {
+      node: this.id,
+      publicKey,
+      sign: (bytes, done) => done(createFakeSignature(publicKey, bytes)),
+    };
+    const { code, clock } = this.#environment;
+    signFirstDocumentVersion(signer, createRoomDocument(code, this.id, clock.dateMs()), (version) => {
+      this.#version = version;
+    });
+  }
+
+  /**
+   * Opens or reopens the tab. A reopened tab is the same node with its stored state, unless its disk has been
+   * lost.
+   */
+  open(): void {
+    if (this.#page !== null) return;
+    if (this.#generation > 0 && !this.#environment.disks.has(this.id)) this.clearStorage();
+    this.#generation += 1;
+    this.endReason = null;
+    const { clock, relay, server } = this.#environment;
+    const scheduler = new SimulatedPageScheduler(clock);
+    scheduler.clockOffsetMs = this.#clockOffsetMs;
+    const events = new EventTarget();
+    const connections: VirtualConnection[] = [];
+    const mesh = this.#createMesh(scheduler, events, connections);
+    const serverConnection: VirtualServerConnection = {
+      member: { nodeId: this.id, name: this.name, watch: this.isWatching },
+      isOpen: () => this.#page?.serverConnection === serverConnection,
+      onMembers: scheduler.guard((members) => room.setMembers(members)),
+      onState: scheduler.guard((state) => room.setServer(state)),
+    };
+    this.#activeVersion = this.#version;
+    const room = this.#createRoom(scheduler, mesh, (isWanted) => {
+      if (this.#isSuperseded(scheduler) || isWanted !== relay.disconnected.has(this.id)) return;
+      if (isWanted) relay.disconnected.delete(this.id);
+      else relay.disconnected.add(this.id);
+      if (isWanted) server.join(serverConnection);
+      else server.leave(serverConnection, false);
+    });
+    const quorate = new Quorate();
+    this.#page = { scheduler, events, connections, mesh, room, quorate, serverConnection };
+    room.trace.setScope(this.tracedNodes);
+    relay.disconnected.delete(this.id);
+    // Join only after the node's disk is open, so that a tab that others have seen can always rejoin as the
+    // same node.
+    const enter = scheduler.guard(() => {
+      quorate.attach(room);
+      server.join(serverConnection);
+    });
+    if (room.nodeHandle === null) scheduler.soon(enter);
+    else room.nodeHandle.whenOpened(enter);
+  }
+
+  /** Closes the tab gracefully: `pagehide` fires and the page can send its final messages. */
+  close(): void {
+    const page = this.#open;
+    page.events.dispatchEvent(new Event('pagehide'));
+    // Let messages that are flushed at the end of the turn go out.
+    this.#environment.clock.run();
+    this.#end(page, false);
+    for (const connection of page.connections) connection.destroy();
+  }
+
+  /** Simulates a sudden loss of the tab's machine. Peers and the server are not notified. */
+  kill(): void {
+    const page = this.#open;
+    this.#end(page, true);
+    for (const connection of page.connections) connection.vanish();
+  }
+
+  /** Suspends all of the page's callbacks until `thaw` is called, as a browser does with a frozen tab. */
+  freeze(): void {
+    this.#open.scheduler.freeze();
+  }
+
+  thaw(): void {
+    this.#page?.scheduler.thaw();
+    const previous = this.#previousPage;
+    if (previous === null || previous.scheduler.isAwake) return;
+    previous.scheduler.thaw();
+    previous.scheduler.after(takeoverDetectionMs * this.#random(), () => {
+      previous.room.halt();
+      this.#haltedAtMs = this.#environment.clock.now();
+    });
+  }
+
+  /**
+   * Opens the room in a second page while the current page is frozen. The frozen page cannot renew its lease
+   * on the node's identity, so the new page takes over the node.
+   */
+  takeOverFrozenPage(): void {
+    if (!this.isFrozen) return;
+    this.#endPreviousPage();
+    this.#previousPage = this.#page;
+    this.#page = null;
+    this.#visibility.clear();
+    this.open();
+  }
+
+  /**
+   * True if a page that a newer page has replaced failed to shut down in time, and so still runs the node or
+   * has open connections.
+   */
+  get hasDuplicateNode(): boolean {
+    if (this.#previousPage === null || this.#environment.clock.now() - this.#haltedAtMs < shutdownGraceMs)
+      return false;
+    const { room, connections } = this.#previousPage;
+    return room.nodeHandle?.alive === true || connections.some(({ isLive }) => isLive);
+  }
+
+  #isSuperseded(scheduler: SimulatedPageScheduler): boolean {
+    return this.#previousPage?.scheduler === scheduler;
+  }
+
+  #endPreviousPage(): void {
+    this.#previousPage?.scheduler.end();
+    for (const connection of this.#previousPage?.connections ?? []) connection.destroy();
+    this.#previousPage = null;
+    this.#haltedAtMs = Number.POSITIVE_INFINITY;
+  }
+
+  /**
+   * Simulates clearing the browser's storage while the tab is closed. The tab reopens as a new node without
+   * any state.
+   */
+  clearStorage(): void {
+    this.#environment.disks.erase(this.id);
+    this.#profiles += 1;
+    this.#keys = createFakeKeyPair(`${this.name}, profile ${this.#profiles}`);
+    this.#id = deriveNodeId(this.#keys.publicKey);
+    this.#version = null;
+    this.#tabs = [];
+    this.#secrets = noSecrets;
+    this.#generation = 0;
+    this.endReason = null;
+  }
+
+  /** Sets the offset of this machine's wall clock from the true time, in milliseconds. */
+  setClockOffset(clockOffsetMs: number): void {
+    this.#clockOffsetMs = clockOffsetMs;
+    if (this.#page !== null) this.#page.scheduler.clockOffsetMs = clockOffsetMs;
+  }
+
+  setHidden(isHidden: boolean): void {
+    this.isHidden = isHidden;
+    for (const listener of [...this.#visibility]) listener();
+  }
+
+  #end({ scheduler, serverConnection }: OpenPage, isSilent: boolean): void {
+    scheduler.end();
+    this.#environment.relay.leave(this.id);
+    this.#page = null;
+    this.#visibility.clear();
+    this.#environment.server.leave(serverConnection, isSilent);
+  }
+
+  /** Runs a callback after a short random delay, to simulate work on another browser thread. */
+  #afterRandomDelay(scheduler: SimulatedPageScheduler, run: () => void): void {
+    scheduler.after(3 * this.#random(), run);
+  }
+
+  #random(): number {
+    return nextFloat(this.#rng);
+  }
+
+  #createMesh(scheduler: SimulatedPageScheduler, page: EventTarget, connections: VirtualConnection[]): Mesh {
+    const { code, network, relay } = this.#environment;
+    const { publicKey } = this.#keys;
+    const signatures = createFakeSignatureScheme(scheduler);
+    const identity: MeshIdentityProvider = {
+      room: code,
+      publicKey,
+      nodeIdOf: deriveNodeId,
+      randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#rng, 0, 255)),
+      sign: (bytes, done) => signatures.sign(this.#keys, bytes, done),
+      verify: signatures.verify,
+    };
+    const port = relay.join(this.id);
+    return createMesh({
+      signal: {
+        ...port,
+        onSignal: (handler) => port.onSignal(scheduler.guard(handler)),
+        onUndelivered: (handler) => port.onUndelivered?.(scheduler.guard(handler)),
+      },
+      identity,
+      connect: (options, listener) => {
+        const events = {
+          onSignal: scheduler.guard((signal) => listener.onSignal(signal)),
+          onReady: scheduler.guard(() => listener.onReady()),
+          onMessage: scheduler.guard((channel, message) => listener.onMessage(channel, message)),
+          onWritable: scheduler.guard((channel) => listener.onWritable(channel)),
+          onIce: scheduler.guard((isReachable) => listener.onIce(isReachable)),
+          onEnd: scheduler.guard((end) => listener.onEnd(end)),
+        } satisfies ConnectionEvents;
+        const connection = network.open(options.initiator, events, this.id);
+        connections.push(connection);
+        return connection;
+      },
+      scheduler,
+      random: () => this.#random(),
+      page,
+    });
+  }
+
+  #createRoom(
+    scheduler: SimulatedPageScheduler,
+    mesh: Mesh,
+    setSignalingEnabled: (isWanted: boolean) => void,
+  ): Room {
+    const { code, hostKey, maxFullMeshTabs } = this.#environment;
+    const { publicKey } = this.#keys;
+    const page = this.#createPage(scheduler);
+    return new Room({
+      self: this.id,
+      name: this.name,
+      code,
+      signer: this.isWatching
+        ? null
+        : {
+            node: this.id,
+            publicKey,
+            sign: (bytes, done) =>
+              this.#afterRandomDelay(scheduler, () => done(createFakeSignature(publicKey, bytes))),
+          },
+      browser: 'Chrome/laptop',
+      page,
+      mesh,
+      version: this.#version,
+      tabs: this.#tabs,
+      hostKey,
+      createNode: this.isWatching ? null : (listener) => this.#createNodeHandle(scheduler, listener),
+      setSignalingEnabled,
+      save: ({ version, tabs, byzantine, answers }, done) => {
+        if (!this.#isSuperseded(scheduler) && version !== this.#activeVersion) {
+          this.#activeVersion = version;
+          this.#environment.onVersion?.(this, version);
+        }
+        // Never overwrite a newer version, which another page may have stored. The production storage behaves
+        // the same way.
+        if (this.#version !== null && compareDocumentVersions(this.#version, version) > 0)
+          return scheduler.soon(() => done(null));
+        this.#version = version;
+        this.#tabs = tabs;
+        this.#secrets = { byzantine, answers };
+        scheduler.soon(() => done(null));
+      },
+      ...this.#secrets,
+      maxFullMeshSize: maxFullMeshTabs,
+      onOver: (why) => {
+        this.endReason = why;
+        // Only a removed tab leaves, as in production. After the room ends, tabs stay connected to inform
+        // tabs that return later.
+        if (why === 'removed' && !this.ignoresRemoval)
+          scheduler.soon(() => {
+            this.room.leave();
+            this.#environment.server.leave(this.#open.serverConnection, false);
+          });
+      },
+    });
+  }
+
+  #createPage(scheduler: SimulatedPageScheduler): PageEnvironment {
+    const startedAtMs = scheduler.dateMs() - scheduler.now();
+    return {
+      scheduler,
+      wallMs: () => startedAtMs + scheduler.now(),
+      random: () => this.#random(),
+      isHidden: () => this.isHidden,
+      onVisibility: (listener) => this.#visibility.add(scheduler.guard(listener)),
+      verify: (key, bytes, signature, done) =>
+        this.#afterRandomDelay(scheduler, () =>
+          createFakeSignatureScheme(scheduler).verify(key, bytes, signature, done),
+        ),
+    };
+  }
+
+  #createNodeHandle(scheduler: SimulatedPageScheduler, listener: NodeListener): NodeHandle {
+    const { code, disks, isFast } = this.#environment;
+    const encode = isFast === true ? encodeTraceEventsUncompressed : encodeTraceEvents;
+    return new NodeHandle({
+      self: this.id,
+      room: code,
+      keys: this.#keys,
+      fence: { generation: this.#generation },
+      isReturning: this.#generation > 1,
+      listener,
+      createWorker: (events) => startVirtualWorker(scheduler, disks, events, encode),
+      scheduler,
+      random: () => this.#random(),
+    });
+  }
+}
