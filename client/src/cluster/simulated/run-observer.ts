@@ -3,12 +3,12 @@ import { isMilestone } from '@quorate/shared/runtime';
 import { type InteractiveCluster, verifySimulatedSignature } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { pauseReasons } from '../../api/limits.js';
-import {
-  type ActiveFault,
-  type ClusterStatus,
-  type EquivocationEvidence,
-  type NodeSummary,
-  type SafetyReport,
+import type {
+  ActiveFault,
+  ClusterStatus,
+  EquivocationEvidence,
+  NodeSummary,
+  SafetyReport,
 } from '../../api/types.js';
 import { EvidenceLog } from '../../monitor/evidence-log.js';
 import { emptyObservedStatus, ObservedRun } from '../../monitor/observed-run.js';
