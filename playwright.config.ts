@@ -15,6 +15,7 @@ const isRoot = process.getuid?.() === 0;
  */
 const onePage =
   /\/(?:determinism|disk|errors-and-reflow|narration|offline-page|redaction|screens|views)\.spec\.ts$/;
+const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
 export default defineConfig({
@@ -22,7 +23,15 @@ export default defineConfig({
   projects: [
     // `npm test` runs this project first, with two workers.
     { name: 'page', testMatch: onePage, testIgnore: noTests, outputDir: './test-results/page' },
-    { name: 'room', testIgnore: [...noTests, onePage], outputDir: './test-results/room' },
+    { name: 'room', testIgnore: [...noTests, onePage, screenshots], outputDir: './test-results/room' },
+    // `npm test` omits this project, because the pictures depend on the browser's version and the system's fonts.
+    {
+      name: 'screenshots',
+      testMatch: screenshots,
+      testIgnore: noTests,
+      outputDir: './test-results/screenshots',
+      snapshotPathTemplate: '{testDir}/screens/screenshots/{platform}/{arg}{ext}',
+    },
   ],
   ...(full ? {} : { grepInvert: /@full/ }),
   // A room test opens several tabs, so two concurrent tests would slow each other down.
