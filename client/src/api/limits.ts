@@ -1,9 +1,4 @@
 /**
- * Maximum number of active faults in a run: enough for both directions between every pair of nine voters,
- * with some to spare.
- */
-export const maxFaults = 128;
-/**
  * Maximum number of voters (nodes that count towards a quorum) in a run. It does not limit the number of
  * other nodes.
  */

@@ -11,6 +11,7 @@ import {
   type ByzantineFaultInput,
   type Fault,
   FaultError,
+  maxFaults,
   parseByzantineFault,
   parseFault,
 } from '@quorate/shared/faults';
@@ -24,7 +25,7 @@ import {
 } from '@quorate/shared/runtime';
 import * as v from 'valibot';
 import { QuorateError } from './error.js';
-import { maxFaults, maxVoters } from './limits.js';
+import { maxVoters } from './limits.js';
 import type { Fault as FaultInput, ManualStepRequest, QuorateErrorCode, StartOptions } from './types.js';
 
 /* Validates the arguments of API calls, in a room and in a simulation. Scripts can pass values of any type. */

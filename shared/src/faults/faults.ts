@@ -3,6 +3,11 @@ import type { NodeId } from '../core/index.js';
 
 /** Wildcard that matches every node in a fault's `from` or `to`. */
 export const anyNodeWildcard = '*';
+/**
+ * Maximum number of active faults in a run: enough for both directions between every pair of nine voters,
+ * with some to spare.
+ */
+export const maxFaults = 128;
 
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 const rate = v.pipe(v.number(), v.minValue(0), v.maxValue(1));

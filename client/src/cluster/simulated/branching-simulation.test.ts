@@ -80,14 +80,16 @@ test('undoes or omits both directions of a link cut that the user made with one 
   expect(simulation.cluster.faults.value).toEqual([]);
 });
 
-test('releases the messages that a script was holding at the point to which the user goes back', async () => {
+test('going back into a script removes its breakpoints, and keeps those of the user', async () => {
   const { simulation, pass, minji } = await createHistory();
   const { control } = simulation.cluster;
-  const hold = await control.breakpoints.add({ action: 'hold', on: { event: 'send' } });
+  const own = await control.breakpoints.add({ action: 'hold', on: { event: 'send', kind: 'RequestVote' } });
+  const hold = await control.breakpoints.add({ action: 'hold', on: { event: 'send' }, scripted: true });
+  await control.breakpoints.add({ action: 'pause', on: { event: 'lead' }, scripted: true });
   await pass(control.crash(minji));
   await pass(control.breakpoints.remove(hold));
   await simulation.undo();
-  expect(simulation.cluster.control.breakpoints.list()).toEqual([]);
+  expect(simulation.cluster.control.breakpoints.list()).toMatchObject([{ id: own }]);
   expect(simulation.cluster.nodes.value[1]?.nodeState).toBe('running');
 });
 

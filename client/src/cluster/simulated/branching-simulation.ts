@@ -180,15 +180,16 @@ export class BranchingSimulation implements ClusterRewind {
     this.#violationCount = this.#countViolations();
     this.#run = run;
     this.#publish({ shown: { ...shown, branch: run.history.branch }, others }, parentTrace);
-    await this.#releaseAbandonedHolds();
+    await this.#removeAbandonedBreakpoints();
   }
 
-  /** Removes the holds of a script that was interrupted at this point, because it no longer runs to do so. */
-  async #releaseAbandonedHolds(): Promise<void> {
+  /** Removes the breakpoints of a script that was interrupted at this point, unless resuming will do so. */
+  async #removeAbandonedBreakpoints(): Promise<void> {
     if (this.#cluster.readStatus().run === null) return;
     const { breakpoints } = this.#cluster.control;
-    for (const { id, breakpoint } of breakpoints.list())
-      if (breakpoint.action === 'hold' && breakpoint.untilResume !== true) await breakpoints.remove(id);
+    for (const { id, breakpoint, hitBy } of breakpoints.list())
+      if (breakpoint.scripted === true && hitBy === null && breakpoint.untilResume !== true)
+        await breakpoints.remove(id);
   }
 
   /** Replays up to the end of a branch. Resolves to false if the user stopped the replay. */

@@ -19,14 +19,15 @@ const queues = new WeakMap<ClientApi, Queues>();
  * Returns the two replicated queues that implement this panel's attendance list and distributed lock.
  * They are cached, so that this tab keeps its place in them when the user switches to another view.
  */
-function queuesOf({ cluster, commands }: Stores<'cluster' | 'commands'>): Queues {
+function queuesOf({ cluster, commands, roster }: Stores<'cluster' | 'commands' | 'roster'>): Queues {
   const client = commands.client();
   const known = queues.get(client);
   if (known !== undefined) return known;
   const { status } = cluster;
+  const restoredNode = cluster.rewind === null ? null : (roster.self?.id ?? null);
   const made = {
-    attendance: new DistributedQueue(client, reservedQueuePaths.attendance),
-    lock: new DistributedQueue(client, reservedQueuePaths.lock),
+    attendance: new DistributedQueue(client, reservedQueuePaths.attendance, restoredNode),
+    lock: new DistributedQueue(client, reservedQueuePaths.lock, restoredNode),
   };
   queues.set(client, made);
   computed(() => status.value.pace).subscribe(() => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CommandResult, QuorateApi, WatchEvent } from '../../api/types.js';
+import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { DistributedQueue } from './queue.js';
 
 const ada = { id: 'n1', name: 'Ada' };
@@ -89,4 +90,19 @@ test('can start watching the queue again after the first attempt failed because 
   await settle();
   await followed;
   expect(queue.entries.value).toEqual([]);
+});
+
+test('can release the lock that a restored node already holds', async () => {
+  const cluster = new SimulatedCluster({ names: ['Ada', 'Minji', 'Jun'] });
+  await cluster.control.start({ protocol: 'raft' });
+  const client = cluster.control.clientOf(cluster.ownNode) ?? expect.fail('no client');
+  const path = '/mutex/n-';
+  await cluster.waitFor(
+    client.submit({ op: 'create', path, value: 'Ada', sequential: true, ephemeral: true }),
+  );
+  const queue = new DistributedQueue(client, '/mutex', cluster.ownNode);
+  await cluster.waitFor(queue.follow());
+  expect(queue.own.value?.owner).toBe(cluster.ownNode);
+  await cluster.waitFor(queue.leave());
+  expect(await cluster.waitFor(client.submit({ op: 'list', path: '/mutex' }))).toMatchObject({ paths: [] });
 });

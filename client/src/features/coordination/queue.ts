@@ -47,8 +47,12 @@ export class DistributedQueue {
   #isFollowing = false;
   /** The serial number of the current watch, so that events from earlier watches are ignored. */
   #watch = 0;
+  /** The node whose existing entry the first read adopts as this tab's own, if any. */
+  #restoredNode: string | null;
 
-  constructor(client: ClientApi, parent: string) {
+  /** Pass `restoredNode` if the client's node was restored from a checkpoint, with its session intact. */
+  constructor(client: ClientApi, parent: string, restoredNode: string | null = null) {
+    this.#restoredNode = restoredNode;
     this.#client = client;
     this.#parent = parent;
     this.entries = this.#entries;
@@ -136,6 +140,7 @@ export class DistributedQueue {
       number: numberOf(path),
       owner: this.#owners.get(path) ?? '',
     }));
+    if (this.#restoredNode !== null) this.#adoptEntryOf(this.#restoredNode);
     const own = this.#own.value;
     // A read from before this tab joined cannot show whether its entry still exists.
     const isNewer = own !== null && 'index' in found && found.index > own.number;
@@ -143,6 +148,13 @@ export class DistributedQueue {
     // This read can show that the place has expired before the notice of the session's expiry arrives.
     if (own.path !== this.#released) this.#lost.value = { number: own.number, run: this.#run };
     this.#own.value = null;
+  }
+
+  #adoptEntryOf(node: string): void {
+    // Only once, because an entry that is seen after a later crash belongs to a session that has ended.
+    this.#restoredNode = null;
+    this.#run = this.#client.status().run;
+    this.#own.value ??= this.#entries.value?.find(({ owner }) => owner === node) ?? null;
   }
 
   #sessionMs(): number {

@@ -1,5 +1,5 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
-import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
+import { getEligibleVoterTabs, isTabRunning } from '../../model/membership/tabs.js';
 import { rotateVoters } from '../../model/membership/voters.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useClusterMembers } from '../../screens/members.js';
@@ -27,7 +27,9 @@ export function MembershipPanel() {
   const taken = new Set([...voters, ...getGroups(room).flatMap((group) => group.voters)]);
   const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !taken.has(tab.id));
   const rotated = getGroups(room).length > 0 ? null : rotateVoters(roster.tabs, voters);
-  const isHere = (id: string): boolean => roster.tab(id)?.presence === 'here';
+  // Without a room there are no tabs to close, so a crashed node counts as absent.
+  const presentTabs = roster.tabs.filter(room === null ? isTabRunning : (tab) => tab.presence === 'here');
+  const isHere = (id: string): boolean => presentTabs.some((tab) => tab.id === id);
   const withoutMajority = findVoterSetWithoutMajority(status, isHere);
   return (
     <section class="panel membership-panel" aria-label={text.title}>

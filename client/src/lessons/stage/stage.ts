@@ -327,7 +327,7 @@ export class Stage {
 
   #addBreakpoint(breakpoint: Breakpoint): Promise<string> {
     return this.control(async (control, run) => {
-      const id = await control.breakpoints.add(breakpoint, run);
+      const id = await control.breakpoints.add({ ...breakpoint, scripted: true }, run);
       this.#breakpoints.add(id);
       return id;
     });

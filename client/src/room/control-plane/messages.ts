@@ -1,8 +1,8 @@
 import { CounterSchema } from '@quorate/shared/core';
+import { maxFaults } from '@quorate/shared/faults';
 import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { quorateErrorCodes } from '../../api/error.js';
-import { maxFaults } from '../../api/limits.js';
 import { maxEvidencePerMessage } from '../../monitor/evidence-log.js';
 import { BreakpointIdSchema } from '../document/document.js';
 import { RunIdSchema } from '../document/run-id.js';

@@ -1,7 +1,7 @@
 import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
+import { maxFaults } from '@quorate/shared/faults';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import { maxFaults } from '../../api/limits.js';
 import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import {

@@ -1,9 +1,9 @@
 import { CounterSchema } from '@quorate/shared/core';
-import { byzantineSpecSchema } from '@quorate/shared/faults';
+import { byzantineSpecSchema, maxFaults } from '@quorate/shared/faults';
 import { maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { maxFaults, pauseReasons } from '../../api/limits.js';
+import { pauseReasons } from '../../api/limits.js';
 import { maxGroups } from '../../api/plan-groups.js';
 import {
   BreakpointEntrySchema,

@@ -1,10 +1,10 @@
 import { CounterSchema, minClusterSpeed, type NodeId, type RunId } from '@quorate/shared/core';
-import { byzantineStrategies, faultSchema } from '@quorate/shared/faults';
+import { byzantineStrategies, faultSchema, maxFaults } from '@quorate/shared/faults';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { maxFaults, maxVoters, pauseReasons } from '../../api/limits.js';
+import { maxVoters, pauseReasons } from '../../api/limits.js';
 import type { RoomInfo, SuggestedCommandValues } from '../../api/types.js';
 import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';

@@ -43,6 +43,8 @@ const scope = {
   nodes,
   /** If true, whoever controls the run removes the breakpoint when it next resumes the run. */
   untilResume: v.optional(v.boolean()),
+  /** If true, a script has set the breakpoint. It is removed when the user goes back into that script. */
+  scripted: v.optional(v.boolean()),
 };
 
 /**

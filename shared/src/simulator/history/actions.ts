@@ -1,12 +1,14 @@
 import * as v from 'valibot';
 import { CounterSchema, minClusterSpeed, unreachable } from '../../core/index.js';
-import { byzantineFaultSchema, faultSchema } from '../../faults/index.js';
+import { byzantineFaultSchema, faultSchema, maxFaults } from '../../faults/index.js';
 import {
   breakpointSchema,
   type ManualStepError,
+  maxBreakpoints,
   pauseTriggers,
   type RequestResult,
 } from '../../runtime/index.js';
+import { reservedQueuePaths, tryDecodeOperation } from '../../store/index.js';
 import type { InteractiveCluster } from './interactive-cluster.js';
 
 const name = v.pipe(v.string(), v.maxLength(128));
@@ -62,19 +64,28 @@ export type SimulationAction = Readonly<v.InferOutput<typeof simulationActionSch
 
 /**
  * Returns whether an action is one that users would not think of undoing: it pauses or resumes the cluster,
- * changes its speed or breakpoints, or opens a client session (an empty proposal).
+ * changes its speed or breakpoints, opens a client session (an empty proposal), or refreshes a built-in queue.
  */
 export function isPassiveAction(action: SimulationAction): boolean {
-  if (action.type === 'propose') return action.operation.length === 0;
+  if (action.type === 'propose' || action.type === 'read')
+    return action.operation.length === 0 || isQueueRead(action.operation);
   return ['pause', 'resume', 'runUntil', 'setSpeed', 'addBreakpoint', 'removeBreakpoints'].includes(
     action.type,
   );
 }
 
+/** Returns whether an operation reads a built-in queue, which a page does by itself to display the queue. */
+function isQueueRead(operation: Uint8Array): boolean {
+  const command = tryDecodeOperation(operation);
+  if (command?.op !== 'watch' && command?.op !== 'get') return false;
+  return Object.values(reservedQueuePaths).some((queue) => `${command.path}/`.startsWith(`${queue}/`));
+}
+
 /**
  * Applies an action to a cluster. A request, such as a `propose` or a `reconfigure`, calls `onResult` once.
  * Returns the reason why a `step` is impossible, and null otherwise. Throws a `RangeError`, without changing
- * the cluster, for an unknown node, an invalid speed or an unsupported Byzantine strategy.
+ * the cluster, for an unknown node, an invalid speed, an unsupported Byzantine strategy, or too many faults or
+ * breakpoints.
  */
 export function applyAction(
   cluster: InteractiveCluster,
@@ -118,15 +129,15 @@ function change(
     case 'restart':
       return cluster.node(action.node).start();
     case 'addFaults':
-      return cluster.setFaults([...cluster.faults, ...action.faults]);
+      return cluster.setFaults(requireAtMost(maxFaults, [...cluster.faults, ...action.faults]));
     case 'setFaults':
-      return cluster.setFaults(action.faults);
+      return cluster.setFaults(requireAtMost(maxFaults, action.faults));
     case 'removeFaults':
       return cluster.setFaults(cluster.faults.filter(({ id }) => !action.ids.includes(id)));
     case 'clearFaults':
       return cluster.clearFaults();
     case 'addBreakpoint':
-      return cluster.setBreakpoints([...cluster.breakpoints, action]);
+      return cluster.setBreakpoints(requireAtMost(maxBreakpoints, [...cluster.breakpoints, action]));
     case 'removeBreakpoints':
       return cluster.setBreakpoints(cluster.breakpoints.filter(({ id }) => !action.ids.includes(id)));
     case 'addByzantine':
@@ -150,4 +161,10 @@ function change(
     default:
       return unreachable(action);
   }
+}
+
+/** Returns the list, or throws a `RangeError` if it is too long. Actions from a URL bypass the API's limits. */
+function requireAtMost<Item>(limit: number, items: readonly Item[]): readonly Item[] {
+  if (items.length > limit) throw new RangeError(`expected at most ${limit} items, got ${items.length}`);
+  return items;
 }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { type AnyProtocol, assert, nextFloat, seedRandom, shuffled } from '../../core/index.js';
 import { parseEvidence } from '../../evidence/index.js';
-import { getSupportedStrategies, parseFault } from '../../faults/index.js';
+import { getSupportedStrategies, maxFaults, parseFault } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
+import { maxBreakpoints } from '../../runtime/index.js';
 import { encodeOperation } from '../../store/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { deriveNodeId, encodeValue } from '../../wire/index.js';
@@ -197,6 +198,36 @@ describe('ClusterHistory', () => {
     expect(() => history.perform({ type: 'crash', node: 'nobody' })).toThrow(RangeError);
     expect(() => history.perform({ type: 'setSpeed', speed: 0 })).toThrow(RangeError);
     expect([history.branch.actions, history.cluster.speed]).toEqual([[], 1]);
+  });
+
+  it('rejects more faults or breakpoints than a run may have', () => {
+    const history = start();
+    const fault = parseFault({ kind: 'delay', from: '*', to: '*' });
+    const faults = Array.from({ length: maxFaults + 1 }, (_, i) => ({ id: `delay${i}`, fault }));
+    expect(() => history.perform({ type: 'setFaults', faults })).toThrow(RangeError);
+    history.perform({ type: 'setFaults', faults: faults.slice(1) });
+    expect(() => history.perform(cutOff(ada))).toThrow(RangeError);
+    const breakpoint = { action: 'hold', on: { event: 'send' } } as const;
+    for (let i = 0; i < maxBreakpoints; i++)
+      history.perform({ type: 'addBreakpoint', id: `${i}`, breakpoint });
+    expect(() => history.perform({ type: 'addBreakpoint', id: 'extra', breakpoint })).toThrow(RangeError);
+  });
+
+  it('skips the reads that refresh a built-in queue when it undoes an action', () => {
+    const history = start();
+    history.perform({ type: 'crash', node: jun });
+    history.advance(100);
+    history.perform({
+      type: 'propose',
+      node: ada,
+      operation: encodeOperation({ op: 'watch', path: '/mutex', of: 'children' }),
+    });
+    history.perform({
+      type: 'read',
+      node: ada,
+      operation: encodeOperation({ op: 'get', path: '/here/n-1' }),
+    });
+    expect(undoLastAction(history.branch)?.actions).toEqual([]);
   });
 });
 
