@@ -210,16 +210,18 @@ const replayDurationMs = 5_000;
 function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
   const viewStore = useViewStore();
   const timeline = useTimeline();
-  const { past, panels } = viewStore;
+  const { past, now } = viewStore;
   if (past.shown.value !== null)
     return <Button onClick={() => timeline.goToNow()}>{safetyText.value.toNow}</Button>;
+  // The view lags behind a move that was replayed from the URL. Reading `now` renders again once it catches up.
+  const { clock } = now.value;
+  const numberOf = ({ node, incarnation, seq }: TraceEvent): string => `${node} ${incarnation} ${seq}`;
+  const received = past.receivedEvents.findLast(
+    ({ what }) => 'event' in what && numberOf(what.event) === numberOf(event),
+  );
+  if (received === undefined) return null;
   const goThere = (): void => {
-    const numberOf = ({ node, incarnation, seq }: TraceEvent): string => `${node} ${incarnation} ${seq}`;
-    const received = past.receivedEvents.find(
-      ({ what }) => 'event' in what && numberOf(what.event) === numberOf(event),
-    );
-    if (received === undefined) return;
-    const toMs = localToClusterTime(panels.peek().clock, received.localMs + stateReportDelayMs);
+    const toMs = localToClusterTime(clock, received.localMs + stateReportDelayMs);
     timeline.replay({ fromMs: toMs - replaySpanMs, toMs, durationMs: replayDurationMs });
   };
   return <Button onClick={goThere}>{challengesText.value.showTurn}</Button>;
