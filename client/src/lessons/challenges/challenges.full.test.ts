@@ -10,10 +10,10 @@ import { formerChallengeIds } from './all.js';
 import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
 
 /** Student names. Each name seeds a differently randomised version of a challenge. */
-const students = Array.from({ length: 25 }, (_, i) => `student ${i}`);
+const students = Array.from({ length: 60 }, (_, i) => `student ${i}`);
 
 test.each(challengeNames)(
-  'the reference solution solves the challenge %s in 25 differently randomised versions',
+  'the reference solution solves the challenge %s in 60 differently randomised versions',
   async (name) => {
     const unsolved: string[] = [];
     for (const student of students)
@@ -40,7 +40,7 @@ test.each(challengeNames)(
 );
 
 const movesPerRun = 5;
-const runs = 100;
+const runs = 200;
 
 test.each(challengeNames.slice(2))('random moves solve %s in fewer than 5% of attempts', async (name) => {
   const challenge = challenges[name];
