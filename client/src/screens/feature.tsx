@@ -85,7 +85,7 @@ type SlotContent<Name extends SlotName> = (stores: Stores, props: SlotProps[Name
 
 /** A part of the cluster view that the user selects with a button. */
 export type Panel = {
-  /** Identifies the panel in the stored preferences, and is the CSS class of a side panel. */
+  /** Identifies the panel in the stored preferences, and is a side panel's `data-panel` attribute. */
   readonly name: string;
   readonly label: (stores: Stores) => string;
   /** Whether the panel has content for the displayed run. The default is true. */

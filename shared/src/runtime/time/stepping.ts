@@ -9,7 +9,7 @@ import type {
 } from '../../core/index.js';
 import { describeEntry } from '../../store/index.js';
 import type { MessageId } from '../../trace/index.js';
-import { type PauseTrigger } from '../breakpoints/breakpoint.js';
+import type { PauseTrigger } from '../breakpoints/breakpoint.js';
 
 /** A single step in a paused cluster: deliver or drop a waiting message, or fire a timer. */
 export type ManualStep =
