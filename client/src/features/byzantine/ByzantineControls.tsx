@@ -23,7 +23,7 @@ import './byzantine.css';
 
 type Props = { readonly member: ClusterMember; readonly isOwn: boolean };
 
-/** In a room, only the host and co-hosts may. Without a room, whoever controls the cluster may. */
+/** Returns whether the user may make any node Byzantine. In a room, only the host and co-hosts may. */
 export function canMakeAnyNodeByzantine({ cluster, room }: Stores<'cluster' | 'room'>): boolean {
   return room === null ? canControl(cluster) : canManageRoom(room);
 }
