@@ -128,7 +128,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/room',
-        find: "if (mustBroadcast) this.#controlPlane.broadcast({ type: 'document', document: version.signed });",
+        find: "if (mustBroadcast) controlPlane.broadcast({ type: 'document', document: version.signed });",
         replace: ';',
       },
     ],
@@ -153,9 +153,9 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'The room document is sent on every new link.',
     edits: [
       {
-        file: 'room/room',
-        find: 'const document = this.#document.version?.signed ?? null; this.#controlPlane.send',
-        replace: 'const document = null; this.#controlPlane.send',
+        file: 'room/message-router',
+        find: 'const document = this.#components.document.version?.signed ?? null; controlPlane.send',
+        replace: 'const document = null; controlPlane.send',
       },
     ],
     maxSeeds: 500,
@@ -252,8 +252,8 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'Messages from a removed tab are ignored.',
     edits: [
       {
-        file: 'room/room',
-        find: 'if (this.#isRemoved(from)) return this.#notifyRemoved(from, message); switch',
+        file: 'room/message-router',
+        find: 'if (this.#components.isRemoved(from)) return this.#notifyRemoved(from, message); switch',
         replace: 'switch',
       },
     ],

@@ -1,0 +1,131 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { ControlMessage, RejectionNotice } from './control-plane/messages.js';
+import type { RoomComponents } from './room-components.js';
+import type { TabRecord } from './tabs/roster.js';
+
+type MessageRouterListener = {
+  readonly onChange: () => void;
+  readonly onFlash: (node: NodeId, serial: number) => void;
+};
+
+/** Routes other tabs' control messages, and changes of the links to them, to the room's components. */
+export class MessageRouter {
+  readonly #components: RoomComponents;
+  readonly #listener: MessageRouterListener;
+  /** Linked tabs that run another version and cannot read this tab's messages. */
+  readonly #otherVersions = new Set<NodeId>();
+
+  constructor(components: RoomComponents, listener: MessageRouterListener) {
+    this.#components = components;
+    this.#listener = listener;
+  }
+
+  get hasPeerWithOtherVersion(): boolean {
+    return this.#otherVersions.size > 0;
+  }
+
+  linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
+    const { dataPlane, controlPlane, presence, links, commands, trace } = this.#components;
+    dataPlane.peers.updatePeer(peer);
+    if (isUp) {
+      // A removed tab learns from this document that it was removed.
+      const document = this.#components.document.version?.signed ?? null;
+      controlPlane.send(peer, { type: 'hello', document, tabs: presence.sharedRecords() });
+      // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
+      if (controlPlane.peers.size === 1) controlPlane.broadcast({ type: 'requestSummaries' });
+      links.linkUp(peer);
+    } else {
+      this.#otherVersions.delete(peer);
+      commands.linkLost(peer);
+      this.#components.document.forget(peer);
+      trace.linkLost(peer);
+      // The roster normally triggers this cleanup, but this peer never sent a record.
+      if (presence.roster.get(peer) === undefined) trace.forget(peer);
+      if (hasLeft) presence.markLeft(peer);
+    }
+    links.update();
+    trace.follow();
+    presence.write({});
+  }
+
+  receive(from: NodeId, message: ControlMessage): void {
+    const { byzantine, trace, answers, antiEntropy, document, dataPlane, commands } = this.#components;
+    if (this.#components.isRemoved(from)) return this.#notifyRemoved(from, message);
+    switch (message.type) {
+      case 'hello':
+        byzantine.linkUp(from);
+        this.#mergeState(from, message);
+        trace.greet(from);
+        answers.sendPending();
+        break;
+      case 'overlay':
+      case 'broadcast':
+        // Handled by the control plane itself.
+        return;
+      case 'digest':
+        return antiEntropy.compare(from, message);
+      case 'sync':
+        this.#mergeState(from, message);
+        if (message.wantsReply) antiEntropy.sendState(from, false);
+        break;
+      case 'document':
+        // This arrived by room broadcast, so it need not be broadcast again.
+        if (this.#components.isKnown(from)) document.offer(from, message.document, false);
+        break;
+      case 'tab':
+        if (message.tab.id === from) this.#applyTabRecords([message.tab], from);
+        break;
+      case 'requestSummaries':
+        return trace.repeatSummary();
+      case 'nodeChannel':
+        return dataPlane.peers.channels.receive(from, message.id);
+      case 'command':
+      case 'commandReply':
+        commands.receive(from, message);
+        break;
+      case 'breakpointHit':
+        dataPlane.onBreakpointHit(from, message.run, message.breakpoint);
+        break;
+      case 'flash':
+        if (message.node === from) this.#listener.onFlash(from, message.serial);
+        break;
+      case 'proofs':
+        return trace.receiveProofs(from, message.events);
+      case 'summary':
+        if (this.#components.isKnown(from)) trace.receiveSummary(from, message);
+        return;
+    }
+    this.#listener.onChange();
+  }
+
+  /** Sends the room document to a removed tab that still sends messages, so it learns of its removal. */
+  #notifyRemoved(node: NodeId, { type }: ControlMessage): void {
+    const document = this.#components.document.version?.signed ?? null;
+    if (type === 'digest')
+      this.#components.controlPlane.send(node, { type: 'sync', document, tabs: [], wantsReply: false });
+  }
+
+  receiveRefusal(by: NodeId, { plane, code, message }: RejectionNotice): void {
+    console.warn(`${by} dropped something that this tab sent (${plane}, ${code}): ${message}`);
+    if (code !== 'wrong-version' || this.#otherVersions.has(by)) return;
+    this.#otherVersions.add(by);
+    this.#listener.onChange();
+  }
+
+  /** Merges a neighbour's copy of the room document and of the tabs' records. */
+  #mergeState(from: NodeId, { tabs, document }: Extract<ControlMessage, { type: 'hello' | 'sync' }>): void {
+    this.#applyTabRecords(this.#components.presence.filterAcceptable(tabs, document), from);
+    if (document !== null) this.#components.document.offer(from, document);
+  }
+
+  #applyTabRecords(tabs: readonly TabRecord[], from: NodeId): void {
+    const { presence, dataPlane, links } = this.#components;
+    for (const tab of tabs) {
+      if (!presence.receiveRecord(tab, from)) continue;
+      this.#components.addPublicKey(tab);
+      dataPlane.peers.updatePeer(tab.id);
+      this.#components.save();
+    }
+    links.update();
+  }
+}

@@ -1,0 +1,257 @@
+import type { NodeId } from '@quorate/shared/core';
+import { AntiEntropy } from './control-plane/anti-entropy.js';
+import { ControlPlane, type ControlPlaneListener } from './control-plane/control-plane.js';
+import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
+import { DataPlane } from './data-plane/data-plane.js';
+import { findActiveRunForNode, type RunEntry } from './document/document.js';
+import { isRemovedFromRoom } from './document/permissions.js';
+import { RoomDocumentReplica } from './document/shared-document.js';
+import type { RoomDocumentVersion } from './document/signed.js';
+import { ByzantineController } from './remote-commands/byzantine-controller.js';
+import { PollAnswers } from './remote-commands/poll-answers.js';
+import { RemoteCommands } from './remote-commands/remote-commands.js';
+import type { PersistedRoomState, RoomOptions } from './room-options.js';
+import { RoomTopology } from './tabs/overlay-links.js';
+import { TabPresenceTracker } from './tabs/presence.js';
+import { RoomLinks } from './tabs/room-links.js';
+import type { TabRecord } from './tabs/roster.js';
+import { createFailureLogger, type DoneCallback } from './tools/done.js';
+import { TraceExchange } from './trace/trace-exchange.js';
+
+type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;
+
+/** The events that the components leave to their owner, and the state that they read from it. */
+export type RoomComponentsOwner = Pick<ControlPlaneListener, 'onMessage' | 'onPeer' | 'onRefused'> & {
+  readonly onVersion: (version: RoomDocumentVersion, mustBroadcast: boolean) => void;
+  readonly onChange: () => void;
+  readonly runInView: () => RunEntry | null;
+  /** Returns true once another tab has taken over this node. Nothing is then published or saved. */
+  readonly isHalted: () => boolean;
+};
+
+/** Creates the components of a `Room`, connects them to each other, and saves their state to disk. */
+export class RoomComponents {
+  /** The room's runs, faults and permissions, signed by the host. */
+  readonly document: RoomDocumentReplica;
+  /** Sends and receives room messages over all links. */
+  readonly controlPlane: ControlPlane;
+  /** Tracks which tabs are present and decides which of them this tab connects to. */
+  readonly links: RoomLinks;
+  /** Tracks the room's tabs through the status record that each one publishes about itself. */
+  readonly presence: TabPresenceTracker;
+  /** Exchanges the nodes' trace events and state summaries with other tabs. */
+  readonly trace: TraceExchange;
+  /** Connects this tab's own node to the room. */
+  readonly dataPlane: DataPlane;
+  readonly commands: RemoteCommands;
+  readonly byzantine: ByzantineController;
+  readonly answers: PollAnswers;
+  /** Detects and repairs lost updates to the room document and to the tabs' status records. */
+  readonly antiEntropy: AntiEntropy;
+
+  readonly #options: RoomOptions;
+  readonly #owner: RoomComponentsOwner;
+  #secrets: RoomSecrets;
+
+  constructor(options: RoomOptions, owner: RoomComponentsOwner) {
+    const { self, mesh, page } = options;
+    this.#options = options;
+    this.#owner = owner;
+    this.#secrets = { byzantine: options.byzantine, answers: options.answers };
+    this.document = this.#createDocument();
+    this.controlPlane = this.#createControlPlane();
+    this.links = this.#createLinks();
+    this.presence = this.#createPresence();
+    this.trace = this.#createTrace();
+    const shared = { document: this.document, controlPlane: this.controlPlane, links: this.links };
+    this.dataPlane = new DataPlane({
+      ...shared,
+      self,
+      mesh,
+      presence: this.presence,
+      trace: this.trace,
+      createNode: options.createNode,
+    });
+    this.commands = new RemoteCommands({
+      ...shared,
+      self,
+      scheduler: page.scheduler,
+      nodeHandle: this.dataPlane.nodeHandle,
+      roster: this.presence.roster,
+      executeByzantine: (by, command, done) => this.byzantine.execute(by, command, done),
+      receiveAnswer: (from, answer, done) => this.answers.receiveAnswer(from, answer, done),
+      run: () => this.run?.id ?? null,
+      onRestart: () => {
+        this.dataPlane.peers.restarted();
+        this.presence.write({ nodeState: this.run === null ? 'idle' : 'running' });
+        // Broadcast now, or a run that starts next would show this node as crashed.
+        this.presence.publishOwnRecord();
+      },
+    });
+    this.byzantine = this.#createByzantine();
+    this.answers = this.#createAnswers();
+    this.antiEntropy = new AntiEntropy({
+      peers: this.controlPlane.peers,
+      version: () => this.document.version,
+      tabs: () => this.presence.sharedRecords(),
+      send: (to, message) => this.controlPlane.send(to, message),
+    });
+  }
+
+  /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
+  get run(): RunEntry | null {
+    return findActiveRunForNode(this.document.version?.document ?? null, this.#options.self);
+  }
+
+  isRemoved(node: NodeId): boolean {
+    return isRemovedFromRoom(this.document.version, node);
+  }
+
+  /** Returns true if the id belongs to a connected or listed tab. Unknown ids in gossip may be forged. */
+  isKnown(node: NodeId): boolean {
+    return this.controlPlane.peers.has(node) || this.presence.roster.get(node) !== undefined;
+  }
+
+  addPublicKey({ id, publicKey }: TabRecord): void {
+    if (publicKey !== null) this.dataPlane.nodeHandle?.settings.addPublicKey(id, publicKey);
+  }
+
+  save(done = createFailureLogger('The room could not be saved to disk')): void {
+    const { version } = this.document;
+    if (version === null || this.#owner.isHalted()) return done(null);
+    this.#options.save({ version, tabs: this.presence.recordsToStore(), ...this.#secrets }, done);
+  }
+
+  #saveSecrets(changed: Partial<RoomSecrets>, done: DoneCallback): void {
+    this.#secrets = { ...this.#secrets, ...changed };
+    this.save(done);
+  }
+
+  #createDocument(): RoomDocumentReplica {
+    const { page, version } = this.#options;
+    return new RoomDocumentReplica({
+      ...this.#options,
+      verify: page.verify,
+      stored: version,
+      dateMs: () => page.scheduler.dateMs(),
+      onVersion: this.#owner.onVersion,
+      onRejected: (from, code, message) =>
+        this.controlPlane.refuse(from, { plane: 'document', code, message }),
+      onChange: () => {
+        if (this.document.hasHostMismatch) this.presence.write({});
+        this.#owner.onChange();
+      },
+    });
+  }
+
+  #createControlPlane(): ControlPlane {
+    const { mesh, page } = this.#options;
+    return new ControlPlane(
+      mesh,
+      {
+        onMessage: this.#owner.onMessage,
+        onDataFrame: (from, frame, isBulk) => this.dataPlane.receive(from, frame, isBulk),
+        onTraceFrame: (from, frame) => this.trace.receive(from, frame),
+        onPeer: this.#owner.onPeer,
+        onBadMessage: (from, { plane, code, message }) =>
+          console.warn(`Dropped an invalid message from ${from} (${plane}, ${code}): ${message}`),
+        onRefused: this.#owner.onRefused,
+      },
+      {
+        ...createGossipOverlayEnvironment(page.scheduler, page.random),
+        self: this.#options.self,
+        isRemoved: (node) => this.isRemoved(node),
+        isPartial: () => this.links.isPartial,
+        isPresent: (peer) => this.links.isPresent(peer),
+        onLinkRequestsChanged: () => this.links.updateSoon(),
+      },
+    );
+  }
+
+  #createLinks(): RoomLinks {
+    const { code, mesh, maxFullMeshSize, page } = this.#options;
+    return new RoomLinks({
+      self: this.#options.self,
+      mesh,
+      overlay: new RoomTopology(this.#options.self, code, this.controlPlane.overlay, maxFullMeshSize),
+      linked: this.controlPlane.peers,
+      linksOf: (node) => this.presence.roster.get(node)?.links ?? [],
+      isRemoved: (node) => this.isRemoved(node),
+      scheduler: page.scheduler,
+    });
+  }
+
+  #createPresence(): TabPresenceTracker {
+    const { signer, mesh, page } = this.#options;
+    return new TabPresenceTracker({
+      ...this.#options,
+      ...page,
+      publicKey: signer?.publicKey ?? null,
+      peers: this.controlPlane.peers,
+      links: () => mesh.links(),
+      version: () => this.document.version,
+      canTakePart: () => signer !== null && !this.document.hasHostMismatch,
+      tabCount: () => this.links.tabCount,
+      isPresent: (node) => this.links.isPresent(node),
+      isConfirmed: (node) => this.links.isConfirmed(node),
+      onForget: (node) => {
+        this.trace.forget(node);
+        this.dataPlane.nodeHandle?.settings.forgetPublicKey(node);
+      },
+      sendToOwner: (tab) => this.antiEntropy.sendRecord(tab),
+      onWrite: this.#owner.onChange,
+      onPublish: (tab) => {
+        if (this.#owner.isHalted()) return;
+        this.controlPlane.broadcast({ type: 'tab', tab });
+        this.save();
+      },
+    });
+  }
+
+  #createTrace(): TraceExchange {
+    const { links } = this;
+    return new TraceExchange({
+      ...this.#options.page,
+      self: this.#options.self,
+      room: this.#options.code,
+      controlPlane: this.controlPlane,
+      version: () => this.document.version,
+      isPresent: (node) => links.isPresent(node),
+      tabs: () => this.presence.roster.list().map(({ id }) => id),
+      linksOf: (node) => this.presence.roster.get(node)?.links ?? [],
+      tabCount: () => links.tabCount,
+      isKnown: (node) => this.isKnown(node) && !this.isRemoved(node),
+      runInView: this.#owner.runInView,
+      nodeHandle: () => this.dataPlane.nodeHandle,
+    });
+  }
+
+  #createByzantine(): ByzantineController {
+    return new ByzantineController({
+      self: this.#options.self,
+      stored: this.#secrets.byzantine,
+      save: (byzantine, done) => this.#saveSecrets({ byzantine }, done),
+      version: () => this.document.version,
+      settings: this.dataPlane.nodeHandle?.settings ?? null,
+      isPresent: (node) => this.links.isPresent(node),
+      change: (change, done) => this.commands.change(change, done),
+      sendCommand: (node, command, done) => this.commands.sendToNode(node, command, done),
+      onChange: this.#owner.onChange,
+    });
+  }
+
+  #createAnswers(): PollAnswers {
+    return new PollAnswers({
+      self: this.#options.self,
+      stored: this.#secrets.answers,
+      save: (answers, done) => this.#saveSecrets({ answers }, done),
+      poll: () => this.document.version?.document.poll ?? null,
+      isParticipant: (node) => this.presence.roster.get(node)?.watching === false,
+      isRemoved: (node) => this.isRemoved(node),
+      change: (change, done) => this.commands.change(change, done),
+      send: (to, answer, done) => this.commands.answer(to, answer, done),
+      onAnswered: (answered) => this.presence.write({ answered }),
+      onChange: this.#owner.onChange,
+    });
+  }
+}
