@@ -7,18 +7,18 @@
  */
 const layers = {
   '': [['shared'], ['client', 'signaling-server'], ['e2e']],
-  'shared/': [['src'], ['testing'], ['fuzz', 'mutants'], ['cli']],
+  'shared/': [['src'], ['testing', 'examples'], ['fuzz', 'mutants'], ['cli']],
   'shared/src/': [
     ['core'],
     ['trace'],
     ['wire'],
-    ['store', 'faults', 'evidence', 'fuzz'],
+    ['store', 'faults', 'evidence', 'fuzz', 'sdk'],
     ['detector'],
     ['protocols', 'runtime', 'check'],
     ['manifest.ts'],
     ['registry.ts', 'trace-invariants.ts'],
     ['simulator'],
-    ['scenario'],
+    ['scenario', 'assignments'],
   ],
   'client/': [['src'], ['testing']],
   'client/src/': [

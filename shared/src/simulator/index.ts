@@ -33,6 +33,7 @@ export { type CommandCost, listMeasuredProtocols, measureSingleCommandCost } fro
 export { measureCommandCostUnderLoad } from './scripted/load-cost.js';
 export { ImpossibleStepError, type MessageFilter } from './scripted/message-router.js';
 export * from './scripted/scripted-cluster.js';
+export { minimiseFailingInput } from './seeds/minimise.js';
 export {
   runSeedSimulation,
   type SeedSimulationOptions,

@@ -1,0 +1,344 @@
+import { nextUint32, type RandomState, seedRandom } from '../../core/index.js';
+import {
+  type HandlerResult,
+  listNodeIds,
+  type NodeAction,
+  type NodeInput,
+  type NodeState,
+  ProgramError,
+  type Sandbox,
+  type Tagged,
+} from '../../sdk/index.js';
+import { Scheduler } from '../../simulator/index.js';
+import { checkFormats, type Formats, type MessageOf, type RequestOf, type StepOf } from './formats.js';
+import { TestNetwork } from './network.js';
+import { RunRecorder } from './recorder.js';
+import type { HarnessText } from './text.js';
+import type {
+  Checker,
+  Envelope,
+  NodeRules,
+  RunSpec,
+  Score,
+  Stall,
+  Step,
+  StepEvent,
+  Violation,
+} from './types.js';
+
+/** What an assignment requires of an implementation. */
+export type Specification<F extends Formats> = {
+  readonly formats: F;
+  createChecker(nodes: readonly string[]): Checker<StepOf<F>>;
+  createRules?(node: string, nodes: readonly string[]): NodeRules<StepOf<F>>;
+};
+
+export type TestClusterOptions<F extends Formats> = {
+  readonly specification: Specification<F>;
+  readonly spec: RunSpec;
+  /** At least one sandbox per node. */
+  readonly sandboxes: readonly Sandbox[];
+  /** A further sandbox for the program's own invariants, or null to skip them. */
+  readonly invariantSandbox: Sandbox | null;
+  readonly recordsEvents: boolean;
+  readonly text: HarnessText;
+};
+
+/** Ends a run at its first violation. */
+export class RunFailed extends Error {
+  override readonly name = 'RunFailed';
+
+  constructor(
+    readonly violation: Violation,
+    readonly stall: Stall | null = null,
+  ) {
+    super(`${violation.title}: ${violation.explanation}`);
+  }
+}
+
+/** The most that the handlers of one run may use. It is many times what any reference solution needs. */
+const runLimits = { actions: 150_000, fuel: 1_000_000_000, characters: 40_000_000 };
+
+type TestNode = {
+  readonly id: string;
+  readonly sandbox: Sandbox;
+  readonly random: RandomState;
+  readonly timers: Map<string, { readonly dueMs: number; readonly cancel: () => void }>;
+  readonly requests: Map<string, Tagged>;
+  isRunning: boolean;
+  durable: string | null;
+  state: NodeState | null;
+  lastStep: Step | null;
+};
+
+/**
+ * One run of a user's program in virtual time. A test drives it, and every step is checked against the
+ * assignment. A handler and its write to disk are one atomic step. Methods throw `RunFailed` at a violation.
+ */
+export class TestCluster<F extends Formats = Formats> {
+  readonly nodes: readonly string[];
+  readonly network: TestNetwork<MessageOf<F>>;
+  readonly recorder: RunRecorder;
+  readonly checker: Checker<StepOf<F>>;
+  /** The test's generator. Sample from it before time advances, so that shrinking does not change the values. */
+  readonly random: RandomState;
+  /** Measurements that the test reports. */
+  readonly scores: Score[] = [];
+  /** The nodes that the test plays itself, with the functions that receive their messages. Set it before `start`. */
+  readonly scripted = new Map<string, (envelope: Envelope<MessageOf<F>>) => void>();
+  readonly usage = { actions: 0, fuel: 0, characters: 0 };
+  private readonly scheduler = new Scheduler();
+  private readonly byId = new Map<string, TestNode>();
+  private readonly rules = new Map<string, NodeRules<StepOf<F>> | undefined>();
+  private readonly listeners: ((step: StepOf<F>) => void)[] = [];
+  private heldTimers: readonly string[] = [];
+  private requestCount = 0;
+  private optionalCount = 0;
+
+  constructor(private readonly options: TestClusterOptions<F>) {
+    const { specification, spec, sandboxes, recordsEvents } = options;
+    this.nodes = listNodeIds(spec.nodeCount);
+    this.random = seedRandom(spec.seed, spec.test);
+    this.recorder = new RunRecorder(spec, recordsEvents, this.scheduler);
+    this.network = new TestNetwork(this.scheduler, this.recorder);
+    this.checker = specification.createChecker(this.nodes);
+    for (const [i, id] of this.nodes.entries()) {
+      const sandbox = sandboxes[i];
+      if (sandbox === undefined) throw new RangeError(`there is no sandbox for ${id}`);
+      const blank = { isRunning: false, durable: null, state: null, lastStep: null };
+      const random = seedRandom(spec.seed, `${spec.test}/${id}`);
+      this.byId.set(id, { id, sandbox, random, timers: new Map(), requests: new Map(), ...blank });
+      this.rules.set(id, specification.createRules?.(id, this.nodes));
+    }
+  }
+
+  get nowMs(): number {
+    return this.scheduler.nowMs;
+  }
+
+  /** The nodes that are running the user's program. */
+  get running(): readonly string[] {
+    return this.nodes.filter((id) => this.node(id).isRunning);
+  }
+
+  /** Starts or restarts those of the given nodes that are down, by default all. */
+  start(ids: readonly string[] = this.nodes): void {
+    for (const id of ids) {
+      const node = this.node(id);
+      if (node.isRunning || this.scripted.has(id)) continue;
+      node.isRunning = true;
+      this.step(node, { kind: 'start' });
+    }
+  }
+
+  /** Crashes a node, if it is running. The messages that it has sent stay in flight. */
+  crash(id: string): void {
+    const node = this.node(id);
+    if (!node.isRunning) return;
+    node.isRunning = false;
+    for (const { cancel } of node.timers.values()) cancel();
+    node.timers.clear();
+    node.requests.clear();
+    this.recorder.addFault({ kind: 'crash', node: id });
+  }
+
+  /** Sends a client's request to a node, and returns its id. A node that is down never receives it. */
+  request(id: string, body: RequestOf<F>): string {
+    const node = this.node(id);
+    const request = { ...body, id: `r${++this.requestCount}` };
+    if (node.isRunning) node.requests.set(request.id, request);
+    this.step(node, { kind: 'request', request });
+    return request.id;
+  }
+
+  /** Sends a message from a scripted node. */
+  sendAs(from: string, to: string, message: MessageOf<F>): void {
+    this.recorder.add({ kind: 'scripted', timeMs: this.nowMs, from, to, message });
+    this.send({ from, to, message }, undefined);
+  }
+
+  /** Fires a timer now, if it is pending. */
+  fireTimer(id: string, name: string): void {
+    const node = this.node(id);
+    const timer = node.timers.get(name);
+    if (timer === undefined) return;
+    if (timer.dueMs > this.nowMs) this.recorder.addFault({ kind: 'earlyTimeout', node: id, name });
+    timer.cancel();
+    node.timers.delete(name);
+    this.step(node, { kind: 'timer', name });
+  }
+
+  /** Lets the timers with these names fire only through `fireTimer`. Overdue timers of other names fire now. */
+  holdTimers(names: readonly string[]): void {
+    this.heldTimers = names;
+    for (const { id, timers } of this.byId.values())
+      for (const name of [...timers.keys()])
+        if (!names.includes(name) && (timers.get(name)?.dueMs ?? Infinity) < this.nowMs)
+          this.fireTimer(id, name);
+  }
+
+  /** Calls a listener after each step, once the step's messages have been sent. */
+  onStep(listener: (step: StepOf<F>) => void): void {
+    this.listeners.push(listener);
+  }
+
+  schedule(afterMs: number, action: () => void): void {
+    this.scheduler.schedule(afterMs, action);
+  }
+
+  /** Schedules a fault or request that shrinking may remove. A correct program must also pass without it. */
+  scheduleOptional(afterMs: number, action: () => void): void {
+    const choice = String(++this.optionalCount);
+    this.schedule(afterMs, () => {
+      if (this.recorder.allows(choice)) action();
+    });
+  }
+
+  runFor(durationMs: number): void {
+    this.scheduler.advanceTo(this.nowMs + durationMs);
+  }
+
+  /** Runs until `isDone` returns true, for at most `maxMs`. Returns whether it did. */
+  runUntil(maxMs: number, isDone: () => boolean): boolean {
+    const deadlineMs = this.nowMs + maxMs;
+    while (!isDone()) {
+      if (this.scheduler.runNext(deadlineMs)) continue;
+      this.scheduler.advanceTo(deadlineMs);
+      return false;
+    }
+    return true;
+  }
+
+  /** Checks liveness: runs until nothing is pending, and fails if that takes more than `maxMs`. */
+  expectProgress(maxMs: number, findPending = () => this.checker.findPending(this.running)): void {
+    this.runUntil(maxMs, () => findPending() === null);
+    const pending = findPending();
+    if (pending !== null) throw new RunFailed(pending, this.describeStall());
+  }
+
+  /** Ends the run if `violation` is not null. */
+  check(violation: Violation | null | undefined): void {
+    if (violation) throw new RunFailed(violation);
+  }
+
+  private node(id: string): TestNode {
+    const node = this.byId.get(id);
+    if (node === undefined) throw new RangeError(`there is no node ${id}`);
+    return node;
+  }
+
+  private step(node: TestNode, input: NodeInput, sent: StepEvent['sent'] = null): void {
+    if (!node.isRunning) return;
+    const { specification, text } = this.options;
+    const call = {
+      kind: 'step',
+      node: node.id,
+      timeMs: this.nowMs,
+      input,
+      sent,
+      before: node.state,
+    } as const;
+    let step: StepEvent = { ...call, actions: [], after: null };
+    try {
+      const { actions, durable } = this.callHandler(node, input);
+      node.durable = durable ?? node.durable;
+      // Only the first reply to a waiting request reaches a client.
+      const effective = actions.filter(
+        (action) => action.kind !== 'reply' || node.requests.delete(action.requestId),
+      );
+      step = { ...call, actions: effective, after: this.inspect(node) };
+      this.checkOwnInvariants(node.id);
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      this.check({
+        ...text.programErrors[error.kind](node.id, error.message),
+        nodes: [node.id],
+        line: error.line ?? undefined,
+      });
+    } finally {
+      this.recorder.add(step);
+    }
+    node.lastStep = step;
+    this.checkUsage(node.id);
+    this.check(checkFormats(specification.formats, step, text));
+    const validated = step as Step as StepOf<F>;
+    this.check(this.rules.get(node.id)?.afterStep(validated));
+    this.check(this.checker.afterStep(validated));
+    for (const action of validated.actions) this.perform(node, action);
+    for (const listener of this.listeners) listener(validated);
+  }
+
+  private callHandler({ id, sandbox, durable, random }: TestNode, input: NodeInput): HandlerResult {
+    const { fuel, characters } = sandbox.usage;
+    const start = () => {
+      const peers = this.nodes.filter((other) => other !== id);
+      const recordsLines = this.options.recordsEvents;
+      return sandbox.start({ id, peers, durable, seed: nextUint32(random), recordsLines }, this.nowMs);
+    };
+    const result = input.kind === 'start' ? start() : sandbox.handle(input, this.nowMs);
+    this.usage.actions += result.actions.length;
+    this.usage.fuel += sandbox.usage.fuel - fuel;
+    this.usage.characters += sandbox.usage.characters - characters;
+    return result;
+  }
+
+  private inspect(node: TestNode): NodeState | null {
+    const { recordsEvents, invariantSandbox } = this.options;
+    if (recordsEvents || invariantSandbox !== null) node.state = node.sandbox.inspect();
+    return node.state;
+  }
+
+  private checkOwnInvariants(node: string): void {
+    const { invariantSandbox, text } = this.options;
+    if (invariantSandbox === null) return;
+    const states = [...this.byId.values()].flatMap(({ id, isRunning, state }) =>
+      isRunning && state !== null ? [{ id, ...state }] : [],
+    );
+    const name = invariantSandbox.findViolatedInvariant(states);
+    if (name !== null) this.check({ ...text.ownInvariant(name, node), nodes: [node] });
+  }
+
+  private checkUsage(node: string): void {
+    const { actions, fuel, characters } = this.usage;
+    const { text } = this.options;
+    if (actions > runLimits.actions || characters > runLimits.characters)
+      this.check({ ...text.flood(this.nowMs), nodes: [node] });
+    if (fuel > runLimits.fuel) this.check({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
+  }
+
+  private perform({ id, timers }: TestNode, action: NodeAction<MessageOf<F>>): void {
+    if (action.kind === 'send') this.send({ from: id, to: action.to, message: action.message }, action.line);
+    if (action.kind !== 'setTimer' && action.kind !== 'clearTimer') return;
+    timers.get(action.name)?.cancel();
+    timers.delete(action.name);
+    if (action.kind === 'clearTimer') return;
+    const cancel = this.scheduler.schedule(action.delayMs, () => {
+      if (!this.heldTimers.includes(action.name)) this.fireTimer(id, action.name);
+    });
+    timers.set(action.name, { dueMs: this.nowMs + action.delayMs, cancel });
+  }
+
+  private send(envelope: Envelope<MessageOf<F>>, line: number | undefined): void {
+    const { from, to, message } = envelope;
+    const sent = { timeMs: this.nowMs, line };
+    this.network.send(envelope, () => {
+      this.scripted.get(to)?.(envelope);
+      this.step(this.node(to), { kind: 'message', from, message }, sent);
+    });
+  }
+
+  private describeStall(): Stall {
+    const nodes = [...this.byId.values()].filter(({ id }) => !this.scripted.has(id));
+    return {
+      unanswered: nodes.flatMap(({ id, requests }) =>
+        [...requests.values()].map((request) => ({ node: id, request })),
+      ),
+      nodes: nodes.map(({ id, isRunning, lastStep, timers }) => ({
+        id,
+        isRunning,
+        lastStep,
+        timers: [...timers].map(([name, { dueMs }]) => ({ name, dueMs })),
+      })),
+    };
+  }
+}

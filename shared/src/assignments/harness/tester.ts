@@ -1,0 +1,163 @@
+import { compileProgram, type Engine, Sandbox } from '../../sdk/index.js';
+import { minimiseFailingInput } from '../../simulator/index.js';
+import type { Assignment, AssignmentTest } from './assignment.js';
+import { RunFailed, TestCluster } from './test-cluster.js';
+import type { HarnessText } from './text.js';
+import type { Failure, RunEvent, RunSpec, Score } from './types.js';
+
+export type TesterOptions = {
+  readonly engine: Engine;
+  readonly assignment: Assignment;
+  readonly source: string;
+  readonly text: HarnessText;
+  /** If true, the program's own invariants are skipped, and failures are neither shrunk nor recorded. */
+  readonly isGrading?: boolean;
+};
+
+export type TestResult = {
+  readonly test: string;
+  /** The number of runs, including the one that failed. */
+  readonly runs: number;
+  readonly failure: Failure | null;
+  /** The mean of each score over the runs that passed. */
+  readonly scores: readonly Score[];
+};
+
+export type TestProgress = { readonly run: number; readonly runs: number; readonly isShrinking: boolean };
+
+export type TestOptions = {
+  /** One seed per run. The default is 1, 2 and so on. */
+  readonly seeds?: readonly number[] | undefined;
+  /** Called before each run, and before a failure is shrunk. */
+  readonly onProgress?: (progress: TestProgress) => void;
+};
+
+/** The fuel for shrinking one failure, which lasts a few seconds. A time limit would not be reproducible. */
+const shrinkingFuel = 300_000_000;
+/** The number of further seeds that are searched for a smaller example of a failure. */
+const alternativeSeeds = 12;
+
+type Run = { readonly cluster: TestCluster; readonly failed: RunFailed | null };
+type FailedRun = Run & { readonly failed: RunFailed };
+
+/** Tests one program against an assignment. Its methods block, so a page must use it in a worker. */
+export class Tester {
+  private constructor(
+    private readonly options: TesterOptions,
+    private readonly sandboxes: readonly Sandbox[],
+    private readonly invariantSandbox: Sandbox | null,
+  ) {}
+
+  /** Loads the program. Rejects with a `ProgramError` if it does not compile or does not define a protocol. */
+  static async create(options: TesterOptions): Promise<Tester> {
+    const { engine, assignment, source, isGrading = false } = options;
+    const script = compileProgram(source);
+    const load = async () => new Sandbox(await engine.instantiate(), script);
+    const nodeCount = Math.max(...assignment.tests.flatMap(({ nodeCounts }) => nodeCounts));
+    const sandboxes: Sandbox[] = [];
+    while (sandboxes.length < nodeCount) sandboxes.push(await load());
+    const checksInvariants = !isGrading && sandboxes[0]?.description.hasInvariants;
+    return new Tester(options, sandboxes, checksInvariants ? await load() : null);
+  }
+
+  /** Runs a test until its first failure, which it then shrinks. */
+  runTest(test: AssignmentTest, options: TestOptions = {}): TestResult {
+    const { seeds = Array.from({ length: test.runs }, (_, i) => i + 1), onProgress } = options;
+    const scores: Score[] = [];
+    for (const [i, seed] of seeds.entries()) {
+      const progress = { run: i + 1, runs: seeds.length, isShrinking: false };
+      onProgress?.(progress);
+      const nodeCount = test.nodeCounts[i % test.nodeCounts.length] ?? test.nodeCounts[0];
+      const { cluster, failed } = this.run({ test: test.id, seed, nodeCount, only: null }, false);
+      if (failed !== null) {
+        onProgress?.({ ...progress, isShrinking: true });
+        return {
+          test: test.id,
+          runs: i + 1,
+          failure: this.explain(test, { cluster, failed }),
+          scores: average(scores),
+        };
+      }
+      scores.push(...cluster.scores);
+    }
+    return { test: test.id, runs: seeds.length, failure: null, scores: average(scores) };
+  }
+
+  /** Repeats one run and records it. Throws a `RangeError` if the assignment has no such test or cluster size. */
+  replay(spec: RunSpec): { readonly events: readonly RunEvent[]; readonly failure: Failure | null } {
+    const { cluster, failed } = this.run(spec, true);
+    return { events: cluster.recorder.events, failure: failed && toFailure({ cluster, failed }) };
+  }
+
+  private run(spec: RunSpec, recordsEvents: boolean): Run {
+    const { assignment, text } = this.options;
+    const test = assignment.tests.find(({ id }) => id === spec.test);
+    if (test === undefined || !test.nodeCounts.includes(spec.nodeCount))
+      throw new RangeError(`${assignment.id} has no test "${spec.test}" with ${spec.nodeCount} nodes`);
+    const { sandboxes, invariantSandbox } = this;
+    const cluster = new TestCluster({
+      specification: assignment,
+      spec,
+      sandboxes,
+      invariantSandbox,
+      recordsEvents,
+      text,
+    });
+    try {
+      test.run(cluster);
+      cluster.check(cluster.checker.afterRun?.());
+      return { cluster, failed: null };
+    } catch (error) {
+      if (error instanceof RunFailed) return { cluster, failed: error };
+      throw error;
+    }
+  }
+
+  private explain(test: AssignmentTest, run: FailedRun): Failure {
+    if (this.options.isGrading) return toFailure(run);
+    // A replay can pass if the program changes its state in `display`, which only replays call.
+    return this.replay(this.shrink(test, run)).failure ?? toFailure(run);
+  }
+
+  /** Looks for a run that violates the same property with fewer nodes, and then with fewer faults and requests. */
+  private shrink(test: AssignmentTest, original: FailedRun): RunSpec {
+    const getFuel = () => this.sandboxes.reduce((sum, { usage }) => sum + usage.fuel, 0);
+    const startFuel = getFuel() - original.cluster.usage.fuel;
+    const attempt = (spec: RunSpec, maxFuel: number) => {
+      if (getFuel() - startFuel > maxFuel) return null;
+      const { cluster, failed } = this.run(spec, false);
+      return failed?.violation.title === original.failed.violation.title ? cluster.recorder : null;
+    };
+    let best = original.cluster.recorder;
+    for (let seed = 1; seed <= alternativeSeeds; seed++) {
+      const nodeCount = test.nodeCounts[0];
+      const found = attempt({ test: test.id, seed, nodeCount, only: null }, shrinkingFuel / 3);
+      if (found !== null && (nodeCount < best.spec.nodeCount || found.eventCount < best.eventCount))
+        best = found;
+    }
+    const { spec, choices } = best;
+    const fails = (only: readonly string[]) => attempt({ ...spec, only }, shrinkingFuel) !== null;
+    return { ...spec, only: minimiseFailingInput(choices, fails) };
+  }
+}
+
+function toFailure({ cluster, failed: { violation, stall } }: FailedRun): Failure {
+  const { spec, events, eventCount, faultCount } = cluster.recorder;
+  const scriptedNodes = [...cluster.scripted.keys()];
+  return {
+    spec,
+    violation,
+    stall,
+    scriptedNodes,
+    events,
+    omittedEventCount: eventCount - events.length,
+    faultCount,
+  };
+}
+
+function average(scores: readonly Score[]): Score[] {
+  return [...new Map(scores.map((score) => [score.label, score])).values()].map((score) => {
+    const samples = scores.filter(({ label }) => label === score.label);
+    return { ...score, value: samples.reduce((sum, { value }) => sum + value, 0) / samples.length };
+  });
+}

@@ -1,0 +1,76 @@
+import type { HarnessText } from './text.js';
+
+const quote = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
+
+export const harness: HarnessText = {
+  stages: {
+    'no-faults': '장애 없음',
+    'message-faults': '메시지 유실, 중복, 순서 바뀜',
+    partitions: '네트워크 파티션',
+    crashes: '다운과 재시작',
+  },
+  starter: '시작 코드',
+  program: '프로그램',
+  programErrors: {
+    syntax: (_node, message) => ({ title: '문법 오류', explanation: message }),
+    exception: (node, message) => ({
+      title: '처리되지 않은 예외',
+      explanation: `${node}에서 예외가 발생했습니다. ${message}`,
+    }),
+    time: (node) => ({
+      title: '시간 초과',
+      explanation: `${node}의 코드가 끝나지 않아 중단했습니다. 무한 루프가 있는지 확인하세요. 기다려야 한다면 타이머를 설정하고 반환하세요.`,
+    }),
+    memory: (node) => ({
+      title: '메모리 부족',
+      explanation: `${node}의 메모리가 가득 찼습니다. 계속 커지는 배열이나 문자열이 있는지 확인하세요.`,
+    }),
+    recursion: (node) => ({
+      title: '스택 오버플로',
+      explanation: `${node}의 함수 호출이 너무 깊습니다. 끝나지 않는 재귀 호출이 있는지 확인하세요.`,
+    }),
+    limit: (node, message) => ({
+      title: '제한 초과',
+      explanation: `${node}의 실행을 중단했습니다. ${message}`,
+    }),
+  },
+  flood: (timeMs) => ({
+    title: '메시지 폭주',
+    explanation: `한 번의 실행에 허용된 메시지와 타이머를 ${timeMs} ms 만에 모두 썼습니다. 끝없이 서로를 유발하는 메시지나 너무 짧은 타이머가 있는지 확인하세요.`,
+  }),
+  tooMuchWork: (timeMs) => ({
+    title: '연산량 초과',
+    explanation: `한 번의 실행에 허용된 연산량을 ${timeMs} ms 만에 모두 썼습니다. 느린 핸들러나 끝없이 서로를 유발하는 메시지가 있는지 확인하세요.`,
+  }),
+  ownInvariant: (name, node) => ({
+    title: '직접 정의한 불변식 위반',
+    explanation: `${node}의 핸들러가 실행된 뒤 \`${name}\` 함수가 false를 반환했습니다.`,
+  }),
+  wrongFormat: (node, method, error) => ({
+    title: '형식 오류',
+    explanation: `${node}의 \`node.${method}\` 호출이 잘못되었습니다. ${error}`,
+  }),
+  unknownType: (type, types) =>
+    `\`${type}\` 타입은 이 과제에 없습니다. 쓸 수 있는 타입: ${quote(types) || '없음'}.`,
+  unknownTimer: (name, names) =>
+    `\`${name}\` 타이머는 이 과제에 없습니다. 쓸 수 있는 타이머: ${quote(names) || '없음'}.`,
+  wrongField: (field, value, format) =>
+    `\`${field}\` 필드의 값이 \`${value}\`입니다. 올바른 형식은 \`${format}\`입니다.`,
+  reduced: (nodes, faults) =>
+    `찾아낸 가장 작은 반례: 노드 ${nodes}개, 장애 ${faults === 0 ? '없음' : `${faults}건`}.`,
+  events: {
+    start: (node) => `${node} 시작`,
+    restart: (node) => `${node} 재시작`,
+    message: (node, type, from) => `${node}: ${from}의 ${type} 수신`,
+    timer: (node, name) => `${node}: ${name} 타이머 만료`,
+    request: (node, type) => `${node}: 클라이언트의 ${type} 요청 수신`,
+    crash: (node) => `${node} 다운`,
+    partition: (side) => `파티션 발생: ${side} 분리`,
+    heal: '파티션 복구',
+    earlyTimeout: (node, name) => `테스트가 ${node}의 ${name} 타이머를 앞당김`,
+    drop: (type, from, to) => `${from} → ${to} ${type} 유실`,
+    duplicate: (type, from, to) => `${from} → ${to} ${type} 중복`,
+    delay: (type, from, to) => `${from} → ${to} ${type} 지연`,
+    scripted: (type, from, to) => `${from}(테스트가 조종): ${to}에 ${type} 전송`,
+  },
+};

@@ -1,0 +1,79 @@
+const count = (n: number, noun: string) => `${n} ${noun}${n === 1 ? '' : 's'}`;
+const quote = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
+
+export const harness = {
+  stages: {
+    'no-faults': 'No faults',
+    'message-faults': 'Lost, duplicated and reordered messages',
+    partitions: 'Network partitions',
+    crashes: 'Crashes and restarts',
+  },
+  starter: 'Starter code',
+  /** The subject of `programErrors` if the program fails before any node starts. */
+  program: 'The program',
+  programErrors: {
+    syntax: (_node: string, message: string) => ({ title: 'Syntax error', explanation: message }),
+    exception: (node: string, message: string) => ({
+      title: 'Uncaught exception',
+      explanation: `${node} threw ${message}`,
+    }),
+    time: (node: string, _message: string) => ({
+      title: 'Time limit exceeded',
+      explanation: `${node} was stopped because its code did not return. Look for an endless loop. To wait for something, set a timer and return.`,
+    }),
+    memory: (node: string, _message: string) => ({
+      title: 'Out of memory',
+      explanation: `${node} used all of its memory. Look for an array or string that keeps growing.`,
+    }),
+    recursion: (node: string, _message: string) => ({
+      title: 'Stack overflow',
+      explanation: `${node} nested too many calls. Look for a function that keeps calling itself.`,
+    }),
+    limit: (node: string, message: string) => ({
+      title: 'Limit exceeded',
+      explanation: `${node} was stopped. ${message}`,
+    }),
+  },
+  flood: (timeMs: number) => ({
+    title: 'Message flood',
+    explanation: `The nodes used up a whole run's allowance of messages and timers in ${timeMs} ms. Look for messages that trigger each other without end, or for a very short timer.`,
+  }),
+  tooMuchWork: (timeMs: number) => ({
+    title: 'Too much computation',
+    explanation: `The nodes used up a whole run's computation in ${timeMs} ms. Look for a slow handler, or for messages that trigger each other without end.`,
+  }),
+  ownInvariant: (name: string, node: string) => ({
+    title: 'Your own invariant was violated',
+    explanation: `\`${name}\` returned false after a step of ${node}.`,
+  }),
+  wrongFormat: (node: string, method: string, error: string) => ({
+    title: 'Wrong format',
+    explanation: `${node} called \`node.${method}\` with ${error}`,
+  }),
+  unknownType: (type: string, types: readonly string[]) =>
+    `the unknown type \`${type}\`. This assignment defines ${quote(types) || 'none'}.`,
+  unknownTimer: (name: string, names: readonly string[]) =>
+    `the unknown timer \`${name}\`. This assignment defines ${quote(names) || 'none'}.`,
+  wrongField: (field: string, value: string, format: string) =>
+    `a value whose \`${field}\` is \`${value}\`. The format is \`${format}\`.`,
+  reduced: (nodes: number, faults: number) =>
+    `Smallest example found: ${count(nodes, 'node')} and ${faults === 0 ? 'no faults' : count(faults, 'fault')}.`,
+  events: {
+    start: (node: string) => `${node} starts`,
+    restart: (node: string) => `${node} restarts`,
+    message: (node: string, type: string, from: string) => `${node} receives ${type} from ${from}`,
+    timer: (node: string, name: string) => `${node}'s ${name} timer fires`,
+    request: (node: string, type: string) => `${node} receives a client's ${type} request`,
+    crash: (node: string) => `${node} crashes`,
+    partition: (side: string) => `A partition separates ${side} from the others`,
+    heal: 'The partition heals',
+    earlyTimeout: (node: string, name: string) => `The test makes ${node}'s ${name} timer expire early`,
+    drop: (type: string, from: string, to: string) => `${type} from ${from} to ${to} is lost`,
+    duplicate: (type: string, from: string, to: string) => `${type} from ${from} to ${to} is duplicated`,
+    delay: (type: string, from: string, to: string) => `${type} from ${from} to ${to} is delayed`,
+    scripted: (type: string, from: string, to: string) =>
+      `${from}, played by the test, sends ${type} to ${to}`,
+  },
+};
+
+export type HarnessText = typeof harness;

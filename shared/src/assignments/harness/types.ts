@@ -1,0 +1,106 @@
+import type { NodeAction, NodeInput, NodeState, Tagged } from '../../sdk/index.js';
+
+/** One call of a handler, as seen from outside the node. Checkers see nothing else. */
+export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged> = {
+  readonly node: string;
+  readonly timeMs: number;
+  readonly input: NodeInput<Message, Body>;
+  readonly actions: readonly NodeAction<Message, Output>[];
+};
+
+export type Violation = {
+  /** Names the property, as in "Election safety violated". Shrinking preserves it, so it has no parameters. */
+  readonly title: string;
+  /** Says what happened at which nodes, and where to look for the mistake. */
+  readonly explanation: string;
+  /** The nodes involved. They are not necessarily at fault. */
+  readonly nodes: readonly string[];
+  /** The source line of the offending call, if it is known. */
+  readonly line?: number | undefined;
+};
+
+/** A measurement of one run, such as messages per broadcast. */
+export type Score = { readonly label: string; readonly value: number; readonly builtIn?: number };
+
+/** Checks the properties of a whole cluster. On live tabs, only the steps of each node are in order. */
+export interface Checker<S = Step> {
+  /** Returns the safety property that this step violates, or null. */
+  afterStep(step: S): Violation | null;
+  /**
+   * Returns what has yet to happen at these running, connected nodes, or null if nothing has. It becomes a
+   * liveness violation if it remains long after the faults have stopped.
+   */
+  findPending(nodes: readonly string[]): Violation | null;
+  /** Checks a property of the whole history, such as linearizability. */
+  afterRun?(): Violation | null;
+}
+
+/**
+ * Checks one node's own steps, across restarts, against the assignment's rules. A violation proves that this node
+ * is faulty, so a correct node must never cause one, whatever its peers send.
+ */
+export interface NodeRules<S = Step> {
+  afterStep(step: S): Violation | null;
+}
+
+export type Envelope<Message = Tagged> = {
+  readonly from: string;
+  readonly to: string;
+  readonly message: Message;
+};
+
+export type Fault =
+  | { readonly kind: 'crash'; readonly node: string }
+  /** The nodes in `side` cannot communicate with the others. */
+  | { readonly kind: 'partition'; readonly side: readonly string[] }
+  | { readonly kind: 'heal' }
+  | { readonly kind: 'earlyTimeout'; readonly node: string; readonly name: string }
+  | ({ readonly kind: 'drop' | 'duplicate' | 'delay' } & Envelope);
+
+export type StepEvent = Step & {
+  readonly kind: 'step';
+  /** When the input message was sent, and by which source line. Null for other inputs. */
+  readonly sent: { readonly timeMs: number; readonly line: number | undefined } | null;
+  /** The state after the node's previous step, even if it has crashed since. Null at the first start. */
+  readonly before: NodeState | null;
+  /** Null if the handler failed. */
+  readonly after: NodeState | null;
+};
+
+/** An event in the replay of a run. A `scripted` message comes from a node that the test itself plays. */
+export type RunEvent =
+  | StepEvent
+  | ((Fault | ({ readonly kind: 'scripted' } & Envelope)) & { readonly timeMs: number });
+
+/** Identifies one run of a test. With the same program, it always produces the same events. */
+export type RunSpec = {
+  readonly test: string;
+  readonly seed: number;
+  readonly nodeCount: number;
+  /** The faults and requests that remain after shrinking, or null for all that the seed produces. */
+  readonly only: readonly string[] | null;
+};
+
+/** What the cluster was waiting for when a liveness property was violated. */
+export type Stall = {
+  readonly unanswered: readonly { readonly node: string; readonly request: Tagged }[];
+  readonly nodes: readonly {
+    readonly id: string;
+    readonly isRunning: boolean;
+    readonly lastStep: Step | null;
+    readonly timers: readonly { readonly name: string; readonly dueMs: number }[];
+  }[];
+};
+
+/** A failed run, with everything that is needed to display it. It is plain data. */
+export type Failure = {
+  readonly spec: RunSpec;
+  readonly violation: Violation;
+  readonly stall: Stall | null;
+  /** The nodes that the test plays itself, such as Byzantine nodes. They have no steps. */
+  readonly scriptedNodes: readonly string[];
+  /** The last events of the run. */
+  readonly events: readonly RunEvent[];
+  readonly omittedEventCount: number;
+  readonly faultCount: number;
+};

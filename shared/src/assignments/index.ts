@@ -1,0 +1,10 @@
+export * from './catalogue.js';
+export * from './harness/assignment.js';
+export * from './harness/describe.js';
+export * from './harness/faults.js';
+export * from './harness/formats.js';
+export * from './harness/tester.js';
+export type { HarnessText } from './harness/text.js';
+export type * from './harness/types.js';
+export * from './languages.js';
+export * from './replay-link.js';

@@ -1,0 +1,93 @@
+import * as v from 'valibot';
+import { nextInt, pickRandom } from '../../core/index.js';
+import { type Assignment, defineAssignment } from '../harness/assignment.js';
+import { formatValue } from '../harness/describe.js';
+import { defineFormat, type StepOf } from '../harness/formats.js';
+import type { TestCluster } from '../harness/test-cluster.js';
+import type { Checker, Violation } from '../harness/types.js';
+import type { AssignmentsText } from '../languages.js';
+
+const formats = {
+  messages: [defineFormat('Ping', { id: v.string() }), defineFormat('Pong', { id: v.string() })],
+  requests: [defineFormat('ping', { to: v.string() })],
+  outputs: [],
+  timers: null,
+};
+type PingStep = StepOf<typeof formats>;
+
+export function createPingAssignment({ ping: text, harness }: AssignmentsText): Assignment {
+  const { title, summary, statement, hints } = text;
+  return defineAssignment({
+    id: 'ping',
+    title,
+    summary,
+    statement,
+    hints,
+    formats,
+    starters: [{ id: 'ping', title: harness.starter, file: 'starters/ping.js' }],
+    sampleRequests: [{ type: 'ping', to: 'n2' }],
+    createChecker: () => new PingChecker(text),
+    // The checker's safety properties depend only on the node that received the request.
+    createRules: () => new PingChecker(text),
+    tests: [
+      { id: 'one', title: text.onePing, runs: 2, nodeCounts: [2], run: (cluster) => sendPings(cluster, 1) },
+      {
+        id: 'many',
+        title: text.manyPings,
+        runs: 10,
+        nodeCounts: [3],
+        run: (cluster) => sendPings(cluster, 8),
+      },
+    ],
+  });
+}
+
+function sendPings(cluster: TestCluster<typeof formats>, count: number): void {
+  const { random, nodes } = cluster;
+  for (let i = 0; i < count; i++) {
+    const node = pickRandom(random, nodes);
+    const to = pickRandom(
+      random,
+      nodes.filter((other) => other !== node),
+    );
+    cluster.scheduleOptional(nextInt(random, 1, 20), () => cluster.request(node, { type: 'ping', to }));
+  }
+  cluster.start();
+  cluster.runFor(20);
+  cluster.expectProgress(1_000);
+}
+
+type PendingPing = { readonly node: string; readonly to: string; status: 'noPing' | 'noPong' | 'noReply' };
+
+class PingChecker implements Checker<PingStep> {
+  private readonly pending = new Map<string, PendingPing>();
+
+  constructor(private readonly text: AssignmentsText['ping']) {}
+
+  afterStep({ node, input, actions }: PingStep): Violation | null {
+    if (input.kind === 'request')
+      this.pending.set(input.request.id, { node, to: input.request.to, status: 'noPing' });
+    if (input.kind === 'message') {
+      const { type, id } = input.message;
+      const ping = this.pending.get(id);
+      if (type === 'Ping' && ping?.to === node && ping.status === 'noPing') ping.status = 'noPong';
+      if (type === 'Pong' && ping?.node === node && ping.to === input.from) ping.status = 'noReply';
+    }
+    for (const { requestId, result, line } of actions.filter((action) => action.kind === 'reply')) {
+      const ping = this.pending.get(requestId);
+      if (ping?.node !== node) continue;
+      this.pending.delete(requestId);
+      if (ping.status !== 'noReply') return { ...this.text.earlyReply(node, ping.to), nodes: [node], line };
+      if (result !== 'pong')
+        return { ...this.text.wrongReply(node, formatValue(result)), nodes: [node], line };
+    }
+    return null;
+  }
+
+  findPending(): Violation | null {
+    const [oldest] = this.pending;
+    if (oldest === undefined) return null;
+    const [id, { node, to, status }] = oldest;
+    return { title: this.text.unanswered, explanation: this.text[status](node, to, id), nodes: [node, to] };
+  }
+}

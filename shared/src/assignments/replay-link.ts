@@ -1,0 +1,38 @@
+import { base64urlnopad } from '@scure/base';
+import * as v from 'valibot';
+import { programLimits } from '../sdk/index.js';
+import { decodeValue, deflate, encodeValue, inflate } from '../wire/index.js';
+import { naturalNumber } from './harness/formats.js';
+import type { RunSpec } from './harness/types.js';
+
+/** Everything that is needed to repeat a failure in the editor. */
+export type Replay = { readonly assignment: string; readonly source: string; readonly spec: RunSpec };
+
+const maxDecodedBytes = 1_000_000;
+const replaySchema = v.object({
+  assignment: v.string(),
+  source: v.pipe(v.string(), v.maxLength(programLimits.sourceLength)),
+  spec: v.object({
+    test: v.string(),
+    seed: naturalNumber,
+    nodeCount: naturalNumber,
+    only: v.nullable(v.array(v.string())),
+  }),
+});
+
+/** A replay is in the fragment of the editor's URL, so that the source is never sent to a server. */
+export const replayFragmentPrefix = '#replay=';
+
+export function encodeReplayFragment(replay: Replay): string {
+  return replayFragmentPrefix + base64urlnopad.encode(deflate(encodeValue(replay)));
+}
+
+/** Returns null if the fragment is truncated or corrupt. */
+export function decodeReplayFragment(fragment: string): Replay | null {
+  try {
+    const bytes = base64urlnopad.decode(fragment.slice(replayFragmentPrefix.length));
+    return v.parse(replaySchema, decodeValue(inflate(bytes, maxDecodedBytes)));
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import { loadEngine, readExample } from '../../../testing/programs.js';
+import { assignmentsText, createStarterCode, type Failure, findAssignment, Tester } from '../index.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
+
+/** Replacements in the reference solution's source. Each must match. */
+export type Edits = readonly (readonly [from: string | RegExp, to: string])[];
+
+export type Mistake = {
+  readonly edits: Edits;
+  /** The first test that fails. Only the full suite runs the tests before it. */
+  readonly test: string;
+  /** Matches the violation's title and explanation. */
+  readonly report: RegExp;
+};
+
+export function editReference(id: string, edits: Edits): string {
+  return edits.reduce(
+    (source, [from, to]) => {
+      expect(source).toMatch(from);
+      return source.replace(from, to);
+    },
+    readExample(`${id}.ts`),
+  );
+}
+
+export async function createTester(id: string, source: string, isGrading = true) {
+  const assignment = findAssignment(id, 'en');
+  if (assignment === null) throw new RangeError(`there is no assignment ${id}`);
+  const text = assignmentsText.en.harness;
+  const tester = await Tester.create({ engine: await loadEngine(), assignment, source, text, isGrading });
+  const findFailure = (only?: string, seeds?: readonly number[]): Failure | null => {
+    for (const test of assignment.tests.filter((test) => only === undefined || test.id === only)) {
+      const { failure } = tester.runTest(test, { seeds });
+      if (failure !== null) return failure;
+    }
+    return null;
+  };
+  return { tester, findFailure };
+}
+
+/** Tests that an assignment accepts correct programs, and rejects its starters and typical mistakes. */
+export function testAssignment(
+  id: string,
+  cases: { readonly correct: Record<string, Edits>; readonly mistakes: Record<string, Mistake> },
+): void {
+  it.each(Object.entries({ 'the reference solution': [], ...cases.correct }))(
+    'accepts %s',
+    async (_, edits) => {
+      const { findFailure } = await createTester(id, editReference(id, edits));
+      expect(findFailure(undefined, isFull ? undefined : [1])).toBeNull();
+    },
+  );
+
+  it.each(findAssignment(id, 'en')?.starters ?? [])('loads and rejects the starter $id', async (starter) => {
+    const { findFailure } = await createTester(id, createStarterCode(starter, readExample(starter.file)));
+    expect(findFailure()).not.toBeNull();
+  });
+
+  it.each(Object.entries(cases.mistakes))('reports %s', async (_, { edits, test, report }) => {
+    const { findFailure } = await createTester(id, editReference(id, edits));
+    const failure = findFailure(isFull ? undefined : test);
+    expect(`${failure?.violation.title}: ${failure?.violation.explanation}`).toMatch(report);
+    expect(failure?.spec.test).toBe(test);
+  });
+}

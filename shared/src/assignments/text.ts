@@ -1,0 +1,2 @@
+export { harness } from './harness/text.js';
+export { ping } from './ping/text.js';

@@ -1,0 +1,21 @@
+import { transform } from 'sucrase';
+import { ProgramError, programLimits } from '../step.js';
+
+/**
+ * Turns a JavaScript or TypeScript module into a script for a `Sandbox`, with the same line numbers. Types are
+ * removed without being checked. Throws a `ProgramError` if the source is too long or has a syntax error.
+ *
+ * The parser is not metered, and takes exponential time on some inputs. Compile another person's source only in a
+ * worker that can be terminated.
+ */
+export function compileProgram(source: string): string {
+  if (source.length > programLimits.sourceLength)
+    throw new ProgramError('limit', `The file may have at most ${programLimits.sourceLength} characters.`);
+  try {
+    return transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true }).code;
+  } catch (error) {
+    const text = error instanceof Error ? error.message : String(error);
+    const [, message = text, line] = /^(.*) \((\d+):\d+\)$/s.exec(text) ?? [];
+    throw new ProgramError('syntax', message, line === undefined ? null : Number(line));
+  }
+}

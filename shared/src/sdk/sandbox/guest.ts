@@ -1,0 +1,194 @@
+import { programLimits } from '../step.js';
+
+/** The name of the user's file in stack traces. */
+export const programFileName = 'protocol.js';
+
+/**
+ * The implementation of `api.ts` that runs inside QuickJS. It evaluates to a function that takes a command and
+ * returns a result, both as JSON. It is a string so that every build runs exactly the same code.
+ *
+ * A program can tamper with this code through shared prototypes. The checks here only improve error messages,
+ * and `Sandbox` validates every result again.
+ */
+export const guestSource = String.raw`(() => {
+  'use strict';
+  const limits = ${JSON.stringify(programLimits)};
+  const { parse, stringify } = JSON;
+  const functionNames = ['durable', 'volatile', 'onStart', 'onMessage', 'onTimer', 'onRequest', 'display'];
+  const exported = {};
+  let protocol, node, saved, nowMs, seed, recordsLines;
+  let actions = null;
+  let isInspecting = false;
+
+  const fail = (message) => { throw new TypeError(message); };
+  const requireHandler = (what) => actions ?? fail(what + ' is available only inside a handler.');
+  const isName = (name) => typeof name === 'string' && name.length <= limits.nameLength;
+  const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
+
+  // JSON would silently turn these into {}.
+  for (const [type, convert] of [[Set, Array.from], [Map, Object.fromEntries]])
+    Object.defineProperty(type.prototype, 'toJSON', {
+      value() {
+        if (isInspecting) return convert(this);
+        fail('A ' + type.name + ' cannot be sent or kept in node.durable. Use an array or a plain object.');
+      },
+    });
+
+  function inspect(value) {
+    isInspecting = true;
+    try {
+      return stringify(value) ?? 'null';
+    } catch (error) {
+      return stringify(String(error));
+    } finally {
+      isInspecting = false;
+    }
+  }
+
+  function act(kind, fields) {
+    if (requireHandler('node.' + kind).length >= limits.actionsPerHandler)
+      fail('One handler may send, output and set timers at most ' + limits.actionsPerHandler + ' times.');
+    const line = recordsLines && /${programFileName}:(\d+)/.exec(new Error().stack)?.[1];
+    actions.push('{"kind":"' + kind + '",' + fields + (line ? ',"line":' + line : '') + '}');
+  }
+
+  function encode(value, what) {
+    if (!isName(value?.type)) fail(what + " must be an object with a type, such as { type: 'Ping' }.");
+    return stringify(value);
+  }
+
+  function encodeTimer(name) {
+    if (!isName(name)) fail("A timer's name must be a string of at most " + limits.nameLength + ' characters.');
+    return '"name":' + stringify(name);
+  }
+
+  // A Weyl sequence, mixed by the MurmurHash3 finaliser.
+  function nextFraction() {
+    requireHandler('A random number');
+    seed = (seed + 0x9e3779b9) | 0;
+    let bits = Math.imul(seed ^ (seed >>> 16), 0x85ebca6b);
+    bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+    return ((bits ^ (bits >>> 16)) >>> 0) / 2 ** 32;
+  }
+
+  function now() {
+    requireHandler('The time');
+    return nowMs;
+  }
+
+  function log(...values) {
+    if (actions === null) return;
+    const text = values.map((value) => (typeof value === 'object' ? inspect(value) : String(value))).join(' ');
+    act('log', '"text":' + stringify(text.slice(0, limits.logLength)));
+  }
+
+  const createNode = (id, peers) => Object.seal({
+    get id() { return id; },
+    get peers() { return [...peers]; },
+    durable: null,
+    volatile: null,
+    now,
+    log,
+    send(to, message) {
+      if (to !== id && !peers.includes(to))
+        fail('node.send(to, message) needs the id of a node, but got ' + (to && inspect(to)) + '.');
+      act('send', '"to":"' + to + '","message":' + encode(message, 'A message'));
+    },
+    broadcast(message) {
+      const json = encode(message, 'A message');
+      for (const to of peers) act('send', '"to":"' + to + '","message":' + json);
+    },
+    setTimer(name, delayMs) {
+      if (!Number.isFinite(delayMs)) fail('node.setTimer(name, delayMs) needs a number of milliseconds.');
+      act('setTimer', encodeTimer(name) + ',"delayMs":' + Math.max(1, Math.round(delayMs)));
+    },
+    clearTimer: (name) => act('clearTimer', encodeTimer(name)),
+    random(min, max) {
+      if (min === undefined) return nextFraction();
+      if (!(min <= max)) fail('node.random(min, max) needs two numbers, the smaller one first.');
+      return min + Math.floor(nextFraction() * (max - min + 1));
+    },
+    reply(requestId, result) {
+      if (!isName(requestId)) fail('node.reply(requestId, result) needs the id of a request: request.id.');
+      act('reply', '"requestId":' + stringify(requestId) + ',"result":' + (stringify(result) ?? 'null'));
+    },
+    output: (output) => act('output', '"output":' + encode(output, 'An output')),
+  });
+
+  function createState(name) {
+    const state = protocol[name] ? protocol[name]() : {};
+    if (!isObject(state)) fail(name + ' must return an object. Write ' + name + ': () => ({ ... }).');
+    return state;
+  }
+
+  function rejectNonFinite(key, value) {
+    if (typeof value !== 'number' || Number.isFinite(value)) return value;
+    fail('node.durable cannot store ' + value + ' (in "' + key + '"). Use a finite number or null.');
+  }
+
+  function callHandler(input) {
+    switch (input.kind) {
+      case 'start':
+        node.durable = saved === null ? createState('durable') : parse(saved);
+        if (saved === null) stringify(node.durable, rejectNonFinite);
+        node.volatile = createState('volatile');
+        return protocol.onStart?.(node);
+      case 'message': return protocol.onMessage?.(node, input.from, input.message);
+      case 'timer': return protocol.onTimer?.(node, input.name);
+      case 'request': return protocol.onRequest?.(node, input.request);
+    }
+  }
+
+  const commands = {
+    describe() {
+      protocol = exported.default;
+      if (!isObject(protocol)) fail('The file must contain: export default defineProtocol({ ... }).');
+      for (const name of functionNames)
+        if (name in protocol && typeof protocol[name] !== 'function') fail(name + ' must be a function.');
+      for (const name of Object.keys(protocol))
+        if (/^on[A-Z]/.test(name) && !functionNames.includes(name))
+          fail(name + ' is not a handler. The handlers are onStart, onMessage, onTimer and onRequest.');
+      const name = String(protocol.name ?? 'protocol').slice(0, limits.nameLength);
+      return stringify({ name, hasInvariants: Object.keys(protocol.invariants ?? {}).length > 0 });
+    },
+    handle(input, timeMs, start) {
+      if (start) {
+        ({ durable: saved, seed, recordsLines } = start);
+        node = createNode(start.id, start.peers);
+      }
+      nowMs = timeMs;
+      actions = [];
+      if (callHandler(input) instanceof Promise) fail('A handler cannot be async. Use node.setTimer to wait.');
+      const durable = stringify(node.durable);
+      const result = '{"actions":[' + actions + '],"durable":' + stringify(durable === saved ? null : durable) + '}';
+      saved = durable;
+      actions = null;
+      return result;
+    },
+    display: () => inspect(protocol.display?.(node) ?? {}),
+    inspect(name) {
+      const json = inspect(node[name]);
+      return json.length > limits.durableLength ? '"(too large to display)"' : json;
+    },
+    checkInvariants: (nodes) =>
+      stringify(Object.keys(protocol.invariants).find((name) => protocol.invariants[name](nodes) === false) ?? null),
+  };
+
+  const defineProtocol = (definition) => definition;
+  const useSetTimer = () => fail('Use node.setTimer(name, delayMs) and onTimer instead of JavaScript timers.');
+  Math.random = nextFraction;
+  Object.assign(globalThis, {
+    defineProtocol,
+    exports: exported,
+    require: (name) => (name === 'quorate' ? { defineProtocol } : fail("A protocol can import only 'quorate'.")),
+    console: { log, info: log, warn: log, error: log, debug: log },
+    Date: Object.assign(function () { fail('Use node.now() instead of Date.'); }, { now }),
+    setTimeout: useSetTimer,
+    setInterval: useSetTimer,
+  });
+
+  return (json) => {
+    const [name, first, second, third] = parse(json);
+    return commands[name](first, second, third);
+  };
+})()`;

@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import { hostilePrograms } from '../../../testing/hostile-programs.js';
+import { loadEngine } from '../../../testing/programs.js';
+import { compileProgram, ProgramError, Sandbox } from '../index.js';
+
+const options = { id: 'n1', peers: ['n2', 'n3'], durable: null, seed: 1, recordsLines: true };
+const tick = { kind: 'timer', name: 'tick' } as const;
+
+async function load(source: string): Promise<Sandbox> {
+  return new Sandbox(await (await loadEngine()).instantiate(), compileProgram(source));
+}
+
+const define = (fields: string) => `export default defineProtocol({ ${fields} });`;
+
+async function getError(source: string): Promise<ProgramError> {
+  try {
+    (await load(source)).start(options, 0);
+  } catch (error) {
+    if (error instanceof ProgramError) return error;
+    throw error;
+  }
+  throw new Error('the program did not fail');
+}
+
+describe('a sandbox', () => {
+  it('copies a message when it is sent, and records the source line', async () => {
+    const sandbox = await load(
+      define(`onStart(node) {
+        const message: { type: string } = { type: 'A' };
+        node.broadcast(message);
+        message.type = 'B';
+      }`),
+    );
+    expect(sandbox.start(options, 0).actions).toEqual(
+      options.peers.map((to) => ({ kind: 'send', to, message: { type: 'A' }, line: 3 })),
+    );
+  });
+
+  it('keeps only durable state across a restart', async () => {
+    const sandbox = await load(`let count = 0; const bytes = new Uint8Array(1e6);
+      ${define(`durable: () => ({ count: 0 }), volatile: () => ({ count: 0 }), onTimer(node) {
+        Math.count = (Math.count ?? 0) + 1;
+        node.log(++node.durable.count, ++node.volatile.count, ++count, Math.count, ++bytes[999999]);
+      }`)}`);
+    sandbox.start(options, 0);
+    const { durable } = sandbox.handle(tick, 1);
+    expect(sandbox.start({ ...options, durable }, 2).durable).toBeNull();
+    expect(sandbox.handle(tick, 3).actions).toMatchObject([{ text: '2 1 1 1 1' }]);
+  });
+
+  it('derives time and randomness from its inputs', async () => {
+    const source = define('onStart(node) { node.log(Date.now(), Math.random(), node.random(1, 1e6)); }');
+    const [a, b] = [await load(source), await load(source)];
+    expect(a.start(options, 7)).toEqual(b.start(options, 7));
+    expect(a.usage).toEqual(b.usage);
+    expect(a.start({ ...options, seed: 2 }, 7)).not.toEqual(b.start(options, 7));
+  });
+
+  it('restarts after the engine has trapped', async () => {
+    const sandbox = await load(
+      define("onStart(node) { node.log('up'); }, onTimer() { [].indexOf.call({ length: 2 ** 52 }, 1); }"),
+    );
+    const started = sandbox.start(options, 0);
+    expect(() => sandbox.handle(tick, 1)).toThrow(ProgramError);
+    expect(sandbox.start(options, 0)).toEqual(started);
+  });
+
+  it('displays sets and maps in volatile state', async () => {
+    const sandbox = await load(
+      define("volatile: () => ({ votes: new Set(['n1']), next: new Map([['n2', 1]]) })"),
+    );
+    sandbox.start(options, 0);
+    expect(sandbox.inspect().volatile).toEqual({ votes: ['n1'], next: { n2: 1 } });
+  });
+
+  it.each([
+    ['onStart() {\n\n let 1; }', /Unexpected token/, 3],
+    ['onStart(node) {\n node.volatile.votes.push(1); }', /TypeError.*push/, 2],
+    ["onStart(node) {\n node.send('n9', { type: 'A' }); }", /id of a node/, 2],
+    ['onStart() {\n setTimeout(() => {}); }', /node.setTimer/, 2],
+    ['durable: () => ({ seen: new Set() })', /A Set cannot/, null],
+    ['durable: () => ({ promised: -Infinity })', /cannot store -Infinity/, null],
+    ['volatile: () => { role: 1 }', /must return an object/, null],
+    ['async onStart() {}', /cannot be async/, null],
+    ['onMesage() {}', /not a handler/, null],
+  ])('explains the mistake in %j', async (fields, message, line) => {
+    expect(await getError(define(fields))).toMatchObject({ message: expect.stringMatching(message), line });
+  });
+
+  it.each(Object.entries(hostilePrograms))('stops the hostile program %s', async (_, { source, error }) => {
+    const { kind, message } = await getError(source);
+    expect(`${kind}: ${message}`).toMatch(error);
+  });
+});

@@ -1,0 +1,218 @@
+import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
+import * as v from 'valibot';
+import type { Display } from '../api.js';
+import {
+  type HandlerResult,
+  isShallow,
+  type NodeAction,
+  type NodeInput,
+  type NodeState,
+  nodeActionSchema,
+  ProgramError,
+  type ProgramErrorKind,
+  programLimits,
+} from '../step.js';
+import { type EngineInstance, saveInstance } from './engine.js';
+import { guestSource, programFileName } from './guest.js';
+
+/** The fuel for one call, which lasts a few tenths of a second. A typical handler uses a few thousand units. */
+const fuelPerCall = 40_000_000;
+const maxStackBytes = 96 * 1024;
+
+export type StartOptions = {
+  readonly id: string;
+  readonly peers: readonly string[];
+  /** The last saved `HandlerResult.durable`, or null at the first start. */
+  readonly durable: string | null;
+  /** A 32-bit seed for `node.random`. */
+  readonly seed: number;
+  /** Whether to record each action's source line, which is slow. */
+  readonly recordsLines: boolean;
+};
+
+const descriptionSchema = v.object({
+  name: v.pipe(v.string(), v.maxLength(programLimits.nameLength)),
+  hasInvariants: v.boolean(),
+});
+const durableSchema = v.pipe(
+  v.string(),
+  v.maxLength(
+    programLimits.durableLength,
+    `node.durable may hold at most ${programLimits.durableLength} characters of JSON.`,
+  ),
+  v.check(
+    (json) => json.startsWith('{') && isShallow(JSON.parse(json)),
+    `node.durable must be an object with at most ${programLimits.valueDepth} levels.`,
+  ),
+);
+const resultSchema = v.object({
+  actions: v.pipe(v.array(nodeActionSchema), v.maxLength(programLimits.actionsPerHandler)),
+  durable: v.nullable(durableSchema),
+});
+const displaySchema = v.fallback(
+  v.object({
+    role: v.fallback(v.optional(v.pipe(v.string(), v.maxLength(programLimits.nameLength))), undefined),
+    epoch: v.fallback(v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))), undefined),
+  }),
+  {},
+);
+const stateSchema = v.fallback(
+  v.custom<unknown>((state) => isShallow(state)),
+  '(too deep to display)',
+);
+const thrownSchema = v.object({ name: v.string(), message: v.string(), stack: v.optional(v.string(), '') });
+
+/**
+ * Runs an untrusted program as one node. Only JSON text enters and leaves it, and the program has no host
+ * functions to call. Every method is synchronous and deterministic, and uses bounded time and memory.
+ *
+ * Methods throw a `ProgramError` if the program fails. The node has then crashed, and only `start` may follow.
+ */
+export class Sandbox {
+  /** The protocol's name, and whether it defines invariants of its own. */
+  readonly description: v.InferOutput<typeof descriptionSchema>;
+  /** The fuel used and the characters of JSON returned so far. Callers use them to limit a series of calls. */
+  readonly usage = { fuel: 0, characters: 0 };
+  readonly #instance: EngineInstance;
+  readonly #dispatch: QuickJSHandle;
+  readonly #reset: () => void;
+  readonly #timers = new Set<string>();
+  #nodes: readonly string[] = [];
+
+  /** Takes ownership of an instance, and evaluates a script from `compileProgram` in it. */
+  constructor(instance: EngineInstance, script: string) {
+    const { context, fuel } = instance;
+    this.#instance = instance;
+    context.runtime.setMaxStackSize(maxStackBytes);
+    // An interrupt reports the line of an endless loop, so it gets its chance before the fuel runs out.
+    context.runtime.setInterruptHandler(() => fuel.value < fuelPerCall / 2);
+    const evaluate = (code: string, file: string) =>
+      this.#meter(() => this.#unwrap(context.evalCode(code, file, { type: 'global', strict: true })));
+    this.#dispatch = evaluate(guestSource, 'quorate');
+    evaluate(script, programFileName);
+    this.description = this.#call(descriptionSchema, 'describe');
+    this.#reset = saveInstance(instance);
+  }
+
+  /** Starts a new incarnation and calls `onStart`. Nothing remains of the last one, not even global variables. */
+  start(options: StartOptions, nowMs: number): HandlerResult {
+    this.#reset();
+    this.#timers.clear();
+    this.#nodes = [options.id, ...options.peers];
+    return this.#callHandler({ kind: 'start' }, nowMs, options);
+  }
+
+  /** Calls the handler for a message, timer or request. */
+  handle(input: Exclude<NodeInput, { kind: 'start' }>, nowMs: number): HandlerResult {
+    if (input.kind === 'timer') this.#timers.delete(input.name);
+    return this.#callHandler(input, nowMs, null);
+  }
+
+  display(): Display {
+    return this.#call(displaySchema, 'display');
+  }
+
+  inspect(): NodeState {
+    return {
+      durable: this.#call(stateSchema, 'inspect', 'durable'),
+      volatile: this.#call(stateSchema, 'inspect', 'volatile'),
+      display: this.display(),
+    };
+  }
+
+  /**
+   * Returns the name of one of the program's own invariants that these states violate, or null. It resets the
+   * sandbox, so use one that is not running a node.
+   */
+  findViolatedInvariant(nodes: readonly (NodeState & { readonly id: string })[]): string | null {
+    this.#reset();
+    return (
+      this.#call(v.nullable(v.string()), 'checkInvariants', nodes)?.slice(0, programLimits.logLength) ?? null
+    );
+  }
+
+  #callHandler(input: NodeInput, nowMs: number, start: StartOptions | null): HandlerResult {
+    const result = this.#call(resultSchema, 'handle', input, nowMs, start);
+    for (const action of result.actions) this.#checkAction(action);
+    return result;
+  }
+
+  #checkAction(action: NodeAction): void {
+    if (action.kind === 'send' && !this.#nodes.includes(action.to))
+      throw new ProgramError('exception', `There is no node ${action.to}.`, action.line);
+    if (action.kind === 'clearTimer') this.#timers.delete(action.name);
+    if (action.kind === 'setTimer' && this.#timers.add(action.name).size > programLimits.pendingTimers)
+      throw new ProgramError(
+        'limit',
+        `At most ${programLimits.pendingTimers} timers may be pending.`,
+        action.line,
+      );
+  }
+
+  #call<Result>(schema: v.GenericSchema<unknown, Result>, ...command: unknown[]): Result {
+    const { context } = this.#instance;
+    const input = JSON.stringify(command);
+    return this.#meter(() => {
+      const returned = context
+        .newString(input)
+        .consume((argument) => context.callFunction(this.#dispatch, context.undefined, argument));
+      const json = this.#unwrap(returned).consume((handle) => context.getString(handle));
+      this.usage.characters += json.length;
+      if (json.length > programLimits.resultLength)
+        throw new ProgramError(
+          'limit',
+          `A handler may produce at most ${programLimits.resultLength} characters of JSON.`,
+        );
+      const parsed = v.safeParse(schema, JSON.parse(json), { abortEarly: true });
+      if (!parsed.success) throw new ProgramError('limit', parsed.issues[0].message);
+      return parsed.output;
+    });
+  }
+
+  /** Runs code that enters the engine, with fresh fuel, and turns any trap into a `ProgramError`. */
+  #meter<Result>(enter: () => Result): Result {
+    const { fuel } = this.#instance;
+    fuel.value = fuelPerCall;
+    try {
+      return enter();
+    } catch (error) {
+      if (error instanceof ProgramError) throw error;
+      if (fuel.value < 0) throw new ProgramError('time', 'InternalError: interrupted');
+      // The host's stack can overflow before QuickJS's does. Browsers word this error differently.
+      if (/call stack|recursion/.test(String(error)))
+        throw new ProgramError('recursion', 'InternalError: stack overflow');
+      throw new ProgramError('exception', String(error));
+    } finally {
+      this.usage.fuel += fuelPerCall - fuel.value;
+    }
+  }
+
+  #unwrap(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
+    if (result.error === undefined) return result.value;
+    throw toProgramError(this.#instance.context.dump(result.error));
+  }
+}
+
+const engineErrors = new Map<string, ProgramErrorKind>([
+  ['interrupted', 'time'],
+  ['out of memory', 'memory'],
+  ['string too long', 'memory'],
+  ['stack overflow', 'recursion'],
+]);
+
+function toProgramError(thrown: unknown): ProgramError {
+  // QuickJS throws null if it cannot allocate the error, and returns no text if it cannot format it.
+  if (thrown === null || thrown === '') return new ProgramError('memory', 'InternalError: out of memory');
+  const error = v.safeParse(thrownSchema, thrown);
+  if (!error.success) {
+    const text = typeof thrown === 'object' ? JSON.stringify(thrown) : String(thrown);
+    return new ProgramError(text.endsWith('out of memory') ? 'memory' : 'exception', text);
+  }
+  const { name, message, stack } = error.output;
+  const line = Number(new RegExp(`${programFileName}:(\\d{1,6})`).exec(stack)?.[1]);
+  return new ProgramError(
+    engineErrors.get(message) ?? 'exception',
+    `${name}: ${message}`,
+    line > 0 ? line : null,
+  );
+}
