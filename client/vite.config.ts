@@ -21,7 +21,7 @@ const gzip: Plugin = {
   writeBundle: ({ dir = 'dist' }) => {
     for (const name of readdirSync(dir, { recursive: true, encoding: 'utf8' })) {
       const file = path.join(dir, name);
-      if (/\.(?:js|css|html)$/.test(name))
+      if (/\.(?:js|css|html|wasm)$/.test(name))
         writeFileSync(`${file}.gz`, gzipSync(readFileSync(file), { level: 9 }));
     }
   },
@@ -75,17 +75,30 @@ function nodeWorkerPlugin(): Plugin {
   };
 }
 
+/**
+ * Removes QuickJS's own, unused reference to its WebAssembly file, which `browser/sandbox-engine.ts` loads. The
+ * offline file would otherwise contain several copies.
+ */
+const singleWasmCopy: Plugin = {
+  name: 'single-wasm-copy',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /emscripten-module\.browser\.mjs$/ },
+    handler: (code) => ({ code: code.replaceAll('import.meta.url', 'location.href'), map: null }),
+  },
+};
+
 export default defineConfig({
   // Relative URLs let a copy of the client work in any directory of any web server.
   base: './',
-  plugins: [gzip, fontLicenses, nodeWorkerPlugin()],
+  plugins: [gzip, fontLicenses, nodeWorkerPlugin(), singleWasmCopy],
   resolve: {
     conditions,
     alias: { 'readable-stream': peerParts, buffer: peerParts, 'safe-buffer': peerParts, debug: noDebug },
   },
   define: { global: 'globalThis' },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [singleWasmCopy] },
   build: {
     target: ['chrome110', 'firefox115', 'safari16'],
     outDir: 'dist',

@@ -24,8 +24,8 @@ const securityHeaders = {
   'Content-Security-Policy': [
     "default-src 'self'",
     // `blob:` lets a page start its worker from memory while the server is down. The hash allows the inline
-    // script in client/index.html.
-    "script-src 'self' blob: 'sha256-j96WIUHI6fGaP+NuB8v9dxvQv7pdVQ75eji4/e1k3IE='",
+    // script in client/index.html. The sandbox for users' protocols needs WebAssembly.
+    "script-src 'self' blob: 'wasm-unsafe-eval' 'sha256-j96WIUHI6fGaP+NuB8v9dxvQv7pdVQ75eji4/e1k3IE='",
     "worker-src 'self' blob:",
     "connect-src 'self'",
     "img-src 'self' data: blob:",

@@ -58,6 +58,17 @@ it.each(['bytes=2-1', 'bytes=-0', 'bytes=99-', 'bytes=0-1,1-0'])(
   },
 );
 
+it('serves WebAssembly compressed, and lets pages compile it', async () => {
+  const { url, write } = await serve();
+  write('assets/engine.wasm.gz', gzipSync('module'));
+  const response = await fetch(`${url}/assets/engine.wasm`);
+  expect([response.headers.get('content-type'), await response.text()]).toEqual([
+    'application/wasm',
+    'module',
+  ]);
+  expect(response.headers.get('content-security-policy')).toContain("'wasm-unsafe-eval'");
+});
+
 it('serves the current files after they are deleted, replaced or added at run time', async () => {
   const { url, fileOf, write } = await serve();
   fs.rmSync(fileOf('assets'), { recursive: true });

@@ -9,6 +9,7 @@ const precompressedTypes = new Map([
   ['.html', 'text/html;charset=utf-8'],
   ['.js', 'text/javascript'],
   ['.css', 'text/css'],
+  ['.wasm', 'application/wasm'],
 ]);
 
 /** Matches an Accept-Encoding header that lists gzip without `q=0`. */

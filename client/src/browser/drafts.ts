@@ -1,0 +1,58 @@
+import * as v from 'valibot';
+
+/** Only pages have this API, and this folder is compiled with a worker's types. */
+declare const localStorage: {
+  getItem(key: string): string | null;
+  setItem(key: string, value: string): void;
+};
+
+const draftSchema = v.object({
+  assignment: v.string(),
+  starter: v.string(),
+  source: v.string(),
+  /** The result of `compileProgram`, or null if the source has an error or has not been compiled yet. */
+  script: v.nullable(v.string()),
+});
+const storedDraftSchema = v.pipe(v.string(), v.parseJson(), draftSchema);
+
+/** The user's code for one starter of an assignment. All tabs of a browser share it. */
+export type Draft = Readonly<v.InferOutput<typeof draftSchema>>;
+
+const keyPrefix = 'quorate.draft.';
+
+/** Returns all drafts, sorted by the IDs of their assignment and starter. */
+export function listDrafts(): Draft[] {
+  const keys = tryStorage(() => Object.keys(localStorage)) ?? [];
+  return keys
+    .filter((key) => key.startsWith(keyPrefix))
+    .sort()
+    .flatMap((key) => readKey(key) ?? []);
+}
+
+export function readDraft(assignment: string, starter: string): Draft | null {
+  return readKey(`${keyPrefix}${assignment}/${starter}`);
+}
+
+/** Stores a draft. Returns false if storage is blocked or full, which the caller must report. */
+export function writeDraft(draft: Draft): boolean {
+  const key = `${keyPrefix}${draft.assignment}/${draft.starter}`;
+  return tryStorage(() => localStorage.setItem(key, JSON.stringify(draft))) !== null;
+}
+
+function readKey(key: string): Draft | null {
+  const draft = v.safeParse(
+    storedDraftSchema,
+    tryStorage(() => localStorage.getItem(key)),
+  );
+  return draft.success ? draft.output : null;
+}
+
+/** Returns null if the browser refuses the access. */
+function tryStorage<Result>(access: () => Result): Result | null {
+  try {
+    return access();
+  } catch (error) {
+    if (error instanceof DOMException) return null;
+    throw error;
+  }
+}
