@@ -1,10 +1,14 @@
+import { createElectionAssignment } from './election/assignment.js';
 import type { Assignment } from './harness/assignment.js';
 import { type AssignmentLanguage, assignmentsText } from './languages.js';
 import { createPingAssignment } from './ping/assignment.js';
+import { createRaftAssignment } from './raft/assignment.js';
 
 /** Returns the built-in assignments, in course order. */
 export function listAssignments(language: AssignmentLanguage): readonly Assignment[] {
-  return [createPingAssignment].map((create) => create(assignmentsText[language]));
+  return [createPingAssignment, createElectionAssignment, createRaftAssignment].map((create) =>
+    create(assignmentsText[language]),
+  );
 }
 
 export function findAssignment(id: string, language: AssignmentLanguage): Assignment | null {

@@ -89,7 +89,7 @@ export class TestCluster<F extends Formats = Formats> {
   readonly usage = { actions: 0, fuel: 0, characters: 0 };
   private readonly scheduler = new Scheduler();
   private readonly byId = new Map<string, TestNode>();
-  private readonly rules = new Map<string, NodeRules<StepOf<F>> | undefined>();
+  private readonly rules = new Map<string, NodeRules<StepOf<F>>[]>();
   private readonly listeners: ((step: StepOf<F>) => void)[] = [];
   private heldTimers: readonly string[] = [];
   private requestCount = 0;
@@ -108,7 +108,7 @@ export class TestCluster<F extends Formats = Formats> {
       const blank = { isRunning: false, durable: null, state: null, lastStep: null };
       const random = seedRandom(spec.seed, `${spec.test}/${id}`);
       this.byId.set(id, { id, sandbox, random, timers: new Map(), requests: new Map(), ...blank });
-      this.rules.set(id, specification.createRules?.(id, this.nodes));
+      this.rules.set(id, specification.createRules ? [specification.createRules(id, this.nodes)] : []);
     }
   }
 
@@ -175,6 +175,11 @@ export class TestCluster<F extends Formats = Formats> {
       for (const name of [...timers.keys()])
         if (!names.includes(name) && (timers.get(name)?.dueMs ?? Infinity) < this.nowMs)
           this.fireTimer(id, name);
+  }
+
+  /** Checks a node's steps against further rules in this run. */
+  addRules(id: string, rules: NodeRules<StepOf<F>>): void {
+    this.rules.get(id)?.push(rules);
   }
 
   /** Calls a listener after each step, once the step's messages have been sent. */
@@ -262,7 +267,7 @@ export class TestCluster<F extends Formats = Formats> {
     this.checkUsage(node.id);
     this.check(checkFormats(specification.formats, step, text));
     const validated = step as Step as StepOf<F>;
-    this.check(this.rules.get(node.id)?.afterStep(validated));
+    for (const rules of this.rules.get(node.id) ?? []) this.check(rules.afterStep(validated));
     this.check(this.checker.afterStep(validated));
     for (const action of validated.actions) this.perform(node, action);
     for (const listener of this.listeners) listener(validated);

@@ -1,0 +1,124 @@
+import type { Tagged } from '../../sdk/index.js';
+import type { NodeRules, Step, Violation } from '../harness/types.js';
+import type { election } from './text.js';
+
+export type ElectionText = typeof election;
+
+/** The fields that matter to an election, in the messages of this assignment and of Raft. */
+type TermMessage = Tagged & {
+  readonly term: number;
+  readonly voteGranted?: boolean;
+  readonly success?: boolean;
+};
+export type ElectionStep = Step<TermMessage, Tagged, Tagged & { readonly term: number }>;
+
+type Finding = Pick<Violation, 'title' | 'explanation'>;
+
+export function isFromLeader({ type }: Tagged): boolean {
+  return type === 'Heartbeat' || type === 'AppendEntries';
+}
+
+export function getMajority(nodes: readonly string[]): number {
+  return Math.floor(nodes.length / 2) + 1;
+}
+
+/** Checks that a node votes once per term, never returns to an earlier term, and leads only with a majority. */
+export class ElectionRules implements NodeRules<ElectionStep> {
+  private incarnation = 0;
+  /** The highest term that the node has sent, or has received from a leader. */
+  private highest = { term: 0, incarnation: 0 };
+  private vote = { term: -1, candidate: '', incarnation: 0 };
+  private candidacy = { term: -1, voters: new Set<string>(), hasDuplicate: false };
+  private announcedTerm = -1;
+  /** The node may have collected votes up to this term before its first step was observed. */
+  private lastUnobservedTerm = Infinity;
+
+  constructor(
+    private readonly nodes: readonly string[],
+    private readonly text: ElectionText,
+  ) {}
+
+  afterStep(step: ElectionStep): Violation | null {
+    const { node, input, actions } = step;
+    if (input.kind === 'start') {
+      this.incarnation += 1;
+      this.lastUnobservedTerm = -1;
+    }
+    if (input.kind === 'message') this.receive(input.from, input.message);
+    for (const action of actions)
+      if (action.kind === 'output' && action.output.type === 'leader')
+        this.announcedTerm = action.output.term;
+    for (const action of actions) {
+      let finding: Finding | null = null;
+      if (action.kind === 'send') finding = this.checkSend(step, action.to, action.message);
+      if (action.kind === 'output' && action.output.type === 'leader')
+        finding = this.checkLeadership(step, action.output.term);
+      if (finding !== null) return { ...finding, nodes: [node], line: action.line };
+    }
+    return null;
+  }
+
+  private receive(from: string, message: TermMessage): void {
+    // A higher term in a RequestVote does not count, because a node that has a leader may ignore it (§6).
+    if (isFromLeader(message)) this.observeTerm(message.term);
+    if (message.type !== 'RequestVoteReply' || !message.voteGranted || message.term !== this.candidacy.term)
+      return;
+    this.candidacy.hasDuplicate ||= this.candidacy.voters.has(from);
+    this.candidacy.voters.add(from);
+  }
+
+  private observeTerm(term: number): void {
+    if (term >= this.highest.term) this.highest = { term, incarnation: this.incarnation };
+  }
+
+  private checkSend(step: ElectionStep, to: string, message: TermMessage): Finding | null {
+    const { node, input } = step;
+    const { type, term } = message;
+    const { highest, text } = this;
+    // A refusal promises nothing, so it is harmless in any term.
+    if (
+      type === 'RequestVoteReply' ? !message.voteGranted : type === 'AppendEntriesReply' && !message.success
+    )
+      return null;
+    if (term < highest.term)
+      return highest.incarnation < this.incarnation
+        ? text.forgottenTerm(node, highest.term, term)
+        : text.staleTerm(node, highest.term, term, type);
+    this.observeTerm(term);
+    this.lastUnobservedTerm = Math.min(this.lastUnobservedTerm, term);
+    if (isFromLeader(message)) return this.checkLeadership(step, term);
+    if (type === 'RequestVote') {
+      if (term !== this.candidacy.term)
+        this.candidacy = { term, voters: new Set([node]), hasDuplicate: false };
+      return this.checkVote(node, node, term);
+    }
+    if (type !== 'RequestVoteReply') return null;
+    if (input.kind === 'message' && input.from === to && input.message.term !== term)
+      return text.staleVote(node, to, input.message.term, term);
+    return this.checkVote(node, to, term);
+  }
+
+  private checkVote(node: string, candidate: string, term: number): Finding | null {
+    const { vote, incarnation } = this;
+    this.vote = { term, candidate, incarnation };
+    if (vote.term !== term || vote.candidate === candidate) return null;
+    return this.text.doubleVote(node, vote.candidate, candidate, term, vote.incarnation < incarnation);
+  }
+
+  private checkLeadership({ node, input }: ElectionStep, term: number): Finding | null {
+    const { candidacy, text } = this;
+    if (term <= this.lastUnobservedTerm || this.nodes.length === 1) return null;
+    const votes = candidacy.term === term ? candidacy.voters.size : 0;
+    const needed = getMajority(this.nodes);
+    if (votes >= needed) return this.announcedTerm === term ? null : text.missingOutput(node, term);
+    return text.noMajority(node, term, votes, needed, text.noMajorityCauses[this.findMiscount(input, term)]);
+  }
+
+  private findMiscount(input: ElectionStep['input'], term: number): keyof ElectionText['noMajorityCauses'] {
+    if (input.kind !== 'message' || input.message.type !== 'RequestVoteReply')
+      return this.announcedTerm === term ? 'tooFew' : 'notLeader';
+    if (!input.message.voteGranted) return 'refusal';
+    if (input.message.term !== term) return 'otherTerm';
+    return this.candidacy.hasDuplicate ? 'duplicate' : 'tooFew';
+  }
+}

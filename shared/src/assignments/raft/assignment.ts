@@ -1,0 +1,88 @@
+import { ElectionRules } from '../election/rules.js';
+import { runTwoCandidates, scheduleElections } from '../election/schedules.js';
+import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
+import { faultStages, runWithFaults } from '../harness/faults.js';
+import type { AssignmentsText } from '../languages.js';
+import { RaftChecker } from './checker.js';
+import { RaftDriver } from './driver.js';
+import { formats } from './formats.js';
+import {
+  runFigure8,
+  runLaggingCandidate,
+  runPartialAppend,
+  runStaleAppend,
+  runStaleLeader,
+} from './schedules.js';
+
+type Test = AssignmentTest<typeof formats>;
+
+const faultPhaseMs = 2_000;
+
+export function createRaftAssignment(text: AssignmentsText): Assignment {
+  const { title, summary, statement, hints, starters } = text.raft;
+  const missingFunctions = ['grantVote', 'appendEntries', 'advanceCommitIndex'] as const;
+  return defineAssignment({
+    id: 'raft',
+    title,
+    summary,
+    statement,
+    hints,
+    formats,
+    starters: [
+      ...missingFunctions.map((id) => ({ id, title: starters[id], file: 'raft.ts', missingFunction: id })),
+      { id: 'raft', title: starters.raft, file: 'starters/raft.js' },
+    ],
+    sampleRequests: [
+      { type: 'put', key: 'lunch', value: 'pizza' },
+      { type: 'get', key: 'lunch' },
+    ],
+    createChecker: (nodes) => new RaftChecker(nodes, text),
+    createRules: (_node, nodes) => new ElectionRules(nodes, text.election),
+    tests: createTests(text),
+  });
+}
+
+function createTests(text: AssignmentsText): Test[] {
+  const titles = {
+    ...text.harness.stages,
+    ...text.raft.tests,
+    'two-candidates': text.election.twoCandidates,
+  };
+  const define = (
+    id: keyof typeof titles,
+    runs: number,
+    nodeCounts: Test['nodeCounts'],
+    schedule: (driver: RaftDriver) => void,
+  ): Test => ({
+    id,
+    title: titles[id],
+    runs,
+    nodeCounts,
+    run(cluster) {
+      const driver = new RaftDriver(cluster, text);
+      schedule(driver);
+      // Scripted nodes do not answer, so the others could not make progress.
+      if (cluster.scripted.size === 0) driver.expectRecovery();
+    },
+  });
+  return [
+    define('no-faults', 4, [3, 5], (driver) => {
+      driver.scheduleRequests(8, 800);
+      runWithFaults(driver.cluster, [], 800);
+      driver.expectStableLeader();
+    }),
+    define('two-candidates', 2, [3], ({ cluster }) => runTwoCandidates(cluster)),
+    define('lagging-candidate', 2, [3], runLaggingCandidate),
+    define('stale-append', 2, [3], runStaleAppend),
+    define('stale-leader', 2, [3], runStaleLeader),
+    define('partial-append', 1, [5], runPartialAppend),
+    define('figure-8', 2, [5], runFigure8),
+    ...faultStages.slice(1).map(({ id, faults }) =>
+      define(id, 36, [3, 4, 5], (driver) => {
+        driver.scheduleRequests(14, faultPhaseMs);
+        scheduleElections(driver.cluster, faultPhaseMs);
+        runWithFaults(driver.cluster, faults, faultPhaseMs);
+      }),
+    ),
+  ];
+}

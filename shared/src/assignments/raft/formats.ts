@@ -1,0 +1,37 @@
+import * as v from 'valibot';
+import { defineFormat, type MessageOf, naturalNumber, type StepOf } from '../harness/formats.js';
+
+const [term, index] = [naturalNumber, naturalNumber];
+const put = defineFormat('put', { key: v.string(), value: v.union([v.string(), v.number()]) });
+const get = defineFormat('get', { key: v.string() });
+const id = v.string();
+const command = v.nullable(
+  v.pipe(
+    v.variant('type', [v.object({ ...put.entries, id }), v.object({ ...get.entries, id })]),
+    v.title('Request'),
+  ),
+);
+
+export const formats = {
+  messages: [
+    defineFormat('RequestVote', { term, lastLogIndex: index, lastLogTerm: term }),
+    defineFormat('RequestVoteReply', { term, voteGranted: v.boolean() }),
+    defineFormat('AppendEntries', {
+      term,
+      prevLogIndex: index,
+      prevLogTerm: term,
+      entries: v.array(v.object({ term, command })),
+      leaderCommit: index,
+    }),
+    defineFormat('AppendEntriesReply', { term, success: v.boolean(), matchIndex: index }),
+  ],
+  requests: [put, get],
+  outputs: [defineFormat('leader', { term }), defineFormat('committed', { index, term, command })],
+  timers: ['election', 'heartbeat'],
+};
+
+export const replySchema = v.object({ ok: v.boolean(), value: v.nullish(put.entries.value) });
+
+export type RaftStep = StepOf<typeof formats>;
+export type RaftMessage<Type = string> = Extract<MessageOf<typeof formats>, { type: Type }>;
+export type Command = v.InferOutput<typeof command>;

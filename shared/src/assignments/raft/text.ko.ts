@@ -1,0 +1,110 @@
+import type { RaftText } from './text.js';
+
+export const raft: RaftText = {
+  title: 'Raft',
+  summary: 'Raft 논문의 Figure 2를 따라 선형화 가능한(linearizable) 키-값 저장소를 복제합니다.',
+  statement: [
+    '먼저 동작하는 Raft에서 빠진 함수 하나(투표, 로그 추가, 커밋)를 채우고, 그다음 전체를 직접 작성하세요. 테스트는 모두 같습니다.',
+    '선거는 리더 선출 과제와 같고, 타이머와 `leader` 출력도 같습니다. 다만 `AppendEntries`가 하트비트를 겸하고, 로그가 자신보다 뒤처지지 않은 후보에게만 투표합니다. 로그 인덱스는 1부터 시작하며 인덱스 0의 임기는 0입니다.',
+    '`AppendEntries`에는 그것을 받은 핸들러 안에서 바로 답하세요. `matchIndex`는 성공하면 `prevLogIndex + entries.length`, 실패하면 0입니다. 엔트리는 리더의 것과 충돌할 때만 지웁니다.',
+    '리더는 클라이언트의 요청을 `id`까지 통째로 엔트리의 `command`에 넣습니다. `command`가 `null`인 no-op을 추가해도 됩니다. 모든 노드는 엔트리를 적용할 때마다 인덱스 순서대로 `committed`를 출력합니다. 재시작한 뒤에는 인덱스 1부터 다시 출력해도 됩니다.',
+    '`put`은 적용한 뒤에 `{ ok: true }`로, `get`은 `{ ok: true, value }`로 응답하세요. 없는 키의 값은 `null`입니다. 리더가 아닌 노드는 `{ ok: false }`로 응답합니다. 리더가 바뀌면 응답하지 못하는 요청이 있어도 되며, 클라이언트는 같은 요청을 재시도하지 않습니다. 장애가 끝나면 5초 안에 새 요청이 성공하고 모든 노드가 따라잡아야 합니다.',
+  ],
+  hints: [
+    'Figure 2에는 빼도 되는 문장이 없습니다. 테스트가 실패하면 해당 규칙을 찾아 코드와 비교하세요.',
+    '투표: 마지막 엔트리의 임기부터 비교하세요. 로그 길이는 임기가 같을 때만 따집니다.',
+    '로그 추가: 지연된 `AppendEntries`가 더 새로운 것보다 늦게 도착할 수 있습니다. 엔트리를 하나씩 비교해 임기가 다른 곳에서만 로그를 자르세요.',
+    '커밋: 리더 자신도 세어야 합니다. 복제본 수로 커밋할 수 있는 것은 현재 임기의 엔트리뿐입니다(Figure 8).',
+    '파티션으로 고립된 리더는 자신이 교체된 것을 모릅니다. `get`도 `put`처럼 로그를 거치게 하는 것이 가장 간단합니다.',
+  ],
+  starters: {
+    grantVote: '투표 규칙 작성',
+    appendEntries: '로그 추가 규칙 작성',
+    advanceCommitIndex: '커밋 규칙 작성',
+    raft: 'Raft 전체 작성',
+  },
+  tests: {
+    'lagging-candidate': '로그가 뒤처진 후보',
+    'stale-append': '지연된 AppendEntries',
+    'stale-leader': '고립된 리더',
+    'partial-append': '엔트리를 하나씩 보내는 리더',
+    'figure-8': '이전 임기의 엔트리(Figure 8)',
+  },
+  electionRestriction: (node, candidate, own, other) => ({
+    title: '선거 제한(election restriction) 위반',
+    explanation: `로그가 ${own}까지 있어야 할 ${node} 노드가 ${other}까지만 있는 ${candidate}에 투표했습니다. 이러면 커밋된 엔트리가 덮어쓰일 수 있습니다. 마지막 임기를 먼저, 그다음 길이를 비교하세요(§5.4.1).`,
+  }),
+  position: (index, term) => `인덱스 ${index}(임기 ${term})`,
+  staleLeader: (node, leader, requested, term) => ({
+    title: '다른 임기의 AppendEntries 수락',
+    explanation: `임기 ${term}의 ${node} 노드가 ${leader}에서 온 임기 ${requested}의 \`AppendEntries\`를 수락했습니다. 더 낮은 임기는 거절하고, 더 높은 임기는 먼저 받아들이세요.`,
+  }),
+  consistencyCheck: (node, position) => ({
+    title: '로그 일치(Log Matching) 위반',
+    explanation: `${node} 노드의 로그에 ${position} 엔트리가 없는데도 그 뒤에 오는 엔트리를 수락했습니다. \`prevLogIndex\`와 \`prevLogTerm\`을 모두 검사하세요(§5.3).`,
+  }),
+  wrongMatchIndex: (node, sent, expected) => ({
+    title: '잘못된 matchIndex',
+    explanation: `${node} 노드가 보낸 \`matchIndex\`는 ${sent}인데, 이 요청으로 일치가 확인된 것은 인덱스 ${expected}까지입니다. \`prevLogIndex + entries.length\`를 쓰세요.`,
+  }),
+  lostEntry: (node, position, type, cause) => ({
+    title: '로그 엔트리 유실',
+    explanation: `${node} 노드는 ${position} 엔트리를 저장했었지만, \`${type}\` 내용을 보면 지금은 없습니다. ${cause}`,
+  }),
+  lossCauses: {
+    restart: '그사이에 재시작했습니다. 로그를 `node.durable`에 두세요.',
+    staleAppend:
+      '그사이에 더 오래되고 짧은 `AppendEntries`를 받았습니다. 로그는 충돌하는 엔트리에서만 자르세요.',
+    unknown:
+      '인덱스가 1부터 시작하는지, 충돌하는 엔트리를 교체하는지, 같은 엔트리를 두 번 추가하지 않는지 확인하세요.',
+  },
+  rejectedEmptyPrefix: (node) => ({
+    title: '올바른 AppendEntries 거절',
+    explanation: `${node} 노드가 현재 리더의 \`AppendEntries\`를 거절했습니다. \`prevLogIndex\`가 0이면 어떤 로그와도 일치합니다.`,
+  }),
+  inventedEntry: (node, position) => ({
+    title: '잘못된 마지막 로그 엔트리',
+    explanation: `${node} 노드가 로그가 ${position}까지 있다며 표를 요청했지만 그런 엔트리는 없어야 합니다. \`lastLogIndex\`와 \`lastLogTerm\`이 맞는지, 충돌 시 뒤의 엔트리까지 모두 지우는지 확인하세요.`,
+  }),
+  oldTermCommit: (node, term, position) => ({
+    title: '이전 임기의 엔트리 커밋',
+    explanation: `임기 ${term}의 리더 ${node} 노드가 과반수에 저장되었다는 이유로 ${position} 엔트리를 커밋했습니다. 이 엔트리는 아직 다른 리더가 덮어쓸 수 있습니다(Figure 8). 복제본 수는 현재 임기의 엔트리에 대해서만 세세요.`,
+  }),
+  minorityCommit: (node, index, replicas, needed) => ({
+    title: '과반수 없이 커밋',
+    explanation: `${node} 노드가 필요한 복제본 ${needed}개 중 ${replicas}개만 확인하고 인덱스 ${index}의 엔트리를 커밋했습니다. \`matchIndex\`는 응답에 담긴 값을 쓰고, 지난 임기의 응답은 무시하고, 당선될 때마다 초기화하세요.`,
+  }),
+  followerCommit: (node, index, allowed) => ({
+    title: '커밋 전 엔트리 적용',
+    explanation: `${node} 노드가 인덱스 ${index}의 엔트리를 적용했지만 커밋이 확인된 것은 인덱스 ${allowed}까지입니다. 일관성 검사를 통과한 뒤에 \`leaderCommit\`과 \`prevLogIndex + entries.length\` 중 작은 값을 쓰세요.`,
+  }),
+  applyOrder: (node, index, expected) => ({
+    title: '적용 순서 오류',
+    explanation: `${node} 노드가 인덱스 ${expected} 차례에 인덱스 ${index}의 엔트리를 출력했습니다. 읽기와 no-op을 포함해 모든 엔트리를 순서대로 한 번씩 출력하세요.`,
+  }),
+  divergence: (index, first, firstEntry, second, secondEntry) => ({
+    title: '상태 머신 안전성(State Machine Safety) 위반',
+    explanation: `인덱스 ${index}에 커밋한 엔트리가 서로 다릅니다. ${first}: \`${firstEntry}\`, ${second}: \`${secondEntry}\`. 충돌하는 엔트리를 교체하는지, 같은 엔트리를 두 번 추가하지 않는지 확인하세요.`,
+  }),
+  earlyReply: (node, id) => ({
+    title: '커밋 전 쓰기에 성공 응답',
+    explanation: `${node} 노드가 \`committed\`로 출력하지 않은 \`put\`(${id})에 성공했다고 응답했습니다. 그 \`id\`의 엔트리를 적용할 때 응답하세요. 리더가 바뀌면 같은 인덱스에 다른 엔트리가 들어갈 수 있습니다.`,
+  }),
+  wrongReply: (node, result) => ({
+    title: '형식 오류',
+    explanation: `${node}의 응답이 \`${result}\`입니다. \`{ ok: true, value }\` 또는 \`{ ok: false }\`로 응답하세요.`,
+  }),
+  notLinearizable: (node, id, key, value) => ({
+    title: '선형화 가능성(linearizability) 위반',
+    explanation: `${node} 노드가 \`${key}\` 키에 대한 ${id} 요청에 \`${value}\` 값으로 응답했는데, 이 값은 요청이 진행되는 동안 최신 값이었던 적이 없습니다. 노드의 저장소는 뒤처져 있을 수 있으니 읽기도 로그를 거치게 하세요.`,
+  }),
+  noProgress: '요청이 완료되지 않음',
+  notCommitted: (node) =>
+    `장애가 없는데도 리더 ${node} 노드가 새 쓰기를 \`committed\`로 출력하지 않습니다. \`nextIndex\`부터 엔트리를 보내는지, 거절되면 \`nextIndex\`를 줄이는지, 과반수에 자신을 포함하는지 확인하세요.`,
+  notAnswered: (node, type) =>
+    `장애가 없는데도 리더 ${node} 노드가 \`${type}\` 요청에 \`{ ok: true }\`로 응답하지 않습니다. 명령을 적용할 때 그 \`id\`로 \`node.reply\`를 호출하세요.`,
+  behind: (node, applied, committed) => ({
+    title: '따라잡지 못하는 노드',
+    explanation: `장애가 없는데도 ${node} 노드는 커밋된 엔트리 ${committed}개 중 ${applied}개만 적용했습니다. 거절되면 리더가 \`nextIndex\`를 줄이는지, 팔로워가 하트비트의 \`leaderCommit\`도 반영하는지 확인하세요.`,
+  }),
+};
