@@ -55,7 +55,7 @@ test('a node’s inspector submits a command from that node @full', async ({ pag
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Jun’s .* is committed/);
 });
 
-test('a message can be inspected by keyboard and by pointer, and dropped @full', async ({ page }) => {
+test('a message can be inspected by keyboard and by pointer, delayed and dropped @full', async ({ page }) => {
   await open(page, 'slow=20&commands=0');
   await page.evaluate(() => window.quorate.pause());
   const inspector = page.getByRole('complementary');
@@ -72,6 +72,8 @@ test('a message can be inspected by keyboard and by pointer, and dropped @full',
   await expect(inspector).toBeHidden();
   await page.mouse.click(marker.x + marker.width / 2, marker.y + marker.height / 2);
   await expect(inspector.getByRole('status')).toHaveText('Ada → Jun · in flight');
+  await inspector.getByRole('button', { name: /^Delay by/ }).click();
+  await expect(inspector).toContainText(/Arrives in 1[2-4]\d/);
   await inspector.getByRole('button', { name: 'Drop', exact: true }).click();
   await expect(inspector.getByRole('status')).toHaveText('Ada → Jun · dropped');
   await inspector.getByRole('button', { name: 'Duplicate all' }).click();

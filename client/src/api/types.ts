@@ -55,6 +55,7 @@ export type Fault = FaultInput | ByzantineFaultInput;
 /**
  * A request to advance a paused run by one step:
  * - `deliver`, `lose`: deliver or drop one message that is pending at `node`.
+ * - `duplicate`, `delay`: deliver such a message twice, or postpone it by 120 ms of cluster time.
  * - `fire`: fire a timer of a protocol instance (default `server`).
  * - `until`: run until the next event of this kind, such as a commit, and pause. This also works while
  *   running.
@@ -63,6 +64,8 @@ export type Fault = FaultInput | ByzantineFaultInput;
  */
 export type ManualStepRequest =
   | { readonly node: string; readonly deliver: string; readonly kind?: string }
+  | { readonly node: string; readonly duplicate: string; readonly kind?: string }
+  | { readonly node: string; readonly delay: string; readonly kind?: string }
   | { readonly node: string; readonly lose: string; readonly kind?: string }
   | { readonly node: string; readonly fire: string; readonly instance?: string }
   | { readonly until: PauseTrigger };

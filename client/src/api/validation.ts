@@ -20,6 +20,7 @@ import {
   type Breakpoint,
   breakpointSchema,
   type ManualStep,
+  messageStepKinds,
   type PauseTrigger,
   pauseTriggers,
 } from '@quorate/shared/runtime';
@@ -155,17 +156,19 @@ export type ValidatedStepInput =
 export function validateStepInput(given: ManualStepRequest): ValidatedStepInput {
   // Scripts can pass a value of any type.
   const requested: { readonly [key: string]: unknown } = { ...given };
-  const { node, deliver, lose, fire, instance = serverInstanceName, until } = requested;
+  const { node, fire, instance = serverInstanceName, until } = requested;
   const milestone = pauseTriggers.find((each) => each === until);
   if (milestone !== undefined) return { until: milestone };
   if (until === undefined && typeof node === 'string') {
-    if (typeof deliver === 'string') return { node, step: { kind: 'deliver', message: deliver } };
-    if (typeof lose === 'string') return { node, step: { kind: 'lose', message: lose } };
+    for (const kind of messageStepKinds) {
+      const message = requested[kind];
+      if (typeof message === 'string') return { node, step: { kind, message } };
+    }
     if (typeof fire === 'string' && typeof instance === 'string')
       return { node, step: { kind: 'fire', instance, timer: fire } };
   }
   throw new QuorateError(
     'bad-step',
-    `Pass {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${pauseTriggers.join("' | '")}'}.`,
+    `Pass {node, ${messageStepKinds.join(' | ')}: message id}, {node, fire: timer}, or {until: '${pauseTriggers.join("' | '")}'}.`,
   );
 }

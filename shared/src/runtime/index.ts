@@ -15,5 +15,6 @@ export { type CreateRun, createRun, type Run } from './run.js';
 export type { Membership, RunSpec } from './run-spec.js';
 export { Runtime } from './runtime.js';
 export { ClusterClock } from './time/cluster-clock.js';
+export { type MessageStepKind, messageStepDelayMs, messageStepKinds } from './time/message-steps.js';
 export type { ManualStep, ManualStepError } from './time/stepping.js';
 export type { RequestResult } from './user-requests.js';

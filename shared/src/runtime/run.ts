@@ -199,14 +199,15 @@ export class Run {
   }
 
   /**
-   * Delivers or drops one message, or fires one timer, regardless of its due time. Returns null on success.
+   * Handles one waiting message, or fires one timer, regardless of its due time. Returns null on success.
    */
   step(step: ManualStep): ManualStepError | null {
     if (step.kind === 'fire') {
       if (step.instance === serverInstanceName) this.breakpoints.releaseTimer(step.timer);
       return this.instancesByName.get(step.instance)?.fireTimer(step.timer) === true ? null : 'not-pending';
     }
-    return this.inbound.deliverOrDrop(step.message, step.kind === 'lose');
+    if (step.kind === 'delay') return this.inbound.postpone(step.message);
+    return this.inbound.deliverOrDrop(step.message, step.kind);
   }
 
   /** Writes buffered diagnostic data, such as the text of recent commands, to the trace. */

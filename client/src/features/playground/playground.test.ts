@@ -4,7 +4,7 @@ import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/play
 import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';
 import { createStores, type Stores } from '../../stores/index.js';
 import { describeAction, getBranchLabel } from './describe-action.js';
-import { dropOrDeliverMessage } from './past-message.js';
+import { stepViewedMessage } from './past-message.js';
 import { parsePlaygroundHash } from './playground-url.js';
 
 usePlaygroundBrowser();
@@ -142,7 +142,7 @@ test('dropping a message at a past point of the run creates a new branch of the 
   const sent = stores.viewStore.now.value.completed.findLast(({ info }) => info.entries > 0);
   if (sent === undefined) throw new Error('expected a message with an entry');
   stores.timeline.showTime(sent.sentMs + 2);
-  await Promise.all([dropOrDeliverMessage(now().play, sent, 'lose'), pass(1_000)]);
+  await Promise.all([stepViewedMessage(now().play, sent, 'lose'), pass(1_000)]);
   expect(now().stores.commands.actionError.value).toBeNull();
   expect(now().stores.viewStore.now.value.completed).toContainEqual(
     expect.objectContaining({ id: sent.id, end: 'lost' }),

@@ -55,6 +55,9 @@ export const branches: typeof branchesText.value = {
     message: '메시지',
     deliver: (message, from, to) =>
       `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 먼저 전달`,
+    duplicate: (message, from, to) =>
+      `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 중복 전달`,
+    delay: (message, from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 지연`,
     lose: (message, from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 유실`,
     fire: (name) => `${name}의 타이머 먼저 만료`,
     byzantine: '노드 하나에 비잔틴 장애',

@@ -56,6 +56,9 @@ export const branchesText = defineText('branches', {
     restart: (name: string) => `${name} restarts`,
     message: 'a message',
     deliver: (message: string, from: string, to: string) => `${message} from ${from} to ${to} arrives first`,
+    duplicate: (message: string, from: string, to: string) =>
+      `${message} from ${from} to ${to} is duplicated`,
+    delay: (message: string, from: string, to: string) => `${message} from ${from} to ${to} is delayed`,
     lose: (message: string, from: string, to: string) => `${message} from ${from} to ${to} is dropped`,
     fire: (name: string) => `${name}’s timer fires first`,
     byzantine: 'a node becomes Byzantine',

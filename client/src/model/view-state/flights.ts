@@ -129,8 +129,10 @@ export function getInboxMessages(state: ViewState, node: NodeId): readonly Track
  * between two processes are delivered in order.
  */
 export function isNextMessageOnLink(state: ViewState, { id, from, to, instance }: TrackedMessage): boolean {
-  const first = getInboxMessages(state, to).find(
-    (other) => other.from === from && other.instance === instance,
+  // Messages behind a delayed one share its due time, so use the order in which they were reported.
+  const first = [...state.flights.values()].find(
+    (other) =>
+      other.end === 'waiting' && other.to === to && other.from === from && other.instance === instance,
   );
   return first === undefined || first.id === id;
 }

@@ -1,4 +1,5 @@
 import { byzantineSpecSchema } from '@quorate/shared/faults';
+import { messageStepKinds } from '@quorate/shared/runtime';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { DocumentChangeSchema } from '../document/changes.js';
@@ -9,9 +10,9 @@ import { RunIdSchema } from '../document/run-id.js';
 /* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
 
 const StepNameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-/** A single step at a paused node: deliver a message, drop one, or fire a timer. */
+/** A single step at a paused node: handle a waiting message, or fire a timer. */
 const NodeStepSchema = v.variant('kind', [
-  v.object({ kind: v.picklist(['deliver', 'lose']), message: v.pipe(v.string(), v.maxLength(128)) }),
+  v.object({ kind: v.picklist(messageStepKinds), message: v.pipe(v.string(), v.maxLength(128)) }),
   v.object({ kind: v.literal('fire'), instance: StepNameSchema, timer: StepNameSchema }),
 ]);
 

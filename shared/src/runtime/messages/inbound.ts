@@ -3,6 +3,7 @@ import type { Frame } from '../../wire/index.js';
 import { maxInboxBytes, maxInboxMessages, slowMotionTransitMs } from '../limits.js';
 import type { RunServices } from '../run-services.js';
 import type { ArrivedSnapshot } from '../snapshots/snapshot-exchange.js';
+import { type MessageStepKind, messageStepDelayMs } from '../time/message-steps.js';
 import type { ManualStepError } from '../time/stepping.js';
 import type { SenderAuthorisation } from './authorisation.js';
 import { Inbox } from './inbox.js';
@@ -55,9 +56,8 @@ export class InboundPipeline {
    * `parseMessage`.
    */
   receiveMessage(from: NodeId, frame: MessageFrame, bytes: Uint8Array): void {
-    const { runtime, spec, authorisation, links, signing, trace, onFaultHits, lost, transitMs } =
-      this.context;
-    const { self, clock, recorder, tracing } = runtime;
+    const { runtime, spec, authorisation, links, signing, onFaultHits, lost, transitMs } = this.context;
+    const { self, clock, recorder } = runtime;
     const id = formatMessageId(from, frame);
     let message: unknown;
     try {
@@ -72,12 +72,10 @@ export class InboundPipeline {
     const delay = links.delay(from);
     onFaultHits(frame.to, id, delay.hits);
     const afterMs = delay.delayMs + transitMs(slowMotionTransitMs);
-    if (tracing && (afterMs > 0 || clock.paused)) {
-      const info = spec.protocol.describe(message);
-      trace(frame.to, { type: 'arrived', message: id, from, info, dueAtMs: clock.nowMs() + afterMs });
-    }
     const arrived: InboundItem = { message, id, snapshot: null, frame: bytes };
     const inbox = this.inboxes.get(frame.to);
+    if (afterMs > 0 || clock.paused)
+      this.traceArrival(frame.to, from, arrived, inbox?.getDueMs(from, afterMs) ?? clock.nowMs());
     const isTaken = inbox?.add(from, arrived, bytes.length, afterMs, signing.check(message));
     if (isTaken !== true) lost(frame.to, id, from, self, 'overflow');
   }
@@ -102,19 +100,33 @@ export class InboundPipeline {
   }
 
   /** Delivers or drops one message immediately, regardless of its due time. Returns null on success. */
-  deliverOrDrop(message: string, isLost: boolean): ManualStepError | null {
+  deliverOrDrop(message: string, kind: Exclude<MessageStepKind, 'delay'>): ManualStepError | null {
     const { runtime, lost } = this.context;
     let error: ManualStepError = 'not-pending';
     for (const [name, inbox] of this.inboxes) {
       const outcome = inbox.takeNow(
         ({ id }) => id === message,
-        (from, arrived) =>
-          isLost ? lost(name, message, from, runtime.self, 'drop') : this.deliver(name, from, arrived),
+        (from, arrived) => {
+          if (kind === 'lose') return lost(name, message, from, runtime.self, 'drop');
+          this.deliver(name, from, arrived);
+          if (kind === 'duplicate') this.deliver(name, from, arrived);
+        },
       );
       if (outcome === 'taken') return null;
       if (outcome === 'not-first') error = outcome;
     }
     return error;
+  }
+
+  /** Delays one message. Links are ordered, so later messages wait behind it. Returns null on success. */
+  postpone(message: string): ManualStepError | null {
+    for (const [name, inbox] of this.inboxes) {
+      const postponed = inbox.postpone(({ id }) => id === message, messageStepDelayMs);
+      if (postponed === null) continue;
+      for (const item of postponed.items) this.traceArrival(name, postponed.from, item, postponed.dueMs);
+      return null;
+    }
+    return 'not-pending';
   }
 
   /** Drops the waiting messages on links that are now cut, because they count as still in transit. */
@@ -126,6 +138,17 @@ export class InboundPipeline {
         for (const arrived of inbox.drop(peer)) this.dropIfCut(name, peer, arrived);
       }
     }
+  }
+
+  private traceArrival(
+    name: InstanceName,
+    from: NodeId,
+    { id, message }: InboundItem,
+    dueAtMs: number,
+  ): void {
+    const { runtime, spec, trace } = this.context;
+    if (!runtime.tracing || id === null) return;
+    trace(name, { type: 'arrived', message: id, from, info: spec.protocol.describe(message), dueAtMs });
   }
 
   private deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {

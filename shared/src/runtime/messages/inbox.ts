@@ -24,7 +24,7 @@ type Waiting<Item> = {
   readonly item: Item;
   readonly bytes: number;
   state: 'checking' | 'ready' | 'refused';
-  readonly dueMs: number;
+  dueMs: number;
   /** The item's position among the peer's messages. */
   readonly sequence: number;
 };
@@ -74,8 +74,7 @@ export class Inbox<Item> {
     };
     if (lengthOf(queue) + 1 > left.messages || queue.bytes + bytes > left.bytes) return false;
     this.peers.set(from, queue);
-    // Channels are ordered, so a message is never due before an earlier one.
-    queue.dueMs = Math.max(this.clock.nowMs() + delayMs, queue.dueMs);
+    queue.dueMs = this.getDueMs(from, delayMs);
     queue.lastSequence += 1;
     const state = check === undefined ? 'ready' : 'checking';
     const waiting: Waiting<Item> = { item, bytes, state, dueMs: queue.dueMs, sequence: queue.lastSequence };
@@ -109,6 +108,33 @@ export class Inbox<Item> {
       return 'taken';
     }
     return 'not-pending';
+  }
+
+  /** Returns when a new message would be due. Channels are ordered, so that is never before an earlier one. */
+  getDueMs(from: NodeId, delayMs: number): number {
+    return Math.max(this.clock.nowMs() + delayMs, this.peers.get(from)?.dueMs ?? 0);
+  }
+
+  /**
+   * Makes the matching item due `delayMs` later. Returns it with the later items that now have to wait for it,
+   * or null if no item matches.
+   */
+  postpone(
+    matches: (item: Item) => boolean,
+    delayMs: number,
+  ): { readonly from: NodeId; readonly items: readonly Item[]; readonly dueMs: number } | null {
+    for (const [from, queue] of this.peers) {
+      const match = inOrder(queue).find(({ item }) => matches(item));
+      if (match === undefined) continue;
+      const dueMs = Math.max(this.clock.nowMs(), match.dueMs) + delayMs;
+      const postponed = inOrder(queue).filter(
+        (each) => each.sequence >= match.sequence && each.dueMs < dueMs,
+      );
+      for (const each of postponed) each.dueMs = dueMs;
+      queue.dueMs = Math.max(queue.dueMs, dueMs);
+      return { from, items: postponed.map(({ item }) => item), dueMs };
+    }
+    return null;
   }
 
   /** Returns the item that is next in line from each sender. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import type { Observation, ProtocolKind } from '../../core/index.js';
 import type { PauseTrigger } from '../breakpoints/breakpoint.js';
+import { messageStepDelayMs } from './message-steps.js';
 import { PauseTriggerDetector } from './stepping.js';
 
 const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as const;
@@ -39,6 +40,33 @@ describe('stepping a paused cluster', () => {
     harness.run(1_000);
     expect(harness.n2.texts()).toEqual(['b']);
     expect(harness.n2.traced('lost')).toMatchObject([{ message, from: 'n1', reason: 'drop' }]);
+  });
+
+  it('duplicates only the chosen message', () => {
+    const harness = paused();
+    for (const text of ['a', 'b']) harness.n2.injectMessage('n1', { type: 'say', text });
+    const [message = ''] = waiting(harness);
+    expect(harness.n2.runtime.step(harnessRunId, { kind: 'duplicate', message })).toBeNull();
+    harness.n2.runtime.setTimeScale(1, false);
+    harness.run(1_000);
+    expect(harness.n2.texts()).toEqual(['a', 'a', 'b']);
+  });
+
+  it('delays the chosen message without reordering its link, and traces the new due times', () => {
+    const harness = paused();
+    const { n2 } = harness;
+    for (const text of ['a', 'b', 'c']) n2.injectMessage('n1', { type: 'say', text });
+    n2.injectMessage('n3', { type: 'say', text: 'other' });
+    const [, message = ''] = waiting(harness);
+    expect(n2.runtime.step(harnessRunId, { kind: 'delay', message })).toBeNull();
+    n2.injectMessage('n1', { type: 'say', text: 'd' });
+    n2.runtime.setTimeScale(1, false);
+    harness.run(messageStepDelayMs - 10);
+    expect(n2.texts().toSorted()).toEqual(['a', 'other']);
+    harness.run(20);
+    expect(n2.texts().slice(2)).toEqual(['b', 'c', 'd']);
+    const waits = n2.traced('arrived').map(({ atMs, dueAtMs }) => Math.round(dueAtMs - atMs));
+    expect(waits.slice(4)).toEqual(Array(3).fill(messageStepDelayMs));
   });
 
   it('never lets a message overtake an earlier one from the same sender', () => {

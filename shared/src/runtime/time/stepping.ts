@@ -10,10 +10,11 @@ import type {
 import { describeEntry } from '../../store/index.js';
 import type { MessageId } from '../../trace/index.js';
 import type { PauseTrigger } from '../breakpoints/breakpoint.js';
+import type { MessageStepKind } from './message-steps.js';
 
-/** A single step in a paused cluster: deliver or drop a waiting message, or fire a timer. */
+/** A single step in a paused cluster: handle a waiting message, or fire a timer. */
 export type ManualStep =
-  | { readonly kind: 'deliver' | 'lose'; readonly message: MessageId }
+  | { readonly kind: MessageStepKind; readonly message: MessageId }
   | { readonly kind: 'fire'; readonly instance: InstanceName; readonly timer: string };
 
 /**

@@ -5,6 +5,7 @@ import {
   breakpointSchema,
   type ManualStepError,
   maxBreakpoints,
+  messageStepKinds,
   pauseTriggers,
   type RequestResult,
 } from '../../runtime/index.js';
@@ -44,7 +45,7 @@ export const simulationActionSchema = v.variant('type', [
     type: v.literal('step'),
     node,
     step: v.variant('kind', [
-      v.object({ kind: v.picklist(['deliver', 'lose']), message: name }),
+      v.object({ kind: v.picklist(messageStepKinds), message: name }),
       v.object({ kind: v.literal('fire'), instance: name, timer: name }),
     ]),
     /** The type of the message, for describing the step. */

@@ -1,7 +1,9 @@
+import { messageStepKinds } from '@quorate/shared/runtime';
 import { canControl, getProtocolKind } from '../../../cluster/cluster.js';
 import { messageColourIndex } from '../../../model/layout/diagram-style.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import { type Stores, useStores } from '../../../stores/index.js';
+import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
 import { ActionButton } from '../../actions/action.js';
 import { Slot } from '../../feature.js';
@@ -9,7 +11,7 @@ import { getRunProtocol, getRunText } from '../../run-protocol.js';
 import { MessageMarker } from '../diagram/MessageMarker.js';
 import { diagramText } from '../diagram/text.js';
 import { type Field, FieldList, formatFieldValue } from './FieldList.js';
-import { deliverMessage, dropMessage, getMessageName, toggleOneWayFault } from './node-actions.js';
+import { getMessageName, stepMessage, toggleOneWayFault } from './node-actions.js';
 import { messageText } from './text.js';
 import './inspector.css';
 
@@ -40,10 +42,16 @@ export function MessageInspector({ message }: { readonly message: TrackedMessage
       {canControl(cluster) && inFlight !== undefined && cluster.status.value.paused && (
         <div class="part faults">
           <h3>{text.thisMessage}</h3>
+          {inFlight.endMs !== null && (
+            <p class="hint">
+              {text.dueIn(commonText.value.ms(Math.max(0, inFlight.endMs - viewStore.displayedClusterMs())))}
+            </p>
+          )}
           <div class="buttons">
             <Slot name="messageButtons" props={{ message: inFlight }}>
-              <ActionButton action={deliverMessage(inFlight)} />
-              <ActionButton action={dropMessage(inFlight)} />
+              {messageStepKinds.map((how) => (
+                <ActionButton key={how} action={stepMessage(how, inFlight)} />
+              ))}
             </Slot>
           </div>
         </div>

@@ -8,7 +8,7 @@ import { formatNumber } from '../../../ui/text/sentence.js';
 import { ActionButton, performAction } from '../../actions/action.js';
 import { getRunText } from '../../run-protocol.js';
 import { MessageMarker } from '../diagram/MessageMarker.js';
-import { deliverMessage, fireTimer, getMessageName, inspectMessage } from './node-actions.js';
+import { fireTimer, getMessageName, inspectMessage, stepMessage } from './node-actions.js';
 import { inspectorText } from './text.js';
 import './inspector.css';
 
@@ -102,7 +102,7 @@ function QueuedMessage({
       ) : (
         <span class="pending-item">{content}</span>
       )}
-      <ActionButton action={deliverMessage(flight)} />
+      <ActionButton action={stepMessage('deliver', flight)} />
     </li>
   );
 }

@@ -1,4 +1,5 @@
 import { anyNodeWildcard } from '@quorate/shared/faults';
+import { type MessageStepKind, messageStepDelayMs } from '@quorate/shared/runtime';
 import type { ActiveFault, Fault, ManualStepRequest } from '../../../api/types.js';
 import {
   canControl,
@@ -188,19 +189,24 @@ export function inspectMessage(message: TrackedMessage): Action {
   };
 }
 
-export function deliverMessage(message: TrackedMessage): Action {
+/** Delivers, duplicates, delays or drops one message of a paused run. */
+export function stepMessage(how: MessageStepKind, message: TrackedMessage): Action {
   return {
-    ...step({ node: message.to, deliver: message.id, kind: message.info.kind }, message),
-    label: () => stepText.value.deliver,
+    ...step(createMessageStep(how, message), message),
+    label: () =>
+      how === 'delay' ? stepText.value.delay(commonText.value.ms(messageStepDelayMs)) : stepText.value[how],
+    ...(how === 'lose' ? { kind: () => 'fault' } : {}),
   };
 }
 
-export function dropMessage(message: TrackedMessage): Action {
-  return {
-    ...step({ node: message.to, lose: message.id, kind: message.info.kind }, message),
-    label: () => stepText.value.drop,
-    kind: () => 'fault',
+export function createMessageStep(how: MessageStepKind, { id, to, info }: TrackedMessage): ManualStepRequest {
+  const steps = {
+    deliver: { deliver: id },
+    duplicate: { duplicate: id },
+    delay: { delay: id },
+    lose: { lose: id },
   };
+  return { node: to, kind: info.kind, ...steps[how] };
 }
 
 /** Toggles a fault for all later messages from a message's sender to its receiver. */

@@ -10,7 +10,9 @@ export const step: typeof stepText.value = {
     commands: '일시정지: 양쪽 파티션에서 명령을 보내세요',
   },
   deliver: '지금 전달',
-  drop: '유실시키기',
+  duplicate: '두 번 전달',
+  delay: (by) => `${by} 지연`,
+  lose: '유실시키기',
   fire: '지금 만료',
   fireTitle: (timer) => `${timer} 지금 발생시키기`,
 };

@@ -11,7 +11,9 @@ export const stepText = defineText('step', {
     commands: 'Paused: submit a command on each side',
   },
   deliver: 'Deliver now',
-  drop: 'Drop',
+  duplicate: 'Deliver twice',
+  delay: (by: string) => `Delay by ${by}`,
+  lose: 'Drop',
   fire: 'Fire now',
   fireTitle: (timer: string) => `Fire the ${timer} now`,
 });
