@@ -80,7 +80,7 @@ test('an agreement violation is still reported after one of the diverged replica
   sim.advanceUntil(() => isAgreementViolated(host) && host.quorate.safety()?.excluded.length === 3, 5_000);
 });
 
-test('every tab learns of a violation from the host, and keeps it after a diverged replica is revealed', async () => {
+test('every tab learns of a violation from the host, and keeps it after a diverged replica is revealed or the host reloads', async () => {
   const { sim, replicas, primary, backups } = await startPbftRoom(2);
   const isAnnounced = (): boolean =>
     replicas.every(({ quorate }) => quorate.room().violatedRuns.length === 1);
@@ -95,4 +95,11 @@ test('every tab learns of a violation from the host, and keeps it after a diverg
   await sim.waitFor(quorate.reveal(id));
   sim.advance(2_000);
   expect(isAnnounced()).toBe(true);
+  sim.host.close();
+  sim.advance(5_000);
+  sim.host.open();
+  for (let waitedMs = 0; waitedMs < 20_000; waitedMs += 50) {
+    expect(isAnnounced(), `after ${waitedMs} ms`).toBe(true);
+    sim.advance(50);
+  }
 });

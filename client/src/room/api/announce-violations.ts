@@ -6,19 +6,22 @@ import { listActiveRuns, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 
 const checkEveryMs = 500;
+/** Time for a reloaded host to download the traces again. Until then, its verdict may lack a violation. */
+const catchUpMs = 15_000;
 
 /**
  * Makes the host's tab record in the room document whether agreement is violated in each run. That tab
  * receives every voter's trace anyway, whereas a phone downloads only its own.
  */
 export function announceViolations(room: Room, getVerdict: (run: RunEntry) => SafetyReport | null): void {
+  let isCaughtUp = false;
   const announce = (): void => {
     for (const run of listActiveRuns(room.document)) {
       // Students are offered Byzantine behaviour in such a run, so check it whatever the host's page displays.
       if (findManifest(run.protocol)?.faultModel.maxByzantineNodes !== undefined)
         room.trace.followForScript(run.id);
       const isAgreementViolated = listAgreementViolations(getVerdict(run)).length > 0;
-      if (isAgreementViolated === run.isAgreementViolated) continue;
+      if (isAgreementViolated === run.isAgreementViolated || !(isAgreementViolated || isCaughtUp)) continue;
       room.change({ kind: 'setVerdict', run: run.id, isAgreementViolated }, (error) => {
         if (error !== null) console.warn(`Could not announce the verdict on ${run.id}: ${error.message}`);
       });
@@ -32,4 +35,8 @@ export function announceViolations(room: Room, getVerdict: (run: RunEntry) => Sa
   room.trace.summaries.on(request);
   // Revealing or removing a node excludes its reports, which can change the verdict.
   room.onChange(request);
+  room.page.scheduler.after(catchUpMs, () => {
+    isCaughtUp = true;
+    request();
+  });
 }
