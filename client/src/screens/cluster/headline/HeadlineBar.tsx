@@ -199,6 +199,7 @@ function useViolationHeadline(): HeadlineText | null {
   return {
     text: summarizeViolation(getRunText(cluster).invariants, first),
     why: explainViolation(first, safety, stores),
+    isViolation: true,
   };
 }
 
