@@ -22,6 +22,8 @@ testLesson('gossip spreads without its sender, and Plumtree needs far fewer copi
   const mostCopies = Math.max(...senders.map((node) => senders.filter((each) => each === node).length));
   expect(at('algorithm').facts).toMatchObject({ peers: others, fanOut: mostCopies });
 
+  expect(listDeliverers(at('tree').events, at('tree').facts.tea)).toHaveLength(others + 1);
+
   const conclusion = at('conclusion');
   const treeCopies = listDataMessages(conclusion.events).length - listDataMessages(at('tree').events).length;
   expect(listDeliverers(conclusion.events, at('tree').facts.kimbap)).toHaveLength(others + 1);
