@@ -40,10 +40,11 @@ const screens = [
 const variants = screens.flatMap((screen) => languageCodes.map((language) => ({ ...screen, language })));
 type Variant = (typeof variants)[number];
 
-/** Finds scrollbars on the page, and choices or instructions below the fold. It runs in the page. */
+/** Finds scrollbars on the page, and choices, instructions or a question's log below the fold. It runs in the page. */
 function findOverflow(mayScrollDown: boolean): string[] {
   const { scrollWidth, scrollHeight } = document.documentElement;
-  const hidden = [...document.querySelectorAll('.step-question button, .task-prompt')].filter((element) => {
+  const needed = '.step-question button, .task-prompt, main:has(.step-question) :is(.log-table, .merged-log)';
+  const hidden = [...document.querySelectorAll(needed)].filter((element) => {
     return Math.round(scrollY + element.getBoundingClientRect().bottom) > innerHeight;
   });
   return [

@@ -12,6 +12,8 @@ export type NamedFacts<Strings extends string, Numbers extends string = never> =
 
 /** The text of one step. `[label](id)` in the body links to an entry of the glossary. */
 export type StepText = {
+  /** Replaces the cluster's own headline, for a step that is about something other than the latest event. */
+  readonly headline?: string;
   /** At most 60 words. */
   readonly body: string;
   /** Results to compare, such as those of two runs. The first row is the header. */

@@ -148,12 +148,14 @@ function ClassScene({ lesson, children }: Props & { readonly children?: Componen
   const observing = useMemo(() => ({ ...stores, cluster: withoutControl(stores.cluster) }), [stores]);
   const { entry, scene, status } = lesson;
   if (scene === undefined) return <SettingUp lesson={lesson} />;
+  const panel = entry.lesson.steps[scene.step]?.panel;
   return (
     <StoresProvider stores={observing}>
       <SceneView
         lesson={entry.lesson}
         scene={scene}
         isRunning={status === 'running'}
+        isPanelFirst={isPollOpen(lesson) && (panel === 'nodes' || panel === 'mergedLog')}
         panel={findReplacementPanel(stores, lesson)?.Content}
       >
         {children}

@@ -14,6 +14,7 @@ import { useDisplayedRun } from '../../screens/use-displayed-run.js';
 import { useStores } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import type { Facts, Lesson, PanelName, Scene } from '../lesson.js';
+import { useStepText } from './StepView.js';
 import { playerText } from './text.js';
 import './scene.css';
 
@@ -53,6 +54,9 @@ export function SceneView({ lesson, scene, isRunning, isPanelFirst, panel: repla
     | FunctionComponent<{ readonly facts: Facts }>
     | undefined;
   const headline = useHeadline();
+  const stepHeadline = useStepText(lesson)(scene).headline;
+  const title =
+    isRunning || headline?.isViolation === true ? headline?.text : (stepHeadline ?? headline?.text);
   // A headline can reveal what is about to happen.
   const isPredicting = answer !== undefined && !isRunning;
   useEffect(() => {
@@ -64,7 +68,7 @@ export function SceneView({ lesson, scene, isRunning, isPanelFirst, panel: repla
     >
       <div class="scene-headline">
         <h2 class={`scene-title ${headline?.isViolation === true && !isPredicting ? 'violated' : ''}`}>
-          <Sentence text={isPredicting ? text.predict : (headline?.text ?? '')} /> <ByzantineNodeNames />
+          <Sentence text={isPredicting ? text.predict : (title ?? '')} /> <ByzantineNodeNames />
         </h2>
         <span class="chip">{isRunning ? text.running : text.paused}</span>
       </div>

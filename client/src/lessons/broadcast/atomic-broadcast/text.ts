@@ -39,12 +39,14 @@ export const text = defineText('atomicBroadcastLesson', {
       },
     }),
     different: ({ first, second, pizza, tea }: Senders) => ({
+      headline: 'The delivery orders differ.',
       body: `Every node delivered both messages, so reliable broadcast kept its guarantee. But ${first} delivered ${tea} last, and ${second} delivered ${pizza} last. Their replicas now hold different values.`,
     }),
     leader: ({ first, second, leader }: Senders & { leader: string }) => ({
       body: `[Atomic broadcast](atomicBroadcast) is reliable broadcast with [total order](totalOrder). In this new run, Raft implements it (each node shows its [term](term), Raft’s election number). A sender passes its message to the [leader](leader), ${leader}, which appends it to a log. Nodes deliver in log order. ${first} and ${second} will broadcast again.`,
     }),
     same: (facts: Orders & { first: string; second: string; leader: string }) => ({
+      headline: 'All delivered in the same order.',
       body: `All five nodes delivered in the order that ${facts.leader} chose, so their replicas are equal. It took longer, because no node delivers a message until a [majority](majority) has stored it, not even its sender.`,
       table: [
         ['Order at', 'Reliable', 'Atomic'],
@@ -53,6 +55,7 @@ export const text = defineText('atomicBroadcastLesson', {
       ],
     }),
     crash: ({ first, leader, kimbap }: { first: string; leader: string; kimbap: string }) => ({
+      headline: `No node has delivered “${kimbap}”.`,
       body: `Atomic broadcast also delivers to all [correct nodes](correctNode) or to none. ${first} has broadcast ${kimbap}, which so far is only in ${leader}’s log. No node has delivered it. At this moment, ${first} crashes.`,
     }),
     conclusion: ({ kimbap }: { kimbap: string }) => ({

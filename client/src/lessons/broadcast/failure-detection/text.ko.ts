@@ -12,6 +12,7 @@ export const failureDetectionLesson: typeof text.value = {
   },
   steps: {
     heartbeats: ({ crashed, heartbeatMs }) => ({
+      headline: '노드들이 하트비트를 주고받습니다.',
       body: `다운에 대처하려면 먼저 다운을 알아채야 합니다. 각 노드의 [장애 감지기(failure detector)](failureDetector)는 ${heartbeatMs}ms마다 다른 노드에 핑을 보내고, 그 응답을 [하트비트(heartbeat)](heartbeat)로 삼습니다. 하트비트가 타임아웃보다 오래 끊기면 그 노드가 다운되었다고 의심합니다. 이제 ${josa(crashed, '이/가')} 다운됩니다.`,
     }),
     detected: ({ crashed }) => ({

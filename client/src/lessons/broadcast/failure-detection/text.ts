@@ -12,6 +12,7 @@ export const text = defineText('failureDetectionLesson', {
   },
   steps: {
     heartbeats: ({ crashed, heartbeatMs }: { crashed: string; heartbeatMs: number }) => ({
+      headline: 'The nodes exchange heartbeats.',
       body: `To react to a crash, a node first has to notice it. Each node’s [failure detector](failureDetector) pings other nodes every ${heartbeatMs} ms, and their answers serve as [heartbeats](heartbeat). If a node’s heartbeats stop for longer than a timeout, the detector suspects that it has crashed. Now ${crashed} crashes.`,
     }),
     detected: ({ crashed }: { crashed: string }) => ({

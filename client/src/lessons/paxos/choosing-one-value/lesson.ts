@@ -17,7 +17,7 @@ export const choosingOneValue = defineLesson({
   steps: {
     roles: {},
     prepare: { panel: 'nodes' },
-    promise: { panel: 'nodes' },
+    promise: { panel: 'nodes', phase: 'phase-1' },
     crash: { panel: 'nodes' },
     predict: { panel: 'nodes', answer: 'chosen' },
     chosen: { panel: 'nodes' },

@@ -19,6 +19,7 @@ export const choosingOneValueLesson: typeof text.value = {
       body: `${josa(proposer, '은/는')} ${josa(pizza, '을/를')} 제안하려 합니다. 1단계에서는 [제안 번호(proposal number)](proposalNumber)를 정합니다. 이 번호는 다른 제안자와 겹치지 않고 시도할 때마다 커집니다. 수락자에게 보내는 Prepare(${ballot})에는 값이 없습니다. ${late}에게 가는 Prepare는 도착하지 않습니다.`,
     }),
     promise: ({ proposer, early, both, pizza, ballot }) => ({
+      headline: '1단계: 과반수가 약속했습니다.',
       body: `${josa(early, '과/와')} ${josa(both, '이/가')} 번호가 ${ballot}보다 작은 제안은 거절하겠다고 [약속(promise)](promise)했습니다. 수락자 3개 중 2개는 [과반수](majority)이므로 1단계가 끝났습니다. 둘 다 이전에 수락한 값이 없어서 ${josa(proposer, '은/는')} ${josa(pizza, '을/를')} 제안할 수 있습니다.`,
     }),
     crash: ({ proposer, early }) => ({
@@ -43,6 +44,7 @@ export const choosingOneValueLesson: typeof text.value = {
       },
     }),
     chosen: ({ both, late, pizza }) => ({
+      headline: '2단계: 과반수가 수락했습니다.',
       body: `${josa(both, '과/와')} ${josa(late, '이/가')} 제안을 수락했습니다. 수락은 그 번호에 대한 약속을 겸합니다. 과반수가 수락한 이 순간 ${josa(pizza, '이/가')} 선택되었지만, 아직 그 사실을 아는 노드는 없습니다. 두 수락자는 학습자에게 Accepted를 보냅니다.`,
     }),
     conclusion: ({ pizza }) => ({

@@ -32,6 +32,7 @@ export const text = defineText('choosingOneValueLesson', {
       pizza,
       ballot,
     }: NamedFacts<'proposer' | 'early' | 'both' | 'pizza', 'ballot'>) => ({
+      headline: 'Phase 1: a majority has promised.',
       body: `${early} and ${both} each replied with a [promise](promise) to reject proposals numbered below ${ballot}. Two of three acceptors are a [majority](majority), so phase 1 is complete. Neither has accepted a value before, so ${proposer} is free to propose ${pizza}.`,
     }),
     crash: ({ proposer, early }: NamedFacts<'proposer' | 'early'>) => ({
@@ -62,6 +63,7 @@ export const text = defineText('choosingOneValueLesson', {
       },
     }),
     chosen: ({ both, late, pizza }: NamedFacts<'both' | 'late' | 'pizza'>) => ({
+      headline: 'Phase 2: a majority has accepted.',
       body: `${both} and ${late} accepted the proposal, which also counts as promising its number. They are a majority, so ${pizza} is now chosen, although no node knows that yet. Each of the two sends Accepted to the learners.`,
     }),
     conclusion: ({ pizza }: NamedFacts<'pizza'>) => ({

@@ -51,9 +51,11 @@ export const text = defineText('whyThreeFPlusOneLesson', {
       body: `This is a new run with seven replicas, so f = 2 and a quorum is 5. Any two quorums now share at least f + 1 = 3 replicas. ${joinNames(colluders)} will become Byzantine again and repeat the same attack.`,
     }),
     holds: ({ onlyA, onlyB, pizza, tea }: Votes) => ({
+      headline: 'Agreement holds.',
       body: `The colluders voted for both orders again, but each correct replica voted only once. The order with ${tea} first has ${onlyB.length + 2} votes and is [prepared](prepared). The one with ${pizza} first has ${onlyA.length + 2} and never will be. The colluders can stall the batch until a [view change](viewChange), but agreement holds.`,
     }),
     conclusion: (_: Overlap) => ({
+      headline: 'Agreement holds.',
       body: 'Of n replicas, f may stay silent, so a quorum can be at most n − f. Two such quorums share at least n − 2f replicas. The overlap must include a correct replica, so n − 2f ≥ f + 1. Hence n ≥ 3f + 1.',
       table: [
         ['Replicas', 'Quorum', 'Overlap', 'With two colluders'],

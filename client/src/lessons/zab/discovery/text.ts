@@ -41,6 +41,7 @@ export const text = defineText('zabDiscoveryLesson', {
       },
     }),
     rejected: ({ leader, oldEpoch, epoch, tea }: NamedFacts<'leader' | 'tea', 'oldEpoch' | 'epoch'>) => ({
+      headline: 'The outdated epoch is rejected.',
       body: `All four ignored the PROPOSAL, and their [histories](history) are unchanged. Accepting epoch ${epoch} was a promise to reject every outdated epoch, including ${oldEpoch}. ${leader} can no longer get ACKs from a quorum, so it can never [commit](commit) ${tea} in epoch ${oldEpoch}.`,
     }),
     conclusion: ({ elected }: { elected: string }) => ({
