@@ -101,6 +101,8 @@ export type NodeStatus = {
   readonly role: string;
   /** True if the label of a partitioned node omits the role, because that is the usual one. */
   readonly isRoleImplied?: boolean;
+  /** False if the node is never asked for a vote, such as a Paxos node that only proposes. */
+  readonly canVote?: boolean;
   /** A label that takes priority over the role and over states such as "partitioned". */
   readonly summary?: string | undefined;
   /** A remark that follows the label. */

@@ -67,6 +67,8 @@ export const wording: typeof wordingText.value = {
     committed === last
       ? `커밋 ${formatNumber(committed)}`
       : `${formatNumber(last)}개 중 ${formatNumber(committed)}개 커밋`,
+  matchIndex: '일치 인덱스',
+  nextIndex: '다음 인덱스',
   solidEntry: '실선: 커밋됨',
   dashedEntry: '점선: 커밋 전',
   committedEntry: '커밋됨',

@@ -70,6 +70,8 @@ export const wordingText = defineText('wording', {
     committed === last
       ? `${formatNumber(committed)} committed`
       : `${formatNumber(committed)} of ${formatNumber(last)} committed`,
+  matchIndex: 'match index',
+  nextIndex: 'next index',
   solidEntry: 'solid: committed',
   dashedEntry: 'dashed: uncommitted',
   committedEntry: 'committed',

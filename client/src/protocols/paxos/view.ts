@@ -5,7 +5,7 @@ import { describeVoter, followDrivingNode } from '../common/consensus.js';
 import { combineText } from '../protocol-text.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { BallotsPanel, OwnBallots } from './BallotsPanel.js';
-import { getPaxosNodeState } from './ballots.js';
+import { getPaxosNodeState, getPaxosNodeStates } from './ballots.js';
 import { describeOutcome, describePaxos, summariseBallots } from './describe.js';
 import { findChosenValue, findRivalValues } from './headline.js';
 import { paxosText } from './text.js';
@@ -49,6 +49,7 @@ export const paxosView: ProtocolView = {
   describeRun: describePaxos,
   describeNode: (member) => ({
     ...describeVoter(paxosText.value, member),
+    canVote: getPaxosNodeStates([member]).every(({ isAcceptor }) => isAcceptor),
     summary: summariseBallots(member),
   }),
   tableColumnsOf: (observation) => {

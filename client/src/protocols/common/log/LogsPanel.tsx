@@ -138,10 +138,10 @@ function LogLegend(props: PanelProps & { readonly hasPromises: boolean }) {
       ) : (
         <>
           <li>
-            <span class="match-dot" /> {text.matches}
+            <span class="match-dot" /> {run.text.wording.matchIndex}
           </li>
           <li>
-            <span class="next-arrow">▽</span> {text.next}
+            <span class="next-arrow">▽</span> {run.text.wording.nextIndex}
           </li>
         </>
       )}

@@ -34,7 +34,7 @@ export function MergedLogView(props: PanelProps & { readonly pending?: JSX.Eleme
             <ul class="branches">
               {branches.map((branch) => (
                 <li key={branch.upToDate[0] ?? ''}>
-                  <Segments run={run} segments={branch.segments} />
+                  <BranchSegments run={run} segments={branch.segments} isFork={branches.length > 1} />
                   <BranchStatus run={run} branch={branch} />
                 </li>
               ))}
@@ -44,6 +44,18 @@ export function MergedLogView(props: PanelProps & { readonly pending?: JSX.Eleme
         </>
       )}
     </section>
+  );
+}
+
+/** Draws a branch's newest entries. After a fork, it also draws the first one, where the logs conflict. */
+function BranchSegments(props: PanelProps & Pick<LogBranch, 'segments'> & { readonly isFork: boolean }) {
+  const { run, segments, isFork } = props;
+  if (!isFork || segments.length < 2) return <Segments run={run} segments={segments} />;
+  return (
+    <div class="branch-ends">
+      <Segments run={run} segments={segments.slice(0, 1)} />
+      <Segments run={run} segments={segments.slice(1)} />
+    </div>
   );
 }
 

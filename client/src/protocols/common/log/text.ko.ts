@@ -74,8 +74,6 @@ export const log: typeof logText.value = {
     promisedLong: (ballot) => `${formatNumber(ballot)}보다 작은 제안 번호는 거절하기로 약속했습니다`,
     promises: '≥ 약속한 제안 번호',
     applied: '적용됨',
-    matches: '일치 인덱스',
-    next: '다음 인덱스',
     own: '내 명령',
     entry: (index, epoch) => `${formatNumber(index)}번 엔트리, ${epoch}`,
     held: (n, of) => `로그 ${formatNumber(of)}개 중 ${formatNumber(n)}개에 있음`,

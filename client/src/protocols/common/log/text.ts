@@ -88,8 +88,6 @@ export const logText = defineText('log', {
     promisedLong: (ballot: number) => `promised to reject ballots below ${formatNumber(ballot)}`,
     promises: '≥ promised ballot',
     applied: 'applied',
-    matches: 'match index',
-    next: 'next index',
     own: 'your command',
     entry: (index: number, epoch: string) => `Entry ${formatNumber(index)}, ${epoch}`,
     held: (n: number, of: number) => `in ${formatNumber(n)} of ${formatNumber(of)} logs`,

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useReducer, useRef } from 'preact/hooks';
 import type { NetworkPartition } from '../../../model/faults/network-partitions.js';
+import type { Point } from '../../../model/layout/geometry.js';
 import type { LayoutArea, NodePlacement } from '../../../model/layout/node-labels.js';
 import { layOutPartitions, type PartitionLayout } from '../../../model/layout/partition-layout.js';
 import { layOutRing } from '../../../model/layout/ring-layout.js';
@@ -19,6 +20,7 @@ import { ProtocolPanel } from '../../use-displayed-run.js';
 import { MessagePicker } from '../inspector/MessagePicker.js';
 import { messageText } from '../inspector/text.js';
 import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
+import { ClientBox, useLatestClient } from './ClientBox.js';
 import { Legend } from './Legend.js';
 import { listDiagramLinks } from './Links.js';
 import { measureLabelWidth } from './NodeLabel.js';
@@ -27,6 +29,9 @@ import { diagramText } from './text.js';
 import { useDrawnMembers } from './use-drawn-members.js';
 import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
 import './cluster.css';
+
+/** Number of nodes from which the diagram needs more height on a phone. */
+const crowdedNodeCount = 7;
 
 type Props = {
   /** Whether to add a line about the traffic or the pause. */
@@ -59,12 +64,16 @@ export function ClusterPanel({
     partitions,
     viewStore.panels.value.completed,
   );
-  const places = new Map(
+  const places = new Map<string, Point>(
     members.flatMap((member, i) => {
       const place = ring.places[i];
       return place === undefined ? [] : [[member.id, place] as const];
     }),
   );
+  const latestClient = useLatestClient(ring);
+  // The boxes of a partition fill the diagram, and already count their clients.
+  const client = boxes.length === 0 && size.width > 0 ? latestClient : null;
+  if (client !== null) places.set(client.id, client);
   const isFrozen = cluster.status.value.paused || viewStore.past.shown.value !== null;
   const drawn = useRef<readonly DrawnMessage[]>([]);
   // On a phone, the inspector covers the lower half of the screen, so move the diagram above it.
@@ -78,7 +87,7 @@ export function ClusterPanel({
       {Notice !== undefined && <ProtocolPanel of={Notice} />}
       <Slot name="aboveDiagram" />
       <div
-        class="diagram"
+        class={members.length >= crowdedNodeCount ? 'diagram crowded' : 'diagram'}
         ref={ref}
         onPointerMove={(event) => {
           if (event.target instanceof Element && event.target.closest('.disc') !== null) moved();
@@ -105,6 +114,7 @@ export function ClusterPanel({
             />
           </RingDiagram>
         )}
+        {client !== null && <ClientBox client={client} />}
         {hasInspector && <MessagePicker diagram={ref} drawn={drawn} isFrozen={isFrozen} />}
       </div>
       <footer>

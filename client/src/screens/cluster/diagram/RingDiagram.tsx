@@ -144,10 +144,10 @@ function Votes({ member, members, ring, at, partitions = [] }: DiscProps) {
   const partition = partitions.find(({ nodes }) => nodes.includes(member.id));
   const votes = member.node?.observation?.votes;
   if (votes === undefined) return null;
-  const voters = members.flatMap(({ id }, i) => {
+  const voters = members.flatMap(({ id, canVote = true }, i) => {
     const place = ring.places[i];
     const isShown = place !== undefined && id !== member.id && partition?.nodes.includes(id) !== false;
-    return isShown ? { id, angle: Math.atan2(place.y - at.y, place.x - at.x) } : [];
+    return isShown && canVote ? { id, angle: Math.atan2(place.y - at.y, place.x - at.x) } : [];
   });
   const radius = Math.max(4, ring.disc * 0.2);
   const distance = ring.disc * 1.15;

@@ -7,6 +7,7 @@ export const diagram: typeof diagramText.value = {
   summarised: '너무 많아 하나씩 그리지 않습니다',
   scenarios: '시나리오',
   links: '링크',
+  client: '클라이언트',
   asTable: '표로 보는 클러스터',
   legend: {
     eager: '메시지 중계(eager)',

@@ -7,6 +7,7 @@ export const diagramText = defineText('diagram', {
   summarised: 'too many to draw individually',
   scenarios: 'Scenarios',
   links: 'Links',
+  client: 'client',
   asTable: 'Cluster as a table',
   legend: {
     eager: 'forwards message (eager)',
