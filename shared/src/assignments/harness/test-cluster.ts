@@ -56,8 +56,8 @@ export class RunFailed extends Error {
   }
 }
 
-/** The most that the handlers of one run may use. It is many times what any reference solution needs. */
-const runLimits = { actions: 150_000, fuel: 1_000_000_000, characters: 40_000_000 };
+/** The most that the handlers may use in one run, per node. It is many times what any reference solution needs. */
+const runLimits = { actions: 6_000, fuel: 40_000_000, characters: 3_000_000 };
 
 type TestNode = {
   readonly id: string;
@@ -304,11 +304,10 @@ export class TestCluster<F extends Formats = Formats> {
   }
 
   private checkUsage(node: string): void {
-    const { actions, fuel, characters } = this.usage;
+    const exceeds = (name: keyof typeof runLimits) => this.usage[name] > runLimits[name] * this.nodes.length;
     const { text } = this.options;
-    if (actions > runLimits.actions || characters > runLimits.characters)
-      this.check({ ...text.flood(this.nowMs), nodes: [node] });
-    if (fuel > runLimits.fuel) this.check({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
+    if (exceeds('actions') || exceeds('characters')) this.check({ ...text.flood(this.nowMs), nodes: [node] });
+    if (exceeds('fuel')) this.check({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
   }
 
   private perform({ id, timers }: TestNode, action: NodeAction<MessageOf<F>>): void {

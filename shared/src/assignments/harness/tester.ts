@@ -33,7 +33,7 @@ export type TestOptions = {
 };
 
 /** The fuel for shrinking one failure, which lasts a few seconds. A time limit would not be reproducible. */
-const shrinkingFuel = 300_000_000;
+const shrinkingFuel = 100_000_000;
 /** The number of further seeds that are searched for a smaller example of a failure. */
 const alternativeSeeds = 12;
 
@@ -129,12 +129,12 @@ export class Tester {
       return failed?.violation.title === original.failed.violation.title ? cluster.recorder : null;
     };
     let best = original.cluster.recorder;
-    for (let seed = 1; seed <= alternativeSeeds; seed++) {
-      const nodeCount = test.nodeCounts[0];
-      const found = attempt({ test: test.id, seed, nodeCount, only: null }, shrinkingFuel / 3);
-      if (found !== null && (nodeCount < best.spec.nodeCount || found.eventCount < best.eventCount))
-        best = found;
-    }
+    for (const nodeCount of test.nodeCounts)
+      for (let seed = 1; seed <= alternativeSeeds && nodeCount <= best.spec.nodeCount; seed++) {
+        const found = attempt({ test: test.id, seed, nodeCount, only: null }, shrinkingFuel / 3);
+        if (found !== null && (nodeCount < best.spec.nodeCount || found.eventCount < best.eventCount))
+          best = found;
+      }
     const { spec, choices } = best;
     const fails = (only: readonly string[]) => attempt({ ...spec, only }, shrinkingFuel) !== null;
     return { ...spec, only: minimiseFailingInput(choices, fails) };

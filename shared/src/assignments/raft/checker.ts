@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { checkLinearizability, type HistoryLine } from '../../check/index.js';
+import { minimiseFailingInput } from '../../simulator/index.js';
 import { ElectionChecker } from '../election/checker.js';
 import { formatValue } from '../harness/describe.js';
 import type { Checker, Violation } from '../harness/types.js';
@@ -51,23 +52,14 @@ export class RaftChecker implements Checker<RaftStep> {
   }
 
   afterRun(): Violation | null {
+    const operations = [...this.operations.values()];
     // Only committed writes can be read, and leaving the others out keeps the search short.
-    const operations = [...this.operations.values()].filter(({ request, reply, isCommitted }) =>
-      request.type === 'put' ? isCommitted : reply?.ok,
-    );
-    const keys = [...new Set(operations.map(({ request }) => request.key))];
-    const lines = operations.flatMap(({ request, invokedMs, reply }, op): HistoryLine[] => {
-      const line = { op, process: request.id, f: request.type, key: `/${keys.indexOf(request.key)}` };
-      const written = request.type === 'put' ? request.value : null;
-      const invoke = { ...line, type: 'invoke', value: written, timeMs: invokedMs } as const;
-      return reply?.ok
-        ? [invoke, { ...line, type: 'ok', value: written ?? reply.value ?? null, timeMs: reply.timeMs }]
-        : [invoke];
-    });
-    const result = checkLinearizability(lines.sort((a, b) => a.timeMs - b.timeMs));
-    if (result.verdict !== 'violated') return null;
-    const culprit = operations[result.operations[0]?.op ?? 0];
-    if (culprit === undefined) throw new RangeError('the verdict names an unknown operation');
+    const writes = operations.filter(({ request, isCommitted }) => request.type === 'put' && isCommitted);
+    const reads = operations.filter(({ request, reply }) => request.type === 'get' && reply?.ok);
+    const fails = (some: readonly Operation[]) =>
+      checkLinearizability(toHistory([...writes, ...some])).verdict === 'violated';
+    const culprit = fails(reads) ? minimiseFailingInput(reads, fails).at(-1) : undefined;
+    if (culprit === undefined) return null;
     const { node, request, reply } = culprit;
     const value = formatValue(reply?.value ?? null);
     return {
@@ -109,6 +101,26 @@ export class RaftChecker implements Checker<RaftStep> {
     }
     return null;
   }
+}
+
+function toHistory(operations: readonly Operation[]): HistoryLine[] {
+  const keys = [...new Set(operations.map(({ request }) => request.key))];
+  const lines = operations.flatMap(({ request, invokedMs, reply }, op): HistoryLine[] => {
+    const line = { op, process: request.id, f: request.type, key: `/${keys.indexOf(request.key)}` };
+    const written = request.type === 'put' ? request.value : null;
+    const invoke = { ...line, type: 'invoke', value: written, timeMs: invokedMs } as const;
+    if (!reply?.ok) return [invoke];
+    return [
+      invoke,
+      {
+        ...line,
+        type: 'ok',
+        value: written ?? reply.value ?? null,
+        timeMs: Math.max(invokedMs, reply.timeMs),
+      },
+    ];
+  });
+  return lines.sort((a, b) => a.timeMs - b.timeMs);
 }
 
 function formatCommand(command: Command): string {

@@ -1,0 +1,49 @@
+import { Worker } from 'node:worker_threads';
+import type { AssignmentLanguage, TestProgress, TestResult, Violation } from '../../src/assignments/index.js';
+import { getErrorMessage } from './load.js';
+
+/** The testing of one program. */
+export type Job = {
+  readonly assignment: string;
+  readonly language: AssignmentLanguage;
+  readonly source: string;
+  /** If true, all tests run. Otherwise the job ends at the first failure, and shrinks it. */
+  readonly isGrading: boolean;
+  /** The id of the only test to run. */
+  readonly only?: string | undefined;
+  /** Replaces each test's number of runs. */
+  readonly runs?: number | undefined;
+  /** A phrase from which the seeds are derived. Without it, they are the same as in the editor. */
+  readonly seed?: string | undefined;
+};
+
+export type JobEvent =
+  | ({ readonly kind: 'progress'; readonly title: string } & TestProgress)
+  | ({ readonly kind: 'result'; readonly title: string } & TestResult)
+  /** The program could not be loaded, or the job ended early. */
+  | { readonly kind: 'error'; readonly violation: Violation };
+
+/** The sandboxes have memory of their own. This limits what a program can make the harness store. */
+const resourceLimits = { maxOldGenerationSizeMb: 1_024 };
+
+/** Runs a job on its own thread, and resolves when the thread has ended. Aborting `signal` terminates it. */
+export function runJob(job: Job, onEvent: (event: JobEvent) => void, signal: AbortSignal): Promise<void> {
+  const worker = new Worker(new URL('./worker.js', import.meta.url), { workerData: job, resourceLimits });
+  const terminate = () => void worker.terminate();
+  signal.addEventListener('abort', terminate);
+  worker.on('message', (event: JobEvent) => {
+    if (!signal.aborted) onEvent(event);
+  });
+  worker.on('error', (error) => {
+    onEvent({
+      kind: 'error',
+      violation: { title: 'The tests stopped', explanation: getErrorMessage(error), nodes: [] },
+    });
+  });
+  return new Promise((resolve) => {
+    worker.on('exit', () => {
+      signal.removeEventListener('abort', terminate);
+      resolve();
+    });
+  });
+}

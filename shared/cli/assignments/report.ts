@@ -1,0 +1,71 @@
+import {
+  compareStates,
+  describeEvent,
+  describeStep,
+  type Failure,
+  formatAction,
+  formatValue,
+  type HarnessText,
+  type RunEvent,
+  type Score,
+  type Stall,
+  type Violation,
+} from '../../src/assignments/index.js';
+
+/** Replaces control characters, with which a program's text could take over a terminal or forge a line. */
+export function sanitise(text: string): string {
+  return text.replace(/\p{Cc}/gu, ' ');
+}
+
+export function formatScore({ label, value, builtIn }: Score): string {
+  return `${label}: ${value.toFixed(1)}${builtIn === undefined ? '' : ` (built-in protocol: ${builtIn})`}`;
+}
+
+export function formatViolation(
+  { title, explanation, line }: Violation,
+  file: string,
+  source: string,
+): string[] {
+  const code = line === undefined ? undefined : source.split('\n')[line - 1]?.trim().slice(0, 160);
+  return [`${title}: ${explanation}`, ...(code === undefined ? [] : [`  ${file}:${line}  ${code}`])];
+}
+
+/** Returns the lines that describe the end of a failed run. */
+export function formatFailedRun(failure: Failure, maxEvents: number, text: HarnessText): string[] {
+  const { spec, faultCount, events, omittedEventCount, stall } = failure;
+  const shown = events.slice(-maxEvents);
+  const hiddenCount = omittedEventCount + events.length - shown.length;
+  return [
+    text.reduced(spec.nodeCount, faultCount),
+    '',
+    ...(hiddenCount > 0 ? [`  … ${hiddenCount} earlier events (see --events)`] : []),
+    ...shown.flatMap((event) => formatEvent(event, text)),
+    ...(stall === null ? [] : ['', ...formatStall(stall, text)]),
+  ];
+}
+
+function formatEvent(event: RunEvent, text: HarnessText): string[] {
+  const heading = `${String(event.timeMs).padStart(6)} ms  ${describeEvent(event, text)}`;
+  if (event.kind !== 'step') return [heading];
+  const { input, actions, before, after } = event;
+  const details = [
+    ...(input.kind === 'message' ? [formatValue(input.message)] : []),
+    ...(input.kind === 'request' ? [formatValue(input.request)] : []),
+    ...compareStates(before, after)
+      .filter(({ hasChanged }) => hasChanged)
+      .map((field) => `${field.name}: ${formatValue(field.before)} → ${formatValue(field.after)}`),
+    ...actions.map((action) => `line ${action.line ?? '?'}: ${formatAction(action)}`),
+  ];
+  return [heading, ...details.map((detail) => `${' '.repeat(13)}${detail}`)];
+}
+
+function formatStall({ unanswered, nodes }: Stall, text: HarnessText): string[] {
+  return [
+    ...unanswered.slice(-3).map(({ node, request }) => `Unanswered at ${node}: ${formatValue(request)}`),
+    ...nodes.map(({ id, isRunning, lastStep, timers }) => {
+      if (!isRunning || lastStep === null) return `${id} is down.`;
+      const pending = timers.map(({ name, dueMs }) => `${name} at ${dueMs} ms`).join(', ') || 'none';
+      return `Last event of ${id}: ${describeStep(lastStep, text)} (${lastStep.timeMs} ms). Pending timers: ${pending}.`;
+    }),
+  ];
+}

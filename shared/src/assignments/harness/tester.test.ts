@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { createTester, editReference } from '../test/assignment-suite.js';
+
+it('shrinks a failure to one fault, and replays it with states and source lines', async () => {
+  const source = editReference('election', [['votes.add(voter)', 'votes.add(votes.size)']]);
+  const failure = (await createTester('election', source, false)).findFailure('message-faults');
+  if (failure === null) throw new Error('the test passed');
+  expect(failure.spec.nodeCount).toBe(4);
+  expect(failure.events.filter(({ kind }) => kind !== 'step')).toMatchObject([{ kind: 'duplicate' }]);
+  expect(source.split('\n')[(failure.violation.line ?? 0) - 1]).toContain('node.output');
+  expect(failure.events.at(-1)).toMatchObject({
+    before: { volatile: { role: 'candidate' } },
+    after: { volatile: { role: 'leader' } },
+  });
+  expect((await createTester('election', source)).tester.replay(failure.spec).failure).toEqual(failure);
+});
+
+it("checks a program's own invariants, except when grading", async () => {
+  const invariants =
+    'invariants: { termZero: (nodes) => nodes.every(({ durable }) => durable.currentTerm === 0) },';
+  const source = editReference('election', [["name: 'election',", invariants]]);
+  const run = async (isGrading: boolean) =>
+    (await createTester('election', source, isGrading)).findFailure('no-faults', [1]);
+  expect((await run(false))?.violation.explanation).toContain('`termZero` returned false');
+  expect(await run(true)).toBeNull();
+});
+
+it('stops a flood of messages in which no time passes', async () => {
+  const source = `const flood = (node) => { for (let i = 0; i < 900; i++) node.send(node.id, { type: 'Ping', id: '' }); };
+    export default { onStart: flood, onMessage: flood };`;
+  expect((await createTester('ping', source)).findFailure()?.violation.title).toBe('Message flood');
+});
