@@ -14,7 +14,7 @@ const isRoot = process.getuid?.() === 0;
  * slower.
  */
 const onePage =
-  /\/(?:cluster-view|determinism|disk|errors-and-reflow|lesson-layout|lobby|my-node|narration|offline-page|projector|redaction|screens|top-bar|views)\.spec\.ts$/;
+  /\/(?:cluster-view|determinism|disk|editor|editor-sandbox|errors-and-reflow|lesson-layout|lobby|my-node|narration|offline-page|projector|redaction|screens|top-bar|views)\.spec\.ts$/;
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 

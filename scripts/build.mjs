@@ -50,7 +50,7 @@ export function deleteBuildInfoIfOutputMissing(expected, present) {
  * @param {{ readonly keepPrevious?: boolean }} [options] see `updateBundle`
  */
 export async function bundleClient({ keepPrevious = true } = {}) {
-  const sources = ['client', 'shared/src', 'shared/package.json', 'package-lock.json'];
+  const sources = ['client', 'shared/src', 'shared/examples', 'shared/package.json', 'package-lock.json'];
   const sourceHash = hashFiles(sources.map((source) => path.join(repositoryRoot, source)));
   await updateBundle(path.join(repositoryRoot, 'client'), sourceHash, runVite, keepPrevious);
 }
@@ -59,7 +59,7 @@ export async function bundleClient({ keepPrevious = true } = {}) {
 async function runVite(outDir) {
   logToStderr('building');
   const playground = ['--config', 'vite.playground.config.ts'];
-  // Four builds: the app, the playground, the playground as a single file, and the network check.
+  // Four builds: the app, the playground with the editor, those two as a single file, and the network check.
   for (const options of [
     ['--outDir', outDir],
     [...playground, '--outDir', outDir],

@@ -11,13 +11,18 @@ export function loadPreference(key: string): string | null {
   }
 }
 
-/** Stores a preference in `localStorage`, or in memory if storage is unavailable. A null value deletes it. */
-export function savePreference(key: string, value: string | null): void {
+/**
+ * Stores a preference in `localStorage`. If that fails, it keeps the value in memory and returns false. A null value
+ * deletes the preference.
+ */
+export function savePreference(key: string, value: string | null): boolean {
   memoryFallback.delete(key);
   try {
     if (value === null) localStorage.removeItem(key);
     else localStorage.setItem(key, value);
+    return true;
   } catch {
     if (value !== null) memoryFallback.set(key, value);
+    return false;
   }
 }

@@ -145,6 +145,9 @@ const quizRoute = parseQuizRoute(location.search);
 const isRecorded = quizRoute === null && ['seed', 'scenario', 'recording'].some((name) => params.has(name));
 
 async function show(element: Element): Promise<void> {
+  // In other builds, the editor is a page of its own, and the bundler removes this branch.
+  if (import.meta.env.MODE === 'file' && params.has('assignment'))
+    return (await import('../features/editor/mount.js')).mountEditor(element);
   if (isIncompatibleLink(location.search, location.hash)) {
     await restoreLanguage();
     element.before(notice(branchesText.peek().otherFormat));

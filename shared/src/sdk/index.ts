@@ -1,4 +1,4 @@
-export type { Display, Request, Tagged } from './api.js';
+export type { Display, Node, ProtocolDefinition, Request, Tagged } from './api.js';
 export { compileProgram } from './sandbox/compile.js';
 export { compileEngine, type Engine } from './sandbox/engine.js';
 export { Sandbox, type StartOptions } from './sandbox/sandbox.js';

@@ -13,6 +13,12 @@ export const broadcastUnit: Unit = {
     gossip,
     'atomic-broadcast': atomicBroadcast,
   },
+  assignments: {
+    'failure-detection': 'ping',
+    'best-effort': 'reliable-broadcast',
+    'reliable-broadcast': 'reliable-broadcast',
+    gossip: 'gossip',
+  },
   challenges: ['partialBroadcast', 'causalOrder'],
   quizzes: ['broadcast'],
 };

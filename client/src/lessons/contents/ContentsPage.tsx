@@ -1,6 +1,8 @@
+import { EditorLink } from '../../screens/frame/ContentsLink.js';
 import { LanguageAndThemeButtons } from '../../screens/frame/PreferenceButtons.js';
 import { homeText } from '../../screens/home/text.js';
-import { isOfflineFile, TableOfContents } from './TableOfContents.js';
+import { isOfflineFile } from '../../ui/platform/page-urls.js';
+import { TableOfContents } from './TableOfContents.js';
 import { contentsText } from './text.js';
 import './contents.css';
 
@@ -16,6 +18,7 @@ export function ContentsPage({ unknownId }: { readonly unknownId: string | null 
             <span aria-hidden="true">←</span> {text.home}
           </a>
         )}
+        <EditorLink />
         <span class="space" />
         <div class="preferences">
           <LanguageAndThemeButtons />

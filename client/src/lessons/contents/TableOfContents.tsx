@@ -1,6 +1,8 @@
 import { useEffect } from 'preact/hooks';
 import { defaultTabCount } from '../../features/playground/playground-url.js';
+import { topBarText } from '../../screens/frame/text.js';
 import { CheckIcon } from '../../ui/icons.js';
+import { formatEditorUrl, isOfflineFile } from '../../ui/platform/page-urls.js';
 import { type CourseEntry, course, type UnitName, unitNames } from '../curriculum.js';
 import { type CourseItem, isCompleted, reloadProgress } from '../progress.js';
 import { formatLessonQuery } from '../routes.js';
@@ -8,9 +10,6 @@ import { unitsText } from '../text.js';
 import { listExercises, listKeyTerms } from './course-items.js';
 import { contentsText } from './text.js';
 import './contents.css';
-
-/** Whether this page is the single file that works without a server. */
-export const isOfflineFile = import.meta.env.MODE === 'file';
 
 type Props = {
   /** The URL of the standalone page, relative to this page. */
@@ -60,6 +59,9 @@ export function TableOfContents({ base }: Props) {
         <div class="unit-lessons">
           <a class="panel contents-card" href={playgroundUrl}>
             <CardText {...text.playground} />
+          </a>
+          <a class="panel contents-card" href={base + formatEditorUrl()}>
+            <CardText title={topBarText.value.writeProtocol} summary={text.editorSummary} />
           </a>
           {!isOfflineFile && (
             <a

@@ -9,6 +9,11 @@ export const paxosUnit: Unit = {
     'competing-proposers': competingProposers,
     'accepted-value-survives': acceptedValueSurvives,
   },
+  assignments: {
+    'choosing-one-value': 'paxos',
+    'competing-proposers': 'paxos',
+    'accepted-value-survives': 'paxos',
+  },
   challenges: ['adoptedValue'],
   quizzes: ['paxos'],
 };

@@ -8,6 +8,7 @@ import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { NextLink } from '../contents/NextLink.js';
 import type { CodeReference } from '../lesson.js';
+import { AssignmentLinks } from './AssignmentLinks.js';
 import type { LessonActions } from './actions.js';
 import type { LessonSession } from './lesson-session.js';
 import { SceneView } from './SceneView.js';
@@ -61,6 +62,7 @@ export function LessonPage({ session, actions }: Props) {
             {isLast && (
               <p class="muted">
                 {lesson.text.value.source} · <CodeButton code={lesson.code} />
+                <AssignmentLinks entry={entry} />
               </p>
             )}
           </div>

@@ -24,6 +24,8 @@ export const lessonPlayer: typeof playerText.value = {
   running: '느리게 재생 중',
   inspect: '노드나 메시지를 누르면 내용을 볼 수 있습니다.',
   showCode: '코드 보기',
+  readReference: (file) => `${file} 읽기`,
+  writeIt: '직접 구현하기',
   tryIt: '직접 해 보기',
   openInPlayground: '자유 실험에서 열기',
   nextLesson: '다음 레슨',

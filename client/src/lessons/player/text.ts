@@ -24,6 +24,8 @@ export const playerText = defineText('lessonPlayer', {
   running: 'Slow motion',
   inspect: 'Select a node or a message to inspect it.',
   showCode: 'See the code',
+  readReference: (file: string) => `Read ${file}`,
+  writeIt: 'Write your own',
   tryIt: 'Try it yourself',
   openInPlayground: 'Open in the playground',
   nextLesson: 'Next lesson',

@@ -17,6 +17,15 @@ export const raftUnit: Unit = {
     'recovery-and-duplicates': recoveryAndDuplicates,
     'figure-8': figure8,
   },
+  assignments: {
+    'leader-election': 'election',
+    'split-vote': 'election',
+    'log-replication': 'raft',
+    'election-restriction': 'raft',
+    'network-partition': 'raft',
+    'recovery-and-duplicates': 'raft',
+    'figure-8': 'raft',
+  },
   challenges: ['underdogElection', 'splitVote', 'lostEntry', 'figureEight'],
   quizzes: ['raft'],
 };

@@ -1,3 +1,4 @@
+import { formatEditorUrl } from '../../ui/platform/page-urls.js';
 import { topBarText } from './text.js';
 
 /** The link from every screen of the standalone page back to its table of contents. */
@@ -5,6 +6,15 @@ export function ContentsLink() {
   return (
     <a class="button quiet" href="?">
       <span aria-hidden="true">←</span> {topBarText.value.allLessons}
+    </a>
+  );
+}
+
+/** The link from the standalone page to the editor. */
+export function EditorLink() {
+  return (
+    <a class="button quiet" href={formatEditorUrl()}>
+      {topBarText.value.writeProtocol}
     </a>
   );
 }

@@ -21,7 +21,7 @@ import { getInviteQuery } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
 import { getRunText } from '../run-protocol.js';
-import { ContentsLink } from './ContentsLink.js';
+import { ContentsLink, EditorLink } from './ContentsLink.js';
 import { formatSpeed, SpeedSlider } from './SpeedSlider.js';
 import { topBarText, viewsText } from './text.js';
 import './bar.css';
@@ -55,6 +55,7 @@ export function TopBar() {
         {hasRunControls && isNarrow && <RunSpeed />}
         {hasSpeed && hasTabs && <ActionButton action={showOwnNode} />}
         {isCrowded && otherPage}
+        {connection === null && <EditorLink />}
         <ActionButton action={toggleRoomCode} />
         <Slot name="menuItems" />
         {hasTabs && stores.navigation.view.value === 'lobby' && <Slot name="lobbyMenuItems" />}

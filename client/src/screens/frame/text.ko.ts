@@ -19,6 +19,7 @@ export const views: typeof viewsText.value = {
 
 export const topBar: typeof topBarText.value = {
   tagline: '탭 하나가 노드 하나입니다.',
+  writeProtocol: '프로토콜 작성하기',
   allLessons: '레슨 목록',
   menu: '메뉴',
   projector: '프로젝터',

@@ -20,6 +20,7 @@ export const viewsText = defineText('views', {
 
 export const topBarText = defineText('topBar', {
   tagline: 'Every tab is a node.',
+  writeProtocol: 'Write a protocol',
   allLessons: 'All lessons',
   menu: 'Menu',
   projector: 'Projector',

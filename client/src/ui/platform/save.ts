@@ -1,14 +1,14 @@
 /** Downloads a value as a JSON file. */
 export function saveJson(name: string, value: unknown): void {
-  save(name, new Blob([JSON.stringify(value, null, 2)], { type: 'application/json' }));
+  saveFile(name, new Blob([JSON.stringify(value, null, 2)], { type: 'application/json' }));
 }
 
 /** Downloads lines as a text file. */
 export function saveLines(name: string, lines: readonly string[]): void {
-  save(name, new Blob([`${lines.join('\n')}\n`], { type: 'text/plain' }));
+  saveFile(name, new Blob([`${lines.join('\n')}\n`], { type: 'text/plain' }));
 }
 
-function save(name: string, file: Blob): void {
+export function saveFile(name: string, file: Blob): void {
   const address = URL.createObjectURL(file);
   const link = document.createElement('a');
   link.href = address;

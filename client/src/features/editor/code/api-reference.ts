@@ -1,0 +1,45 @@
+import type { Node, ProtocolDefinition, Tagged } from '@quorate/shared/sdk';
+
+/** The members of a protocol's definition, each with the text that follows its name. */
+export const definitionMembers: Record<keyof ProtocolDefinition<object, object, Tagged, Tagged>, string> = {
+  name: '',
+  durable: '()',
+  volatile: '()',
+  onStart: '(node)',
+  onMessage: '(node, from, message)',
+  onTimer: '(node, name)',
+  onRequest: '(node, request)',
+  display: '(node)',
+  invariants: '',
+};
+
+/** The members of `node`, each with the text that follows its name. */
+export const nodeMembers: Record<keyof Node, string> = {
+  id: '',
+  peers: '',
+  durable: '',
+  volatile: '',
+  send: '(to, message)',
+  broadcast: '(message)',
+  setTimer: '(name, delayMs)',
+  clearTimer: '(name)',
+  now: '()',
+  random: '(min, max)',
+  reply: '(requestId, result)',
+  output: '(output)',
+  log: '(...values)',
+};
+
+export type ApiMember = { readonly name: string; readonly parameters: string; readonly description: string };
+
+/** Pairs members with their descriptions in one language. */
+export function describeMembers<Name extends string>(
+  members: Record<Name, string>,
+  descriptions: Record<NoInfer<Name>, string>,
+): ApiMember[] {
+  return (Object.keys(members) as Name[]).map((name) => ({
+    name,
+    parameters: members[name],
+    description: descriptions[name],
+  }));
+}

@@ -1,0 +1,137 @@
+import {
+  acceptCompletion,
+  autocompletion,
+  type CompletionContext,
+  closeBrackets,
+  closeBracketsKeymap,
+} from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
+import { javascript, typescriptLanguage } from '@codemirror/lang-javascript';
+import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { setDiagnostics } from '@codemirror/lint';
+import { searchKeymap } from '@codemirror/search';
+import { Compartment, EditorState, Transaction } from '@codemirror/state';
+import {
+  Decoration,
+  EditorView,
+  highlightActiveLineGutter,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
+import type { Formats } from '@quorate/shared/assignments';
+import type { LineMark } from '../failure/failure-replay.js';
+import type { EditorText } from '../text/en.js';
+import { completeProtocol } from './completion.js';
+import { codeTheme } from './theme.js';
+
+export type LineError = { readonly line: number; readonly message: string };
+
+type Options = {
+  readonly parent: Element;
+  readonly source: string;
+  readonly formats: Formats;
+  readonly onEdit: (source: string) => void;
+  readonly onRun: () => void;
+};
+
+/** A CodeMirror editor for one protocol. Line numbers start at 1, and must exist in the current source. */
+export class CodeView {
+  readonly #view: EditorView;
+  readonly #settings = new Compartment();
+  readonly #highlights = new Compartment();
+
+  constructor({ parent, source, formats, onEdit, onRun }: Options) {
+    const run = (): boolean => {
+      onRun();
+      return true;
+    };
+    const extensions = [
+      lineNumbers(),
+      highlightActiveLineGutter(),
+      highlightSpecialChars(),
+      history(),
+      indentOnInput(),
+      bracketMatching(),
+      closeBrackets(),
+      autocompletion({ icons: false }),
+      javascript({ typescript: true }),
+      typescriptLanguage.data.of({
+        autocomplete: (context: CompletionContext) => completeProtocol(context, formats),
+      }),
+      keymap.of([
+        { key: 'Mod-Enter', run },
+        { key: 'Tab', run: acceptCompletion },
+        indentWithTab,
+        ...closeBracketsKeymap,
+        ...defaultKeymap,
+        ...historyKeymap,
+        ...searchKeymap,
+      ]),
+      codeTheme,
+      EditorView.lineWrapping,
+      this.#settings.of([]),
+      this.#highlights.of([]),
+      // The page imports a dropped file, so CodeMirror must not insert it as well.
+      EditorView.domEventHandlers({ drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0 }),
+      EditorView.updateListener.of(({ transactions, state }) => {
+        if (transactions.some((each) => each.docChanged && !each.annotation(Transaction.remote)))
+          onEdit(state.doc.toString());
+      }),
+    ];
+    this.#view = new EditorView({ parent, doc: source, extensions });
+  }
+
+  configure(isReadOnly: boolean, text: EditorText): void {
+    const effects = this.#settings.reconfigure([
+      EditorState.readOnly.of(isReadOnly),
+      EditorState.phrases.of(text.codeMirrorPhrases),
+      EditorView.contentAttributes.of({ 'aria-label': text.codeLabel, tabindex: '0' }),
+    ]);
+    this.#view.dispatch({ effects });
+  }
+
+  /** Replaces the source as one step that can be undone, without calling `onEdit`. */
+  setSource(source: string): void {
+    const { doc } = this.#view.state;
+    if (doc.toString() === source) return;
+    this.#view.dispatch({
+      changes: { from: 0, to: doc.length, insert: source },
+      annotations: [Transaction.remote.of(true), isolateHistory.of('full')],
+    });
+  }
+
+  annotate(marks: readonly LineMark[], errors: readonly LineError[]): void {
+    const { state } = this.#view;
+    const lines = [...marks, ...errors.map(({ line }) => ({ line, kind: 'error' }))].map(({ line, kind }) =>
+      Decoration.line({ class: `cm-${kind}-line` }).range(state.doc.line(line).from),
+    );
+    const diagnostics = errors.map(({ line, message }) => {
+      const { to, text } = state.doc.line(line);
+      return { from: to - text.trimStart().length, to, severity: 'error' as const, message };
+    });
+    this.#view.dispatch(setDiagnostics(state, diagnostics), {
+      effects: this.#highlights.reconfigure(EditorView.decorations.of(Decoration.set(lines, true))),
+    });
+  }
+
+  scrollToLine(line: number): void {
+    const { from } = this.#view.state.doc.line(line);
+    this.#view.dispatch({ effects: EditorView.scrollIntoView(from, { yMargin: 100 }) });
+  }
+
+  /** Focuses the editor, with the cursor at the start of a line's code. */
+  moveCursorToLine(line: number): void {
+    const { to, text } = this.#view.state.doc.line(line);
+    const anchor = to - text.trimStart().length;
+    this.#view.dispatch({
+      selection: { anchor },
+      effects: EditorView.scrollIntoView(anchor, { y: 'center' }),
+    });
+    this.#view.focus();
+  }
+
+  destroy(): void {
+    this.#view.destroy();
+  }
+}

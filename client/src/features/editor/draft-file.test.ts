@@ -1,0 +1,64 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { listDrafts } from '../../browser/drafts.js';
+import { savePreference } from '../../preferences.js';
+import { DraftFile, maxVersions } from './draft-file.js';
+
+const open = () => new DraftFile('raft', 'vote', 'starter');
+const listVersions = () => open().versions.value.map(({ source }) => source);
+const fillStorage = () =>
+  vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+
+beforeEach(() => {
+  const storage: Record<string, unknown> = {
+    getItem: (key: string) => storage[key] ?? null,
+    setItem: (key: string, value: string) => Object.assign(storage, { [key]: value }),
+  };
+  vi.stubGlobal('localStorage', storage);
+  savePreference('quorate.versions.raft/vote', '[]');
+});
+afterEach(() => vi.unstubAllGlobals());
+
+it('keeps the code of another tab that it overwrites without having seen it', () => {
+  const [first, second] = [open(), open()];
+  first.edit('a');
+  second.edit('b');
+  second.edit('bc');
+  first.reload();
+  expect([first.source.value, listVersions()]).toEqual(['bc', ['a']]);
+});
+
+it('keeps a bounded number of replaced drafts, newest first', () => {
+  const draft = open();
+  for (let i = 0; i <= 30; i++) draft.replace(String(i));
+  expect(listVersions()).toHaveLength(maxVersions);
+  expect(listVersions()[0]).toBe('29');
+});
+
+it('refuses to replace a draft that it has no space to keep', () => {
+  const draft = open();
+  draft.edit('mine');
+  fillStorage();
+  expect([draft.replace('imported'), draft.source.value]).toEqual([false, 'mine']);
+});
+
+it('does not let another tab replace unsaved code', () => {
+  const draft = open();
+  const full = fillStorage();
+  draft.edit('unsaved');
+  full.mockRestore();
+  open().edit('other');
+  draft.reload();
+  expect([draft.isSaved.value, draft.source.value]).toEqual([false, 'unsaved']);
+});
+
+it('stores a script only with the source that it was compiled from', () => {
+  const draft = open();
+  draft.edit('old');
+  draft.saveScript('old', 'compiled');
+  expect(listDrafts()).toEqual([{ assignment: 'raft', starter: 'vote', source: 'old', script: 'compiled' }]);
+  draft.edit('new');
+  draft.saveScript('old', 'compiled');
+  expect(listDrafts()).toMatchObject([{ source: 'new', script: null }]);
+});

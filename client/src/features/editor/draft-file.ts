@@ -1,0 +1,86 @@
+import { signal } from '@preact/signals';
+import * as v from 'valibot';
+import { readDraft, writeDraft } from '../../browser/drafts.js';
+import { loadPreference, savePreference } from '../../preferences.js';
+
+export const maxVersions = 20;
+
+const versionsSchema = v.fallback(
+  v.pipe(v.string(), v.parseJson(), v.array(v.object({ source: v.string(), savedAtMs: v.number() }))),
+  [],
+);
+
+/** The draft for one starter. It stores every edit at once, and keeps replaced code as an earlier version. */
+export class DraftFile {
+  readonly source = signal('');
+  /** False if the browser refused to store the last edit. */
+  readonly isSaved = signal(true);
+  /** The earlier versions, newest first. */
+  readonly versions = signal<v.InferOutput<typeof versionsSchema>>([]);
+  readonly #key: { readonly assignment: string; readonly starter: string };
+  readonly #versionsKey: string;
+  /** The stored source when this tab last read or wrote it. */
+  #lastStored: string | null;
+  #isEditedElsewhere = false;
+
+  constructor(
+    assignment: string,
+    starter: string,
+    readonly starterCode: string,
+  ) {
+    this.#key = { assignment, starter };
+    this.#versionsKey = `quorate.versions.${assignment}/${starter}`;
+    this.#lastStored = this.#readSource();
+    this.source.value = this.#lastStored ?? starterCode;
+    this.versions.value = this.#readVersions();
+  }
+
+  edit(source: string): void {
+    const stored = this.#readSource();
+    const canOverwrite = stored === null || stored === this.#lastStored || this.#keepVersion(stored);
+    this.#isEditedElsewhere = false;
+    this.source.value = source;
+    this.isSaved.value = canOverwrite && writeDraft({ ...this.#key, source, script: null });
+    if (this.isSaved.value) this.#lastStored = source;
+  }
+
+  /** Replaces the whole draft. Returns false instead if there is no space to keep the stored draft. */
+  replace(source: string): boolean {
+    if (source === this.source.value) return true;
+    if (!this.#keepVersion(this.source.value) && this.#lastStored !== null) return false;
+    this.edit(source);
+    return true;
+  }
+
+  /** Adopts the changes of other tabs, unless this tab has unsaved changes. */
+  reload(): void {
+    this.versions.value = this.#readVersions();
+    const stored = this.#readSource();
+    if (stored === null || stored === this.#lastStored || !this.isSaved.value) return;
+    this.#isEditedElsewhere = true;
+    this.#lastStored = stored;
+    this.source.value = stored;
+  }
+
+  /** Adds the compiled script to the stored draft, if that still has this source. */
+  saveScript(source: string, script: string): void {
+    // `localStorage` has no locks, so a write from here could undo a keystroke in the tab that is being edited.
+    if (this.#isEditedElsewhere || this.#readSource() !== source) return;
+    if (!writeDraft({ ...this.#key, source, script })) this.isSaved.value = false;
+  }
+
+  #keepVersion(source: string): boolean {
+    if (source === this.starterCode) return true;
+    const others = this.#readVersions().filter((version) => version.source !== source);
+    this.versions.value = [{ source, savedAtMs: Date.now() }, ...others].slice(0, maxVersions);
+    return savePreference(this.#versionsKey, JSON.stringify(this.versions.value));
+  }
+
+  #readSource(): string | null {
+    return readDraft(this.#key.assignment, this.#key.starter)?.source ?? null;
+  }
+
+  #readVersions() {
+    return v.parse(versionsSchema, loadPreference(this.#versionsKey));
+  }
+}

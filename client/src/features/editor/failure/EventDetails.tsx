@@ -1,0 +1,175 @@
+import {
+  compareStates,
+  describeEvent,
+  formatAction,
+  formatValue,
+  type RunEvent,
+  type StepEvent,
+} from '@quorate/shared/assignments';
+import { Fragment } from 'preact';
+import { useState } from 'preact/hooks';
+import { editorText, harnessText } from '../text/index.js';
+import type { Workspace } from '../workspace.js';
+import { describeNode } from './ClusterPicture.js';
+import { type ClusterState, narrowChange } from './cluster-state.js';
+import { formatMs } from './EventList.js';
+import type { FailureReplay } from './failure-replay.js';
+import { SourceLine } from './SourceLine.js';
+import './failure.css';
+
+/** A program chooses the size of its state and the number of its calls, so their display is bounded. */
+const maxRows = 60;
+const maxValueLength = 4_000;
+const previewLength = 160;
+
+type Props<Event> = { readonly workspace: Workspace; readonly replay: FailureReplay; readonly event: Event };
+
+/** Shows an event's input, the calls that its handler made, and the node's state before and after. */
+export function EventDetails({ workspace, replay, event }: Props<RunEvent>) {
+  return (
+    <section class="run-details" aria-label={editorText.value.selectedEvent}>
+      <h3 aria-live="polite">
+        <span class="muted">{formatMs(event.timeMs)}</span> {describeEvent(event, harnessText.value)}
+      </h3>
+      {'message' in event && <Value value={event.message} />}
+      {event.kind === 'step' && (
+        <>
+          <StepInput {...{ workspace, replay, event }} />
+          <StateTable replay={replay} event={event} />
+          <StepCalls workspace={workspace} event={event} />
+        </>
+      )}
+    </section>
+  );
+}
+
+function StepInput({ workspace, replay, event }: Props<StepEvent>) {
+  const { input, sent } = event;
+  if (input.kind === 'request') return <Value value={input.request} />;
+  if (input.kind !== 'message' || sent === null) return null;
+  const sender = replay.findSender(event);
+  return (
+    <div class="run-calls incoming">
+      <p>
+        <Value value={input.message} />{' '}
+        <button type="button" class="run-jump" disabled={sender < 0} onClick={() => replay.select(sender)}>
+          {editorText.value.sentAt(input.from, formatMs(sent.timeMs))}
+        </button>
+      </p>
+      <SourceLine workspace={workspace} line={sent.line} />
+    </div>
+  );
+}
+
+function StepCalls({ workspace, event: { actions, after } }: Omit<Props<StepEvent>, 'replay'>) {
+  const text = editorText.value;
+  if (after === null) return <p class="error">{text.handlerFailed}</p>;
+  if (actions.length === 0) return <p class="muted">{text.noCalls}</p>;
+  return (
+    <div class="run-calls">
+      {actions.slice(0, maxRows).map((action, i, shown) => (
+        <Fragment key={i}>
+          <LongCode text={formatAction(action, maxValueLength)} />
+          {action.line !== shown[i + 1]?.line && <SourceLine workspace={workspace} line={action.line} />}
+        </Fragment>
+      ))}
+      <OmittedRows count={actions.length} />
+    </div>
+  );
+}
+
+function StateTable({ replay, event: { node, before, after } }: Omit<Props<StepEvent>, 'workspace'>) {
+  const text = editorText.value;
+  const rows = compareStates(before, after)
+    .flatMap((field) => narrowChange(field).map((row) => ({ ...row, field: field.name })))
+    .sort((a, b) => Number(b.hasChanged) - Number(a.hasChanged));
+  if (rows.length === 0) return null;
+  return (
+    <>
+      <table class="run-table">
+        <thead>
+          <tr>
+            {[text.stateOf(node), text.before, text.after].map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.slice(0, maxRows).map((row, i) => (
+            <tr key={i} class={`run-field ${row.hasChanged ? 'modified' : ''}`}>
+              <th scope="row">
+                <button
+                  type="button"
+                  class="run-jump mono"
+                  title={text.previousChange}
+                  onClick={() => replay.selectPreviousChange(node, row.field)}
+                >
+                  {row.name.slice(0, previewLength)}
+                </button>
+              </th>
+              <td>{before === null ? '–' : <Value value={row.before} />}</td>
+              <td>
+                {row.hasChanged || before === null ? (
+                  <Value value={row.after} />
+                ) : after === null ? (
+                  '–'
+                ) : (
+                  text.unchanged
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <OmittedRows count={rows.length} />
+    </>
+  );
+}
+
+/** A folded list of every node's state after the current event. */
+export function NodeStates({ cluster }: { readonly cluster: ClusterState }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details class="run-states" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{editorText.value.allStates}</summary>
+      {isOpen &&
+        cluster.nodes.map((node) => {
+          const fields = compareStates(null, node.state);
+          return (
+            <div key={node.id}>
+              <strong>{node.id}</strong> <span class="muted">{describeNode(node)}</span>
+              {fields.slice(0, maxRows).map(({ name, after }) => (
+                <p key={name}>
+                  <code class="muted">{name.slice(0, previewLength)}:</code> <Value value={after} />
+                </p>
+              ))}
+              <OmittedRows count={fields.length} />
+            </div>
+          );
+        })}
+    </details>
+  );
+}
+
+function OmittedRows({ count }: { readonly count: number }) {
+  return count > maxRows ? <p class="muted">{editorText.value.more(count - maxRows)}</p> : null;
+}
+
+function Value({ value }: { readonly value: unknown }) {
+  return <LongCode text={value === undefined ? '–' : formatValue(value, maxValueLength)} />;
+}
+
+function LongCode({ text }: { readonly text: string }) {
+  const [isExpanded, setExpanded] = useState(false);
+  if (text.length <= previewLength) return <code>{text}</code>;
+  return (
+    <span>
+      <code>{isExpanded ? text : `${text.slice(0, previewLength)}…`}</code>{' '}
+      <button type="button" class="run-jump" onClick={() => setExpanded(!isExpanded)}>
+        {editorText.value[isExpanded ? 'showLess' : 'showMore']}
+      </button>
+    </span>
+  );
+}

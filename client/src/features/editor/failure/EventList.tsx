@@ -1,0 +1,152 @@
+import { describeEvent, type RunEvent } from '@quorate/shared/assignments';
+import { listNodeIds } from '@quorate/shared/sdk';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { Button } from '../../../ui/Button.js';
+import { editorText, harnessText } from '../text/index.js';
+import type { FailureReplay } from './failure-replay.js';
+import './failure.css';
+
+type Props = { readonly replay: FailureReplay };
+
+const listKeys: Readonly<Record<string, number>> = {
+  ArrowUp: -1,
+  ArrowDown: 1,
+  PageUp: -10,
+  PageDown: 10,
+  Home: -Infinity,
+  End: Infinity,
+};
+const pageKeys: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+
+function moveByKey(replay: FailureReplay, distances: typeof listKeys, event: KeyboardEvent): void {
+  const distance = distances[event.key];
+  if (distance === undefined || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  replay.move(distance);
+}
+
+export function formatMs(timeMs: number): string {
+  return `${Math.round(timeMs)} ms`;
+}
+
+export function EventList({ replay }: Props) {
+  const text = editorText.value;
+  const list = useRef<HTMLDivElement>(null);
+  const current = replay.index.value;
+  useLayoutEffect(() => {
+    const box = list.current;
+    const row = box?.querySelector<HTMLElement>('[aria-selected="true"]');
+    if (!box || !row) return;
+    // `scrollIntoView` would also scroll the page, away from the state that the user is reading.
+    box.scrollTop = Math.min(
+      row.offsetTop,
+      Math.max(box.scrollTop, row.offsetTop + row.offsetHeight - box.clientHeight),
+    );
+  }, [replay.listed.value]);
+  return (
+    <div class="run-events">
+      <select
+        class="button"
+        aria-label={text.filter}
+        value={replay.filter.value}
+        onChange={({ currentTarget }) => {
+          replay.filter.value = currentTarget.value;
+        }}
+      >
+        <option value="all">{text.allEvents(replay.failure.events.length)}</option>
+        <option value="key">{text.keyEvents}</option>
+        {listNodeIds(replay.failure.spec.nodeCount).map((id) => (
+          <option key={id} value={id}>
+            {text.eventsAt(id)}
+          </option>
+        ))}
+      </select>
+      <div
+        ref={list}
+        class="run-event-list"
+        role="listbox"
+        tabIndex={0}
+        aria-label={text.events}
+        aria-activedescendant={`event-${current}`}
+        onKeyDown={(event) => moveByKey(replay, listKeys, event)}
+      >
+        {replay.listed.value.map(({ event, index }) => (
+          // biome-ignore lint/a11y/useFocusableInteractive lint/a11y/useKeyWithClickEvents: the list has the focus and handles the keys
+          <div
+            key={index}
+            id={`event-${index}`}
+            class={`run-event ${event.kind === 'step' || event.kind === 'heal' ? '' : 'injected'}`}
+            role="option"
+            aria-selected={index === current}
+            onClick={() => replay.select(index)}
+          >
+            <span class="muted">{formatMs(event.timeMs)}</span>
+            <span>
+              {describeEvent(event, harnessText.value)} <strong>{describeOutcome(event)}</strong>
+            </span>
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** Names a step's new role and the types of its outputs, as in "→ leader". */
+function describeOutcome(event: RunEvent): string {
+  if (event.kind !== 'step') return '';
+  const role = event.after?.display.role;
+  const outcomes = new Set(role && event.before !== null && role !== event.before.display.role ? [role] : []);
+  for (const action of event.actions) {
+    if (action.kind === 'output') outcomes.add(action.output.type);
+    if (action.kind === 'reply') outcomes.add(action.kind);
+  }
+  return outcomes.size === 0 ? '' : `→\u00a0${[...outcomes].slice(0, 3).join(', ')}`;
+}
+
+/** The buttons and the slider that move through a replay. It also handles the left and right arrow keys. */
+export function StepControls({ replay }: Props) {
+  const text = editorText.value;
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (
+        event.target instanceof Element &&
+        event.target.closest('input, select, textarea, [role="textbox"]')
+      )
+        return;
+      moveByKey(replay, pageKeys, event);
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [replay]);
+  const position = replay.position.value;
+  const last = replay.listed.value.length - 1;
+  return (
+    <div class="run-controls">
+      <Button
+        label={text.previous}
+        title={text.stepKeys}
+        disabledReason={position === 0 ? text.isFirst : null}
+        onClick={() => replay.move(-1)}
+      >
+        ← {text.previous}
+      </Button>
+      <input
+        type="range"
+        min={0}
+        max={last}
+        value={position}
+        aria-label={text.position}
+        aria-valuetext={`${position + 1} / ${last + 1}`}
+        onInput={({ currentTarget }) => replay.move(currentTarget.valueAsNumber - replay.position.value)}
+      />
+      <Button
+        label={text.next}
+        title={text.stepKeys}
+        disabledReason={position === last ? text.isLast : null}
+        onClick={() => replay.move(1)}
+      >
+        {text.next} →
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
+import { mapLine } from '../code/lines.js';
+import { editorText } from '../text/index.js';
+import type { Workspace } from '../workspace.js';
+import './failure.css';
+
+const maxQuotedLength = 160;
+
+/** Quotes a line of the tested source, with a button that moves the cursor to it unless it has been edited. */
+export function SourceLine({
+  workspace,
+  line,
+}: {
+  readonly workspace: Workspace;
+  readonly line: number | undefined;
+}) {
+  const isNarrow = useIsNarrow();
+  if (line === undefined) return null;
+  const tested = workspace.testRun.source.value;
+  const code = tested.split('\n')[line - 1];
+  if (code === undefined) return null;
+  const current = mapLine(tested, workspace.source.value, line);
+  const show = (): void => {
+    if (isNarrow) workspace.pane.value = 'code';
+    workspace.requestedLine.value = { line };
+  };
+  return (
+    <p class="run-source">
+      <button type="button" class="run-jump" disabled={current === null} onClick={show}>
+        {editorText.value.line(current ?? line)}
+      </button>
+      <code>{code.trim().slice(0, maxQuotedLength)}</code>
+    </p>
+  );
+}

@@ -1,0 +1,103 @@
+import { computed, signal } from '@preact/signals';
+import { compareStates, type Failure, type RunEvent, type StepEvent } from '@quorate/shared/assignments';
+
+/** A source line that made a call in the current step, or that sent the message which the step handles. */
+export type LineMark = { readonly line: number; readonly kind: 'call' | 'cause' };
+
+/** Runs with more events than this initially list only the key events. */
+const shortRunLength = 40;
+
+/** A position within the recorded events of a failure. It starts at the last event. */
+export class FailureReplay {
+  readonly index = signal(0);
+  /** Selects the events to list and to step through: `all`, `key`, or the ID of a node. */
+  readonly filter = signal('all');
+  readonly event = computed(() => this.failure.events[this.index.value]);
+  readonly #matches = computed(() =>
+    this.failure.events.map((event) => matchesFilter(event, this.filter.value)),
+  );
+  /** The events that match the filter, and always the current and the last one. */
+  readonly listed = computed(() =>
+    this.failure.events
+      .map((event, index) => ({ event, index }))
+      .filter(
+        ({ index }, _, all) =>
+          this.#matches.value[index] || index === this.index.value || index === all.length - 1,
+      ),
+  );
+  /** The place of the current event in `listed`. */
+  readonly position = computed(() => this.listed.value.findIndex(({ index }) => index === this.index.value));
+  /** The lines of the current step, most relevant first. */
+  readonly marks = computed((): LineMark[] => {
+    const event = this.event.value;
+    if (event?.kind !== 'step') return [];
+    const calls = [...event.actions.filter(({ kind }) => kind === 'send'), ...event.actions];
+    const marks = [...new Set(calls.map(({ line }) => line))].flatMap((line): LineMark[] =>
+      line === undefined ? [] : [{ line, kind: 'call' }],
+    );
+    return event.sent?.line === undefined ? marks : [...marks, { line: event.sent.line, kind: 'cause' }];
+  });
+
+  constructor(readonly failure: Failure) {
+    this.index.value = failure.events.length - 1;
+    if (failure.events.length > shortRunLength) this.filter.value = 'key';
+  }
+
+  select(index: number): void {
+    this.index.value = index;
+  }
+
+  /** Moves by a number of listed events, and stops at either end. */
+  move(distance: number): void {
+    const listed = this.listed.value;
+    const target = listed[Math.max(0, Math.min(listed.length - 1, this.position.value + distance))];
+    if (target !== undefined) this.select(target.index);
+  }
+
+  /** Returns the index of the event that sent the message which a step handles, or -1 if it was not recorded. */
+  findSender({ node, input, sent }: StepEvent): number {
+    if (input.kind !== 'message') return -1;
+    const json = JSON.stringify(input.message);
+    const isSame = (send: { to: string; message: unknown }) =>
+      send.to === node && JSON.stringify(send.message) === json;
+    return this.failure.events.findIndex((event) => {
+      if (event.timeMs !== sent?.timeMs) return false;
+      if (event.kind === 'scripted') return event.from === input.from && isSame(event);
+      return (
+        event.kind === 'step' &&
+        event.node === input.from &&
+        event.actions.some((action) => action.kind === 'send' && action.line === sent.line && isSame(action))
+      );
+    });
+  }
+
+  /** Moves to the last earlier step that set a field of a node's state, or else to the node's first recorded step. */
+  selectPreviousChange(node: string, field: string): void {
+    const earlier = this.failure.events.slice(0, this.index.value);
+    const isOwn = (event: RunEvent): event is StepEvent => event.kind === 'step' && event.node === node;
+    const change = earlier.findLastIndex(
+      (event) =>
+        isOwn(event) &&
+        compareStates(event.before, event.after).some(({ name, hasChanged }) => name === field && hasChanged),
+    );
+    const index = Math.max(change, earlier.findIndex(isOwn));
+    if (index >= 0) this.select(index);
+  }
+}
+
+function matchesFilter(event: RunEvent, filter: string): boolean {
+  if (filter === 'all') return true;
+  if (filter === 'key') return event.kind !== 'step' || isKeyStep(event);
+  if ('node' in event) return event.node === filter;
+  return !('from' in event) || event.from === filter || event.to === filter;
+}
+
+/** Returns false for a step such as a heartbeat, which changes no state and reports nothing. */
+function isKeyStep({ input, actions, before, after }: StepEvent): boolean {
+  return (
+    input.kind === 'start' ||
+    input.kind === 'request' ||
+    actions.some(({ kind }) => kind === 'output' || kind === 'reply' || kind === 'log') ||
+    JSON.stringify(before) !== JSON.stringify(after)
+  );
+}

@@ -1,0 +1,20 @@
+import { loadFonts, mountPage } from '../../ui/mount-page.js';
+import { onFileDropped } from '../../ui/platform/file-drop.js';
+import { language } from '../../ui/text/language.js';
+import { EditorPage } from './views/EditorPage.js';
+import { Workspace } from './workspace.js';
+
+/** Shows the editor for the page's URL. Every other assignment, starter or replay is a new page load. */
+export function mountEditor(element: Element): void {
+  const workspace = new Workspace(new URL(location.href));
+  const { draft, testRun } = workspace;
+  addEventListener('hashchange', () => location.reload());
+  for (const event of ['storage', 'pageshow']) addEventListener(event, () => draft.reload());
+  addEventListener('beforeunload', (event) => {
+    if (!draft.isSaved.value) event.preventDefault();
+  });
+  onFileDropped((file) => void workspace.importFile(file));
+  language.subscribe(() => testRun.translate());
+  loadFonts();
+  mountPage(<EditorPage workspace={workspace} />, element);
+}

@@ -1,0 +1,16 @@
+import { signal } from '@preact/signals';
+import { loadPreference, savePreference } from '../../preferences.js';
+
+const storageKey = 'quorate.passed';
+const load = () => loadPreference(storageKey)?.split(' ') ?? [];
+const passed = signal(load());
+
+/** Returns whether the draft for a starter has ever passed all tests in this browser. It reads a signal. */
+export function hasPassed(assignment: string, starter: string): boolean {
+  return passed.value.includes(`${assignment}/${starter}`);
+}
+
+export function markPassed(assignment: string, starter: string): void {
+  passed.value = [...new Set([...load(), `${assignment}/${starter}`])];
+  savePreference(storageKey, passed.value.join(' '));
+}

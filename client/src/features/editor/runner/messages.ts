@@ -1,0 +1,32 @@
+import type {
+  AssignmentLanguage,
+  RunSpec,
+  TestProgress,
+  TestResult,
+  Violation,
+} from '@quorate/shared/assignments';
+
+export type TestTask = {
+  readonly assignment: string;
+  /** The IDs of the tests to run, until one fails. */
+  readonly tests: readonly string[];
+  /** A single run that replaces the test's own runs. */
+  readonly replay: RunSpec | null;
+};
+
+/** The only message that a worker receives. Without a task, it compiles the source and does not run it. */
+export type Job = {
+  readonly source: string;
+  readonly language: AssignmentLanguage;
+  readonly task: (TestTask & { readonly wasm: Uint8Array }) | null;
+};
+
+export type WorkerMessage =
+  | { readonly kind: 'compiling' }
+  | { readonly kind: 'compiled'; readonly script: string }
+  | ({ readonly kind: 'progress'; readonly test: string } & TestProgress)
+  | { readonly kind: 'result'; readonly result: TestResult }
+  /** `error` says why the program could not be loaded. */
+  | { readonly kind: 'done'; readonly error: Violation | null }
+  /** The worker itself failed, for example because the browser has too little memory. */
+  | { readonly kind: 'crashed'; readonly reason: string };

@@ -1,0 +1,37 @@
+import { assignmentsText, describeLoadError, findAssignment, Tester } from '@quorate/shared/assignments';
+import { compileEngine, compileProgram, ProgramError } from '@quorate/shared/sdk';
+import type { Job, WorkerMessage } from './messages.js';
+
+const post = (message: WorkerMessage): void => postMessage(message);
+
+async function perform({ source, language, task }: Job): Promise<void> {
+  post({ kind: 'compiling' });
+  post({ kind: 'compiled', script: compileProgram(source) });
+  if (task === null) return;
+  const assignment = findAssignment(task.assignment, language);
+  if (assignment === null) throw new RangeError(`there is no assignment ${task.assignment}`);
+  const engine = await compileEngine(task.wasm);
+  const tester = await Tester.create({ engine, assignment, source, text: assignmentsText[language].harness });
+  for (const test of assignment.tests.filter(({ id }) => task.tests.includes(id))) {
+    const result =
+      task.replay === null
+        ? tester.runTest(test, {
+            onProgress: (progress) => post({ kind: 'progress', test: test.id, ...progress }),
+          })
+        : { test: test.id, runs: 1, scores: [], failure: tester.replay(task.replay).failure };
+    post({ kind: 'result', result });
+    if (result.failure !== null) return;
+  }
+}
+
+addEventListener('message', ({ data: job }: MessageEvent<Job>) => {
+  perform(job).then(
+    () => post({ kind: 'done', error: null }),
+    (error: unknown) =>
+      post(
+        error instanceof ProgramError
+          ? { kind: 'done', error: describeLoadError(error, assignmentsText[job.language].harness) }
+          : { kind: 'crashed', reason: String(error) },
+      ),
+  );
+});

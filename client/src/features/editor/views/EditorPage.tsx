@@ -1,0 +1,102 @@
+import { useEffect } from 'preact/hooks';
+import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
+import { topBarText } from '../../../screens/frame/text.js';
+import { Button } from '../../../ui/Button.js';
+import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
+import { isOfflineFile, standalonePageUrl } from '../../../ui/platform/page-urls.js';
+import { Tabs } from '../../../ui/Tabs.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { CodeEditor } from '../code/CodeEditor.js';
+import { editorText } from '../text/index.js';
+import type { Pane, Workspace } from '../workspace.js';
+import { AssignmentHeading } from './AssignmentHeading.js';
+import { ApiPane, StatementPane } from './ReadingPanes.js';
+import { TestsPane } from './TestsPane.js';
+import { Toolbar } from './Toolbar.js';
+import './editor-page.css';
+
+type Props = { readonly workspace: Workspace };
+
+export function EditorPage({ workspace }: Props) {
+  const text = editorText.value;
+  const isNarrow = useIsNarrow();
+  const panes: readonly Pane[] = isNarrow
+    ? ['statement', 'code', 'tests', 'api']
+    : ['statement', 'tests', 'api'];
+  const pane = panes.includes(workspace.pane.value) ? workspace.pane.value : 'statement';
+  const { title } = workspace.assignment.value;
+  useEffect(() => {
+    document.title = `${title} · Quorate`;
+  }, [title]);
+  return (
+    <div class="editor-page">
+      <header class="bar">
+        <a class="brand" href={isOfflineFile ? '?' : '../'}>
+          Quorate
+        </a>
+        <nav class="editor-navigation" aria-label={text.pages}>
+          <a href={`${standalonePageUrl}?`}>{text.lessons}</a>
+          {!isNarrow && <a href={`${standalonePageUrl}?tabs`}>{text.playground}</a>}
+          {!isNarrow && <strong aria-current="page">{topBarText.value.writeProtocol}</strong>}
+        </nav>
+        <div class="preferences">
+          <LanguageAndThemeButtons />
+        </div>
+      </header>
+      <main class="editor-layout">
+        <div class="editor-heading">
+          <AssignmentHeading workspace={workspace} />
+          <Notices workspace={workspace} />
+        </div>
+        <CodeEditor workspace={workspace} isHidden={isNarrow && pane !== 'code'} />
+        <div class="buttons editor-toolbar">
+          <Toolbar workspace={workspace} />
+        </div>
+        <div class="editor-side">
+          <Tabs
+            label={text.panesLabel}
+            of={panes.map((id) => [id, text.panes[id]])}
+            shown={pane}
+            show={(id) => {
+              workspace.pane.value = id;
+            }}
+          />
+          {pane !== 'code' && (
+            <section key={pane} class="editor-pane" tabindex={0} aria-label={text.panes[pane]}>
+              {pane === 'statement' && <StatementPane workspace={workspace} />}
+              {pane === 'tests' && <TestsPane workspace={workspace} />}
+              {pane === 'api' && <ApiPane />}
+            </section>
+          )}
+        </div>
+      </main>
+    </div>
+  );
+}
+
+function Notices({ workspace: { origin, notice, draft } }: Props) {
+  const text = editorText.value;
+  return (
+    <>
+      {origin.value !== 'draft' && <p class="editor-notice">{text.origins[origin.value]}</p>}
+      {!draft.isSaved.value && (
+        <p class="editor-notice error" role="alert">
+          {text.notSaved}
+        </p>
+      )}
+      {notice.value !== null && (
+        <div class={`editor-notice ${notice.value === 'replaced' ? '' : 'error'}`}>
+          <p role="alert">{text.notices[notice.value]}</p>
+          <Button
+            kind="quiet"
+            onClick={() => {
+              notice.value = null;
+            }}
+          >
+            {commonText.value.close}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,141 @@
+import { describeFormat, type Formats } from '@quorate/shared/assignments';
+import { Fragment } from 'preact';
+import { useState } from 'preact/hooks';
+import { loadPreference, savePreference } from '../../../preferences.js';
+import { Button } from '../../../ui/Button.js';
+import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
+import { definitionMembers, describeMembers, nodeMembers } from '../code/api-reference.js';
+import { editorText } from '../text/index.js';
+import type { Workspace } from '../workspace.js';
+import { TextWithCode } from './TextWithCode.js';
+import './panes.css';
+
+type Props = { readonly workspace: Workspace };
+
+export function StatementPane({ workspace }: Props) {
+  const { summary, statement, formats } = workspace.assignment.value;
+  const { missingFunction } = workspace.starter.value;
+  return (
+    <div class="panel editor-prose">
+      <strong>
+        <TextWithCode text={summary} />
+      </strong>
+      {missingFunction !== undefined && workspace.origin.value === 'draft' && (
+        <Paragraphs texts={[editorText.value.writeFunction(missingFunction)]} />
+      )}
+      <Paragraphs texts={statement} />
+      <FormatList formats={formats} />
+      <Hints workspace={workspace} />
+    </div>
+  );
+}
+
+function Paragraphs({ texts }: { readonly texts: readonly string[] }) {
+  return (
+    <>
+      {texts.map((text) => (
+        <p key={text}>
+          <TextWithCode text={text} />
+        </p>
+      ))}
+    </>
+  );
+}
+
+function FormatList({ formats }: { readonly formats: Formats }) {
+  const titles = editorText.value.formats;
+  const groups = [
+    ...(['requests', 'messages', 'outputs'] as const).map((kind) => ({
+      title: titles[kind],
+      lines: formats[kind].map(describeFormat),
+    })),
+    { title: titles.timers, lines: formats.timers?.map((name) => `'${name}'`) ?? [] },
+  ];
+  return (
+    <>
+      {groups
+        .filter(({ lines }) => lines.length > 0)
+        .map(({ title, lines }) => (
+          <Fragment key={title}>
+            <h2>{title}</h2>
+            <ul class="assignment-formats mono">
+              {lines.map((line) => (
+                <li key={line}>{line}</li>
+              ))}
+            </ul>
+          </Fragment>
+        ))}
+    </>
+  );
+}
+
+/** Reveals the hints one at a time, and then offers the reference solution. */
+function Hints({ workspace }: Props) {
+  const text = editorText.value;
+  const { id, hints } = workspace.assignment.value;
+  const storageKey = `quorate.hints.${id}`;
+  const [count, setCount] = useState(() => Number(loadPreference(storageKey)) || 0);
+  const reveal = (): void => {
+    savePreference(storageKey, String(count + 1));
+    setCount(count + 1);
+  };
+  return (
+    <>
+      <h2>{text.hints}</h2>
+      <ol class="assignment-hints" aria-live="polite">
+        {hints.slice(0, count).map((hint) => (
+          <li key={hint}>
+            <TextWithCode text={hint} />
+          </li>
+        ))}
+      </ol>
+      <div>
+        {count < hints.length ? (
+          <Button onClick={reveal}>{text.showHint(count + 1, hints.length)}</Button>
+        ) : (
+          <a class="button quiet" href={formatEditorUrl({ ...workspace.route, view: 'reference' })}>
+            {text.showReference}
+          </a>
+        )}
+      </div>
+    </>
+  );
+}
+
+export function ApiPane() {
+  const text = editorText.value;
+  const groups = [
+    {
+      title: text.definitionTitle,
+      prefix: '',
+      members: describeMembers(definitionMembers, text.definitionApi),
+    },
+    { title: text.nodeTitle, prefix: 'node.', members: describeMembers(nodeMembers, text.nodeApi) },
+  ];
+  return (
+    <div class="panel editor-prose">
+      <Paragraphs texts={text.apiIntro} />
+      {groups.map(({ title, prefix, members }) => (
+        <Fragment key={title}>
+          <h2>{title}</h2>
+          <dl>
+            {members.map(({ name, parameters, description }) => (
+              <div key={name} class="api-member">
+                <dt class="mono">
+                  {prefix}
+                  <strong>{name}</strong>
+                  {parameters}
+                </dt>
+                <dd class="muted">
+                  <TextWithCode text={description} />
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </Fragment>
+      ))}
+      <h2>{text.keysTitle}</h2>
+      <Paragraphs texts={text.keys} />
+    </div>
+  );
+}

@@ -1,0 +1,104 @@
+import type { AssignmentTest } from '@quorate/shared/assignments';
+import { PlayIcon } from '../../../ui/icons.js';
+import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
+import { FailureView } from '../failure/FailureView.js';
+import { editorText } from '../text/index.js';
+import { assignments, type Workspace } from '../workspace.js';
+import './panes.css';
+
+type Props = { readonly workspace: Workspace };
+
+const formatScore = (value: number) => String(Number(value.toFixed(1)));
+
+export function TestsPane({ workspace }: Props) {
+  const text = editorText.value;
+  const { testRun } = workspace;
+  const { tests } = workspace.assignment.value;
+  const status = testRun.status.value;
+  const isComplete = status === 'passed' && testRun.results.value.length === tests.length;
+  const isStale = status !== 'idle' && testRun.source.value !== workspace.source.value;
+  const violation = testRun.error.value ?? testRun.replay.value?.failure.violation;
+  return (
+    <>
+      <div class="panel test-results">
+        <p role="status">
+          <strong class={`test-mark ${isStale ? '' : status}`}>
+            {isComplete ? text.allPassed : text.statuses[status]}
+          </strong>{' '}
+          {isStale && <span class="muted">{text.stale}</span>}
+        </p>
+        <ul>
+          {tests.map((test) => (
+            <TestRow key={test.id} workspace={workspace} test={test} />
+          ))}
+        </ul>
+        {isComplete && workspace.origin.value === 'draft' && <NextSteps workspace={workspace} />}
+      </div>
+      {violation !== undefined && <FailureView workspace={workspace} violation={violation} />}
+    </>
+  );
+}
+
+function TestRow({ workspace, test }: Props & { readonly test: AssignmentTest }) {
+  const text = editorText.value;
+  const { status, results, progress } = workspace.testRun;
+  const result = results.value.find((each) => each.test === test.id);
+  const running =
+    status.value === 'running' && result === undefined && progress.value?.test === test.id
+      ? progress.value
+      : null;
+  const outcome = result === undefined ? 'untested' : result.failure === null ? 'passed' : 'failed';
+  const describe = (): string => {
+    if (running !== null) return running.isShrinking ? text.shrinking : `${running.run} / ${running.runs}`;
+    if (result === undefined) return text.runs(test.runs);
+    return result.failure === null ? text.passedRuns(result.runs) : text.failedOnRun(result.runs);
+  };
+  return (
+    <li class="test-row">
+      <span class={`test-mark ${outcome}`} aria-hidden="true">
+        {{ untested: '○', passed: '✓', failed: '✗' }[outcome]}
+      </span>
+      <span>{test.title}</span>
+      <small>{describe()}</small>
+      <button
+        type="button"
+        title={text.runOnly(test.title)}
+        aria-label={text.runOnly(test.title)}
+        onClick={() => workspace.runOneTest(test.id)}
+      >
+        <PlayIcon />
+      </button>
+      {running !== null && <progress aria-label={test.title} max={running.runs} value={running.run - 1} />}
+      {result?.scores.map(({ label, value, builtIn }) => (
+        <p key={label}>
+          {label}: <strong>{formatScore(value)}</strong>{' '}
+          {builtIn !== undefined && <span class="muted">{text.builtIn(formatScore(builtIn))}</span>}
+        </p>
+      ))}
+    </li>
+  );
+}
+
+function NextSteps({ workspace }: Props) {
+  const text = editorText.value;
+  const tasks = assignments.value.flatMap(({ id, title, starters }) =>
+    starters.map((starter, i) => ({
+      starter,
+      title: i === 0 ? title : starter.title,
+      url: formatEditorUrl({ assignment: id, starter: starter.id }),
+    })),
+  );
+  const next = tasks[tasks.findIndex(({ starter }) => starter === workspace.starter.value) + 1];
+  return (
+    <div class="buttons">
+      {next !== undefined && (
+        <a class="button" href={next.url}>
+          {text.nextTask(next.title)}
+        </a>
+      )}
+      <a class="button quiet" href={formatEditorUrl({ ...workspace.route, view: 'reference' })}>
+        {text.showReference}
+      </a>
+    </div>
+  );
+}

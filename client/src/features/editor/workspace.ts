@@ -1,0 +1,152 @@
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import {
+  type Assignment,
+  createStarterCode,
+  decodeReplayFragment,
+  encodeReplayFragment,
+  listAssignments,
+  type Replay,
+  type RunSpec,
+  replayFragmentPrefix,
+  type Starter,
+  type Violation,
+} from '@quorate/shared/assignments';
+import { programLimits } from '@quorate/shared/sdk';
+import { formatEditorUrl } from '../../ui/platform/page-urls.js';
+import { language } from '../../ui/text/language.js';
+import { DraftFile } from './draft-file.js';
+import { normaliseLineEndings, readExample } from './examples.js';
+import { markPassed } from './progress.js';
+import { runJob } from './runner/run-job.js';
+import { TestRun } from './runner/test-run.js';
+import type { EditorText } from './text/en.js';
+
+export const assignments = computed(() => listAssignments(language.value));
+
+/** The tabs beside the code. On a phone, the code is a tab too. */
+export type Pane = 'statement' | 'code' | 'tests' | 'api';
+
+/** The state of the editor's page: one starter of one assignment, the displayed code and its test results. */
+export class Workspace {
+  readonly assignment: ReadonlySignal<Assignment>;
+  readonly starter: ReadonlySignal<Starter>;
+  readonly draft: DraftFile;
+  /** Where the displayed code comes from. Only the draft can be edited. */
+  readonly origin = signal<'draft' | 'reference' | 'link'>('draft');
+  readonly source: ReadonlySignal<string>;
+  readonly testRun = new TestRun();
+  readonly pane = signal<Pane>('statement');
+  readonly notice = signal<keyof EditorText['notices'] | null>(null);
+  readonly syntaxError = signal<{ readonly source: string; readonly violation: Violation } | null>(null);
+  /** The line of the tested source that the user last asked to see. */
+  readonly requestedLine = signal<{ readonly line: number } | null>(null);
+  readonly #link: Replay | null;
+
+  constructor({ searchParams, hash }: URL) {
+    const hasLink = hash.startsWith(replayFragmentPrefix);
+    const decoded = hasLink ? decodeReplayFragment(hash) : null;
+    const id = decoded?.assignment ?? searchParams.get('assignment');
+    this.assignment = computed(() => findOrFirst(assignments.value, id));
+    this.starter = computed(() => findOrFirst(this.assignment.value.starters, searchParams.get('starter')));
+    const [assignment, starter] = [this.assignment.value, this.starter.value];
+    this.draft = new DraftFile(
+      assignment.id,
+      starter.id,
+      createStarterCode(starter, readExample(starter.file)),
+    );
+    this.#link = decoded !== null && canReplay(assignment, decoded) ? decoded : null;
+    const readOnlySource = normaliseLineEndings(this.#link?.source ?? readExample(`${assignment.id}.ts`));
+    this.source = computed(() => (this.origin.value === 'draft' ? this.draft.source.value : readOnlySource));
+    if (this.#link !== null) {
+      this.origin.value = 'link';
+      this.pane.value = 'tests';
+    } else if (hasLink) this.notice.value = decoded === null ? 'damagedLink' : 'unknownTest';
+    else if (id && id !== assignment.id) this.notice.value = 'unknownAssignment';
+    else if (searchParams.get('view') === 'reference') {
+      this.origin.value = 'reference';
+      this.pane.value = 'code';
+    }
+  }
+
+  get route(): { readonly assignment: string; readonly starter: string } {
+    return { assignment: this.assignment.value.id, starter: this.starter.value.id };
+  }
+
+  /** Replays the link's failure if the code is from a link, and otherwise runs all tests. */
+  async run(): Promise<void> {
+    const origin = this.origin.value;
+    const { assignment, starter } = this.route;
+    if (origin === 'link' && this.#link !== null) {
+      await this.#start([this.#link.spec.test], this.#link.spec);
+      return;
+    }
+    const hasPassed = await this.#start(
+      this.assignment.value.tests.map(({ id }) => id),
+      null,
+    );
+    if (hasPassed && origin === 'draft') markPassed(assignment, starter);
+  }
+
+  async runOneTest(test: string): Promise<void> {
+    await this.#start([test], null);
+  }
+
+  /** Compiles the draft without running it, and stores its script or displays its error. */
+  async compileDraft(abort: AbortSignal): Promise<void> {
+    const source = this.draft.source.value;
+    const violation = await runJob({ source, task: null }, abort, (message) => {
+      if (message.kind === 'compiled') this.draft.saveScript(source, message.script);
+    });
+    if (!abort.aborted) this.syntaxError.value = violation && { source, violation };
+  }
+
+  /** Replaces the draft and displays it. */
+  replaceDraft(source: string): void {
+    const { versions } = this.draft;
+    const earlier = versions.value;
+    if (!this.draft.replace(source)) {
+      this.notice.value = 'notReplaced';
+      return;
+    }
+    this.notice.value = versions.value === earlier ? null : 'replaced';
+    this.origin.value = 'draft';
+    history.replaceState(null, '', formatEditorUrl(this.route));
+  }
+
+  async importFile(file: File): Promise<void> {
+    try {
+      // A character takes at most three bytes, so a file that is cut off here is still too long.
+      const source = normaliseLineEndings(await file.slice(0, 4 * programLimits.sourceLength).text());
+      if (source.length > programLimits.sourceLength || source.includes('\0'))
+        this.notice.value = 'notSource';
+      else this.replaceDraft(source);
+    } catch (cause) {
+      console.warn('The file could not be imported:', cause);
+      this.notice.value = 'unreadableFile';
+    }
+  }
+
+  formatReplayLink(spec: RunSpec): string {
+    const replay = { assignment: this.route.assignment, source: this.testRun.source.value, spec };
+    return new URL(formatEditorUrl(this.route) + encodeReplayFragment(replay), location.href).href;
+  }
+
+  #start(tests: readonly string[], replay: RunSpec | null): Promise<boolean> {
+    this.pane.value = 'tests';
+    this.notice.value = null;
+    return this.testRun.start(this.source.value, { assignment: this.route.assignment, tests, replay });
+  }
+}
+
+function findOrFirst<Item extends { readonly id: string }>(items: readonly Item[], id: string | null): Item {
+  const item = items.find((each) => each.id === id) ?? items[0];
+  if (item === undefined) throw new RangeError('the list is empty');
+  return item;
+}
+
+function canReplay({ id, tests }: Assignment, { assignment, spec }: Replay): boolean {
+  return (
+    id === assignment &&
+    tests.some((test) => test.id === spec.test && test.nodeCounts.includes(spec.nodeCount))
+  );
+}

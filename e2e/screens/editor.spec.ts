@@ -1,0 +1,128 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect } from '@playwright/test';
+import { readExample } from '../../shared/testing/programs.js';
+import { startProxy } from '../hosting/proxy.js';
+import { test } from '../support/live.js';
+import { repositoryRoot } from '../support/root.js';
+import { chooseFromFileMenu, getCode, getFailure, pasteCode, runCode } from '../support/screens/editor.js';
+import { findSmallText } from '../support/screens/legibility.js';
+
+const solution = readExample('ping.ts');
+
+test('a student steps through a failure, fixes it, and reopens its link without losing the fix', async ({
+  page,
+  server,
+}) => {
+  await page.goto(`${server.url}/editor/`);
+  await page.getByRole('button', { name: 'Run tests' }).click();
+  const failure = getFailure(page);
+  await expect(failure).toContainText(/Request not answered.*Unanswered at n\d/, { timeout: 60_000 });
+  await expect(page.locator('.cm-cause-line')).toContainText('node.send(request.to');
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.getByRole('region', { name: 'Selected event' })).toContainText('ping request');
+  await expect(page.locator('.cm-call-line')).toContainText('node.send(request.to');
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  const link = await page.getByLabel('Replay link').inputValue();
+
+  await runCode(page, solution);
+  await expect(page.getByText('All tests passed.')).toBeVisible();
+
+  await page.goto(link);
+  await expect(getCode(page)).toContainText('// Answer a Ping');
+  await expect(page.getByText('No tests have run yet.')).toBeVisible();
+  await page.getByRole('button', { name: 'Run replay' }).click();
+  await expect(failure).toContainText('Request not answered');
+  await page.getByRole('link', { name: 'Open my draft' }).click();
+  await expect(getCode(page)).toContainText("node.reply(message.id, 'pong')");
+  await page.getByText(/^Assignment 1 of/).click();
+  await expect(page.getByRole('link', { name: '1. Ping' })).toContainText('Passed');
+});
+
+test('a draft survives a second tab, an import and a reset @full', async ({ page, context, server }) => {
+  const other = await context.newPage();
+  for (const tab of [other, page]) await tab.goto(`${server.url}/editor/`);
+  await pasteCode(other, '// mine');
+  await expect(getCode(page)).toHaveText('// mine');
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'a.js', mimeType: 'text/plain', buffer: Buffer.from('// imported\r\n') });
+  await expect(getCode(other)).toHaveText('// imported');
+  await chooseFromFileMenu(page, 'Reset');
+  await page.reload();
+  await expect(getCode(page)).toContainText('// Answer a Ping');
+  await chooseFromFileMenu(page, '(1 line)');
+  const download = page.waitForEvent('download');
+  await chooseFromFileMenu(page, 'Export');
+  expect((await download).suggestedFilename()).toBe('ping.js');
+  expect(await readFile(await (await download).path(), 'utf8')).toBe('// mine');
+});
+
+test('the editor completes a message and marks a syntax error at its line @full', async ({
+  page,
+  server,
+}) => {
+  await page.goto(`${server.url}/editor/`);
+  await pasteCode(page, '// first\n');
+  await page.keyboard.type('node.send(from, Po');
+  await page.getByRole('option', { name: 'Pong' }).click();
+  await page.keyboard.type('=');
+  await expect(page.locator('.cm-error-line')).toHaveText("node.send(from, { type: 'Pong', id: = })");
+  await expect(page.getByText('Line 2: Unexpected token')).toBeVisible();
+});
+
+test('the editor runs tests in the offline file @full', async ({ page, context }) => {
+  await context.setOffline(true);
+  await page.goto(pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href);
+  await page.getByRole('banner').getByRole('link', { name: 'Write a protocol' }).click();
+  await runCode(page, solution);
+  await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
+  await page.reload();
+  await expect(getCode(page)).toContainText('PingNode');
+  await page.getByRole('link', { name: 'Lessons' }).click();
+  await expect(page.getByRole('link', { name: /^Start: / })).toBeVisible();
+});
+
+test('the editor works under a sub-path, and no other page downloads it @full', async ({ page, server }) => {
+  const proxy = await startProxy(server.port, '/quorate');
+  try {
+    const base = `http://localhost:${new URL(proxy.origin).port}/quorate/`;
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(request.url()));
+    const listEditorFiles = () => requests.filter((url) => /\/editor-.*\.js$|\.wasm$/.test(url));
+    for (const url of [`${base}playground/`, base]) {
+      await page.goto(url);
+      await page.getByRole('link', { name: /^Start: / }).waitFor();
+    }
+    expect(listEditorFiles()).toEqual([]);
+    await page.getByRole('link', { name: 'Write a protocol', exact: true }).click();
+    await runCode(page, solution);
+    await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
+    expect(listEditorFiles()).toHaveLength(2);
+    expect(proxy.strays).toEqual([]);
+  } finally {
+    proxy.close();
+  }
+});
+
+for (const [width, colorScheme, locale] of [
+  [1366, 'light', 'en'],
+  [360, 'dark', 'ko'],
+] as const)
+  test.describe(`at ${width} px, ${colorScheme}, in ${locale}`, () => {
+    test.use({ viewport: { width, height: 768 }, colorScheme, locale });
+
+    test('every pane is accessible and fits the window @full', async ({ page, server }) => {
+      await page.goto(`${server.url}/editor/`);
+      await page.locator('.button.main').click();
+      await page.getByRole('listbox').waitFor();
+      for (const tab of await page.locator('.views button').all()) {
+        await tab.click();
+        expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations).toEqual([]);
+        expect(await findSmallText(page, false)).toEqual([]);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+      }
+    });
+  });
