@@ -6,7 +6,8 @@ import {
 } from '@quorate/signaling-server';
 import { Server } from 'socket.io';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { SignalingClient, type SignalingState } from './signaling.js';
+import { SignalingClient } from './signaling.js';
+import type { SignalingState } from './signaling-connection.js';
 import type { SignalingError } from './signaling-error.js';
 
 const idOf = (name: string) => name.padEnd(26, '0');

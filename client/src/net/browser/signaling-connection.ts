@@ -1,0 +1,172 @@
+import { AckResponseSchema, type IceServer, type Member, RoomResponseSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { Listeners } from '../mesh/listeners.js';
+import {
+  createBadResponseError,
+  createConnectionClosedError,
+  createServerUnreachableError,
+  SignalingError,
+  type SignalingErrorCode,
+  toSignalingError,
+} from './signaling-error.js';
+import { createSocket, type SignalingSocket, waitForConnection } from './signaling-socket.js';
+
+/**
+ * The state of the connection to the signaling server.
+ *
+ * - `connecting`: waiting for the server to accept the connection or the rejoin.
+ * - `online`: connected, and in the room if there is one.
+ * - `offline`: not connected. If there is a room, reconnection continues in the background.
+ */
+export type SignalingState = 'connecting' | 'online' | 'offline';
+
+export type SignalingOptions = {
+  /** The server's URL. Defaults to the page's origin. */
+  readonly url?: string;
+  /** How long `open` and `join` wait for a connection, and how long each request waits for its response. */
+  readonly timeoutMs?: number;
+};
+
+const maxTimeoutMs = 64_000;
+
+/** Emits a request on a socket that has a timeout set, and resolves to the server's acknowledgement. */
+type SendRequest = (socket: ReturnType<SignalingSocket['timeout']>) => Promise<unknown>;
+
+/** The server's view of a room. `members` is in join order and includes this tab. */
+export type SignalingRoomInfo = {
+  readonly code: string;
+  readonly members: readonly Member[];
+  readonly iceServers: readonly IceServer[];
+  readonly relay: boolean;
+};
+
+/** The socket to the signaling server: its state, its validated requests and events, and its errors. */
+export class SignalingConnection {
+  #socket: SignalingSocket;
+  #timeoutMs: number;
+  readonly #isNeeded: () => boolean;
+  readonly #stateListeners = new Listeners<[SignalingState]>();
+  readonly #errorListeners = new Listeners<[SignalingError]>();
+  readonly #closing = new AbortController();
+  #state: SignalingState = 'offline';
+  #lastErrorCode: SignalingErrorCode | undefined;
+
+  readonly onState = this.#stateListeners.add;
+  readonly onError = this.#errorListeners.add;
+
+  /** After a timeout, the socket keeps reconnecting only while `isNeeded` returns true. */
+  constructor({ url, timeoutMs = 8000 }: SignalingOptions, isNeeded: () => boolean) {
+    this.#socket = createSocket(url);
+    this.#timeoutMs = timeoutMs;
+    this.#isNeeded = isNeeded;
+  }
+
+  get socket(): SignalingSocket {
+    return this.#socket;
+  }
+
+  get state(): SignalingState {
+    return this.#state;
+  }
+
+  get isClosed(): boolean {
+    return this.#closing.signal.aborted;
+  }
+
+  /** Replaces the socket with an unconnected one that has no listeners. */
+  replaceSocket(url: string): void {
+    this.#socket.off().disconnect();
+    this.#socket = createSocket(url);
+  }
+
+  extendTimeouts(): void {
+    this.#timeoutMs = Math.min(2 * this.#timeoutMs, maxTimeoutMs);
+    this.#socket.io.timeout(this.#timeoutMs);
+  }
+
+  /** Listens to an event on the current socket. An invalid payload is reported as an error. */
+  on<Schema extends v.GenericSchema>(
+    event: 'signal' | 'memberJoined' | 'memberLeft' | 'iceServers',
+    schema: Schema,
+    handle: (payload: v.InferOutput<Schema>) => void,
+  ): void {
+    this.#socket.on(event, (payload: unknown) => {
+      const parsed = v.safeParse(schema, payload, { abortEarly: true });
+      if (parsed.success) handle(parsed.output);
+      else this.report(createBadResponseError(event));
+    });
+  }
+
+  /** Resolves once the server has accepted the connection. */
+  connect(): Promise<void> {
+    const socket = this.#socket;
+    const { signal: closed } = this.#closing;
+    if (closed.aborted) return Promise.reject(createConnectionClosedError());
+    if (socket.connected) return Promise.resolve();
+    const connected = waitForConnection(socket, this.#timeoutMs, closed, () => this.disconnectIfIdle());
+    this.setState('connecting');
+    socket.connect();
+    return connected;
+  }
+
+  async requestRoom(send: SendRequest): Promise<SignalingRoomInfo> {
+    const response = await this.#request('room', RoomResponseSchema, send);
+    if (!response.ok) throw toSignalingError(response.error);
+    return response;
+  }
+
+  async requestAck(send: SendRequest): Promise<void> {
+    const response = await this.#request('done', AckResponseSchema, send);
+    if (!response.ok) throw toSignalingError(response.error);
+  }
+
+  /** Sends a request and resolves to its validated response. `what` names the response in an error message. */
+  async #request<Schema extends v.GenericSchema>(
+    what: string,
+    schema: Schema,
+    send: SendRequest,
+  ): Promise<v.InferOutput<Schema>> {
+    const response = await send(this.#socket.timeout(this.#timeoutMs)).catch(() => {
+      // socket.io rejects on a timeout or a lost connection, which are the same to callers. If there is no
+      // room to rejoin, disconnect to release any membership that the server granted in the meantime.
+      this.disconnectIfIdle();
+      throw this.isClosed ? createConnectionClosedError() : createServerUnreachableError();
+    });
+    const parsed = v.safeParse(schema, response, { abortEarly: true });
+    if (!parsed.success) throw createBadResponseError(what);
+    return parsed.output;
+  }
+
+  disconnectIfIdle(): void {
+    if (!this.#isNeeded()) this.disconnect();
+  }
+
+  disconnect(): void {
+    this.#socket.disconnect();
+    this.setState('offline');
+  }
+
+  setState(state: SignalingState): void {
+    if (state === this.#state) return;
+    this.#state = state;
+    if (!this.isClosed) this.#stateListeners.emit(state);
+  }
+
+  /** Emits a background error, unless it repeats the previous one. */
+  report(error: unknown): void {
+    const known = error instanceof SignalingError ? error : new SignalingError('internal', String(error));
+    if (known.code === this.#lastErrorCode || this.isClosed) return;
+    this.#lastErrorCode = known.code;
+    this.#errorListeners.emit(known);
+  }
+
+  /** Lets the previous error be reported again. */
+  clearError(): void {
+    this.#lastErrorCode = undefined;
+  }
+
+  close(): void {
+    this.#closing.abort();
+    this.disconnect();
+  }
+}
