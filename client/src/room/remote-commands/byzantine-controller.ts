@@ -5,11 +5,12 @@ import type { ByzantineNodeInfo } from '../../api/types.js';
 import type { NodeSettings } from '../../node/index.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
-import { findActiveRun, listActiveRuns, type RoomDocument, type RunEntry } from '../document/document.js';
+import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
 import { checkByzantinePermission, getRoomRole } from '../document/permissions.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { createFailureLogger, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
+import { ByzantineEndAnnouncer } from './byzantine-end-announcer.js';
 import { type ByzantineRecord, ByzantineRecordStore, type ByzantineRecords } from './byzantine-records.js';
 import {
   addByzantineStrategy,
@@ -49,7 +50,7 @@ export class ByzantineController {
   readonly #context: ByzantineControllerDependencies;
   readonly #records: ByzantineRecordStore;
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
-  #isAnnouncingEnd = false;
+  readonly #announcer: ByzantineEndAnnouncer;
   /** Nodes that may not have received this tab's last command. */
   readonly #unreachable: Set<NodeId>;
   readonly #collusion: CollusionReporter;
@@ -58,6 +59,7 @@ export class ByzantineController {
   constructor(context: ByzantineControllerDependencies) {
     this.#context = context;
     this.#records = new ByzantineRecordStore(context.stored, context.save);
+    this.#announcer = new ByzantineEndAnnouncer(context, this.#records);
     this.#collusion = new CollusionReporter({
       ...context,
       ownSpec: (run) => this.#records.getSpec(run, context.self),
@@ -162,7 +164,7 @@ export class ByzantineController {
     const colluders = own !== null && isSamePlan ? own.colluders : [self];
     this.#setOwn(run, by, spec === null ? null : { ...spec, colluders });
     // If another tab sent the command, that tab updates the document itself.
-    if (by === self) this.#announceOwnEnded();
+    if (by === self) this.#announcer.announceOwn();
     if (isSamePlan) return done(null);
     if (by === self) return this.#collusion.reportChange(run.id, () => done(null));
     // Another tab's command has a deadline, so its reply must not wait for a second round trip.
@@ -207,48 +209,6 @@ export class ByzantineController {
   #send(node: NodeId, command: ByzantineCommand, done: DoneCallback): void {
     if (node === this.#context.self) this.execute(node, command, done);
     else this.#context.sendCommand(node, command, done);
-  }
-
-  /**
-   * Updates the room document when this node stops using a Byzantine strategy that the document lists
-   * publicly.
-   */
-  #announceOwnEnded(): void {
-    if (this.#isAnnouncingEnd) return;
-    const { self } = this.#context;
-    const run = listActiveRuns(this.#document).find(({ id }) => this.#endedStrategies(id, self).length > 0);
-    if (run === undefined) return;
-    this.#isAnnouncingEnd = true;
-    this.#announceEnded(run.id, self, this.#endedStrategies(run.id, self), (error) => {
-      this.#isAnnouncingEnd = false;
-      // Another strategy may have ended meanwhile. If no signer is present, the next link or document version
-      // triggers a retry.
-      if (error === null) this.#announceOwnEnded();
-    });
-  }
-
-  /**
-   * Returns the strategies that the document lists as active for a node but that this tab knows have ended.
-   */
-  #endedStrategies(run: RunId, node: NodeId): readonly ByzantineStrategy[] {
-    const active = this.#records.getSpec(run, node)?.strategies ?? [];
-    const revealed = findActiveRun(this.#document, run)?.revealed ?? [];
-    return revealed
-      .filter((entry) => entry.node === node && !entry.ended && !active.includes(entry.strategy))
-      .map(({ strategy }) => strategy);
-  }
-
-  #announceEnded(
-    run: RunId,
-    node: NodeId,
-    strategies: readonly ByzantineStrategy[],
-    done: DoneCallback,
-  ): void {
-    this.#context.change({ kind: 'endByzantine', run, node, strategies: [...strategies] }, (error) => {
-      if (error !== null)
-        console.warn(`Could not announce that ${node} is no longer Byzantine: ${error.message}`);
-      done(error);
-    });
   }
 
   /** Adds a Byzantine strategy to a node. */
@@ -335,7 +295,7 @@ export class ByzantineController {
    * retries pending changes to the room document, in case `node` can sign them.
    */
   linkUp(node: NodeId): void {
-    this.#announceOwnEnded();
+    this.#announcer.announceOwn();
     // Either end of the link may have reloaded and lost its registry.
     if (this.#isHostOrCoHost || getRoomRole(this.#context.version(), node) !== 'student')
       this.refreshCollusion();
@@ -358,7 +318,7 @@ export class ByzantineController {
 
   /** Applies a new room document, discarding the Byzantine behaviour of runs that have ended. */
   follow({ runs, removed }: RoomDocument): void {
-    this.#announceOwnEnded();
+    this.#announcer.announceOwn();
     const active = runs.filter(({ running }) => running);
     this.#registry.retain(active);
     this.#registry.purge(removed);
@@ -430,9 +390,8 @@ export class ByzantineController {
       // A newer record may have replaced this one meanwhile.
       const isNewest = this.#records.all.includes(record);
       if (isOver && isNewest) this.#records.delete(run, node);
-      const endedStrategies = error === null && isNewest ? this.#endedStrategies(run, node) : [];
-      if (endedStrategies.length === 0) done(error);
-      else this.#announceEnded(run, node, endedStrategies, () => done(null));
+      if (error === null && isNewest) this.#announcer.announce(run, node, () => done(null));
+      else done(error);
     });
   }
 

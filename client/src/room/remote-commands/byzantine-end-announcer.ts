@@ -1,0 +1,69 @@
+import type { NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { DocumentChange } from '../document/changes.js';
+import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import type { DoneCallback } from '../tools/done.js';
+import type { ByzantineRecordStore } from './byzantine-records.js';
+
+type AnnouncerDependencies = {
+  readonly self: NodeId;
+  readonly version: () => RoomDocumentVersion | null;
+  readonly change: (change: DocumentChange, done: DoneCallback) => void;
+};
+
+/** Records in the room document that revealed Byzantine behaviour has ended. */
+export class ByzantineEndAnnouncer {
+  readonly #context: AnnouncerDependencies;
+  readonly #records: ByzantineRecordStore;
+  #isAnnouncingOwn = false;
+
+  constructor(context: AnnouncerDependencies, records: ByzantineRecordStore) {
+    this.#context = context;
+    this.#records = records;
+  }
+
+  get #document(): RoomDocument | null {
+    return this.#context.version()?.document ?? null;
+  }
+
+  /**
+   * Updates the room document when this node stops using a Byzantine strategy that the document lists
+   * publicly.
+   */
+  announceOwn(): void {
+    if (this.#isAnnouncingOwn) return;
+    const { self } = this.#context;
+    const run = listActiveRuns(this.#document).find(({ id }) => this.#endedStrategies(id, self).length > 0);
+    if (run === undefined) return;
+    this.#isAnnouncingOwn = true;
+    this.announce(run.id, self, (error) => {
+      this.#isAnnouncingOwn = false;
+      // Another strategy may have ended meanwhile. If no signer is present, the next link or document version
+      // triggers a retry.
+      if (error === null) this.announceOwn();
+    });
+  }
+
+  /**
+   * Returns the strategies that the document lists as active for a node but that this tab knows have ended.
+   */
+  #endedStrategies(run: RunId, node: NodeId): readonly ByzantineStrategy[] {
+    const active = this.#records.getSpec(run, node)?.strategies ?? [];
+    const revealed = findActiveRun(this.#document, run)?.revealed ?? [];
+    return revealed
+      .filter((entry) => entry.node === node && !entry.ended && !active.includes(entry.strategy))
+      .map(({ strategy }) => strategy);
+  }
+
+  /** Announces the end of a node's revealed strategies that it no longer uses, if there are any. */
+  announce(run: RunId, node: NodeId, done: DoneCallback): void {
+    const strategies = this.#endedStrategies(run, node);
+    if (strategies.length === 0) return done(null);
+    this.#context.change({ kind: 'endByzantine', run, node, strategies: [...strategies] }, (error) => {
+      if (error !== null)
+        console.warn(`Could not announce that ${node} is no longer Byzantine: ${error.message}`);
+      done(error);
+    });
+  }
+}
