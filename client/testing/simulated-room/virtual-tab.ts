@@ -1,20 +1,13 @@
-import { type NodeId, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
-import { deriveNodeId, encodeTraceEvents, encodeTraceEventsUncompressed } from '@quorate/shared/wire';
+import { type NodeId, nextFloat, type RandomState, seedRandom } from '@quorate/shared/core';
+import { deriveNodeId } from '@quorate/shared/wire';
 import { SafetyMonitor } from '../../src/monitor/safety-monitor.js';
-import {
-  type ConnectionEvents,
-  createMesh,
-  type Mesh,
-  type MeshIdentityProvider,
-} from '../../src/net/index.js';
-import { NodeHandle, type NodeListener } from '../../src/node/index.js';
+import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import {
   compareDocumentVersions,
   createRoomDocument,
   emptyByzantineRecords,
   emptyStoredAnswers,
-  type PageEnvironment,
   type PersistedRoomState,
   Quorate,
   Room,
@@ -24,17 +17,11 @@ import {
   type TabRecord,
 } from '../../src/room/index.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
-import type {
-  VirtualClock,
-  VirtualConnection,
-  VirtualNetwork,
-  VirtualSignalingServer,
-} from '../net/virtual-network.js';
-import type { VirtualDisks } from '../node/virtual-disks.js';
-import { createFakeKeyPair, createFakeSignatureScheme } from '../node/virtual-ports.js';
-import { startVirtualWorker } from '../node/virtual-worker.js';
+import type { VirtualConnection } from '../net/virtual-network.js';
+import { createFakeKeyPair } from '../node/virtual-ports.js';
+import { type SimulatedInfrastructure, VirtualPagePorts } from './page-ports.js';
 import { SimulatedPageScheduler } from './page-scheduler.js';
-import type { SimulatedSignalingServer, VirtualServerConnection } from './virtual-server.js';
+import type { VirtualServerConnection } from './virtual-server.js';
 
 const noSecrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
 /**
@@ -45,24 +32,8 @@ const takeoverDetectionMs = 2_000;
 /** Time allowed for a superseded page to shut down and close its connections. */
 const shutdownGraceMs = 5_000;
 
-/** The clock, network, server, disks and settings that all tabs of a simulated room share. */
-export type SimulationEnvironment = {
-  readonly code: string;
-  readonly seed: number;
-  readonly clock: VirtualClock;
-  readonly network: VirtualNetwork;
-  readonly relay: VirtualSignalingServer;
-  readonly server: SimulatedSignalingServer;
-  readonly disks: VirtualDisks;
-  /** The prefix of the host's node id, as it appears in an invitation link. */
-  readonly hostKey: string | null;
-  /** Maximum number of tabs for which the room forms a full mesh. Defaults to the production value. */
-  readonly maxFullMeshTabs?: number | undefined;
-  /**
-   * Whether to use a faster but less compact trace encoding, for simulations that do not measure message
-   * sizes.
-   */
-  readonly isFast?: boolean | undefined;
+/** What the tabs of a simulated room share. */
+export type SimulationEnvironment = SimulatedInfrastructure & {
   /** Called when a tab adopts a new version of the room document. */
   readonly onVersion?: ((tab: VirtualTab, version: RoomDocumentVersion) => void) | undefined;
 };
@@ -187,7 +158,8 @@ export class VirtualTab {
     scheduler.clockOffsetMs = this.#clockOffsetMs;
     const events = new EventTarget();
     const connections: VirtualConnection[] = [];
-    const mesh = this.#createMesh(scheduler, events, connections);
+    const ports = new VirtualPagePorts(this.#environment, scheduler, this.#keys, this.#rng);
+    const mesh = ports.createMesh(events, connections);
     const serverConnection: VirtualServerConnection = {
       member: { nodeId: this.id, name: this.name, watch: this.isWatching },
       isOpen: () => this.#page?.serverConnection === serverConnection,
@@ -195,7 +167,7 @@ export class VirtualTab {
       onState: scheduler.guard((state) => room.setServer(state)),
     };
     this.#activeVersion = this.#version;
-    const room = this.#createRoom(scheduler, mesh, (isWanted) => {
+    const room = this.#createRoom(ports, mesh, (isWanted) => {
       if (this.#isSuperseded(scheduler) || isWanted !== relay.disconnected.has(this.id)) return;
       if (isWanted) relay.disconnected.delete(this.id);
       else relay.disconnected.add(this.id);
@@ -244,7 +216,7 @@ export class VirtualTab {
     const previous = this.#previousPage;
     if (previous === null || previous.scheduler.isAwake) return;
     previous.scheduler.thaw();
-    previous.scheduler.after(takeoverDetectionMs * this.#random(), () => {
+    previous.scheduler.after(takeoverDetectionMs * nextFloat(this.#rng), () => {
       previous.room.halt();
       this.#haltedAtMs = this.#environment.clock.now();
     });
@@ -320,74 +292,18 @@ export class VirtualTab {
     this.#environment.server.leave(serverConnection, isSilent);
   }
 
-  /** Runs a callback after a short random delay, to simulate work on another browser thread. */
-  #afterRandomDelay(scheduler: SimulatedPageScheduler, run: () => void): void {
-    scheduler.after(3 * this.#random(), run);
-  }
-
-  #random(): number {
-    return nextFloat(this.#rng);
-  }
-
-  #createMesh(scheduler: SimulatedPageScheduler, page: EventTarget, connections: VirtualConnection[]): Mesh {
-    const { code, network, relay } = this.#environment;
-    const { publicKey } = this.#keys;
-    const signatures = createFakeSignatureScheme(scheduler);
-    const identity: MeshIdentityProvider = {
-      room: code,
-      publicKey,
-      nodeIdOf: deriveNodeId,
-      randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#rng, 0, 255)),
-      sign: (bytes, done) => signatures.sign(this.#keys, bytes, done),
-      verify: signatures.verify,
-    };
-    const port = relay.join(this.id);
-    return createMesh({
-      signal: {
-        ...port,
-        onSignal: (handler) => port.onSignal(scheduler.guard(handler)),
-        onUndelivered: (handler) => port.onUndelivered?.(scheduler.guard(handler)),
-      },
-      identity,
-      connect: (options, listener) => {
-        const events = {
-          onSignal: scheduler.guard((signal) => listener.onSignal(signal)),
-          onReady: scheduler.guard(() => listener.onReady()),
-          onMessage: scheduler.guard((channel, message) => listener.onMessage(channel, message)),
-          onWritable: scheduler.guard((channel) => listener.onWritable(channel)),
-          onIce: scheduler.guard((isReachable) => listener.onIce(isReachable)),
-          onEnd: scheduler.guard((end) => listener.onEnd(end)),
-        } satisfies ConnectionEvents;
-        const connection = network.open(options.initiator, events, this.id);
-        connections.push(connection);
-        return connection;
-      },
-      scheduler,
-      random: () => this.#random(),
-      page,
-    });
-  }
-
-  #createRoom(
-    scheduler: SimulatedPageScheduler,
-    mesh: Mesh,
-    setSignalingEnabled: (isWanted: boolean) => void,
-  ): Room {
+  #createRoom(ports: VirtualPagePorts, mesh: Mesh, setSignalingEnabled: (isWanted: boolean) => void): Room {
     const { code, hostKey, maxFullMeshTabs } = this.#environment;
-    const { publicKey } = this.#keys;
-    const page = this.#createPage(scheduler);
+    const { scheduler } = ports;
+    const page = ports.createEnvironment({
+      isHidden: () => this.isHidden,
+      onVisibility: (listener) => this.#visibility.add(scheduler.guard(listener)),
+    });
     return new Room({
       self: this.id,
       name: this.name,
       code,
-      signer: this.isWatching
-        ? null
-        : {
-            node: this.id,
-            publicKey,
-            sign: (bytes, done) =>
-              this.#afterRandomDelay(scheduler, () => done(createFakeSignature(publicKey, bytes))),
-          },
+      signer: this.isWatching ? null : ports.createSigner(),
       browser: 'Chrome/laptop',
       isExtra: this.isExtra,
       page,
@@ -395,7 +311,7 @@ export class VirtualTab {
       version: this.#version,
       tabs: this.#tabs,
       hostKey,
-      createNode: this.isWatching ? null : (listener) => this.#createNodeHandle(scheduler, listener),
+      createNode: this.isWatching ? null : (listener) => ports.createNodeHandle(this.#generation, listener),
       setSignalingEnabled,
       save: ({ version, tabs, byzantine, answers }, done) => {
         if (!this.#isSuperseded(scheduler) && version !== this.#activeVersion) {
@@ -423,37 +339,6 @@ export class VirtualTab {
             this.#environment.server.leave(this.#open.serverConnection, false);
           });
       },
-    });
-  }
-
-  #createPage(scheduler: SimulatedPageScheduler): PageEnvironment {
-    const startedAtMs = scheduler.dateMs() - scheduler.now();
-    return {
-      scheduler,
-      wallMs: () => startedAtMs + scheduler.now(),
-      random: () => this.#random(),
-      isHidden: () => this.isHidden,
-      onVisibility: (listener) => this.#visibility.add(scheduler.guard(listener)),
-      verify: (key, bytes, signature, done) =>
-        this.#afterRandomDelay(scheduler, () =>
-          createFakeSignatureScheme(scheduler).verify(key, bytes, signature, done),
-        ),
-    };
-  }
-
-  #createNodeHandle(scheduler: SimulatedPageScheduler, listener: NodeListener): NodeHandle {
-    const { code, disks, isFast } = this.#environment;
-    const encode = isFast === true ? encodeTraceEventsUncompressed : encodeTraceEvents;
-    return new NodeHandle({
-      self: this.id,
-      room: code,
-      keys: this.#keys,
-      fence: { generation: this.#generation },
-      isReturning: this.#generation > 1,
-      listener,
-      createWorker: (events) => startVirtualWorker(scheduler, disks, events, encode),
-      scheduler,
-      random: () => this.#random(),
     });
   }
 }

@@ -1,0 +1,155 @@
+import { type NodeId, nextFloat, nextInt, type RandomState } from '@quorate/shared/core';
+import { deriveNodeId, encodeTraceEvents, encodeTraceEventsUncompressed } from '@quorate/shared/wire';
+import {
+  type ConnectionEvents,
+  createMesh,
+  type Mesh,
+  type MeshIdentityProvider,
+} from '../../src/net/index.js';
+import { NodeHandle, type NodeListener } from '../../src/node/index.js';
+import type { StoredKeys } from '../../src/node/keys/index.js';
+import type { PageEnvironment, Signer } from '../../src/room/index.js';
+import { createFakeSignature } from '../net/virtual-identity.js';
+import type {
+  VirtualClock,
+  VirtualConnection,
+  VirtualNetwork,
+  VirtualSignalingServer,
+} from '../net/virtual-network.js';
+import type { VirtualDisks } from '../node/virtual-disks.js';
+import { createFakeSignatureScheme } from '../node/virtual-ports.js';
+import { startVirtualWorker } from '../node/virtual-worker.js';
+import type { SimulatedPageScheduler } from './page-scheduler.js';
+import type { SimulatedSignalingServer } from './virtual-server.js';
+
+/** The clock, network, server, disks and settings that all tabs of a simulated room share. */
+export type SimulatedInfrastructure = {
+  readonly code: string;
+  readonly seed: number;
+  readonly clock: VirtualClock;
+  readonly network: VirtualNetwork;
+  readonly relay: VirtualSignalingServer;
+  readonly server: SimulatedSignalingServer;
+  readonly disks: VirtualDisks;
+  /** The prefix of the host's node id, as it appears in an invitation link. */
+  readonly hostKey: string | null;
+  /** Maximum number of tabs for which the room forms a full mesh. Defaults to the production value. */
+  readonly maxFullMeshTabs?: number | undefined;
+  /**
+   * Whether to use a faster but less compact trace encoding, for simulations that do not measure message
+   * sizes.
+   */
+  readonly isFast?: boolean | undefined;
+};
+
+/** Creates the simulated counterparts of what a browser provides to a `Room`, for one page of a tab. */
+export class VirtualPagePorts {
+  readonly scheduler: SimulatedPageScheduler;
+  readonly #infrastructure: SimulatedInfrastructure;
+  readonly #keys: StoredKeys;
+  readonly #id: NodeId;
+  readonly #rng: RandomState;
+
+  constructor(
+    infrastructure: SimulatedInfrastructure,
+    scheduler: SimulatedPageScheduler,
+    keys: StoredKeys,
+    rng: RandomState,
+  ) {
+    this.scheduler = scheduler;
+    this.#infrastructure = infrastructure;
+    this.#keys = keys;
+    this.#id = deriveNodeId(keys.publicKey);
+    this.#rng = rng;
+  }
+
+  createSigner(): Signer {
+    const { publicKey } = this.#keys;
+    return {
+      node: this.#id,
+      publicKey,
+      sign: (bytes, done) => this.#afterRandomDelay(() => done(createFakeSignature(publicKey, bytes))),
+    };
+  }
+
+  createMesh(page: EventTarget, connections: VirtualConnection[]): Mesh {
+    const { scheduler } = this;
+    const { code, network, relay } = this.#infrastructure;
+    const { publicKey } = this.#keys;
+    const signatures = createFakeSignatureScheme(scheduler);
+    const identity: MeshIdentityProvider = {
+      room: code,
+      publicKey,
+      nodeIdOf: deriveNodeId,
+      randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#rng, 0, 255)),
+      sign: (bytes, done) => signatures.sign(this.#keys, bytes, done),
+      verify: signatures.verify,
+    };
+    const port = relay.join(this.#id);
+    return createMesh({
+      signal: {
+        ...port,
+        onSignal: (handler) => port.onSignal(scheduler.guard(handler)),
+        onUndelivered: (handler) => port.onUndelivered?.(scheduler.guard(handler)),
+      },
+      identity,
+      connect: (options, listener) => {
+        const events = {
+          onSignal: scheduler.guard((signal) => listener.onSignal(signal)),
+          onReady: scheduler.guard(() => listener.onReady()),
+          onMessage: scheduler.guard((channel, message) => listener.onMessage(channel, message)),
+          onWritable: scheduler.guard((channel) => listener.onWritable(channel)),
+          onIce: scheduler.guard((isReachable) => listener.onIce(isReachable)),
+          onEnd: scheduler.guard((end) => listener.onEnd(end)),
+        } satisfies ConnectionEvents;
+        const connection = network.open(options.initiator, events, this.#id);
+        connections.push(connection);
+        return connection;
+      },
+      scheduler,
+      random: () => this.#random(),
+      page,
+    });
+  }
+
+  createEnvironment(visibility: Pick<PageEnvironment, 'isHidden' | 'onVisibility'>): PageEnvironment {
+    const { scheduler } = this;
+    const startedAtMs = scheduler.dateMs() - scheduler.now();
+    return {
+      scheduler,
+      wallMs: () => startedAtMs + scheduler.now(),
+      random: () => this.#random(),
+      ...visibility,
+      verify: (key, bytes, signature, done) =>
+        this.#afterRandomDelay(() =>
+          createFakeSignatureScheme(scheduler).verify(key, bytes, signature, done),
+        ),
+    };
+  }
+
+  createNodeHandle(generation: number, listener: NodeListener): NodeHandle {
+    const { scheduler } = this;
+    const { code, disks, isFast } = this.#infrastructure;
+    const encode = isFast === true ? encodeTraceEventsUncompressed : encodeTraceEvents;
+    return new NodeHandle({
+      self: this.#id,
+      room: code,
+      keys: this.#keys,
+      fence: { generation },
+      isReturning: generation > 1,
+      listener,
+      createWorker: (events) => startVirtualWorker(scheduler, disks, events, encode),
+      scheduler,
+      random: () => this.#random(),
+    });
+  }
+
+  /** Runs a callback after a short random delay, to simulate work on another browser thread. */
+  #afterRandomDelay(run: () => void): void {
+    this.scheduler.after(3 * this.#random(), run);
+  }
+
+  #random(): number {
+    return nextFloat(this.#rng);
+  }
+}
