@@ -25,8 +25,9 @@ const messageEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
  * were in flight when the run was paused or slowed.
  */
 export class TraceBuffer {
-  private otherEvents: TraceEvent[] = [];
-  private messages: TraceEvent[] = [];
+  /** The kept events in chronological order. */
+  private events: TraceEvent[] = [];
+  private messageCount = 0;
   /** Message events from the last few seconds at normal speed. */
   private recentMessages: TraceEvent[] = [];
   /**
@@ -35,22 +36,19 @@ export class TraceBuffer {
    */
   private inFlight = new Set<MessageId>();
   private isRealTime = false;
-  /** The result of `all`, until another event is appended. */
-  private sorted: readonly TraceEvent[] | null = null;
 
   /** All buffered events, in chronological order. */
   get all(): readonly TraceEvent[] {
-    this.sorted ??= this.otherEvents
-      .concat(this.messages, this.recentMessages)
-      .sort((a, b) => a.wallMs - b.wallMs || a.seq - b.seq);
-    return this.sorted;
+    const all = this.events.concat(this.recentMessages);
+    sortTail(all, this.events.length);
+    return all;
   }
 
   /** Returns a buffer with the same events, which later changes to this one do not affect. */
   copy(): TraceBuffer {
     const buffer = new TraceBuffer();
-    buffer.otherEvents = [...this.otherEvents];
-    buffer.messages = [...this.messages];
+    buffer.events = [...this.events];
+    buffer.messageCount = this.messageCount;
     buffer.recentMessages = [...this.recentMessages];
     buffer.inFlight = new Set(this.inFlight);
     buffer.isRealTime = this.isRealTime;
@@ -58,19 +56,27 @@ export class TraceBuffer {
   }
 
   append(events: readonly TraceEvent[]): void {
-    this.sorted = null;
+    const sortedCount = this.events.length;
     for (const event of events) {
       if (event.type === 'pace') this.setRealTime(event.timeScale >= 1 && !event.paused);
-      if (!messageEventTypes.has(event.type)) this.otherEvents.push(event);
+      if (!messageEventTypes.has(event.type)) this.events.push(event);
       else if (this.isRealTime && !this.isEssential(event)) this.recentMessages.push(event);
       else this.keep(event);
     }
+    sortTail(this.events, sortedCount);
     const sinceMs = (events.at(-1)?.wallMs ?? 0) - maxMessageLatencyMs;
     // Trim in batches, because shifting once per event would take quadratic time.
     if ((this.recentMessages[0]?.wallMs ?? sinceMs) < sinceMs - maxMessageLatencyMs)
       this.recentMessages = this.recentMessages.filter(({ wallMs }) => wallMs >= sinceMs);
-    if (this.otherEvents.length > maxEvents) this.otherEvents = this.otherEvents.slice(maxEvents / 4);
-    if (this.messages.length > maxEvents) this.messages = this.messages.slice(maxEvents / 4);
+    if (this.events.length - this.messageCount > maxEvents) this.discardOldest('other');
+    if (this.messageCount > maxEvents) this.discardOldest('messages');
+  }
+
+  private discardOldest(kind: 'messages' | 'other'): void {
+    const isMessage = kind === 'messages';
+    let left = maxEvents / 4;
+    if (isMessage) this.messageCount -= left;
+    this.events = this.events.filter(({ type }) => messageEventTypes.has(type) !== isMessage || left-- <= 0);
   }
 
   private setRealTime(isRealTime: boolean): void {
@@ -88,9 +94,19 @@ export class TraceBuffer {
   }
 
   private keep(event: TraceEvent): void {
-    this.messages.push(event);
+    this.events.push(event);
+    this.messageCount += 1;
     if (event.type === 'delivered' || event.type === 'lost') this.inFlight.delete(event.message);
     else if (event.type === 'sent' || event.type === 'arrived') this.inFlight.add(event.message);
     evictOldest(this.inFlight, maxInFlightMessages);
   }
+}
+
+/** Sorts events in place, given that the first `sortedCount` are in order and that the others are recent. */
+function sortTail(events: TraceEvent[], sortedCount: number): void {
+  const earliestMs = events.slice(sortedCount).reduce((min, { wallMs }) => Math.min(min, wallMs), Infinity);
+  let start = sortedCount;
+  while ((events[start - 1]?.wallMs ?? -Infinity) >= earliestMs) start -= 1;
+  const tail = events.splice(start).sort((a, b) => a.wallMs - b.wallMs || a.seq - b.seq);
+  for (const event of tail) events.push(event);
 }
