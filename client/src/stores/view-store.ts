@@ -131,10 +131,14 @@ export class ViewStore {
       return safety === null || safety.invariants.length === 0 ? null : safety;
     });
     cluster.onTrace((events) => this.#enqueue(events));
+    // A long trace has been reduced by now. Publishing it saves rendering an empty cluster first.
+    this.#now.value = this.#view;
     const shown = computed(() => cluster.status.value.run);
     effect(() => {
+      // Subscribe only until the reducers have loaded, or their signal would keep every store in memory.
+      const isLoaded = (reducers.peek() ?? reducers.value) !== null;
       // Redraw when the displayed run changes, because the new run may emit no events.
-      if (reducers.value !== null && shown.value !== this.#shown) this.#scheduleFrame();
+      if (isLoaded && shown.value !== this.#shown) this.#scheduleFrame();
     });
   }
 

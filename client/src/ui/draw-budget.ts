@@ -12,17 +12,14 @@ const maxIdleMs = 1_000;
 /** Limits the frame rate by measuring the cost of each frame, including the browser's layout and paint. */
 export class FrameRateLimiter {
   readonly #drawn = new MessageChannel();
+  readonly #onDrawn: () => void;
   #beganMs = 0;
   #endedMs = 0;
   #isDrawing = false;
 
   /** Creates a frame rate limiter that calls `onDrawn` after each frame has been painted. */
   constructor(onDrawn: () => void) {
-    this.#drawn.port2.onmessage = () => {
-      this.#endedMs = performance.now();
-      this.#isDrawing = false;
-      onDrawn();
-    };
+    this.#onDrawn = onDrawn;
   }
 
   /** True while a frame is being drawn and its cost is not yet known. */
@@ -37,6 +34,13 @@ export class FrameRateLimiter {
   beginFrame(): void {
     this.#isDrawing = true;
     this.#beganMs = performance.now();
+    this.#drawn.port2.onmessage = () => {
+      // Browsers keep an open port's listener in memory, and with it this limiter's owner.
+      this.#drawn.port2.onmessage = null;
+      this.#endedMs = performance.now();
+      this.#isDrawing = false;
+      this.#onDrawn();
+    };
     this.#drawn.port1.postMessage(null);
   }
 

@@ -2,8 +2,8 @@ import type { BranchTrace, Cluster } from '../../cluster/cluster.js';
 import type { Narration } from '../../model/narration/narration-state.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { localToClusterTime } from '../../model/view-state/clock.js';
-import { applyEventsToViewState } from '../../model/view-state/reduce.js';
-import { emptyViewState, type ViewState } from '../../model/view-state/state.js';
+import type { ViewState } from '../../model/view-state/state.js';
+import { reduceWholeTrace } from '../../model/view-state/whole-trace.js';
 import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
 import { getRunProtocol, getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
@@ -72,12 +72,7 @@ const finalViews = new WeakMap<BranchTrace, ViewState>();
 
 /** Returns the view state at the end of another branch of the cluster's run. */
 function getFinalView(cluster: Cluster, trace: BranchTrace): ViewState {
-  const view =
-    finalViews.get(trace) ??
-    applyEventsToViewState(getRunProtocol(cluster).trace, emptyViewState(null), {
-      ...trace,
-      hasSharedClock: true,
-    });
+  const view = finalViews.get(trace) ?? reduceWholeTrace(getRunProtocol(cluster).trace, trace);
   finalViews.set(trace, view);
   return view;
 }

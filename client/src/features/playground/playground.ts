@@ -7,7 +7,9 @@ import {
 } from '../../cluster/simulated/branching-simulation.js';
 import { maxSavedDurationMs } from '../../cluster/simulated/saved-run.js';
 import type { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { reduceWholeTrace } from '../../model/view-state/whole-trace.js';
 import { browserScheduler } from '../../net/index.js';
+import { getProtocolView } from '../../protocols/registry.js';
 import { createStores, type Stores } from '../../stores/index.js';
 import type { PlaygroundState } from './context.js';
 import { createExampleNodes } from './example-nodes.js';
@@ -18,6 +20,8 @@ import { getViewedTimelinePosition, showTimelinePosition } from './viewed-positi
 const urlUpdateIntervalMs = 400;
 /** Interval between URL updates while the user does nothing and only the simulation time changes. */
 const idleUrlUpdateIntervalMs = 2_000;
+/** Virtual time between updates of the cached view states. */
+const cacheUpdateIntervalMs = 10_000;
 
 export type PlaygroundOptions = {
   readonly nodeCount: number;
@@ -37,6 +41,7 @@ export class Playground implements PlaygroundState {
   #stores: Stores | null = null;
   #written = { what: '', atMs: 0 };
   #hasLostFocus = false;
+  #cachedAtMs = 0;
 
   constructor(options: PlaygroundOptions) {
     this.#options = options;
@@ -59,7 +64,10 @@ export class Playground implements PlaygroundState {
     // Reset the fragment, because the screen that it names would be empty.
     if (!isIntact) history.replaceState(null, '', '#');
     if (!isRestored) this.#show(this.#simulation.cluster);
-    runInRealTime(browserScheduler, (ms) => this.#simulation.advance(ms));
+    runInRealTime(browserScheduler, (ms) => {
+      this.#simulation.advance(ms);
+      this.#cacheViewStates();
+    });
     setInterval(() => this.#updateUrl(), urlUpdateIntervalMs);
     return isIntact;
   }
@@ -98,9 +106,21 @@ export class Playground implements PlaygroundState {
 
   #show(cluster: SimulatedCluster): void {
     this.#hasLostFocus = this.#stores !== null;
+    this.#cachedAtMs = cluster.nowMs();
     this.#stores = createStores({ cluster, room: null, connection: null });
     this.#options.show(this.#stores, cluster);
     this.#updateUrl();
+  }
+
+  /** Reduces the trace as it grows, so that even the first new branch starts from a cached view state. */
+  #cacheViewStates(): void {
+    const { cluster } = this.#simulation;
+    const nowMs = cluster.nowMs();
+    if (cluster.run === null || nowMs - this.#cachedAtMs < cacheUpdateIntervalMs) return;
+    this.#cachedAtMs = nowMs;
+    const { history } = cluster.run;
+    const { run, protocol } = history.cluster.options;
+    reduceWholeTrace(getProtocolView(protocol.name).trace, { run, events: history.trace.all, nowMs });
   }
 
   #updateUrl(): void {

@@ -3,6 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { TraceRules } from '../trace-rules.js';
 import { applyEventsToViewState, type ViewStateEventBatch } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';
+import { reduceWholeTrace } from './whole-trace.js';
 
 /**
  * Maximum number of runs that are kept although the room does not list them. A node's events can arrive before
@@ -41,7 +42,11 @@ export function applyEventsToRunViews(
     const down = run === stoppedRun ? [...known.view.down] : input.down;
     const batch = { ...input, run, down, events: eventsByRun.get(run) ?? [] };
     const rules = activeRuns.get(run);
-    after.set(run, rules === undefined ? postpone(known, batch) : apply(rules, known, batch));
+    // A simulated cluster emits its whole past as the first batch.
+    const isWholeTrace = input.hasSharedClock === true && !before.has(run);
+    if (rules === undefined) after.set(run, postpone(known, batch));
+    else if (isWholeTrace) after.set(run, { view: reduceWholeTrace(rules, batch), backlog: [] });
+    else after.set(run, apply(rules, known, batch));
   }
   const isSame = after.size === before.size && ids.every((run) => after.get(run) === before.get(run));
   return isSame ? before : after;
