@@ -182,13 +182,13 @@ describe('ClusterHistory', () => {
   it('keeps a bounded number of checkpoints', () => {
     const history = start();
     history.perform({ type: 'pause' });
-    for (let second = 0; second < 200; second++) history.advance(1_000);
-    expect(history.checkpointCount).toBe(128);
+    for (let second = 0; second < 300; second++) history.advance(1_000);
+    expect(history.checkpointCount).toBe(192);
     for (let i = 0; i < 50; i++) {
       history.seek(rewindBranch(history.branch, history.nowMs - 1));
       history.perform({ type: 'crash', node: client });
     }
-    expect(history.checkpointCount).toBe(160);
+    expect(history.checkpointCount).toBe(224);
   });
 
   it('does not record an action that fails', () => {

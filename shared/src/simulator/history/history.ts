@@ -7,9 +7,9 @@ import { InteractiveCluster, type InteractiveClusterOptions } from './interactiv
 import { TraceBuffer } from './trace-buffer.js';
 
 /** Maximum number of checkpoints on the current branch. A rewind replays about this fraction of the run. */
-const maxCheckpoints = 128;
+const maxCheckpoints = 192;
 /** Maximum number of checkpoints on all branches together. Each takes up to a megabyte with five nodes. */
-const maxTotalCheckpoints = 160;
+const maxTotalCheckpoints = 224;
 
 export type HistoryOptions = InteractiveClusterOptions & {
   /** Minimum virtual time between periodic checkpoints. The default is a second, and Infinity disables them. */
