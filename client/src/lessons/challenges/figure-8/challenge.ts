@@ -1,7 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
 import { textbookRaft } from '../../../protocols/raft/options.js';
+import { electRival, replicateToMajority, replicateToS2 } from '../../raft/figure-8/script.js';
 import type { Nodes } from '../../stage/nodes.js';
-import type { Stage } from '../../stage/stage.js';
 import type { Challenge } from '../challenge.js';
 import { findFirstDelivery } from '../common/find-events.js';
 import { forceElectionTimeout, greet, slowMotion, startWithLeader } from '../common/set-up.js';
@@ -27,31 +26,15 @@ export const raftFigure8Challenge: Challenge<Nodes<5>> = {
   text,
   nodeCount: 6,
   setUp: async (stage, { pizza }) => {
-    const [leader, second, third, fourth, last] = await startWithLeader(stage, 'raft', options);
+    const nodes = await startWithLeader(stage, 'raft', options);
+    const [leader, second, third, fourth, last] = nodes;
     await greet(stage, leader);
     await stage.setSpeed(slowMotion);
-    const before = stage.observe(second)?.lastIndex ?? 0;
-    // A follower rejects entries until the leader has found the end of its log.
-    const replicateTo = async (node: NodeId): Promise<void> => {
-      while ((stage.observe(node)?.lastIndex ?? 0) <= before)
-        await stage.runTo({ event: 'receive', kind: 'AppendEntries', minEntries: 1 }, [node]);
-    };
-    // (a) The entry is replicated to two nodes.
-    await stage.setFaults(stage.isolationFaults(leader, second));
-    stage.beginSubmit(leader, pizza);
-    await replicateTo(second);
-    await stage.crash(leader);
-    // (b) Another node becomes leader and appends an entry that it does not replicate.
-    await elect(stage, last);
-    await stage.setFaults(stage.isolationFaults(last));
-    await stage.crash(last);
-    // (c) The first leader is re-elected and replicates its entry to a third node.
-    await stage.setFaults(stage.isolationFaults(second));
-    await stage.restart(leader);
-    await elect(stage, leader);
-    await stage.setFaults(stage.isolationFaults(leader, third));
-    await replicateTo(third);
-    await stage.setFaults([]);
+    const run = await replicateToS2(stage, nodes, pizza);
+    await electRival(stage, run);
+    const { unsent, toS4 } = await replicateToMajority(stage, run);
+    // If the leader crashes at once, the no-op of its new term reaches no follower.
+    for (const hold of [unsent, toS4]) await hold.releaseOnResume();
     return [leader, last, second, third, fourth];
   },
   moves: [
@@ -94,20 +77,3 @@ export const raftFigure8Challenge: Challenge<Nodes<5>> = {
     return { state: 'open', reason: 'hasVoted', decisiveEvent: { event: refused, nodes: [refused.node] } };
   },
 };
-
-/**
- * Forces election timeouts at a paused node until it wins, and pauses in the step in which it does. It loses in
- * terms in which the others have already voted.
- */
-async function elect(stage: Stage, node: NodeId): Promise<void> {
-  await stage.until(() => stage.observe(node));
-  const isUndecided = (): boolean => {
-    const state = stage.observe(node);
-    return state?.role === 'candidate' && !Object.values(state.votes ?? {}).includes('no');
-  };
-  while (!stage.isLeader(node)) {
-    await stage.fireTimer(node, 'election');
-    do await stage.runTo({ event: 'receive', kind: 'RequestVoteResponse' }, [node]);
-    while (isUndecided());
-  }
-}

@@ -20,9 +20,14 @@ const appendEntries = { event: 'send', kind: 'AppendEntries' } as const;
 export async function replicateToMinority(stage: Stage, command: string): Promise<Figure8Run> {
   // With one entry per message, an old entry can be replicated without the no-op that follows it.
   const nodes = await startRaft(stage, { ...lateRetries, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
-  const [s1, s2, ...others] = nodes;
   // The first command opens the client's session, which needs a majority.
-  await commit(stage, s1, exampleValues.value.tea, nodes);
+  await commit(stage, nodes[0], exampleValues.value.tea, nodes);
+  return replicateToS2(stage, nodes, command);
+}
+
+/** Part (a) in a run in which S1 is the leader and its client has a session. */
+export async function replicateToS2(stage: Stage, nodes: Nodes<5>, command: string): Promise<Figure8Run> {
+  const [s1, s2, ...others] = nodes;
   await stage.setFaults(createLinkCutFaults([s1], others));
   await stage.resume();
   stage.beginSubmit(s1, command);
@@ -46,18 +51,18 @@ export async function electRival(stage: Stage, { nodes, index }: Figure8Run): Pr
 }
 
 /**
- * Part (c): S1 is elected again and replicates its old entry to S3. Returns S1's term and the
- * hold on the no-op of that term.
+ * Part (c): S1 is elected again and replicates its old entry to S3. Returns S1's term, the
+ * hold on the no-op of that term, and the hold on all entries for S4.
  */
 export async function replicateToMajority(
   stage: Stage,
   { nodes, index }: Figure8Run,
-): Promise<{ readonly term: number; readonly unsent: Hold }> {
+): Promise<{ readonly term: number; readonly unsent: Hold; readonly toS4: Hold }> {
   const [s1, s2, s3, s4] = nodes;
   await stage.restart(s1);
   const toS2 = await stage.hold({ ...appendEntries, to: [s2] }, [s1]);
   const toS3 = await stage.hold({ ...appendEntries, to: [s3] }, [s1]);
-  await stage.hold({ ...appendEntries, to: [s4] }, [s1]);
+  const toS4 = await stage.hold({ ...appendEntries, to: [s4] }, [s1]);
   const term = await campaign(stage, s1);
 
   // S3 rejects the no-op, and S1 sends the old entry in the step in which it receives that rejection.
@@ -69,5 +74,5 @@ export async function replicateToMajority(
   await stage.resume();
   await stage.until(() => [s2, s3].every((node) => stage.observe(s1)?.progress?.[node]?.match === index));
   await stage.pause();
-  return { term, unsent };
+  return { term, unsent, toS4 };
 }
