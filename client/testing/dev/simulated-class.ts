@@ -4,6 +4,7 @@ import { session } from '../../src/lessons/classroom/actions.js';
 import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
 import { TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
 import { type CourseEntry, findLesson } from '../../src/lessons/curriculum.js';
+import { listExampleNames } from '../../src/model/membership/example-names.js';
 import { createStores, type Stores } from '../../src/stores/index.js';
 import { requireRoom } from '../../src/stores/room.js';
 import { type LanguageCode, setLanguage } from '../../src/ui/text/language.js';
@@ -14,7 +15,7 @@ import { SimulatedConnection } from './simulated-connection.js';
 /** The tabs of a simulated class whose pages can be displayed. */
 export type Viewer = 'teacher' | 'student' | 'projector';
 
-const names = ['Prof', 'Ada', 'Jun', 'Minji', 'Tomás', 'Lea', 'Oto', 'Sofía'];
+const names = ['Prof', ...listExampleNames(8).slice(1)];
 /** Longer than a script waits for anything, in virtual ms. */
 const stepTimeoutMs = 300_000;
 /** Virtual time in which a step reaches every tab and the markers of delivered messages fade. */

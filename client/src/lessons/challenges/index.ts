@@ -1,5 +1,6 @@
 import { nextFloat, nextUint32, type RandomState, seedRandom } from '@quorate/shared/core';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { listExampleNames } from '../../model/membership/example-names.js';
 import { toStudentNameKey } from './answers.js';
 import type { Challenge } from './challenge.js';
 
@@ -15,8 +16,8 @@ export { ChallengeAttempt } from './attempt.js';
 export type { Challenge, ChallengeVerdict } from './challenge.js';
 
 const seed = 1;
-const teacher = 'Kim';
-const students = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'];
+/** The teacher, followed by the students. */
+const people = listExampleNames(6);
 
 /** A challenge and a fresh cluster in which to attempt it. */
 export type ChallengeSetup = { readonly challenge: Challenge; readonly cluster: SimulatedCluster };
@@ -27,7 +28,7 @@ export type ChallengeSetup = { readonly challenge: Challenge; readonly cluster: 
  */
 export function createChallengeSetup(challenge: Challenge, name: string): ChallengeSetup {
   const rng = seedRandom(seed, toStudentNameKey(name));
-  const names = [teacher, ...shuffled(rng, students)].slice(0, challenge.nodeCount);
+  const names = [...people.slice(0, 1), ...shuffled(rng, people.slice(1))].slice(0, challenge.nodeCount);
   const cluster = new SimulatedCluster({ names, seed: nextUint32(rng), revealsByzantineNodes: true });
   return { challenge: { ...challenge, moves: shuffled(rng, challenge.moves) }, cluster };
 }

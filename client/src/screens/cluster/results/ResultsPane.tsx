@@ -88,12 +88,6 @@ function CommandInput() {
   );
 }
 
-/** Renders the default panel, such as the merged log. */
-export function ProtocolResults() {
-  const panel = findPanel(useStores(), null);
-  return panel === undefined ? null : <panel.Content />;
-}
-
 /** Renders the state of each node, such as its log. */
 export function NodeStates() {
   return <ProtocolPanel of={getRunProtocol(useCluster()).Results} />;
