@@ -70,18 +70,6 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   await expect(branches).toHaveCount(0);
 });
 
-test('the split vote scenario offers a classroom poll on which node will win the election @full', async ({
-  page,
-}) => {
-  await open(page, 'tabs=5&slow=20&commands=0');
-  await chooseScenario(page, 'Cause a split vote');
-  await expect(page.getByRole('button', { name: 'Poll: Who wins the election?' })).toBeVisible({
-    timeout: 60_000,
-  });
-  await expect(getResumeButton(page)).toBeVisible();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ and .* became candidates\.$/);
-});
-
 test('the projector view shows the status headline without controls, and the host can toggle that view with a key', async ({
   page,
 }) => {

@@ -6,7 +6,6 @@ import type { ClusterStatus, NodeInfo } from '../api/types.js';
 import type { DiagramStyle, OverlayLink } from '../model/layout/diagram-style.js';
 import type { Member } from '../model/membership/member.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
-import type { Narration } from '../model/narration/narration-state.js';
 import type { TraceRules } from '../model/trace-rules.js';
 import type { TrackedMessage, ViewState } from '../model/view-state/state.js';
 import type { HeadlineRules } from './common/log/headline.js';
@@ -72,18 +71,7 @@ export type ProtocolView = {
   readonly decision?: {
     /** Describes in one sentence how close the nodes are to choosing a value. */
     readonly describe: (members: readonly Member[], nameOf: (node: NodeId) => string) => string;
-    readonly findChosenValue: (narration: Narration) => string | null;
-    /** Returns the rival values if the protocol is certain to prefer the accepted one, or null otherwise. */
-    readonly findRivalValues: (narration: Narration, quorum: QuorumConfig) => RivalValues | null;
   };
-};
-
-/** A value that `acceptor` has accepted from a crashed proposer, and another that `proposer` wants to propose. */
-export type RivalValues = {
-  readonly accepted: string;
-  readonly acceptor: NodeId;
-  readonly wanted: string;
-  readonly proposer: NodeId;
 };
 
 /** A sentence about a run and its explanation. Both may contain the markup that `Sentence` renders. */

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { PollsApi } from '../../src/api/types.js';
-import { leaveQuorumWithOneAcceptance } from '../../src/lessons/scenarios/interrupted-proposal/script.js';
+import { leaveQuorumWithOneAcceptance } from '../../src/lessons/challenges/adopted-value/script.js';
 import { crashMidBroadcast } from '../../src/lessons/scenarios/mid-broadcast-crash/script.js';
 import { lunch, prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
 import { takeNodes, without } from '../../src/lessons/stage/nodes.js';

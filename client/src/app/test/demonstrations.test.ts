@@ -63,7 +63,6 @@ const quorumOf = ({ host }: SimulatedRoom) => {
 
 /** Returns the host's knowledge of Byzantine nodes and of the evidence against them. */
 function byzantineState({ host, tabs }: SimulatedRoom): KnownByzantineNodes {
-  const { byzantineNodes } = host.quorate.room();
   const stores = host.quorate
     .trace()
     .reduce<NodeDigests>(
@@ -73,7 +72,6 @@ function byzantineState({ host, tabs }: SimulatedRoom): KnownByzantineNodes {
     );
   const evidence = host.quorate.evidence();
   return {
-    secret: new Map(byzantineNodes.map(({ node, strategy }) => [node, [strategy]])),
     revealed: new Set(),
     proved: new Set(evidence.flatMap(({ kind, sender }) => (kind === 'signed' ? [sender] : []))),
     unsignedClaims: evidence.flatMap((each) =>
@@ -272,29 +270,6 @@ test('Raft cannot identify an equivocating leader, because its messages are unsi
   expect(actualAnswer(sim, question)).toBe('cannot-know');
 });
 
-test.each([
-  ['a backup', 'yes'],
-  ['the leader', 'new-leader'],
-])('PBFT commits the next request when %s is silent', async (who, expected) => {
-  const { sim, leader, others, submitFromClients } = await pbft(4);
-  const silent = who === 'the leader' ? leader : others[0];
-  await sim.waitFor(sim.host.quorate.byzantine.add(silent?.id ?? '', 'silent'));
-  const question = waitForPoll(sim, 'next-commits');
-  expect(question.about).not.toContain(silent?.id);
-  const submitted = submitFromClients('pizza');
-  expect(actualAnswer(sim, question)).toBe(expected);
-  await sim.waitFor(submitted);
-});
-
-test('two colluding replicas out of four make the correct PBFT replicas diverge', async () => {
-  const { sim, leader, others, clients } = await pbft(5);
-  for (const { id } of [leader, ...others.slice(0, 1)])
-    await sim.waitFor(sim.host.quorate.byzantine.add(id, 'colluding'));
-  const question = waitForPoll(sim, 'agreement-holds');
-  for (const word of ['pizza', 'kimbap']) clients[0]?.quorate.broadcast(word).catch(() => undefined);
-  expect(actualAnswer(sim, question)).toBe('no');
-});
-
 test('ZAB does not elect a node that lacks a committed entry', async () => {
   const sim = createSimulatedRoom(5, 6);
   const { tabs, host } = sim;
@@ -358,37 +333,6 @@ test.each([
     expect(actualAnswer(sim, question)).toBe(expected);
   },
 );
-
-test('a Paxos proposer adopts a previously accepted value instead of its own', async () => {
-  const sim = createSimulatedRoom(5, 4);
-  const { tabs, host } = sim;
-  host.quorate.trace();
-  await sim.waitFor(host.quorate.start({ protocol: 'paxos' }));
-  await sim.waitFor(host.quorate.pace.set(1 / 20));
-  const [proposer, acceptor, helper, ...rest] = tabs;
-  if (proposer === undefined || acceptor === undefined || helper === undefined)
-    throw new Error('expected five tabs');
-  await sim.waitFor(
-    host.quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut' as const, from: proposer.id, to: id }))),
-  );
-  proposer.quorate.propose('red').catch(() => undefined);
-  waitForValue(sim, () => currentNarration(sim).events.find(({ kind }) => kind === 'proposes'));
-  await sim.waitFor(host.quorate.crash(helper.id));
-  waitForValue(sim, () =>
-    Number(currentNarration(sim).members.get(acceptor.id)?.observation?.detail['accepted']) > 0 ? true : null,
-  );
-  await sim.waitFor(host.quorate.crash(proposer.id));
-  const [secondProposer] = rest;
-  const answer = secondProposer?.quorate.propose('blue');
-  const question = waitForPoll(sim, 'which-value');
-  expect(question.choices).toEqual(['red', 'blue', 'nothing']);
-  expect(question.about).toEqual(['red', acceptor.id, secondProposer?.id, 'blue']);
-  expect(actualAnswer(sim, question)).toBe('red');
-  expect(await sim.waitFor(answer ?? Promise.reject(new Error('expected five tabs')))).toMatchObject({
-    value: 'red',
-    by: proposer.id,
-  });
-});
 
 test('a partitioned leader with a slow clock serves a stale read under its lease', async () => {
   const sim = createSimulatedRoom(5, 4);

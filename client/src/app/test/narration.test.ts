@@ -3,7 +3,7 @@ import { SimulatedConnection } from '../../../testing/dev/simulated-connection.j
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { byzantineScenarios } from '../../lessons/scenarios/byzantine/scenario.js';
+import { equivocationScenario } from '../../lessons/scenarios/byzantine/scenario.js';
 import { midBroadcastCrashScenario } from '../../lessons/scenarios/mid-broadcast-crash/scenario.js';
 import { startScenario } from '../../lessons/scenarios/scenario.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
@@ -72,9 +72,11 @@ test('the on-screen headline keeps reporting an agreement violation after later 
 test('the on-screen commentary does not reveal that the primary equivocates while agreement still holds', async () => {
   const { app, stores, leader } = await start('pbft', 4);
   await app.sim.waitFor(app.quorate.pace.set(1 / 20));
-  const scenario = byzantineScenarios.find(({ name }) => name === 'equivocation') ?? expect.fail();
-  await advanceTimeUntilFound('the button is enabled', () => scenario.disabledReason?.(stores) === null);
-  stores.commands.act(() => startScenario(scenario, stores));
+  await advanceTimeUntilFound(
+    'the button is enabled',
+    () => equivocationScenario.disabledReason?.(stores) === null,
+  );
+  stores.commands.act(() => startScenario(equivocationScenario, stores));
   const event = await advanceTimeUntilFound('the equivocation is seen', () =>
     narrationOf(stores).events.find((each) => each.kind === 'equivocation'),
   );

@@ -5,6 +5,7 @@ import type { Json } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/next-turn.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { addByzantineStrategy } from '../../features/byzantine/ByzantineControls.js';
+import { startElection } from '../../lessons/raft/elections.js';
 import { scenarios } from '../../lessons/scenarios/all.js';
 import { without } from '../../lessons/stage/nodes.js';
 import { Stage } from '../../lessons/stage/stage.js';
@@ -45,7 +46,10 @@ async function openStage(protocol: string, options?: Json) {
 }
 
 test.each([
-  ...listProtocolNames().map((protocol) => [protocol, getChosenOptions(protocol)] as const),
+  // Paxos has no leader to crash or partition until a node proposes.
+  ...listProtocolNames()
+    .filter((protocol) => protocol !== 'paxos')
+    .map((protocol) => [protocol, getChosenOptions(protocol)] as const),
   ['raft', { preVote: true, checkQuorum: true }] as const,
 ])('%s with %j: every available scenario completes without a room', async (protocol, options) => {
   const { stores: first } = await openRun(protocol, options);
@@ -59,6 +63,15 @@ test.each([
     await scenario.setUp(stage, stores);
     expect(stores.commands.actionError.value, scenario.name).toBeNull();
   }
+});
+
+test('Raft: the headline names all candidates of the same term', async () => {
+  const { stage, stores } = await openStage('raft');
+  const leader = await stage.untilLeader();
+  await stage.crash(leader);
+  await startElection(stage, ...stage.status.voters.filter((node) => node !== leader));
+  await stage.sleep(10_000);
+  expect(describeCurrentState(stores)?.text).toMatch(/ and .* became candidates\.$/);
 });
 
 test('textbook Raft: the headline explains why a server that missed its removal deposes leaders', async () => {

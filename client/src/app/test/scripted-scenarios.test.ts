@@ -5,15 +5,16 @@ import { setUpUiFixture } from '../../../testing/dev/ui-fixtures.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
-import { getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
 import { closePollAndResume } from '../../features/polls/close-poll.js';
 import { getPollContext } from '../../features/polls/poll-context.js';
 import { getPoll } from '../../features/polls/poll-state.js';
 import { findCorrectPollChoice, type PollTopic, suggestPolls } from '../../features/polls/templates/index.js';
+import { leaveQuorumWithOneAcceptance } from '../../lessons/challenges/adopted-value/script.js';
 import { scenarios } from '../../lessons/scenarios/all.js';
-import { getActiveSecretScenario } from '../../lessons/scenarios/byzantine/scenario.js';
 import { needsLeader } from '../../lessons/scenarios/preconditions.js';
 import { createScenarioAction, type Scenario } from '../../lessons/scenarios/scenario.js';
+import { Stage } from '../../lessons/stage/stage.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
@@ -106,13 +107,6 @@ function press(stores: Stores, name: string): void {
   action.perform(stores, null);
 }
 
-test('the timeline of the split-vote scenario shows the leader’s crash followed by exactly one new leader', async () => {
-  const stores = await openScreen('raft', 5);
-  press(stores, 'split-vote');
-  await runPoll(stores, 'split-vote-winner');
-  await expectTimeline(stores, 'elected', 'crashed', 'elected');
-});
-
 test.each(['raft', 'multi-paxos', 'zab', 'pbft'])(
   '%s: after the leader’s crash, no election starts before the poll, however slow the host’s page is',
   async (protocol) => {
@@ -139,16 +133,16 @@ test('a student with full permissions cannot start the scenarios that act as oth
       .map(({ name }) => name);
   };
   expect(await listDisabled('multi-paxos')).toEqual(['stale-read']);
-  expect(await listDisabled('pbft')).toEqual(expect.arrayContaining(['equivocation', 'silent', 'collusion']));
+  expect(await listDisabled('pbft')).toContain('equivocation');
 });
 
-test('a split vote cannot be started while too few followers are running to elect a leader', async () => {
-  const stores = await openScreen('raft', 3);
+test('the slow-clock scenario cannot be started while too few followers are running to elect a leader', async () => {
+  const stores = await openScreen('multi-paxos', 3);
   const { sim, quorate } = connectionOf(stores);
   const [leader] = findLeaders(narrationOf(stores));
   await sim.waitFor(quorate.crash(sim.tabs.find(({ id }) => id !== leader)?.id));
   expect(
-    await advanceTimeUntilFound('it is disabled', () => scenarioNamed('split-vote').disabledReason?.(stores)),
+    await advanceTimeUntilFound('it is disabled', () => scenarioNamed('stale-read').disabledReason?.(stores)),
   ).toBe('Too few voters are running to elect another leader.');
 });
 
@@ -205,33 +199,6 @@ test('in the Byzantine scenario, the correct answer to the class poll is the equ
   await expectTimeline(stores, 'elected', 'committed', 'equivocation', 'committed');
 });
 
-test.each([
-  ['silent', 'next-commits', 'yes', ['committed']],
-  ['collusion', 'agreement-holds', 'no', ['equivocation', 'committed']],
-] as const)(
-  'the %s scenario produces the expected poll answer and timeline once commands are submitted',
-  async (scenario, topic, answer, events) => {
-    const stores = await openScreen('pbft', 4);
-    press(stores, scenario);
-    expect(await runPoll(stores, topic)).toBe(answer);
-    await expectTimeline(stores, 'elected', ...events);
-  },
-);
-
-test.each(['silent', 'collusion'] as const)(
-  'reminds the host that the %s scenario, which is hidden from students, is still active',
-  async (scenario) => {
-    const stores = await openScreen('pbft', 4);
-    expect(getActiveSecretScenario(stores)).toBeNull();
-    press(stores, scenario);
-    expect(await advanceTimeUntilFound('the note appears', () => getActiveSecretScenario(stores))).toBe(
-      scenario,
-    );
-    stores.commands.act(() => requireControl(stores.cluster).clearFaults(getRunId(stores.cluster)));
-    await advanceTimeUntilFound('the note disappears', () => getActiveSecretScenario(stores) === null);
-  },
-);
-
 test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
   const stores = await openScreen('best-effort', 5);
   press(stores, 'mid-broadcast-crash');
@@ -263,18 +230,17 @@ test('stopping a run cancels a pending mid-broadcast crash, so the sender does n
   expect(stores.commands.actionError.value).toBeNull();
 });
 
-test('Paxos chooses a crashed proposer’s value after a single acceptor has accepted it', async () => {
+test('the Paxos timeline shows both phases of an interrupted proposal and of the next one', async () => {
   const stores = await openScreen('paxos', 5);
-  press(stores, 'interrupted-proposal');
-  await expectTimeline(stores, 'prepare', 'proposes', 'crashed');
   const { sim, quorate } = connectionOf(stores);
-  await advanceTimeUntilFound('the set-up has ended', () => stores.commands.scenarioName.value);
+  stores.commands.act(() => leaveQuorumWithOneAcceptance(new Stage(stores.cluster), sim.host.id, 'red'));
+  await advanceTimeUntilFound('two nodes are down', () => stores.viewStore.now.value.down.size === 2);
+  await expectTimeline(stores, 'prepare', 'proposes', 'crashed');
   sim
     .tab(4)
     .quorate.propose('blue')
     .catch((cause: unknown) => expect.fail(String(cause)));
   await sim.waitFor(quorate.resume());
-  expect(await runPoll(stores, 'which-value')).toBe('red');
   await expectTimeline(stores, 'prepare', 'proposes', 'crashed', 'prepare', 'proposes', 'chosen');
 });
 

@@ -6,7 +6,6 @@ import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { getPollContext } from './poll-context.js';
 import { getPoll } from './poll-state.js';
 import { isPollVoid } from './poll-validity.js';
-import { secretByzantinePollTopics } from './scenario-pauses.js';
 import { findCorrectPollChoice } from './templates/index.js';
 
 /**
@@ -43,7 +42,6 @@ export function PollResolver() {
       try {
         const isNone = right === 'none' || isPollVoid(question, right, context.narration, getTabs(room));
         await requireRoom(room).api.polls.reveal(isNone ? null : right);
-        if (secretByzantinePollTopics.has(question.topic)) commands.setScenario(null);
         // Reveal the Byzantine node, so that it stays marked after the poll is dismissed.
         const byzantineNode =
           question.topic === 'who-is-byzantine' && right !== 'none' ? question.choices[right] : undefined;

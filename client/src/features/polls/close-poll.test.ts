@@ -2,10 +2,10 @@ import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import { emptyNarration } from '../../model/narration/narration-state.js';
 import type { Stores } from '../../stores/index.js';
-import { submitPresetMessages } from './close-poll.js';
+import { submitPresetMessage } from './close-poll.js';
 
 /**
- * Calls `submitPresetMessages` for two messages in the host's tab, and returns which node submitted each.
+ * Calls `submitPresetMessage` for two messages in the host's tab, and returns which node submitted each.
  * In the test cluster, Ada is Byzantine and Jun is down.
  */
 function submittedPresets(own: { readonly running: boolean }): readonly string[] {
@@ -35,7 +35,7 @@ function submittedPresets(own: { readonly running: boolean }): readonly string[]
       act: (action: () => unknown) => action(),
     },
   };
-  submitPresetMessages(stores as Stores, 2);
+  for (const index of [0, 1]) submitPresetMessage(stores as Stores, index);
   return submitted;
 }
 

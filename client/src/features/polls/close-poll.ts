@@ -20,8 +20,6 @@ const followUpActions: { readonly [topic: string]: (stores: PollStores, about: r
       commands.act(() =>
         requireControl(cluster).submit(reader, { op: 'get', path: `/${path}` }, getRunId(cluster)),
       ),
-    'next-commits': (stores) => submitPresetMessages(stores, 1),
-    'agreement-holds': (stores) => submitPresetMessages(stores, 2),
     // Without relaying, the only remaining event that matters is the sender's restart.
     'will-deliver': (stores, [sender]) => {
       if (getRunProtocol(stores.cluster).isNeverRelayed === true)
@@ -42,17 +40,18 @@ export async function closePollAndResume(
 }
 
 /**
- * Submits `count` messages from the list of presets, starting at index `skipped`.
- * If this tab's node is down or not in the cluster, another correct node submits them.
+ * Submits the preset message with this index, if there is one.
+ * If this tab's node is down or not in the cluster, another correct node submits it.
  */
-export function submitPresetMessages(stores: PollStores, count: number, skipped = 0): void {
+export function submitPresetMessage(stores: PollStores, index = 0): void {
   const { cluster, room, roster, commands } = stores;
   const run = getRunId(cluster);
-  const messages = getPresets(room).values.slice(skipped, skipped + count);
+  const value = getPresets(room).values[index];
+  if (value === undefined) return;
   // Query the current status, because the rendered one may predate a crash of this node.
   const { running, isMember, voters } = cluster.readStatus();
   if (running && isMember) {
-    for (const message of messages) commands.sendMessage(message);
+    commands.sendMessage(value);
     return;
   }
   const unfit = new Set([roster.self?.id, ...cluster.byzantineNodes.value.map(({ node }) => node)]);
@@ -61,8 +60,7 @@ export function submitPresetMessages(stores: PollStores, count: number, skipped 
     voters.filter((node) => !unfit.has(node)),
   );
   if (submitter === undefined) return;
-  for (const value of messages)
-    commands.act(() => requireControl(cluster).submit(submitter, { op: 'put', path: '/word', value }, run));
+  commands.act(() => requireControl(cluster).submit(submitter, { op: 'put', path: '/word', value }, run));
 }
 
 /**

@@ -12,9 +12,7 @@ import type { KnownByzantineNodes, PollSuggestionInput } from './templates/index
  * Collects the live state of the displayed run that classroom polls depend on. It reads signals, so a calling
  * component renders again on changes.
  */
-export function getPollContext(
-  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'commands'>,
-): PollSuggestionInput {
+export function getPollContext(stores: Stores<'cluster' | 'viewStore' | 'roster'>): PollSuggestionInput {
   const { cluster, viewStore, roster } = stores;
   const view = viewStore.now.value;
   const nowMs = viewStore.displayedClusterMs();
@@ -58,29 +56,15 @@ export function getPollContext(
 }
 
 /**
- * The scripted scenarios that secretly make some nodes Byzantine.
- * Only during these may a button hint that such nodes exist, because students may see the screen on the
- * projector.
- */
-const secretByzantineScenarios: ReadonlySet<string | null> = new Set(['silent', 'collusion']);
-
-/**
  * Returns what this tab knows about the Byzantine nodes in the displayed run. It reads signals, so a calling
  * component renders again on changes.
  */
-export function getByzantineKnowledge(
-  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'commands'>,
-): KnownByzantineNodes {
-  const { cluster, viewStore, roster, commands } = stores;
+function getByzantineKnowledge(stores: Stores<'cluster' | 'viewStore' | 'roster'>): KnownByzantineNodes {
+  const { cluster, viewStore, roster } = stores;
   const { run } = cluster.status.value;
   const byzantineNodes = cluster.byzantineNodes.value;
-  const secret = new Map<NodeId, readonly string[]>();
-  for (const { node, strategy, revealed, ended } of byzantineNodes)
-    if (!revealed && !ended && secretByzantineScenarios.has(commands.scenarioName.value))
-      secret.set(node, [...(secret.get(node) ?? []), strategy]);
   const evidence = cluster.evidence.value.filter((each) => each.run === run);
   return {
-    secret,
     revealed: new Set(byzantineNodes.flatMap(({ node, revealed }) => (revealed ? [node] : []))),
     proved: new Set(evidence.flatMap(({ kind, sender }) => (kind === 'signed' ? [sender] : []))),
     unsignedClaims: evidence.flatMap((each) => {

@@ -38,7 +38,7 @@ export function getPollText(
   return {
     before: words?.before(named) ?? '',
     ask: words?.ask(named) ?? redact(about[0] ?? ''),
-    hint: (topic === 'next-leader' ? getRunText(cluster).leaderPoll?.hint : words?.hint) ?? '',
+    hint: topic === 'next-leader' ? (getRunText(cluster).leaderPoll?.hint ?? '') : '',
     choices: choices.map((choice, i) => ({
       letter: getChoiceLetter(i),
       text: textOf(choice),

@@ -5,11 +5,7 @@ import type { PollTopic } from './templates/index.js';
 /** The poll topics whose answer depends on which nodes are running. */
 const livenessDependentTopics: ReadonlySet<string> = new Set<PollTopic>([
   'next-leader',
-  'split-vote-winner',
   'which-entry-commits',
-  'which-value',
-  'next-commits',
-  'agreement-holds',
 ]);
 
 /**

@@ -9,12 +9,6 @@ import { type PollTopic, suggestPolls } from './templates/index.js';
 /** Maximum number of polls to remember, so that the run pauses only once for each. */
 const maxSeenPolls = 64;
 
-/**
- * The kinds of classroom poll that are asked while some nodes are secretly Byzantine. A scripted scenario
- * asks such a poll once, and ends when the answer is revealed.
- */
-export const secretByzantinePollTopics: ReadonlySet<string> = new Set(['next-commits', 'agreement-holds']);
-
 /** Returns whether a run is still in progress, whether or not it is displayed. */
 function isRunStillActive({ cluster, room }: Stores<'cluster' | 'room'>, run: string | undefined): boolean {
   return (
@@ -43,7 +37,7 @@ export function pauseForPolls(
     viewStore.now.value;
     commands.scenarioName.value;
     const { paused } = cluster.status.value;
-    // End the scenario with its run, so that it cannot expose secret Byzantine nodes in the next run.
+    // End the scenario with its run, so that it cannot pause the next run.
     if (!isRunStillActive(stores, run)) {
       queueMicrotask(() => {
         if (commands.scenarioName.peek() === scenario) commands.setScenario(null);
@@ -59,10 +53,7 @@ export function pauseForPolls(
     );
     // The playground has no class to poll.
     if (found === undefined || connection === null) return;
-    // Key these polls by topic alone, because each new command would otherwise trigger them again.
-    const key = secretByzantinePollTopics.has(found.topic)
-      ? found.topic
-      : [found.topic, ...found.about].join(' ');
+    const key = [found.topic, ...found.about].join(' ');
     if (seen.includes(key)) return;
     seen = [...seen, key].slice(-maxSeenPolls);
     untracked(() => commands.act(() => requireControl(cluster).pause(run, 'poll')));

@@ -25,15 +25,6 @@ export const polls: typeof pollsText.value = {
       choices: { nobody: '선출되지 않는다' },
       why: explainLeader,
     },
-    'split-vote-winner': {
-      before: () => '같은 임기에 여러 후보가 투표를 요청합니다.',
-      ask: () => '누가 선출될까요?',
-      choices: { nobody: '선출되지 않는다' },
-      why: ({ choice, text }) =>
-        choice === 'nobody'
-          ? '그 임기에는 정족수만큼 표를 얻은 후보가 없습니다.'
-          : `${appendKoreanParticle(text, '이/가')} 정족수만큼 표를 얻었습니다.`,
-    },
     'who-is-byzantine': {
       before: ([node = '', one = '', other = '']) =>
         `${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(other, '은/는')} ${node}에게서 서로 모순된 메시지를 받았다고 주장합니다.`,
@@ -43,26 +34,6 @@ export const polls: typeof pollsText.value = {
         choice === 'cannot-know'
           ? '서명된 증거가 없어 어느 쪽 주장이 맞는지 가릴 수 없습니다.'
           : `${appendKoreanParticle(text, '이/가')} 두 메시지에 모두 서명했습니다.`,
-    },
-    'agreement-holds': {
-      before: ([count]) => `비잔틴 노드 ${count}개가 몰래 공모합니다. 이제 명령 두 개를 더 보냅니다.`,
-      ask: () => '정상 레플리카들의 결과는 일치할까요?',
-      choices: { yes: '그렇다', no: '아니다', neither: '둘 다 커밋되지 않는다' },
-      why: ({ choice }) =>
-        choice === 'no'
-          ? '비잔틴 노드가 f개를 넘어, 두 정족수가 공모한 노드에서만 겹쳤습니다.'
-          : '공모한 노드들이 서로 다른 요청을 커밋시키지 못했습니다.',
-    },
-    'next-commits': {
-      before: () => '비잔틴 노드 하나가 몰래 메시지를 보내지 않고 있습니다.',
-      ask: () => '다음 명령은 커밋될까요?',
-      choices: { yes: '된다', 'new-leader': '뷰 변경 뒤에 된다', no: '안 된다' },
-      why: ({ choice }) =>
-        choice === 'yes'
-          ? '나머지 레플리카로 정족수를 채웠습니다.'
-          : choice === 'no'
-            ? '남은 레플리카가 정족수에 못 미칩니다.'
-            : '요청이 타임아웃되어 뷰 변경(view change)으로 프라이머리를 바꿨습니다.',
     },
     'which-entry-commits': {
       before: () => '두 노드가 리더로 동작하고, 각자 커밋 전인 명령을 갖고 있습니다.',
@@ -118,17 +89,6 @@ export const polls: typeof pollsText.value = {
       ask: ([node = '']) => `재시작 직후 ${node}의 로그에는 무엇이 있을까요?`,
       choices: { nothing: '아무것도 없다', 'until-crash': '다운 전까지의 엔트리', everything: '전부' },
       why: () => '디스크에 있던 엔트리입니다. 나머지는 다른 노드에서 받습니다.',
-    },
-    'which-value': {
-      before: ([value = '', node = '', proposer = '', wanted = '']) =>
-        `${appendKoreanParticle(node, '이/가')} ${appendKoreanParticle(value, '을/를')} 수락했습니다. 이제 ${appendKoreanParticle(proposer, '이/가')} ${appendKoreanParticle(wanted, '을/를')} 제안하려 합니다.`,
-      ask: () => '어느 값이 선택될까요?',
-      hint: '수락자가 딱 정족수만큼 동작 중입니다.',
-      choices: { nothing: '선택되지 않는다' },
-      why: ({ choice, text }) =>
-        choice === 'nothing'
-          ? '동작 중인 수락자가 정족수에 못 미쳤습니다.'
-          : `1단계에서 동작 중인 수락자 모두의 약속이 필요했습니다. ${appendKoreanParticle(text, '을/를')} 알게 된 제안자는 그 값을 제안해야 합니다.`,
     },
     'will-deliver': {
       before: ([by = '', text = '']) =>

@@ -26,8 +26,6 @@ export type PollOutcome = {
 export type PollTopicText = {
   readonly before: (about: readonly string[]) => string;
   readonly ask: (about: readonly string[]) => string;
-  /** Says what to look at on screen. */
-  readonly hint?: string;
   readonly choices: { readonly [choice: string]: string };
   /** Explains the outcome once the answer is revealed. */
   readonly why: (outcome: PollOutcome) => string;
@@ -55,15 +53,6 @@ export const pollsText = defineText('polls', {
       choices: { nobody: 'no leader' },
       why: explainLeader,
     },
-    'split-vote-winner': {
-      before: () => 'Several candidates are requesting votes in the same term.',
-      ask: () => 'Who wins the election?',
-      choices: { nobody: 'no winner' },
-      why: ({ choice, text }) =>
-        choice === 'nobody'
-          ? 'No candidate reached a quorum in that term.'
-          : `${text} won a quorum of votes.`,
-    },
     'who-is-byzantine': {
       before: ([node, one, other]) =>
         `${one} and ${other} claim that ${node} sent them conflicting messages.`,
@@ -73,27 +62,6 @@ export const pollsText = defineText('polls', {
         choice === 'cannot-know'
           ? 'Without signed evidence, either side could be lying.'
           : `${text} signed both messages.`,
-    },
-    'agreement-holds': {
-      before: ([count]) =>
-        `${count} Byzantine replicas are secretly colluding. Two more commands are submitted.`,
-      ask: () => 'Will the correct replicas agree?',
-      choices: { yes: 'yes', no: 'no', neither: 'neither commits' },
-      why: ({ choice }) =>
-        choice === 'no'
-          ? 'More than f were Byzantine, so two quorums overlapped only in colluders.'
-          : 'The colluders did not get conflicting requests committed.',
-    },
-    'next-commits': {
-      before: () => 'One Byzantine replica has secretly gone silent.',
-      ask: () => 'Will the next command commit?',
-      choices: { yes: 'yes', 'new-leader': 'yes, after a view change', no: 'no' },
-      why: ({ choice }) =>
-        choice === 'yes'
-          ? 'The other replicas still formed a quorum.'
-          : choice === 'no'
-            ? 'Too few replicas are left for a quorum.'
-            : 'The request timed out, so a view change replaced the primary.',
     },
     'which-entry-commits': {
       before: () => 'Two nodes act as leader, and each has an uncommitted command.',
@@ -147,17 +115,6 @@ export const pollsText = defineText('polls', {
       ask: ([node]) => `What is in ${node}’s log right after it restarts?`,
       choices: { nothing: 'nothing', 'until-crash': 'entries up to the crash', everything: 'everything' },
       why: () => 'Those entries were on its disk. It gets the rest from the other nodes.',
-    },
-    'which-value': {
-      before: ([value, node, proposer, wanted]) =>
-        `${node} has accepted ${value}. Now ${proposer} wants to propose ${wanted}.`,
-      ask: () => 'Which value is chosen?',
-      hint: 'Exactly a quorum of acceptors is up.',
-      choices: { nothing: 'none' },
-      why: ({ choice, text }) =>
-        choice === 'nothing'
-          ? 'Too few acceptors were up for a quorum.'
-          : `Phase 1 needed every running acceptor. A proposer that learns of ${text} must propose it.`,
     },
     'will-deliver': {
       before: ([by, text]) => `${by} broadcast ${text} and crashed before it reached every node.`,

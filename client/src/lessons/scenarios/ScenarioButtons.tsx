@@ -11,10 +11,9 @@ import {
 import { broadcastBurst } from '../../screens/commands/broadcast-numbers.js';
 import { toggleSignaling } from '../../screens/lobby/invite/InvitePanel.js';
 import { useClusterMembers } from '../../screens/members.js';
-import { useStores } from '../../stores/index.js';
+import { useCluster } from '../../stores/index.js';
 import { Menu } from '../../ui/Menu.js';
 import { scenarios } from './all.js';
-import { getActiveSecretScenario } from './byzantine/scenario.js';
 import { createScenarioAction } from './scenario.js';
 import './scenario-buttons.css';
 
@@ -48,13 +47,9 @@ export function ScenarioButtons() {
 
 /** Returns whether the screen shows a fault. A secret Byzantine node does not count, or this would reveal it. */
 function useHasVisibleFaults(): boolean {
-  const stores = useStores();
-  const { cluster } = stores;
+  const cluster = useCluster();
   const hasFaultyNode = useClusterMembers().some(
     ({ look, byzantineStrategies }) => !isNodeShownAsRunning(look) || byzantineStrategies !== null,
   );
-  return (
-    isRunActive(cluster) &&
-    (hasFaultyNode || cluster.faults.value.length > 0 || getActiveSecretScenario(stores) !== null)
-  );
+  return isRunActive(cluster) && (hasFaultyNode || cluster.faults.value.length > 0);
 }

@@ -1,12 +1,10 @@
 import { canControl } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { ScenarioButtons } from './ScenarioButtons.js';
-import { SecretFaultNote } from './SecretFaultNote.js';
 
-/** Buttons that each set up one situation, such as a split vote. */
+/** Buttons that each set up one situation, such as a partitioned leader. */
 export const scenarios: Feature = {
   slots: {
-    aboveDiagram: () => <SecretFaultNote />,
     clusterButtons: ({ cluster, viewStore }) => {
       // In the playground's past, the button that starts a branch takes their place.
       const canBranch = cluster.rewind !== null && viewStore.past.shown.value !== null;

@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import type { Json } from '../../api/types.js';
-import { textbookRaft } from '../../protocols/raft/options.js';
+import { leaveQuorumWithOneAcceptance } from '../challenges/adopted-value/script.js';
 import { takeNodes } from '../stage/nodes.js';
 import { StageCancelledError } from '../stage/stage.js';
-import { leaveQuorumWithOneAcceptance } from './interrupted-proposal/script.js';
 import { chooseReceivers, crashMidBroadcast } from './mid-broadcast-crash/script.js';
-import { splitVote } from './split-vote/script.js';
 
 /*
  * Runs each script at full speed with a long delay after each of its steps, as on a busy laptop. A
@@ -17,11 +14,11 @@ import { splitVote } from './split-vote/script.js';
 const lagMs = 700;
 
 /** Starts a run whose voters are the tabs other than the host. */
-async function start(protocol: string, count: number, options: Json = {}) {
+async function start(protocol: string, count: number) {
   const sim = createSimulatedRoom(count + 1, 1, { isFast: true });
   const stage = createRoomStage(sim, lagMs);
   const voters = sim.tabs.slice(1).map(({ id }) => id);
-  await stage.start({ protocol, voters, options });
+  await stage.start({ protocol, voters });
   await stage.sleep(2_000);
   return { stage, voters };
 }
@@ -43,23 +40,6 @@ test.each(['best-effort', 'reliable', 'gossip'])(
     expect(deliverers()).toHaveLength(protocol === 'best-effort' ? 3 : 5);
   },
 );
-
-test.each([
-  [3, {}],
-  [5, {}],
-  [5, textbookRaft],
-])('a split vote among %i voters with %j elects no leader in the next term', async (count, options) => {
-  const { stage, voters } = await start('raft', count, options);
-  const term = stage.observe(await stage.untilLeader())?.epoch ?? 0;
-  await splitVote(stage);
-  await stage.sleep(2_000);
-  const states = voters
-    .flatMap((node) => stage.observe(node) ?? [])
-    .map(({ role, epoch }) => `${role} ${epoch}`);
-  expect(states).toEqual(Array(count - 1).fill(`candidate ${term + 1}`));
-  await stage.resume();
-  expect(stage.observe(await stage.untilLeader())?.epoch).toBeGreaterThan(term + 1);
-});
 
 test.each([5, 7])(
   'an interrupted proposal among %i voters leaves a quorum with one acceptance',

@@ -6,7 +6,6 @@ import {
   headlineDisplayDurationMs,
 } from '../../model/narration/current-state.js';
 import type { Narration } from '../../model/narration/narration-state.js';
-import type { RivalValues } from '../protocol-view.js';
 import {
   getPaxosNodeState,
   isSamePaxosValue,
@@ -115,7 +114,7 @@ function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotPro
 }
 
 /** Returns the chosen value if any node, running or crashed, has learned it. Returns null otherwise. */
-export function findChosenValue({ members }: Pick<Narration, 'members'>): ReportedPaxosValue | null {
+function findChosenValue({ members }: Pick<Narration, 'members'>): ReportedPaxosValue | null {
   for (const { observation } of members.values()) {
     const chosen = observation === null ? null : getPaxosNodeState(observation).chosen;
     if (chosen !== null) return chosen;
@@ -150,30 +149,4 @@ function proposersOf({ members }: Narration): readonly Proposer[] {
     .filter(([, { isUp, role }]) => isUp && (role === 'preparing' || role === 'proposing'))
     .map(([node, { role, epoch }]) => ({ node, role, ballot: epoch }))
     .sort((a, b) => b.ballot - a.ballot);
-}
-
-/**
- * Returns a value that an acceptor accepted before its proposer crashed, together with the value that another
- * node wants to propose. Exactly a quorum must be running, so that the new proposer is certain to learn of the
- * first value.
- */
-export function findRivalValues(narration: Narration, quorum: QuorumConfig): RivalValues | null {
-  const running = findRunningAcceptors(narration, quorum);
-  const [held] = running
-    .flatMap(({ node, ballots: { accepted, quorum: needed } }) =>
-      accepted !== null && needed === running.length ? [{ node, ...accepted }] : [],
-    )
-    .sort((a, b) => b.ballot - a.ballot);
-  if (held === undefined || findChosenValue(narration) !== null) return null;
-  const { text: value, by } = held.value;
-  const members = [...narration.members].filter(([, { isUp }]) => isUp);
-  // Once a proposer is in phase 2, the screen already shows the answer.
-  if (members.some(([node, { role }]) => node === by || role === 'proposing')) return null;
-  const rivals = members.flatMap(([node, { observation }]) => {
-    const wanted = observation?.detail['wanted'];
-    return typeof wanted === 'string' && wanted !== value ? [{ node, wanted }] : [];
-  });
-  const [rival] = rivals;
-  if (rival === undefined) return null;
-  return { accepted: value, acceptor: held.node, wanted: rival.wanted, proposer: rival.node };
 }

@@ -7,7 +7,6 @@ import type { ProtocolView } from '../protocol-view.js';
 import { BallotsPanel, OwnBallots } from './BallotsPanel.js';
 import { getPaxosNodeState, getPaxosNodeStates } from './ballots.js';
 import { describeOutcome, describePaxos, summariseBallots } from './describe.js';
-import { findChosenValue, findRivalValues } from './headline.js';
 import { paxosText } from './text.js';
 import { paxosTraceRules } from './trace-rules.js';
 
@@ -65,7 +64,5 @@ export const paxosView: ProtocolView = {
   },
   decision: {
     describe: describeOutcome,
-    findChosenValue: (narration) => findChosenValue(narration)?.text ?? null,
-    findRivalValues,
   },
 };

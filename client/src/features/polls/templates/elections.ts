@@ -1,33 +1,9 @@
 import { findLeaders } from '../../../model/narration/current-state.js';
-import { isActingAsLeader } from '../../../model/narration/narration.js';
-import { countRunningVoters, filterNodesByState, findLastCommandMissingFromNode } from './lookups.js';
+import { countRunningVoters, findLastCommandMissingFromNode } from './lookups.js';
 import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './poll-template.js';
 
 /** Poll templates about the next leader. */
 export const electionPollTemplates = {
-  /**
-   * Asks the class who will win the election. Offered when at least two nodes are candidates in the same
-   * term.
-   */
-  'split-vote-winner': {
-    offer: ({ narration }) => {
-      const asking = filterNodesByState(narration, ({ isUp, role }) => isUp && role === 'candidate');
-      const epoch = Math.max(...asking.map(([, member]) => member.epoch));
-      const rivals = asking.filter(([, member]) => member.epoch === epoch).map(([node]) => node);
-      if (rivals.length < 2 || findLeaders(narration).length > 0) return null;
-      return { about: [String(epoch)], choices: [...rivals, 'nobody'] };
-    },
-    answer: ({ about: [epoch], choices }, { narration }) => {
-      const [leader] = filterNodesByState(
-        narration,
-        (member) => isActingAsLeader(member) && member.epoch === Number(epoch),
-      );
-      if (leader !== undefined) return findChoiceIndex(choices, leader[0]);
-      const isOver =
-        filterNodesByState(narration, (member) => member.isUp && member.epoch > Number(epoch)).length > 0;
-      return isOver ? findChoiceIndex(choices, 'nobody') : null;
-    },
-  },
   /** Asks the class which node will be the next leader. Offered when the leader has crashed. */
   'next-leader': {
     offer: ({ narration, protocol, quorum, electionTimeouts, sendersInFlight, isStuck }) => {

@@ -1,7 +1,6 @@
 import type { PollInput, PollNodeState } from '../../../api/types.js';
 import { broadcastPollTemplates } from './broadcasts.js';
 import { byzantinePollTemplates } from './byzantine.js';
-import { decisionPollTemplates } from './decisions.js';
 import { electionPollTemplates } from './elections.js';
 import { logPollTemplates } from './logs.js';
 import { findLastCommandMissingFromNode, findUndeliveredBroadcast } from './lookups.js';
@@ -12,18 +11,14 @@ export type { KnownByzantineNodes, PollSuggestionInput } from './poll-template.j
 
 /** The topics of the built-in polls, in order of preference. */
 const pollTopics = [
-  'split-vote-winner',
   'stale-read',
   'which-entry-commits',
   'retry-outcome',
   'is-overwritten',
   'who-is-byzantine',
-  'agreement-holds',
   'next-leader',
   'when-committed',
   'state-after-restart',
-  'next-commits',
-  'which-value',
   'will-deliver',
 ] as const;
 export type PollTopic = (typeof pollTopics)[number];
@@ -32,7 +27,6 @@ const templates: { readonly [topic in PollTopic]: PollTemplate } = {
   ...electionPollTemplates,
   ...byzantinePollTemplates,
   ...logPollTemplates,
-  ...decisionPollTemplates,
   ...broadcastPollTemplates,
   ...staleReadPollTemplates,
 };

@@ -90,11 +90,6 @@ export function filterNodesByState(
   return [...members].filter(([, member]) => predicate(member));
 }
 
-/** Returns the index of the last committed command, or 0 if there is none. */
-export function lastCommittedIndex({ committed }: Narration): number {
-  return Math.max(0, ...committed.keys());
-}
-
 /** Returns the text of the latest broadcast if this node has not delivered it, or null otherwise. */
 export function findUndeliveredBroadcast({ broadcasts }: Narration, node: NodeId): string | null {
   const last = [...broadcasts.values()].at(-1);

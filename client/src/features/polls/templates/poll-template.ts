@@ -6,8 +6,6 @@ import type { ProtocolView } from '../../../protocols/protocol-view.js';
 
 /** This tab's knowledge of the Byzantine nodes in a run, beyond what their traces show. */
 export type KnownByzantineNodes = {
-  /** The attack strategies of each Byzantine node that is still secret from the rest of the room. */
-  readonly secret: ReadonlyMap<NodeId, readonly string[]>;
   /** The Byzantine nodes that have been revealed to the whole room. */
   readonly revealed: ReadonlySet<NodeId>;
   /** The nodes that their own signed messages prove to be Byzantine. */

@@ -134,17 +134,10 @@ function isRight(
     const state = nodes.get(node) ?? null;
     return state?.leader === node && state.votesNeeded === undefined ? state : null;
   };
-  if (right === 'none') return true;
+  if (right === 'none' || topic !== 'next-leader') return true;
   const choice = choices[right] ?? '';
-  switch (topic) {
-    case 'next-leader':
-      if (choice === 'nobody') return [...nodes.keys()].every((node) => leads(node) === null);
-      return (leads(choice)?.epoch ?? 0) > Number(about[1]);
-    case 'split-vote-winner':
-      return choice === 'nobody' || leads(choice)?.epoch === Number(about[0]);
-    default:
-      return true;
-  }
+  if (choice === 'nobody') return [...nodes.keys()].every((node) => leads(node) === null);
+  return (leads(choice)?.epoch ?? 0) > Number(about[1]);
 }
 
 test('a poll about one client request is not resolved by a different request with the same command text', () => {

@@ -1,8 +1,8 @@
-import { interruptProposal } from '../../scenarios/interrupted-proposal/script.js';
 import { type Nodes, takeNodes } from '../../stage/nodes.js';
 import type { Challenge } from '../challenge.js';
 import { findLastEvent } from '../common/find-events.js';
 import { isolate, slowMotion, startProtocol } from '../common/set-up.js';
+import { interruptProposal } from './script.js';
 import { text } from './text.js';
 
 /**

@@ -1,5 +1,5 @@
 import { getProtocolKind, toleratesByzantine } from '../../../cluster/cluster.js';
-import { submitPresetMessages } from '../../../features/polls/close-poll.js';
+import { submitPresetMessage } from '../../../features/polls/close-poll.js';
 import { getPollContext } from '../../../features/polls/poll-context.js';
 import { suggestPolls } from '../../../features/polls/templates/index.js';
 import { getRunProtocol, getRunText } from '../../../screens/run-protocol.js';
@@ -36,7 +36,7 @@ export const leaderCrashScenario: Scenario = {
 async function crash(stage: Stage, stores: Stores, leader: string): Promise<void> {
   await stage.crash(leader);
   // PBFT backups suspect the primary only while a request is pending, so submit one.
-  if (toleratesByzantine(stores.cluster)) submitPresetMessages(stores, 1);
+  if (toleratesByzantine(stores.cluster)) submitPresetMessage(stores);
 }
 
 /** Returns whether `crash` submits a request, and this tab's own node will be unable to do so. */
