@@ -1,14 +1,24 @@
+import { createBrachaAssignment } from './bracha/assignment.js';
 import { createElectionAssignment } from './election/assignment.js';
+import { createGossipAssignment } from './gossip/assignment.js';
 import type { Assignment } from './harness/assignment.js';
 import { type AssignmentLanguage, assignmentsText } from './languages.js';
+import { createPaxosAssignment } from './paxos/assignment.js';
 import { createPingAssignment } from './ping/assignment.js';
 import { createRaftAssignment } from './raft/assignment.js';
+import { createReliableBroadcastAssignment } from './reliable-broadcast/assignment.js';
 
 /** Returns the built-in assignments, in course order. */
 export function listAssignments(language: AssignmentLanguage): readonly Assignment[] {
-  return [createPingAssignment, createElectionAssignment, createRaftAssignment].map((create) =>
-    create(assignmentsText[language]),
-  );
+  return [
+    createPingAssignment,
+    createReliableBroadcastAssignment,
+    createGossipAssignment,
+    createElectionAssignment,
+    createPaxosAssignment,
+    createRaftAssignment,
+    createBrachaAssignment,
+  ].map((create) => create(assignmentsText[language]));
 }
 
 export function findAssignment(id: string, language: AssignmentLanguage): Assignment | null {

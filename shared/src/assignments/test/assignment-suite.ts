@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadEngine, readExample } from '../../../testing/programs.js';
 import { assignmentsText, createStarterCode, type Failure, findAssignment, Tester } from '../index.js';
 
-const isFull = process.env['QUORATE_FULL'] === '1';
+export const isFull = process.env['QUORATE_FULL'] === '1';
 
 /** Replacements in the reference solution's source. Each must match. */
 export type Edits = readonly (readonly [from: string | RegExp, to: string])[];
@@ -25,9 +25,14 @@ export function editReference(id: string, edits: Edits): string {
   );
 }
 
-export async function createTester(id: string, source: string, isGrading = true) {
-  const assignment = findAssignment(id, 'en');
-  if (assignment === null) throw new RangeError(`there is no assignment ${id}`);
+/** With `testId`, loads only as many sandboxes as that test needs. */
+export async function createTester(id: string, source: string, isGrading = true, testId?: string) {
+  const whole = findAssignment(id, 'en');
+  if (whole === null) throw new RangeError(`there is no assignment ${id}`);
+  const assignment = {
+    ...whole,
+    tests: whole.tests.filter((test) => testId === undefined || test.id === testId),
+  };
   const text = assignmentsText.en.harness;
   const tester = await Tester.create({ engine: await loadEngine(), assignment, source, text, isGrading });
   const findFailure = (only?: string, seeds?: readonly number[]): Failure | null => {
@@ -43,9 +48,17 @@ export async function createTester(id: string, source: string, isGrading = true)
 /** Tests that an assignment accepts correct programs, and rejects its starters and typical mistakes. */
 export function testAssignment(
   id: string,
-  cases: { readonly correct: Record<string, Edits>; readonly mistakes: Record<string, Mistake> },
+  cases: {
+    readonly correct: Record<string, Edits>;
+    readonly mistakes: Record<string, Mistake>;
+    /** The names of the cases that the default suite runs, if not all. The full suite runs every case. */
+    readonly quick?: readonly string[];
+  },
 ): void {
-  it.each(Object.entries({ 'the reference solution': [], ...cases.correct }))(
+  const select = <Case>(all: Record<string, Case>) =>
+    Object.entries(all).filter(([name]) => isFull || (cases.quick?.includes(name) ?? true));
+
+  it.each<[string, Edits]>([['the reference solution', []], ...select(cases.correct)])(
     'accepts %s',
     async (_, edits) => {
       const { findFailure } = await createTester(id, editReference(id, edits));
@@ -58,9 +71,9 @@ export function testAssignment(
     expect(findFailure()).not.toBeNull();
   });
 
-  it.each(Object.entries(cases.mistakes))('reports %s', async (_, { edits, test, report }) => {
-    const { findFailure } = await createTester(id, editReference(id, edits));
-    const failure = findFailure(isFull ? undefined : test);
+  it.each(select(cases.mistakes))('reports %s', async (_, { edits, test, report }) => {
+    const { findFailure } = await createTester(id, editReference(id, edits), true, isFull ? undefined : test);
+    const failure = findFailure();
     expect(`${failure?.violation.title}: ${failure?.violation.explanation}`).toMatch(report);
     expect(failure?.spec.test).toBe(test);
   });

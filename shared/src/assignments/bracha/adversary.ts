@@ -1,0 +1,112 @@
+import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
+import { expectCompletion, scheduleBroadcasts } from '../common/workload.js';
+import type { TestCluster } from '../harness/test-cluster.js';
+import { type BrachaMessage, type formats, getThresholds } from './formats.js';
+
+type Cluster = TestCluster<typeof formats>;
+
+const deadlineMs = 10_000;
+const reordering = { drop: 0, duplicate: 0.15, delay: 0.25 };
+
+/** Takes control of f random nodes, and starts the others. */
+function corruptNodes(cluster: Cluster) {
+  const { f } = getThresholds(cluster.nodes);
+  const order = shuffled(cluster.random, cluster.nodes);
+  const [byzantine, correct] = [order.slice(0, f), order.slice(f)];
+  for (const node of byzantine) cluster.scripted.set(node, () => undefined);
+  cluster.start();
+  return { byzantine, correct };
+}
+
+function scheduleSends(
+  cluster: Cluster,
+  afterMs: number,
+  senders: readonly string[],
+  receivers: readonly string[],
+  message: BrachaMessage,
+): void {
+  for (const from of senders)
+    for (const to of receivers) cluster.scheduleOptional(afterMs, () => cluster.sendAs(from, to, message));
+}
+
+function finish(cluster: Cluster): void {
+  cluster.runFor(1_000);
+  cluster.network.clearFaults();
+  expectCompletion(cluster, deadlineMs);
+}
+
+export function runWithoutFaults(cluster: Cluster): void {
+  scheduleBroadcasts(cluster, 4, 40);
+  cluster.start();
+  finish(cluster);
+}
+
+export function reorderMessages(cluster: Cluster): void {
+  cluster.network.faultRates = reordering;
+  runWithoutFaults(cluster);
+}
+
+export function staySilent(cluster: Cluster): void {
+  scheduleBroadcasts(cluster, 2, 40, corruptNodes(cluster).correct);
+  cluster.network.faultRates = reordering;
+  finish(cluster);
+}
+
+/** Delays a correct node's broadcast, and meanwhile either forges its messages or reuses its id. */
+export function impersonate(cluster: Cluster): void {
+  const { random, network } = cluster;
+  const { byzantine, correct } = corruptNodes(cluster);
+  const victim = pickRandom(random, correct);
+  const origin = nextBoolean(random, 0.5) ? victim : pickRandom(random, byzantine);
+  network.route = ({ from }) => (from === victim ? 'hold' : 'deliver');
+  const id = cluster.request(victim, { type: 'broadcast', value: 'pizza' });
+  for (const type of ['Initial', 'Echo', 'Ready'] as const)
+    for (let copy = 0; copy < 3; copy++)
+      scheduleSends(cluster, nextInt(random, 1, 50), byzantine, correct, {
+        type,
+        origin,
+        id,
+        value: 'bulgogi',
+      });
+  finish(cluster);
+}
+
+/** Sends just enough for one correct node to deliver. Some others can follow only through f + 1 Ready messages. */
+export function favourOneNode(cluster: Cluster): void {
+  const { f, echoQuorum } = getThresholds(cluster.nodes);
+  const { byzantine, correct } = corruptNodes(cluster);
+  const origin = pickRandom(cluster.random, byzantine);
+  const fields = { origin, id: 'b1', value: 'pizza' };
+  scheduleSends(cluster, 1, [origin], correct.slice(0, echoQuorum - f), { type: 'Initial', ...fields });
+  if (nextBoolean(cluster.random, 0.5))
+    scheduleSends(cluster, 1, [origin], correct.slice(echoQuorum - f), {
+      type: 'Initial',
+      ...fields,
+      value: 'bulgogi',
+    });
+  scheduleSends(cluster, 20, byzantine, correct.slice(0, f + 1), { type: 'Echo', ...fields });
+  scheduleSends(cluster, 40, byzantine, correct.slice(0, 1), { type: 'Ready', ...fields });
+  finish(cluster);
+}
+
+/** Supports one value at some correct nodes and another at the rest, with random omissions and contradictions. */
+export function equivocate(cluster: Cluster): void {
+  const { random } = cluster;
+  const { byzantine, correct } = corruptNodes(cluster);
+  const origin = pickRandom(random, byzantine);
+  const split = nextInt(random, 1, correct.length - 1);
+  const [support, contradiction] = [pickRandom(random, [0.7, 1]), pickRandom(random, [0, 0.5])];
+  for (const [i, to] of correct.entries()) {
+    const send = (value: string, chance: number) => {
+      for (const type of ['Initial', 'Echo', 'Ready'] as const) {
+        const senders = (type === 'Initial' ? [origin] : byzantine).filter(() => nextBoolean(random, chance));
+        scheduleSends(cluster, nextInt(random, 1, 80), senders, [to], { type, origin, id: 'b1', value });
+      }
+    };
+    send('pizza', i < split ? support : contradiction);
+    send('bulgogi', i < split ? contradiction : support);
+  }
+  scheduleBroadcasts(cluster, 1, 80, correct);
+  if (nextBoolean(random, 0.5)) cluster.network.faultRates = reordering;
+  finish(cluster);
+}

@@ -1,0 +1,61 @@
+import { Deliveries, type MissingDelivery } from '../common/deliveries.js';
+import { History } from '../common/history.js';
+import { listSends } from '../common/rules.js';
+import type { Checker, Violation } from '../harness/types.js';
+import type { AssignmentsText } from '../languages.js';
+import { type BrachaMessage, type BrachaStep, getName, getReceived, getThresholds } from './formats.js';
+
+/** Checks validity and agreement. The nodes that a test plays have no steps, so nothing is required of them. */
+export class BrachaChecker implements Checker<BrachaStep> {
+  private readonly deliveries: Deliveries;
+  /** For each node and message, the senders that the node can count, including itself. */
+  private readonly senders = new History();
+  private readonly text: AssignmentsText['bracha'];
+
+  constructor(
+    private readonly nodes: readonly string[],
+    { bracha, broadcast }: AssignmentsText,
+  ) {
+    this.deliveries = new Deliveries(broadcast);
+    this.text = bracha;
+  }
+
+  afterStep(step: BrachaStep): Violation | null {
+    const { node, input, actions } = step;
+    const { deliveries } = this;
+    const addSender = (from: string, message: BrachaMessage) =>
+      this.senders.add([node, message.type, getName(message), message.value], from);
+    if (input.kind === 'start') deliveries.restart(node);
+    const received = getReceived(step);
+    if (received !== null) addSender(received.from, received.message);
+    for (const { message } of listSends(actions)) addSender(node, message);
+    const violations = actions
+      .filter((action) => action.kind === 'output')
+      .map(({ output }) => deliveries.add('delivery', node, getName(output), output.value));
+    if (input.kind === 'request') {
+      const { id, value } = input.request;
+      violations.push(deliveries.add('request', node, getName({ origin: node, id }), value));
+    }
+    return violations.find((violation) => violation !== null) ?? null;
+  }
+
+  findPending(nodes: readonly string[]): Violation | null {
+    if (nodes.length < this.nodes.length - getThresholds(this.nodes).f) return null;
+    const missing = this.deliveries.findMissing(nodes);
+    return missing && this.deliveries.describe(missing, this.explain(missing, nodes));
+  }
+
+  /** Works back from the missing delivery to a node that could have taken the next step. */
+  private explain({ name, value, node }: MissingDelivery, nodes: readonly string[]): string {
+    const { text } = this;
+    const { f, echoQuorum } = getThresholds(this.nodes);
+    const getSenders = (id: string, type: BrachaMessage['type']) => this.senders.get([id, type, name, value]);
+    if (getSenders(node, 'Ready').size > 2 * f) return text.noDelivery(node, 2 * f + 1);
+    for (const id of nodes.filter((other) => !getSenders(other, 'Ready').has(other))) {
+      if (getSenders(id, 'Echo').size >= echoQuorum) return text.noReady(id, echoQuorum);
+      if (getSenders(id, 'Ready').size > f) return text.noAmplification(id, f + 1);
+    }
+    const silent = nodes.find((id) => getSenders(id, 'Initial').size > 0 && !getSenders(id, 'Echo').has(id));
+    return silent === undefined ? text.tooFewMessages(node) : text.noEcho(silent);
+  }
+}

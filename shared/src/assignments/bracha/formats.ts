@@ -1,0 +1,34 @@
+import * as v from 'valibot';
+import { broadcastRequest, itemFields } from '../common/broadcast.js';
+import { defineFormat, type MessageOf, type StepOf } from '../harness/formats.js';
+
+const fields = { origin: v.pipe(v.string(), v.regex(/^n\d+$/)), ...itemFields };
+
+export const formats = {
+  messages: [defineFormat('Initial', fields), defineFormat('Echo', fields), defineFormat('Ready', fields)],
+  requests: [broadcastRequest],
+  outputs: [defineFormat('deliver', fields)],
+  timers: null,
+};
+
+export type BrachaMessage = MessageOf<typeof formats>;
+export type BrachaStep = StepOf<typeof formats>;
+
+/** Returns the name that identifies a broadcast, such as `n1/r2`. */
+export function getName({ origin, id }: { readonly origin: string; readonly id: string }): string {
+  return `${origin}/${id}`;
+}
+
+/** Returns the number of Byzantine nodes that a cluster tolerates, and the size of its Echo quorum. */
+export function getThresholds({ length: n }: readonly string[]) {
+  const f = Math.floor((n - 1) / 3);
+  return { f, echoQuorum: Math.floor((n + f) / 2) + 1 };
+}
+
+/** Returns the message that a step received, unless it is a forged `Initial`. A request counts as an `Initial`. */
+export function getReceived({ node, input }: BrachaStep): { from: string; message: BrachaMessage } | null {
+  if (input.kind === 'request')
+    return { from: node, message: { ...input.request, type: 'Initial', origin: node } };
+  if (input.kind !== 'message') return null;
+  return input.message.type === 'Initial' && input.message.origin !== input.from ? null : input;
+}

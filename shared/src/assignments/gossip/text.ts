@@ -1,0 +1,41 @@
+export const gossip = {
+  title: 'Gossip on a budget',
+  summary: 'Spread broadcasts to 25 nodes quickly, with at most 20 messages per broadcast.',
+  statement: [
+    "A client sends a `broadcast` request to any node. Its `id` and `value` form an item, which every node, including that one, delivers exactly once with `node.output({ type: 'deliver', id, value })`. Two items may have the same value. The order of deliveries and the reply to the client are not checked.",
+    'Items travel, unchanged, only in `Gossip` messages. One message may carry any number of them. You decide when to push items, and to which peers.',
+    'Anti-entropy repairs what the pushes miss, and lets different implementations work together. At least once per second, each node sends a random peer a `Digest` with the ids of all its items, even if it has none. If the receiver has items that the `Digest` does not list, it sends them back in a `Gossip`.',
+    'The tests use 5 or 25 nodes. Messages can be lost, duplicated and reordered, the network can be partitioned, and fewer than half of the nodes can crash. Within 30 s after the faults stop, every running node must deliver each item that a running node has delivered or was asked to broadcast. The tests never restart a node. In a live cluster, a restarted node may deliver items again.',
+    'The last test has 25 nodes and no faults, and every message takes 50 ms. After 2 s, random nodes receive 100 requests, one every 20 ms. The budget is 20 messages per broadcast. All messages between nodes count, from the first request until the last delivery, but for at least 3 s. The latency, from a request until the last node delivers it, must be at most 1,000 ms on average.',
+    'Your scores appear beside those of Quorate’s built-in gossip protocol (HyParView and Plumtree) under the same conditions. It forwards each item at once in a message of its own, so it does not meet the message budget.',
+  ],
+  hints: [
+    'Write delivery and anti-entropy first. They pass every test except the last.',
+    'Reaching 24 peers takes at least 24 messages, unless several items share a message. Collect new items in a batch, and send it when a timer fires.',
+    'Setting a timer again postpones it. Set the batch timer only when the first item enters the batch, and never send an empty batch.',
+    'Try pushing each batch to 3 random peers after 120 ms, with a `Digest` every 500 ms. Then improve your scores, for example by pushing along a tree.',
+  ],
+  antiEntropy: 'Anti-entropy with a peer that never pushes',
+  crashes: 'Nodes crash permanently',
+  budget: '25 nodes on a budget',
+  messagesScore: 'Messages per broadcast',
+  latencyScore: 'Mean latency (ms)',
+  notRepaired: (source: string, node: string) =>
+    `It never reached ${node}. Pushes can miss a node, so ${node} must keep sending a \`Digest\` to random peers, and peers such as ${source} must answer with all missing items.`,
+  unanswered: (node: string, peer: string, id: string) => ({
+    title: 'Digest not answered',
+    explanation: `${node} received a \`Digest\` from ${peer} that does not list ${id}, but did not send that item back. Keep every item, and answer with those whose ids are not listed.`,
+  }),
+  neverAsked: (peer: string) => ({
+    title: 'No anti-entropy',
+    explanation: `Only ${peer} has a new item, but no node sent it a \`Digest\` in 30 s. Set the timer again whenever it fires, and pick a new random peer each time.`,
+  }),
+  overBudget: (node: string, max: number, elapsedMs: number, gossips: number, digests: number) => ({
+    title: 'Message budget exceeded',
+    explanation: `A message from ${node} exceeded the cluster’s budget of ${max} after ${elapsedMs} ms (${gossips} \`Gossip\`, ${digests} \`Digest\`). Push only new items, in batches, to a few peers, and do not send digests too often.`,
+  }),
+  tooSlow: (meanMs: number, maxMs: number, origin: string, last: string, slowestMs: number) => ({
+    title: 'Latency budget exceeded',
+    explanation: `The mean latency is ${meanMs} ms, and the limit is ${maxMs} ms. The slowest item took ${slowestMs} ms from ${origin} to ${last}. Relay new items sooner or over fewer hops, and check that they do not keep postponing the batch timer.`,
+  }),
+};

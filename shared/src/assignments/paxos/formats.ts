@@ -1,0 +1,38 @@
+import * as v from 'valibot';
+import { defineFormat, type MessageOf, type StepOf } from '../harness/formats.js';
+import type { TestCluster } from '../harness/test-cluster.js';
+
+/**
+ * A faulty peer may send the highest valid ballot, and a correct proposer's next one must still be valid. Adding a
+ * small number to 2^64 leaves it unchanged, which is not true of the highest safe integer.
+ */
+const ballot = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(2 ** 64));
+const value = v.string();
+
+export const formats = {
+  messages: [
+    defineFormat('Prepare', { ballot }),
+    defineFormat('Promise', { ballot, accepted: v.nullable(v.object({ ballot, value })) }),
+    defineFormat('Accept', { ballot, value }),
+    defineFormat('Accepted', { ballot, value }),
+    defineFormat('Nack', { ballot, promised: ballot }),
+    defineFormat('Decided', { value }),
+  ],
+  requests: [defineFormat('propose', { value })],
+  outputs: [defineFormat('decide', { value })],
+  timers: null,
+};
+
+export type PaxosCluster = TestCluster<typeof formats>;
+export type PaxosMessage = MessageOf<typeof formats>;
+export type PaxosStep = StepOf<typeof formats>;
+export type Proposal = { readonly ballot: number; readonly value: string };
+
+/** Returns the node that may use a ballot. */
+export function getOwner(ballot: number, nodes: readonly string[]): string {
+  return `n${((ballot - 1) % nodes.length) + 1}`;
+}
+
+export function getMajority(nodes: readonly string[]): number {
+  return Math.floor(nodes.length / 2) + 1;
+}

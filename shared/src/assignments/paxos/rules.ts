@@ -1,0 +1,179 @@
+import { evictOldest } from '../../core/index.js';
+import { NodeHistory } from '../common/history.js';
+import { checkEmitted, quote, type Report } from '../common/rules.js';
+import type { NodeRules, Violation } from '../harness/types.js';
+import type { AssignmentsText } from '../languages.js';
+import { getMajority, getOwner, type PaxosMessage, type PaxosStep, type Proposal } from './formats.js';
+
+/** Above this, a correct proposer's arithmetic may be inexact. Only a faulty peer causes such ballots. */
+const maxExactBallot = 2 ** 50;
+const maxRememberedBallots = 200;
+
+/**
+ * Checks one node's proposer, acceptor and learner. A node may call its own acceptor without sending a message, so
+ * its own vote is always assumed. It may also delay or repeat messages, so no rule depends on their order.
+ */
+export class PaxosRules implements NodeRules<PaxosStep> {
+  private readonly history = new NodeHistory();
+  /** The promises sent, by ballot. `reported` is the ballot of the reported proposal, or 0. */
+  private readonly promises = new Map<number, { reported: number; incarnation: number }>();
+  /** The incarnation in which each ballot was accepted. */
+  private readonly acceptances = new Map<number, number>();
+  private readonly majority: number;
+
+  constructor(
+    private readonly node: string,
+    private readonly nodes: readonly string[],
+    private readonly text: AssignmentsText['paxos'],
+  ) {
+    this.majority = getMajority(nodes);
+  }
+
+  afterStep(step: PaxosStep): Violation | null {
+    const { input } = step;
+    this.history.beginStep(step);
+    if (input.kind === 'request') this.history.add(['values'], input.request.value);
+    if (input.kind === 'message') this.receive(input.from, input.message);
+    return checkEmitted(step, (emitted) => {
+      switch (emitted.type) {
+        case 'Prepare':
+          return this.checkOwner(emitted.ballot);
+        case 'Promise':
+          return this.checkPromise(emitted.ballot, emitted.accepted);
+        case 'Accept':
+          return (
+            this.checkOwner(emitted.ballot) ?? this.checkValue(emitted.value) ?? this.checkAccept(emitted)
+          );
+        case 'Accepted':
+          return this.checkAccepted(emitted);
+        case 'Nack':
+          return null;
+        default:
+          return this.checkValue(emitted.value) ?? this.checkDecision(emitted.value);
+      }
+    });
+  }
+
+  private receive(from: string, message: PaxosMessage): void {
+    const { history } = this;
+    if (message.type === 'Decided') {
+      history.add(['values'], message.value);
+      history.add(['decided'], message.value);
+    }
+    if (message.type === 'Accept') this.addProposal(message);
+    if (message.type === 'Accepted') this.addAcceptance(from, message);
+    if (message.type !== 'Promise') return;
+    history.add(['promisedBy', message.ballot], from);
+    history.add(['reports', message.ballot, from], String(message.accepted?.ballot ?? 0));
+    if (this.listVoters('promisedBy', message.ballot).length >= this.majority)
+      history.add(['prepared'], String(message.ballot));
+    if (message.accepted !== null) this.addAcceptance(from, message.accepted);
+  }
+
+  private addProposal({ ballot, value }: Proposal): void {
+    this.history.add(['values'], value);
+    this.history.add(['ballots', value], String(ballot));
+  }
+
+  private addAcceptance(from: string, proposal: Proposal): void {
+    this.addProposal(proposal);
+    this.history.add(['acceptedBy', proposal.ballot], from);
+  }
+
+  private listVoters(kind: 'promisedBy' | 'acceptedBy', ballot: number): string[] {
+    return [...new Set([this.node, ...this.history.get([kind, ballot])])];
+  }
+
+  private listBallots(...key: (string | number)[]): number[] {
+    return [...this.history.get(key)].map(Number);
+  }
+
+  private mayOwn(ballot: number): boolean {
+    return ballot > maxExactBallot || getOwner(ballot, this.nodes) === this.node;
+  }
+
+  private checkOwner(ballot: number): Report | null {
+    if (!this.mayOwn(ballot)) return this.text.foreignBallot(this.node, ballot, getOwner(ballot, this.nodes));
+    this.history.add(['tried'], String(ballot));
+    return null;
+  }
+
+  private checkValue(value: string): Report | null {
+    if (!this.history.isComplete || this.history.get(['values']).has(value)) return null;
+    return this.text.invalidValue(this.node, quote(value));
+  }
+
+  private checkProposalExists({ ballot, value }: Proposal): Report | null {
+    if (this.mayOwn(ballot)) return this.checkValue(value);
+    if (!this.history.isComplete || this.history.get(['ballots', value]).has(String(ballot))) return null;
+    return this.text.unknownProposal(this.node, ballot, quote(value));
+  }
+
+  /** A promise states that the acceptor never accepts a ballot between the reported and the promised one. */
+  private checkPromise(ballot: number, accepted: Proposal | null): Report | null {
+    const { incarnation } = this.history;
+    const reported = accepted?.ballot ?? 0;
+    if (!this.promises.has(ballot)) this.promises.set(ballot, { reported, incarnation });
+    evictOldest(this.promises, maxRememberedBallots);
+    for (const [omitted, acceptedIn] of this.acceptances)
+      if (reported < omitted && omitted < ballot)
+        return this.text.omittedProposal(this.node, omitted, ballot, acceptedIn < incarnation);
+    return accepted && this.checkProposalExists(accepted);
+  }
+
+  private checkAccepted(proposal: Proposal): Report | null {
+    const { ballot } = proposal;
+    this.acceptances.set(ballot, this.history.incarnation);
+    evictOldest(this.acceptances, maxRememberedBallots);
+    for (const [promised, { reported, incarnation }] of this.promises)
+      if (reported < ballot && ballot < promised)
+        return this.text.brokenPromise(this.node, promised, ballot, incarnation < this.history.incarnation);
+    return this.checkProposalExists(proposal);
+  }
+
+  private checkAccept(proposal: Proposal): Report | null {
+    const { ballot, value } = proposal;
+    const [earlier] = this.history.get(['proposed', ballot]);
+    if (earlier === value) return null;
+    const report =
+      earlier === undefined
+        ? this.checkPhaseOne(proposal)
+        : this.text.twoValues(this.node, ballot, quote(earlier), quote(value));
+    this.history.add(['proposed', ballot], value);
+    this.addProposal(proposal);
+    return ballot > maxExactBallot ? null : report;
+  }
+
+  /** Checks that some majority has promised without reporting a ballot above those known to have this value. */
+  private checkPhaseOne({ ballot, value }: Proposal): Report | null {
+    const { history, node, majority, text } = this;
+    if (!history.isComplete) return null;
+    const voters = this.listVoters('promisedBy', ballot);
+    if (voters.length < majority) return text.earlyAccept(node, ballot, voters.join(', '), majority);
+    if (history.get(['decided']).has(value)) return null;
+    // The node may have accepted a proposal of its own, and crashed before it sent the Accept.
+    const unsent = this.listBallots('prepared').filter(
+      (own) => own < ballot && history.get(['proposed', own]).size === 0,
+    );
+    const known = [...this.listBallots('ballots', value), ...unsent].reduce((a, b) => Math.max(a, b), 0);
+    const ignored = voters.filter(
+      (voter) =>
+        voter !== node && this.listBallots('reports', ballot, voter).every((reported) => reported > known),
+    );
+    if (voters.length - ignored.length >= majority) return null;
+    return text.wrongValue(node, ballot, quote(value), ignored.join(', '));
+  }
+
+  private checkDecision(value: string): Report | null {
+    const { history, node, majority } = this;
+    if (!history.isComplete || history.get(['decided']).has(value)) return null;
+    // Faulty peers can acknowledge one of the node's ballots before it has sent the Accept.
+    const unsent = this.listBallots('tried').filter((own) => history.get(['proposed', own]).size === 0);
+    const voters = [...this.listBallots('ballots', value), ...unsent]
+      .map((ballot) => this.listVoters('acceptedBy', ballot))
+      .reduce((a, b) => (b.length > a.length ? b : a), [node]);
+    if (voters.length < majority) return this.text.notChosen(node, quote(value), voters.join(', '), majority);
+    history.add(['decided'], value);
+    return null;
+  }
+}
