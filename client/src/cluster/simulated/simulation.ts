@@ -194,7 +194,10 @@ export class Simulation {
         this.watchesOf(node).handleNotice(history.cluster.options.run, notice);
       },
     };
-    this.#addEvents(history.trace.all);
+    const past = history.trace.all;
+    this.active?.observer.addEvents(past);
+    this.#events = this.#events.concat(past);
+    this.#unreportedEvents = this.#unreportedEvents.concat(past);
   }
 
   #addEvents(events: readonly TraceEvent[]): void {
