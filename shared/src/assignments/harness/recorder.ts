@@ -2,6 +2,8 @@ import type { Scheduler } from '../../simulator/index.js';
 import type { Fault, RunEvent, RunSpec } from './types.js';
 
 const maxRecordedEvents = 1_500;
+/** In characters of JSON. Every step holds a copy of its node's state, whose size the program chooses. */
+const maxRecordedLength = 20_000_000;
 
 /** Records the events of a run, and the optional choices that shrinking may remove from it. */
 export class RunRecorder {
@@ -10,6 +12,7 @@ export class RunRecorder {
   readonly events: RunEvent[] = [];
   eventCount = 0;
   faultCount = 0;
+  private recordedLength = 0;
   private readonly only: ReadonlySet<string> | null;
 
   constructor(
@@ -29,7 +32,11 @@ export class RunRecorder {
 
   add(event: RunEvent): void {
     this.eventCount += 1;
-    if (this.recordsEvents && this.events.push(event) > maxRecordedEvents) this.events.shift();
+    if (!this.recordsEvents) return;
+    this.events.push(event);
+    this.recordedLength += JSON.stringify(event).length;
+    while (this.events.length > maxRecordedEvents || this.recordedLength > maxRecordedLength)
+      this.recordedLength -= JSON.stringify(this.events.shift()).length;
   }
 
   addFault(fault: Fault): void {
