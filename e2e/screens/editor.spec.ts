@@ -73,6 +73,20 @@ test('the editor completes a message and marks a syntax error at its line @full'
   await expect(page.getByText('Line 2: Unexpected token')).toBeVisible();
 });
 
+test("a lesson's conclusion leads to the reference Raft, whose starter opens at the missing function @full", async ({
+  page,
+  server,
+}) => {
+  await page.goto(`${server.url}/playground/?lesson=log-replication&step=7`);
+  await page.getByRole('link', { name: 'Read raft.ts' }).click();
+  await expect(getCode(page)).toHaveAttribute('aria-readonly', 'true');
+  await page.getByRole('link', { name: 'Open my draft' }).click();
+  const body = page.locator('.cm-line', { hasText: 'Write grantVote.' });
+  await expect(body).toBeInViewport();
+  await page.keyboard.type('//');
+  await expect(body).toContainText('//throw');
+});
+
 test('the editor runs tests in the offline file @full', async ({ page, context }) => {
   await context.setOffline(true);
   await page.goto(pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href);

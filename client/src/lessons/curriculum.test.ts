@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { listAssignments } from '@quorate/shared/assignments';
 import { describe, expect, it } from 'vitest';
 import { challengeNames } from './challenges/all.js';
 import { course, units } from './curriculum.js';
@@ -11,6 +12,14 @@ it('gives every lesson its own id', () => {
 it('puts every challenge in exactly one unit', () => {
   const listed = Object.values(units).flatMap(({ challenges }) => challenges);
   expect(listed.toSorted()).toEqual(challengeNames.toSorted());
+});
+
+it('links existing lessons to exactly the existing assignments', () => {
+  const linked = Object.values(units).flatMap(({ lessons, assignments = {} }) => {
+    expect(Object.keys(lessons)).toEqual(expect.arrayContaining(Object.keys(assignments)));
+    return Object.values(assignments);
+  });
+  expect(new Set(linked)).toEqual(new Set(listAssignments('en').map(({ id }) => id)));
 });
 
 describe.each(course)('$id', ({ lesson }) => {

@@ -72,6 +72,11 @@ export class Workspace {
     return { assignment: this.assignment.value.id, starter: this.starter.value.id };
   }
 
+  /** Whether the code has changed since the tests were started. */
+  get isResultStale(): boolean {
+    return this.testRun.status.value !== 'idle' && this.testRun.source.value !== this.source.value;
+  }
+
   /** Replays the link's failure if the code is from a link, and otherwise runs all tests. */
   async run(): Promise<void> {
     const origin = this.origin.value;

@@ -21,7 +21,6 @@ export function CodeEditor({
   const text = editorText.value;
   const { testRun } = workspace;
   const source = workspace.source.value;
-  const isDraft = workspace.origin.value === 'draft';
   const { parent, view } = useCodeView(workspace, isHidden);
   const syntaxError = useSyntaxError(workspace);
   const replay = testRun.replay.value;
@@ -35,7 +34,6 @@ export function CodeEditor({
   const errors = syntaxError
     ? locateError(syntaxError, source, source)
     : locateError(violation, testRun.source.value, source);
-  useLayoutEffect(() => view.current?.configure(!isDraft, text), [isDraft, text]);
   useLayoutEffect(() => view.current?.setSource(source), [source]);
   const annotations = JSON.stringify([marks, errors]);
   useLayoutEffect(
@@ -78,11 +76,15 @@ function useCodeView(workspace: Workspace, isHidden: boolean) {
     });
     return () => view.current?.destroy();
   }, [workspace]);
+  const text = editorText.value;
+  const isDraft = workspace.origin.value === 'draft';
+  // This comes first, because CodeMirror discards a pending scroll when its phrases change.
+  useLayoutEffect(() => view.current?.configure(!isDraft, text), [isDraft, text]);
   useLayoutEffect(() => {
     if (isHidden || hasBeenShown.current) return;
     hasBeenShown.current = true;
     const { missingFunction } = workspace.starter.value;
-    if (missingFunction === undefined || workspace.origin.value !== 'draft') return;
+    if (missingFunction === undefined || !isDraft) return;
     const line = findFunctionBody(workspace.source.value, missingFunction);
     if (line !== null) view.current?.moveCursorToLine(line);
   }, [isHidden]);

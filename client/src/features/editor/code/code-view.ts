@@ -24,6 +24,7 @@ import type { LineMark } from '../failure/failure-replay.js';
 import type { EditorText } from '../text/en.js';
 import { completeProtocol } from './completion.js';
 import { codeTheme } from './theme.js';
+import { indentedWrapping } from './wrapping.js';
 
 export type LineError = { readonly line: number; readonly message: string };
 
@@ -69,7 +70,7 @@ export class CodeView {
         ...searchKeymap,
       ]),
       codeTheme,
-      EditorView.lineWrapping,
+      indentedWrapping,
       this.#settings.of([]),
       this.#highlights.of([]),
       // The page imports a dropped file, so CodeMirror must not insert it as well.

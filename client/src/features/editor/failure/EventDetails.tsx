@@ -106,7 +106,10 @@ function StateTable({ replay, event: { node, before, after } }: Omit<Props<StepE
                   title={text.previousChange}
                   onClick={() => replay.selectPreviousChange(node, row.field)}
                 >
-                  {row.name.slice(0, previewLength)}
+                  {row.name
+                    .slice(0, previewLength)
+                    .split(/(?=\.)/)
+                    .flatMap((part, i) => [<wbr key={i} />, part])}
                 </button>
               </th>
               <td>{before === null ? '–' : <Value value={row.before} />}</td>

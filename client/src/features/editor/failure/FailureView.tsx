@@ -41,6 +41,7 @@ export function FailureView({ workspace, violation }: Props & { readonly violati
         </p>
       </div>
       <SourceLine workspace={workspace} line={violation.line} />
+      {workspace.isResultStale && <p class="hint">{editorText.value.stale}</p>}
       {replay !== null && <ReplayView workspace={workspace} replay={replay} />}
     </section>
   );
@@ -49,11 +50,13 @@ export function FailureView({ workspace, violation }: Props & { readonly violati
 function ReplayView({ workspace, replay }: Props & { readonly replay: FailureReplay }) {
   const { spec, faultCount, omittedEventCount, stall } = replay.failure;
   const event = replay.event.value;
+  const test = workspace.assignment.value.tests.find(({ id }) => id === spec.test);
   const cluster = getClusterState(replay.failure, replay.index.value);
   return (
     <>
       <div class="run-summary">
         <p class="muted">
+          {test !== undefined && editorText.value.inTest(test.title)}{' '}
           {harnessText.value.reduced(spec.nodeCount, faultCount)}{' '}
           {omittedEventCount > 0 && editorText.value.omittedEvents(omittedEventCount)}
         </p>

@@ -4,9 +4,6 @@ import { compareStates, type Failure, type RunEvent, type StepEvent } from '@quo
 /** A source line that made a call in the current step, or that sent the message which the step handles. */
 export type LineMark = { readonly line: number; readonly kind: 'call' | 'cause' };
 
-/** Runs with more events than this initially list only the key events. */
-const shortRunLength = 40;
-
 /** A position within the recorded events of a failure. It starts at the last event. */
 export class FailureReplay {
   readonly index = signal(0);
@@ -40,7 +37,6 @@ export class FailureReplay {
 
   constructor(readonly failure: Failure) {
     this.index.value = failure.events.length - 1;
-    if (failure.events.length > shortRunLength) this.filter.value = 'key';
   }
 
   select(index: number): void {

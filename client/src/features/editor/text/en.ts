@@ -86,6 +86,7 @@ export const en = {
   }),
 
   failure: 'Failure',
+  inTest: (test: string) => `Test: ${test}.`,
   omittedEvents: (count: number) =>
     `The replay omits the first ${formatCount(count, 'event')}, including any faults among them.`,
   copyLink: 'Copy link',

@@ -100,6 +100,7 @@ export const ko: EditorText = {
   }),
 
   failure: '실패',
+  inTest: (test) => `테스트: ${test}.`,
   omittedEvents: (count) => `처음 이벤트 ${count}개와 그 사이의 장애는 표시하지 않습니다.`,
   copyLink: '링크 복사',
   replayLink: '재현 링크',

@@ -16,7 +16,7 @@ export function TestsPane({ workspace }: Props) {
   const { tests } = workspace.assignment.value;
   const status = testRun.status.value;
   const isComplete = status === 'passed' && testRun.results.value.length === tests.length;
-  const isStale = status !== 'idle' && testRun.source.value !== workspace.source.value;
+  const isStale = workspace.isResultStale;
   const violation = testRun.error.value ?? testRun.replay.value?.failure.violation;
   return (
     <>
@@ -25,7 +25,7 @@ export function TestsPane({ workspace }: Props) {
           <strong class={`test-mark ${isStale ? '' : status}`}>
             {isComplete ? text.allPassed : text.statuses[status]}
           </strong>{' '}
-          {isStale && <span class="muted">{text.stale}</span>}
+          {isStale && violation === undefined && <span class="muted">{text.stale}</span>}
         </p>
         <ul>
           {tests.map((test) => (
