@@ -90,7 +90,7 @@ test("a lesson's conclusion leads to the reference Raft, whose starter opens at 
 test('the editor runs tests in the offline file @full', async ({ page, context }) => {
   await context.setOffline(true);
   await page.goto(pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href);
-  await page.getByRole('banner').getByRole('link', { name: 'Write a protocol' }).click();
+  await page.getByRole('link', { name: 'Write a protocol', exact: true }).click();
   await runCode(page, solution);
   await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
   await page.reload();

@@ -1,4 +1,3 @@
-import { EditorLink } from '../../screens/frame/ContentsLink.js';
 import { LanguageAndThemeButtons } from '../../screens/frame/PreferenceButtons.js';
 import { homeText } from '../../screens/home/text.js';
 import { isOfflineFile } from '../../ui/platform/page-urls.js';
@@ -18,7 +17,6 @@ export function ContentsPage({ unknownId }: { readonly unknownId: string | null 
             <span aria-hidden="true">←</span> {text.home}
           </a>
         )}
-        <EditorLink />
         <span class="space" />
         <div class="preferences">
           <LanguageAndThemeButtons />

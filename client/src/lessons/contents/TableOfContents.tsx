@@ -36,6 +36,9 @@ export function TableOfContents({ base }: Props) {
         <a class="button" href={playgroundUrl}>
           {text.openPlayground}
         </a>
+        <a class="button" href={base + formatEditorUrl()}>
+          {topBarText.value.writeProtocol}
+        </a>
         {next !== undefined && (
           <a class="button main" href={base + formatLessonQuery(next.id)}>
             {text[course.some(isLessonCompleted) ? 'continue' : 'start'](next.lesson.text.value.title)}

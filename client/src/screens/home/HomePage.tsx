@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
-import { topBarText } from '../frame/text.js';
 import { enterRoom } from './enter-room.js';
 import { JoinForm } from './JoinForm.js';
 import { RejoinButtons } from './RejoinButtons.js';
@@ -36,9 +35,6 @@ export function HomePage({ demo, contents }: Props) {
           </Button>
           <a class="button" href="playground/">
             {text.learnAlone}
-          </a>
-          <a class="button quiet" href="editor/">
-            {topBarText.value.writeProtocol}
           </a>
         </div>
         <RejoinButtons />
