@@ -34,6 +34,7 @@ export const electionRestrictionLesson: typeof text.value = {
       },
     }),
     refused: ({ behind, lastIndex, index, lastTerm }) => ({
+      headline: '후보가 표를 얻지 못합니다.',
       body: `RequestVote에는 후보의 마지막 로그 인덱스와 임기가 담깁니다. 마지막 임기가 높은 로그가 더 최신이고, 여기서처럼 임기가 같으면 긴 로그가 더 최신입니다. ${behind}의 로그가 더 짧으므로 세 노드 모두 거절합니다. 이 규칙이 [선거 제한(election restriction)](electionRestriction)입니다.`,
       table: [
         ['', 'lastLogTerm', 'lastLogIndex'],

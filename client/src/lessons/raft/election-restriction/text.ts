@@ -39,6 +39,7 @@ export const text = defineText('electionRestrictionLesson', {
       index,
       lastTerm,
     }: NamedFacts<'behind', 'lastIndex' | 'index' | 'lastTerm'>) => ({
+      headline: 'The voters refuse the candidate.',
       body: `RequestVote carries the index and term of the candidate’s last log entry. The log with the higher last term is more up to date. With equal terms, as here, the longer one is. ${behind}’s log is shorter, so all three refuse. This is the [election restriction](electionRestriction).`,
       table: [
         ['', 'lastLogTerm', 'lastLogIndex'],

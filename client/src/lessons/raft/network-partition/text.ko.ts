@@ -41,9 +41,11 @@ export const networkPartitionLesson: typeof text.value = {
       body: `${josa(oldLeader, '은/는')} 임기 ${newTerm}의 메시지를 받고 리더에서 물러났습니다. ${newLeader}의 [AppendEntries](appendEntries)에 담긴 인덱스 ${index}의 엔트리는 임기가 달랐으므로, ${josa(follower, '과/와')} ${josa(oldLeader, '은/는')} ${josa(tea, '을/를')} 지우고 새 리더의 엔트리로 덮어썼습니다. ${josa(tea, '은/는')} 커밋된 적이 없고 성공 응답도 나가지 않았으므로 안전합니다.`,
     }),
     retry: ({ newLeader, tea, index }) => ({
+      headline: '재시도한 명령이 커밋되었습니다.',
       body: `결과를 받지 못한 클라이언트가 재시도(retry)하여, 이번에는 ${newLeader}에게 ${josa(tea, '을/를')} 보냈습니다. 그래서 인덱스 ${index}에 새 엔트리가 생기고 커밋되었습니다. Raft가 예전 엔트리를 되살린 것이 아닙니다. 재시도가 없었다면 이 명령은 사라졌을 것입니다.`,
     }),
     conclusion: () => ({
+      headline: '과반수 쪽만 커밋할 수 있었습니다.',
       body: '리더가 둘이었지만 임기는 서로 달랐고, 같은 인덱스에서 서로 다른 엔트리를 적용한 노드도 없습니다. 파티션 중에는 과반수가 있는 그룹만 커밋할 수 있습니다. 소수 쪽은 일관성을 지키는 대신 가용성을 잃습니다.',
     }),
   },

@@ -58,9 +58,11 @@ export const text = defineText('networkPartitionLesson', {
       body: `${oldLeader} received a message from term ${newTerm} and stepped down. In ${newLeader}’s [AppendEntries](appendEntries), the entry at index ${index} had a different term, so ${follower} and ${oldLeader} deleted ${tea} and stored ${newLeader}’s entries. That is safe: ${tea} was never committed, and no client was told that it was.`,
     }),
     retry: ({ newLeader, tea, index }: NamedFacts<'newLeader' | 'tea', 'index'>) => ({
+      headline: 'The client’s retry is committed.',
       body: `The client still had no result, so it retried: it sent ${tea} again, this time to ${newLeader}. That created a new entry at index ${index}, which is now committed. Raft did not restore the old entry. Without the retry, the command would be gone.`,
     }),
     conclusion: () => ({
+      headline: 'Only the majority could commit.',
       body: 'There were two leaders, but never in the same term, and no two nodes applied different entries at the same index. During a partition, only a group with a majority can commit. The minority becomes unavailable instead of inconsistent.',
     }),
   },
