@@ -1,40 +1,29 @@
 import type { NodeId } from '@quorate/shared/core';
 import { useMemo } from 'preact/hooks';
-import { findFreeCorner, findLatestAuthor } from '../../../model/layout/client-placement.js';
-import type { Point } from '../../../model/layout/geometry.js';
-import type { RingLayout } from '../../../model/layout/node-labels.js';
-import { useStores } from '../../../stores/index.js';
-import { measureTextWidth } from '../../../ui/fit-text.js';
+import { findLatestAuthor } from '../../../model/narration/latest-author.js';
+import { useRoster, useStores } from '../../../stores/index.js';
 import { diagramText } from './text.js';
 import './cluster.css';
 
-/** A client's box in the cluster diagram. `x` and `y` are its centre. */
-type PlacedClient = Point & { readonly id: NodeId; readonly name: string };
+/** The height of the row below the ring in which the client is drawn. */
+export const clientRowEm = 2;
 
-const heightEm = 3;
-
-/** Places the client that submitted the newest command. Returns null if it is a server, or if no corner is free. */
-export function useLatestClient(ring: RingLayout): PlacedClient | null {
+/** Returns the client that most recently submitted a command. Servers do not count, because the ring has them. */
+export function useLatestClient(): NodeId | undefined {
   const { viewStore, roster } = useStores();
   const { narration } = viewStore.panels.value;
-  const id = useMemo(
-    () => findLatestAuthor(narration),
-    [narration.committed, narration.uncommitted, narration.proposals],
+  const { clients } = roster;
+  return useMemo(
+    () => findLatestAuthor(narration, clients),
+    [narration.committed, narration.uncommitted, narration.proposals, clients.join()],
   );
-  if (id === undefined || !roster.clients.includes(id)) return null;
-  const name = roster.nameOf(id);
-  const { fontPx } = ring;
-  const widths = [name, diagramText.value.client].map((line) => measureTextWidth(line, fontPx, 600));
-  const box = findFreeCorner(ring, Math.max(...widths) + fontPx, heightEm * fontPx);
-  return box === undefined
-    ? null
-    : { id, name, x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 };
 }
 
-export function ClientBox({ client: { name, x, y } }: { readonly client: PlacedClient }) {
+export function ClientBox({ client }: { readonly client: NodeId }) {
+  const roster = useRoster();
   return (
-    <p class="client-box" style={{ left: `${x}px`, top: `${y}px` }}>
-      <strong>{name}</strong> <small class="muted">{diagramText.value.client}</small>
+    <p class="client-box">
+      <strong>{roster.nameOf(client)}</strong> <small class="muted">{diagramText.value.client}</small>
     </p>
   );
 }

@@ -20,7 +20,7 @@ import { ProtocolPanel } from '../../use-displayed-run.js';
 import { MessagePicker } from '../inspector/MessagePicker.js';
 import { messageText } from '../inspector/text.js';
 import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
-import { ClientBox, useLatestClient } from './ClientBox.js';
+import { ClientBox, clientRowEm, useLatestClient } from './ClientBox.js';
 import { Legend } from './Legend.js';
 import { listDiagramLinks } from './Links.js';
 import { measureLabelWidth } from './NodeLabel.js';
@@ -57,7 +57,11 @@ export function ClusterPanel({
   const members = useDrawnMembers().map((member) => ({ ...member, isSelf: labelsOwnNode && member.isSelf }));
   const { Notice } = getRunProtocol(cluster);
   const { steady: partitions, moved } = useFrozenWhilePointerMoves(usePartitions(members));
-  const { ring, boxes } = useClusterLayout(members, partitions, { ...size, fontPx: rootFontPx() });
+  const latestClient = useLatestClient();
+  // The boxes of a partition already count their clients.
+  const client = partitions.length === 0 ? latestClient : undefined;
+  const height = Math.max(0, size.height - (client === undefined ? 0 : clientRowEm * rootFontPx()));
+  const { ring, boxes } = useClusterLayout(members, partitions, { ...size, height, fontPx: rootFontPx() });
   const links = listDiagramLinks(
     members,
     viewStore.faults.value,
@@ -70,10 +74,7 @@ export function ClusterPanel({
       return place === undefined ? [] : [[member.id, place] as const];
     }),
   );
-  const latestClient = useLatestClient(ring);
-  // The boxes of a partition fill the diagram, and already count their clients.
-  const client = boxes.length === 0 && size.width > 0 ? latestClient : null;
-  if (client !== null) places.set(client.id, client);
+  if (client !== undefined) places.set(client, { x: size.width / 2, y: (height + size.height) / 2 });
   const isFrozen = cluster.status.value.paused || viewStore.past.shown.value !== null;
   const drawn = useRef<readonly DrawnMessage[]>([]);
   // On a phone, the inspector covers the lower half of the screen, so move the diagram above it.
@@ -114,7 +115,7 @@ export function ClusterPanel({
             />
           </RingDiagram>
         )}
-        {client !== null && <ClientBox client={client} />}
+        {client !== undefined && <ClientBox client={client} />}
         {hasInspector && <MessagePicker diagram={ref} drawn={drawn} isFrozen={isFrozen} />}
       </div>
       <footer>
