@@ -1,5 +1,6 @@
 import type { PollInfo } from '../../api/types.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
+import { ProjectorPanes } from '../../screens/projector/ProjectorView.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
@@ -162,8 +163,11 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
   const { question, texts } = props;
   const text = pollsText.value;
   const invite = useInvite();
+  // The poll's own diagram marks the nodes that are choices. Any other question needs the terms and the logs.
+  const showsRun =
+    question.nodeStates.length > 0 && texts.hint === '' && texts.choices.every(({ node }) => node === null);
   return (
-    <main class="projector-poll">
+    <main class={showsRun ? 'projector-poll with-run' : 'projector-poll'}>
       <header>
         <div>
           <p class="poll-before">
@@ -181,6 +185,8 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
       <div class="poll-body">
         {question.topic === 'warm-up' ? (
           <strong class="projector-value">{redact(question.about[0] ?? '')}</strong>
+        ) : showsRun ? (
+          <ProjectorPanes />
         ) : (
           <PollDiagram question={question} texts={texts} />
         )}

@@ -29,11 +29,7 @@ export function ProjectorView() {
     <main class="projector">
       <Slot name="run">
         <HeadlineBar />
-        <div class="projector-panes" inert>
-          <ClusterPanel />
-          <ProjectedPanel />
-          <Legend />
-        </div>
+        <ProjectorPanes />
       </Slot>
       {/* The join address, for students who arrive late. */}
       <footer class="projector-footer">
@@ -45,6 +41,17 @@ export function ProjectorView() {
         {protocol !== null && <p>{getProtocolName(protocol)}</p>}
       </footer>
     </main>
+  );
+}
+
+/** The cluster diagram beside the teacher's panel. */
+export function ProjectorPanes() {
+  return (
+    <div class="projector-panes" inert>
+      <ClusterPanel />
+      <ProjectedPanel />
+      <Legend />
+    </div>
   );
 }
 
