@@ -144,3 +144,33 @@ test('all five Paxos acceptors are visible below the chosen value on a small lap
   await expect(ballots.getByRole('status')).toContainText('is chosen');
   await expect(ballots.getByRole('button', { name: 'Lea' })).toBeInViewport({ ratio: 1 });
 });
+
+test('the diagram draws the client that submitted the newest command @full', async ({ page }) => {
+  await open(page, 'tabs=6&voters=5&slow=5&commands=0');
+  await page.evaluate(() => window.dev.sim.tab(5).quorate.broadcast('tea'));
+  await expect(page.locator('.client-box')).toHaveText(/^\S+ client$/);
+});
+
+test('a phone shows the first entry of each branch of a forked log @full', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, 'tabs=9&fixture=two-leaders');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  await getResumeButton(page).click();
+  await page.evaluate(() => window.dev.sim.tab(3).quorate.broadcast('noodles'));
+  await expect(page.locator('.branches')).toContainText('noodles');
+  const branches = page.locator('.branches > li');
+  await expect(branches).toHaveCount(2);
+  for (const branch of await branches.all()) {
+    await branch.scrollIntoViewIfNeeded();
+    await expect(branch.locator('.log-index').first()).toBeInViewport();
+  }
+});
+
+test('the projector shows the partition and the logs with a poll about them @full', async ({ page }) => {
+  await open(page, 'tabs=9&fixture=two-leaders');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  await page.getByRole('button', { name: /^Poll: What happens/ }).click();
+  await page.keyboard.press('w');
+  await expect(page.locator('.projector-poll .partition')).toHaveCount(2);
+  await expect(page.locator('.projector-poll .branches')).toBeInViewport({ ratio: 1 });
+});

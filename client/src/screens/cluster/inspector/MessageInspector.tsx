@@ -42,11 +42,6 @@ export function MessageInspector({ message }: { readonly message: TrackedMessage
       {canControl(cluster) && inFlight !== undefined && cluster.status.value.paused && (
         <div class="part faults">
           <h3>{text.thisMessage}</h3>
-          {inFlight.endMs !== null && (
-            <p class="hint">
-              {text.dueIn(commonText.value.ms(Math.max(0, inFlight.endMs - viewStore.displayedClusterMs())))}
-            </p>
-          )}
           <div class="buttons">
             <Slot name="messageButtons" props={{ message: inFlight }}>
               {messageStepKinds.map((how) => (
@@ -54,6 +49,11 @@ export function MessageInspector({ message }: { readonly message: TrackedMessage
               ))}
             </Slot>
           </div>
+          {inFlight.endMs !== null && (
+            <p class="hint">
+              {text.dueIn(commonText.value.ms(Math.max(0, inFlight.endMs - viewStore.displayedClusterMs())))}
+            </p>
+          )}
         </div>
       )}
       {canControl(cluster) && message.from !== message.to && (
