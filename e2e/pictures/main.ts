@@ -41,7 +41,7 @@ const browser = await chromium.launch(browserOptions());
 /** Opens a simulated room in which two tabs have submitted a value. */
 async function open(viewport: typeof laptop, colorScheme: 'light' | 'dark', query: string): Promise<Page> {
   const page = await browser.newPage({ viewport, colorScheme });
-  await openSimulatedRoom(server, page, `tabs=9&voters=5&slow=20&commands=0&${query}`);
+  await openSimulatedRoom(server, page, `tabs=9&voters=5&textbook=1&slow=20&commands=0&${query}`);
   await page.locator('.headline h1, .my-node').first().waitFor();
   await submitValue(page, 1, 'kimbap');
   await submitValue(page, 3, 'tea');
