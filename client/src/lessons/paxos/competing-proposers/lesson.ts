@@ -20,7 +20,7 @@ export const competingProposers = defineLesson({
   },
   steps: {
     rivals: { panel: 'nodes' },
-    lowPrepare: { panel: 'nodes' },
+    lowPrepare: { panel: 'nodes', phase: 'phase-1' },
     predict: { panel: 'nodes', answer: 'rejected' },
     overtaken: { panel: 'nodes' },
     livelock: { panel: 'nodes' },
