@@ -1,4 +1,6 @@
-import { defineConfig } from 'vite';
+import { appendFileSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { defineConfig, type Plugin } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
 import page from './vite.config.js';
 
@@ -9,7 +11,10 @@ import page from './vite.config.js';
 export default defineConfig(({ mode }) => ({
   ...page,
   publicDir: false,
-  plugins: [...(page.plugins ?? []), ...(mode === 'file' ? [viteSingleFile(), withoutIcon] : [])],
+  plugins: [
+    ...(page.plugins ?? []),
+    ...(mode === 'file' ? [viteSingleFile(), withoutIcon] : [workerLicenses]),
+  ],
   // Chromium cannot start a module worker in a page that was opened from disk.
   worker: { ...page.worker, format: 'iife' },
   build: {
@@ -18,13 +23,33 @@ export default defineConfig(({ mode }) => ({
     emptyOutDir: mode === 'file',
     assetsDir: 'playground',
     sourcemap: false,
-    license: mode === 'file' ? false : { fileName: 'editor/licenses.md' },
+    license: mode === 'file' ? false : { fileName: licenses },
     chunkSizeWarningLimit: 2_000,
     rolldownOptions: {
       input: { index: 'playground/index.html', ...(mode === 'file' ? {} : { editor: 'editor/index.html' }) },
     },
   },
 }));
+
+const licenses = 'editor/licenses.md';
+
+/** Appends the licences of the packages in the editor's worker, which Vite's list omits. */
+const workerLicenses: Plugin = {
+  name: 'worker-licenses',
+  writeBundle: ({ dir = 'dist' }) => {
+    for (const name of [
+      'quickjs-emscripten-core',
+      'sucrase',
+      'ts-interface-checker',
+      'lines-and-columns',
+      '@jridgewell/gen-mapping',
+      '@jridgewell/sourcemap-codec',
+    ]) {
+      const text = readFileSync(path.join(import.meta.dirname, '../node_modules', name, 'LICENSE'), 'utf8');
+      appendFileSync(path.join(dir, licenses), `\n## ${name}\n\n${text}`);
+    }
+  },
+};
 
 const withoutIcon = {
   name: 'without-icon',
