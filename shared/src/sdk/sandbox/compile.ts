@@ -1,6 +1,9 @@
 import { transform } from 'sucrase';
 import { ProgramError, programLimits } from '../step.js';
 
+/** Compiling repeats an enum's name for each member, so a script can be thousands of times as long as its source. */
+const maxScriptLength = 4 * programLimits.sourceLength;
+
 /**
  * Turns a JavaScript or TypeScript module into a script for a `Sandbox`, with the same line numbers. Types are
  * removed without being checked. Throws a `ProgramError` if the source is too long or has a syntax error.
@@ -11,6 +14,13 @@ import { ProgramError, programLimits } from '../step.js';
 export function compileProgram(source: string): string {
   if (source.length > programLimits.sourceLength)
     throw new ProgramError('limit', `The file may have at most ${programLimits.sourceLength} characters.`);
+  const script = transpile(source);
+  if (script.length > maxScriptLength)
+    throw new ProgramError('limit', `The compiled file may have at most ${maxScriptLength} characters.`);
+  return script;
+}
+
+function transpile(source: string): string {
   try {
     return transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true }).code;
   } catch (error) {

@@ -5,6 +5,7 @@ import {
   type QuickJSContext,
   type QuickJSSyncVariant,
 } from 'quickjs-emscripten-core';
+import { ProgramError } from '../step.js';
 import { addMetering } from './metering.js';
 
 type Global = { value: number };
@@ -49,10 +50,11 @@ function instantiate(module: object): Promise<EngineInstance> {
         .catch(reject);
       return {};
     };
+    const emscriptenModule = { instantiateWasm, postRun: [checkAllocations] };
     // The package's types describe its CommonJS build, whose default export is wrapped.
     const variant = newVariant(quickJs as unknown as QuickJSSyncVariant, {
       wasmMemory: wasmMemory as never,
-      emscriptenModule: { instantiateWasm },
+      emscriptenModule,
     });
     newQuickJSWASMModuleFromVariant(variant)
       .then((quickJsModule) => {
@@ -66,6 +68,19 @@ function instantiate(module: object): Promise<EngineInstance> {
       })
       .catch(reject);
   });
+}
+
+/**
+ * Makes the host's allocations throw when the memory is full. The bindings do not check for a null pointer, and
+ * would copy a script or a message over the engine's static data.
+ */
+function checkAllocations(bindings: { _malloc(bytes: number): number }): void {
+  const allocate = bindings._malloc;
+  bindings._malloc = (bytes) => {
+    const pointer = allocate(bytes);
+    if (pointer === 0) throw new ProgramError('memory', 'InternalError: out of memory');
+    return pointer;
+  };
 }
 
 /** Memory holds static data, then a stack of this size, then the heap. The stack is empty between calls. */

@@ -14,6 +14,8 @@ export const guestSource = String.raw`(() => {
   'use strict';
   const limits = ${JSON.stringify(programLimits)};
   const { parse, stringify } = JSON;
+  // A Paxos program may well declare a Promise of its own.
+  const { Promise } = globalThis;
   const functionNames = ['durable', 'volatile', 'onStart', 'onMessage', 'onTimer', 'onRequest', 'display'];
   const exported = {};
   let protocol, node, saved, nowMs, seed, recordsLines;
@@ -159,6 +161,7 @@ export const guestSource = String.raw`(() => {
       nowMs = timeMs;
       actions = [];
       if (callHandler(input) instanceof Promise) fail('A handler cannot be async. Use node.setTimer to wait.');
+      if (!isObject(node.durable)) fail('node.durable must be an object.');
       const durable = stringify(node.durable);
       const result = '{"actions":[' + actions + '],"durable":' + stringify(durable === saved ? null : durable) + '}';
       saved = durable;
@@ -177,6 +180,8 @@ export const guestSource = String.raw`(() => {
   const defineProtocol = (definition) => definition;
   const useSetTimer = () => fail('Use node.setTimer(name, delayMs) and onTimer instead of JavaScript timers.');
   Math.random = nextFraction;
+  // QuickJS grows this buffer without allocating, which lets a program read and write the rest of the memory.
+  delete globalThis.SharedArrayBuffer;
   Object.assign(globalThis, {
     defineProtocol,
     exports: exported,

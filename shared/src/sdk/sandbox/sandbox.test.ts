@@ -65,6 +65,25 @@ describe('a sandbox', () => {
     expect(sandbox.start(options, 0)).toEqual(started);
   });
 
+  it('runs out of memory if a message does not fit', async () => {
+    const sandbox = await load(
+      define(`onStart(node) {
+        const kept = (node.volatile.kept = []);
+        // Freeing these leaves small gaps, so that this handler can return.
+        const gaps = Array.from({ length: 40 }, () => kept.push(new ArrayBuffer(3e3)) && new ArrayBuffer(3e3));
+        for (const size of [1e6, 1e4]) try { for (;;) kept.push(new ArrayBuffer(size)); } catch {}
+      }`),
+    );
+    sandbox.start(options, 0);
+    const message = { type: 'A', text: 'x'.repeat(30_000) };
+    expect(() => sandbox.handle({ kind: 'message', from: 'n2', message }, 1)).toThrow('out of memory');
+  });
+
+  it('lets a program declare its own Promise', async () => {
+    const sandbox = await load(`const Promise = 'P'; ${define('onStart(node) { node.log(Promise); }')}`);
+    expect(sandbox.start(options, 0).actions).toMatchObject([{ text: 'P' }]);
+  });
+
   it('displays sets and maps in volatile state', async () => {
     const sandbox = await load(
       define("volatile: () => ({ votes: new Set(['n1']), next: new Map([['n2', 1]]) })"),
@@ -81,6 +100,7 @@ describe('a sandbox', () => {
     ['durable: () => ({ seen: new Set() })', /A Set cannot/, null],
     ['durable: () => ({ promised: -Infinity })', /cannot store -Infinity/, null],
     ['volatile: () => { role: 1 }', /must return an object/, null],
+    ['onStart(node) { node.durable = undefined; }', /durable must be an object/, null],
     ['async onStart() {}', /cannot be async/, null],
     ['onMesage() {}', /not a handler/, null],
   ])('explains the mistake in %j', async (fields, message, line) => {
