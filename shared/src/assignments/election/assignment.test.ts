@@ -14,6 +14,17 @@ testAssignment('election', {
     ],
   },
   mistakes: {
+    'too few votes, rather than a duplicate, if a candidate sends its vote to itself': {
+      edits: [
+        [
+          'countVote(node, node.id)',
+          "node.send(node.id, { type: 'RequestVoteReply', term: node.durable.currentTerm, voteGranted: true })",
+        ],
+        ['votes.add(voter)', "votes.add(voter).add('nobody')"],
+      ],
+      test: 'no-faults',
+      report: /without a majority(?!.*twice)/,
+    },
     'a vote that is not persisted': {
       edits: [['onStart(node: Server) {', '$& node.durable.votedFor = null;']],
       test: 'two-candidates',

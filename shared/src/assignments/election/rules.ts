@@ -44,7 +44,8 @@ export class ElectionRules implements NodeRules<ElectionStep> {
       this.incarnation += 1;
       this.lastUnobservedTerm = -1;
     }
-    if (input.kind === 'message') this.receive(input.from, input.message);
+    // A candidate's own vote is already counted, even if it also sends that vote to itself.
+    if (input.kind === 'message' && input.from !== node) this.receive(input.from, input.message);
     for (const action of actions)
       if (action.kind === 'output' && action.output.type === 'leader')
         this.announcedTerm = action.output.term;

@@ -89,6 +89,28 @@ testAssignment('raft', {
       test: 'lagging-candidate',
       report: /decreases `nextIndex`/,
     },
+    'a reply from an earlier term that is counted': {
+      edits: [['else if (message.term < node.durable.currentTerm) return;', '']],
+      test: 'stale-reply',
+      report: /ignore replies from earlier terms/,
+    },
+    'a store that refuses most writes': {
+      edits: [['node.durable.log.push({', "if (command.type === 'put' && command.key !== 'z') return; $&"]],
+      test: 'no-faults',
+      report: /Request not completed/,
+    },
+    'a read that only one follower confirms': {
+      edits: [
+        ['export default', 'const reads = []; $&'],
+        ['node.durable.log.push({', "if (command.type === 'get') return reads.push(command); $&"],
+        [
+          'if (reply.success) {',
+          '$& for (const { id, key } of reads.splice(0)) node.reply(id, { ok: true, value: node.volatile.store.get(key) });',
+        ],
+      ],
+      test: 'stale-leader',
+      report: /Linearizability violated: n1/,
+    },
     'a reply before the commit': {
       edits: [['node.durable.log.push({', 'node.reply(command.id, { ok: true }); $&']],
       test: 'no-faults',

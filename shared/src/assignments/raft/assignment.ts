@@ -12,6 +12,7 @@ import {
   runPartialAppend,
   runStaleAppend,
   runStaleLeader,
+  runStaleReply,
 } from './schedules.js';
 
 type Test = AssignmentTest<typeof formats>;
@@ -70,13 +71,15 @@ function createTests(text: AssignmentsText): Test[] {
       driver.scheduleRequests(8, 800);
       runWithFaults(driver.cluster, [], 800);
       driver.expectStableLeader();
+      driver.expectWrites();
     }),
     define('two-candidates', 2, [3], ({ cluster }) => runTwoCandidates(cluster)),
     define('lagging-candidate', 2, [3], runLaggingCandidate),
     define('stale-append', 2, [3], runStaleAppend),
-    define('stale-leader', 2, [3], runStaleLeader),
+    define('stale-leader', 2, [3, 5], runStaleLeader),
     define('partial-append', 1, [5], runPartialAppend),
     define('figure-8', 2, [5], runFigure8),
+    define('stale-reply', 2, [5], runStaleReply),
     ...faultStages.slice(1).map(({ id, faults }) =>
       define(id, 36, [3, 4, 5], (driver) => {
         driver.scheduleRequests(14, faultPhaseMs);

@@ -74,8 +74,13 @@ export class RaftDriver {
     cluster.network.clearFaults();
     cluster.holdTimers([]);
     this.expectSuccess('put', 'z');
-    for (const key of keys) this.expectSuccess('get', key);
+    for (const key of [...keys, 'z']) this.expectSuccess('get', key);
     cluster.expectProgress(recoveryMs);
+  }
+
+  /** Requires a write to each key to succeed. A program that refused them all would trivially be linearizable. */
+  expectWrites(): void {
+    for (const key of keys) this.expectSuccess('put', key);
   }
 
   /** Sends a new request to the leader every half second, until one succeeds. */

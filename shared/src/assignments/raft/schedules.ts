@@ -46,16 +46,38 @@ export function runStaleLeader(driver: RaftDriver): void {
   const { cluster } = driver;
   startWithLeader(driver);
   driver.write('n1');
-  cluster.network.partition(['n1']);
+  // With five nodes, n1 keeps a follower, whose replies do not prove that it is still the leader.
+  cluster.network.partition(['n1', ...cluster.nodes.slice(4)]);
   for (let i = 0; i < 3; i++) driver.request('n1', 'put');
   driver.elect('n2');
   driver.write('n2');
   driver.request('n1', 'get');
+  cluster.runFor(replicationMs);
   cluster.crash('n2');
   cluster.network.heal();
   cluster.runFor(replicationMs);
   driver.elect('n1');
   driver.elect('n3');
+}
+
+/** n2's acknowledgements reach n1 in a later term, when n1 leads again and has other entries at those indexes. */
+export function runStaleReply(driver: RaftDriver): void {
+  const { cluster } = driver;
+  const { network } = cluster;
+  startWithLeader(driver);
+  driver.write('n1');
+  network.partition(['n1', 'n2']);
+  network.route = ({ from }) => (from === 'n2' ? 'hold' : 'deliver');
+  for (let i = 0; i < 4; i++) driver.request('n1', 'put');
+  cluster.runFor(replicationMs);
+  driver.elect('n3');
+  network.partition(['n2']);
+  driver.write('n3');
+  driver.elect('n1');
+  network.partition(['n1', 'n3']);
+  driver.write('n1');
+  network.release();
+  cluster.runFor(replicationMs);
 }
 
 /**

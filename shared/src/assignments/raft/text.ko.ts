@@ -5,10 +5,10 @@ export const raft: RaftText = {
   summary: 'Raft 논문의 Figure 2를 따라 선형화 가능한(linearizable) 키-값 저장소를 복제합니다.',
   statement: [
     '먼저 동작하는 Raft에서 빠진 함수 하나(투표, 로그 추가, 커밋)를 채우고, 그다음 전체를 직접 작성하세요. 테스트는 모두 같습니다.',
-    '선거는 리더 선출 과제와 같고, 타이머와 `leader` 출력도 같습니다. 다만 `AppendEntries`가 하트비트를 겸하고, 로그가 자신보다 뒤처지지 않은 후보에게만 투표합니다. 로그 인덱스는 1부터 시작하며 인덱스 0의 임기는 0입니다.',
+    '선거와 `leader` 출력은 리더 선출 과제와 같고, 타이머도 `election`과 `heartbeat`만 씁니다. 다만 `AppendEntries`가 하트비트를 겸하고, 로그가 자신보다 뒤처지지 않은 후보에게만 투표합니다. 로그 인덱스는 1부터 시작하며 인덱스 0의 임기는 0입니다.',
     '`AppendEntries`에는 그것을 받은 핸들러 안에서 바로 답하세요. `matchIndex`는 성공하면 `prevLogIndex + entries.length`, 실패하면 0입니다. 엔트리는 리더의 것과 충돌할 때만 지웁니다.',
     '리더는 클라이언트의 요청을 `id`까지 통째로 엔트리의 `command`에 넣습니다. `command`가 `null`인 no-op을 추가해도 됩니다. 모든 노드는 엔트리를 적용할 때마다 인덱스 순서대로 `committed`를 출력합니다. 재시작한 뒤에는 인덱스 1부터 다시 출력해도 됩니다.',
-    '`put`은 적용한 뒤에 `{ ok: true }`로, `get`은 `{ ok: true, value }`로 응답하세요. 없는 키의 값은 `null`입니다. 리더가 아닌 노드는 `{ ok: false }`로 응답합니다. 리더가 바뀌면 응답하지 못하는 요청이 있어도 되며, 클라이언트는 같은 요청을 재시도하지 않습니다. 장애가 끝나면 5초 안에 새 요청이 성공하고 모든 노드가 따라잡아야 합니다.',
+    '`put`은 적용한 뒤에 `{ ok: true }`로, `get`은 `{ ok: true, value }`로 응답하세요. 없는 키의 값은 `null`입니다. 선형화 가능성만 지키면 `get`은 로그를 거치지 않아도 됩니다. 리더가 아닌 노드는 `{ ok: false }`로 응답합니다. 리더가 바뀌면 응답하지 못하는 요청이 있어도 되며, 클라이언트는 같은 요청을 재시도하지 않습니다. 장애가 끝나면 5초 안에 새 요청이 성공하고 모든 노드가 따라잡아야 합니다.',
   ],
   hints: [
     'Figure 2에는 빼도 되는 문장이 없습니다. 테스트가 실패하면 해당 규칙을 찾아 코드와 비교하세요.',
@@ -27,6 +27,7 @@ export const raft: RaftText = {
     'lagging-candidate': '로그가 뒤처진 후보',
     'stale-append': '지연된 AppendEntries',
     'stale-leader': '고립된 리더',
+    'stale-reply': '뒤늦게 도착한 이전 임기의 응답',
     'partial-append': '엔트리를 하나씩 보내는 리더',
     'figure-8': '이전 임기의 엔트리(Figure 8)',
   },
@@ -96,7 +97,7 @@ export const raft: RaftText = {
   }),
   notLinearizable: (node, id, key, value) => ({
     title: '선형화 가능성(linearizability) 위반',
-    explanation: `${node} 노드가 \`${key}\` 키에 대한 ${id} 요청에 \`${value}\` 값으로 응답했는데, 이 값은 요청이 진행되는 동안 최신 값이었던 적이 없습니다. 노드의 저장소는 뒤처져 있을 수 있으니 읽기도 로그를 거치게 하세요.`,
+    explanation: `${node} 노드가 \`${key}\` 키에 대한 ${id} 요청에 \`${value}\` 값으로 응답했는데, 이 값은 요청이 진행되는 동안 최신 값이었던 적이 없습니다. 노드의 저장소는 뒤처져 있을 수 있으니 읽기도 로그를 거치게 하세요. ReadIndex(§8)를 쓴다면 먼저 현재 임기의 엔트리를 커밋하고, 아직 리더인지 과반수에게 확인받아야 합니다.`,
   }),
   noProgress: '요청이 완료되지 않음',
   notCommitted: (node) =>

@@ -3,10 +3,10 @@ export const raft = {
   summary: 'Replicate a linearizable key-value store, following Figure 2 of the Raft paper.',
   statement: [
     'Start by writing one missing function of a working Raft: voting, appending or committing. Then write all of it. The tests are the same each time.',
-    'Elections work as in the leader election assignment, with the same timers and the same `leader` output. `AppendEntries` serves as the heartbeat, and a node votes only for a candidate whose log is at least as up to date as its own. Log indexes start at 1. Index 0 has term 0.',
+    'Elections work as in the leader election assignment, with only the timers `election` and `heartbeat`, and the same `leader` output. `AppendEntries` serves as the heartbeat, and a node votes only for a candidate whose log is at least as up to date as its own. Log indexes start at 1. Index 0 has term 0.',
     'Answer every `AppendEntries` in the handler that receives it. On success, `matchIndex` is `prevLogIndex + entries.length`; otherwise it is 0. Delete entries only if they conflict with the leader’s.',
     'The leader appends a client’s whole request, including its `id`, as an entry’s `command`. It may also append no-ops, whose command is `null`. Every node outputs `committed` for each entry that it applies, in index order. After a restart, it may start again from index 1.',
-    'Once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A node that is not the leader replies `{ ok: false }`. A request may go unanswered if the leader changes, and clients never retry one. Once the faults stop, new requests must succeed and all nodes must catch up within 5 s.',
+    'Once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A `get` may bypass the log if it stays linearizable. A node that is not the leader replies `{ ok: false }`. A request may go unanswered if the leader changes, and clients never retry one. Once the faults stop, new requests must succeed and all nodes must catch up within 5 s.',
   ],
   hints: [
     'Every sentence of Figure 2 matters. When a test fails, find the rule in the figure and compare it with your code.',
@@ -25,6 +25,7 @@ export const raft = {
     'lagging-candidate': 'A candidate whose log is behind',
     'stale-append': 'A delayed AppendEntries',
     'stale-leader': 'A partitioned leader',
+    'stale-reply': 'A reply from an earlier term',
     'partial-append': 'A leader that sends one entry at a time',
     'figure-8': 'An earlier term’s entry (Figure 8)',
   },
@@ -94,7 +95,7 @@ export const raft = {
   }),
   notLinearizable: (node: string, id: string, key: string, value: string) => ({
     title: 'Linearizability violated',
-    explanation: `${node} answered the request ${id} for \`${key}\` with \`${value}\`, which was not the latest value at any time during the request. A node’s own store can be stale, so send reads through the log.`,
+    explanation: `${node} answered the request ${id} for \`${key}\` with \`${value}\`, which was not the latest value at any time during the request. A node’s own store can be stale, so send reads through the log. With ReadIndex (§8), first commit an entry of the current term, and confirm leadership with a majority.`,
   }),
   noProgress: 'Request not completed',
   notCommitted: (node: string) =>
