@@ -67,6 +67,17 @@ describe('the grade command', () => {
     expect(rows.join()).not.toContain('The tests stopped');
   });
 
+  it('grades the other submissions if a subfolder cannot be listed', () => {
+    // Archives made on Korean Windows have names in CP949. Only Linux accepts names that are not UTF-8.
+    const name = process.platform === 'linux' ? Buffer.from([0xb1, 0xe8]) : Buffer.from('김');
+    const subfolder = Buffer.concat([Buffer.from(path.join(folder, 'class/')), name]);
+    mkdirSync(subfolder);
+    writeFileSync(Buffer.concat([subfolder, Buffer.from('/empty.js')]), '');
+    write('class/right.ts', readExample('ping.ts'));
+    expect(cli('grade ping class').status).toBe(0);
+    expect(readGrades().map((row) => row.split(',')[1])).toEqual(['2', '0']);
+  });
+
   it('stops a submission that makes the compiler hang', () => {
     write('class/slow.ts', `${'<T>(a = '.repeat(60)}1${')'.repeat(60)}`);
     cli('grade ping class --time-limit 2');

@@ -23,6 +23,9 @@ type Options = Pick<Job, 'language' | 'runs' | 'seed'> & {
   readonly workers: number;
 };
 
+/** A program, or a subfolder with the `error` that prevented listing it. */
+type Submission = { readonly file: string; readonly error?: unknown };
+
 /** `problem` describes the first failure, and is empty if there was none. */
 type Grade = { readonly file: string; readonly results: TestResult[]; problem: string };
 
@@ -57,7 +60,7 @@ async function gradeFolder(assignment: string, folder: string, options: Options)
   const root = resolveUserPath(folder);
   if (!statSync(root, { throwIfNoEntry: false })?.isDirectory())
     throw new Error(`there is no folder ${root}`);
-  const files = listSubmissions(root, '').sort();
+  const files = listSubmissions(root, '').sort((a, b) => (a.file < b.file ? -1 : 1));
   if (files.length === 0) throw new Error(`${folder} contains no .js, .mjs or .ts files.`);
   const output = resolveUserPath(options.output);
   // Excel needs the byte order mark to read UTF-8.
@@ -67,7 +70,7 @@ async function gradeFolder(assignment: string, folder: string, options: Options)
   );
   const runners = Array.from(
     { length: options.workers },
-    () => (file: string) => gradeFile(assignment, root, file, options),
+    () => (submission: Submission) => gradeFile(assignment, root, submission, options),
   );
   for await (const { file, results, problem } of runInOrder(files, runners)) {
     const verdicts = ids.map((_, i) =>
@@ -82,16 +85,26 @@ async function gradeFolder(assignment: string, folder: string, options: Options)
 }
 
 /** Lists the programs below `root`, without following links to folders. */
-function listSubmissions(root: string, folder: string): string[] {
+function listSubmissions(root: string, folder: string): Submission[] {
   return readdirSync(path.join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     if (entry.name.startsWith('.') || entry.name === 'node_modules') return [];
     const file = path.posix.join(folder, entry.name);
-    if (entry.isDirectory()) return listSubmissions(root, file);
-    return /\.(m?js|ts)$/i.test(file) ? [file] : [];
+    if (!entry.isDirectory()) return /\.(m?js|ts)$/i.test(file) ? [{ file }] : [];
+    try {
+      return listSubmissions(root, file);
+    } catch (error) {
+      return [{ file, error }];
+    }
   });
 }
 
-async function gradeFile(assignment: string, root: string, file: string, options: Options): Promise<Grade> {
+async function gradeFile(
+  assignment: string,
+  root: string,
+  submission: Submission,
+  options: Options,
+): Promise<Grade> {
+  const { file } = submission;
   const grade: Grade = { file, results: [], problem: '' };
   const onEvent = (event: JobEvent): void => {
     if (event.kind === 'progress') return;
@@ -100,6 +113,7 @@ async function gradeFile(assignment: string, root: string, file: string, options
     if (violation !== undefined) grade.problem ||= `${violation.title}: ${violation.explanation}`;
   };
   try {
+    if ('error' in submission) throw submission.error;
     // A link could point at a classmate's submission.
     if (lstatSync(path.join(root, file)).isSymbolicLink()) throw new Error('the file is a symbolic link');
     const source = readProgram(path.join(root, file));
