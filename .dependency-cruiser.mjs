@@ -19,6 +19,7 @@ const layers = {
     ['registry.ts', 'trace-invariants.ts'],
     ['simulator'],
     ['scenario', 'assignments'],
+    ['programs'],
   ],
   'client/': [['src'], ['testing']],
   'client/src/': [

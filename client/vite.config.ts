@@ -45,29 +45,28 @@ const fontLicenses: Plugin = {
 };
 
 /**
- * Builds the node worker as a chunk of the main build, so that the page and the worker share code. Vite's
- * default would bundle it separately and duplicate that code. The virtual module `node-worker-url` exports
- * its URL.
+ * Builds a script of the node worker as a chunk of the main build, so that the page and the worker share code. Vite's
+ * default would bundle it separately and duplicate that code. The virtual module `NAME-url` exports its URL.
  */
-function nodeWorkerPlugin(): Plugin {
-  const id = 'node-worker-url';
+function nodeWorkerPlugin(name: string, entry: string): Plugin {
+  const id = `${name}-url`;
   let isBuild = false;
   return {
-    name: 'node-worker',
+    name,
     configResolved: ({ command }) => {
       isBuild = command === 'build';
     },
     resolveId: (source) => (source === id ? `\0${id}` : null),
     load(loaded) {
       if (loaded !== `\0${id}`) return null;
-      const worker = path.join(import.meta.dirname, 'src/node/worker/main.ts');
+      const worker = path.join(import.meta.dirname, 'src/node/worker', entry);
       if (!isBuild) return `export default ${JSON.stringify(`/@fs${worker}?worker_file&type=module`)};`;
       // Safari runs a worker's entry script a second time if another chunk imports it, so emit an entry that
       // no chunk imports.
       const file = this.emitFile({
         type: 'chunk',
         id: worker,
-        name: 'node-worker',
+        name,
         preserveSignature: 'strict',
       });
       return `export default import.meta.ROLLUP_FILE_URL_${file};`;
@@ -91,7 +90,13 @@ const singleWasmCopy: Plugin = {
 export default defineConfig({
   // Relative URLs let a copy of the client work in any directory of any web server.
   base: './',
-  plugins: [gzip, fontLicenses, nodeWorkerPlugin(), singleWasmCopy],
+  plugins: [
+    gzip,
+    fontLicenses,
+    nodeWorkerPlugin('node-worker', 'main.ts'),
+    nodeWorkerPlugin('node-program', 'program.ts'),
+    singleWasmCopy,
+  ],
   resolve: {
     conditions,
     alias: { 'readable-stream': peerParts, buffer: peerParts, 'safe-buffer': peerParts, debug: noDebug },

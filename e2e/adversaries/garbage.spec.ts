@@ -54,7 +54,7 @@ const propose: Workload = async (count) => {
   expect(choice.value).toBe(0);
 };
 
-const workloadByKind: Record<ProtocolKind, Workload> = {
+const workloadByKind: Partial<Record<ProtocolKind, Workload>> = {
   log: writeAndRead,
   decision: propose,
   broadcast: broadcastToAll,
@@ -71,6 +71,7 @@ const optionsByProtocol: Partial<Record<ProtocolName, object>> = {
 
 for (const protocol of listProtocolNames()) {
   const workload = workloadByKind[findManifest(protocol)?.kind ?? 'log'];
+  if (workload === undefined) throw new Error(`there is no workload for ${protocol}`);
   const options = optionsByProtocol[protocol] ?? {};
   const toleratesByzantine = findManifest(protocol)?.faultModel.maxByzantineNodes !== undefined;
   test(`${protocol}: the cluster keeps working while one tab sends garbage for a minute @full`, async () => {

@@ -1,5 +1,6 @@
 import type { AnyProtocolManifest, ProtocolKind } from './core/index.js';
 import { bestEffortManifest } from './protocols/best-effort/index.js';
+import { customManifest } from './protocols/custom/index.js';
 import { gossipManifest } from './protocols/gossip/index.js';
 import { multiPaxosManifest } from './protocols/multi-paxos/index.js';
 import { paxosManifest } from './protocols/paxos/index.js';
@@ -35,6 +36,8 @@ export function isProtocolName(name: string): name is ProtocolName {
 
 /** Returns the manifest of the named protocol, or null if there is none. */
 export function findManifest(name: string): AnyProtocolManifest | null {
+  // It is in no registry, because it has no implementation until a user's program has been loaded.
+  if (name === customManifest.name) return customManifest;
   return isProtocolName(name) ? manifests[name] : null;
 }
 

@@ -11,7 +11,7 @@ import {
   isReadCommand,
 } from '@quorate/shared/store';
 import { maxPayloadPreviewLength } from '@quorate/shared/trace';
-import { decodePayloadForDisplay, encodeValue, WireError } from '@quorate/shared/wire';
+import { decodePayloadForDisplay, decodeValue, encodeValue, WireError } from '@quorate/shared/wire';
 import { QuorateError } from './error.js';
 import { OperationHistory, toCheckableCommand } from './operation-history.js';
 import { toResultBytesOrError } from './request-errors.js';
@@ -45,6 +45,7 @@ export type RequestTarget = {
 const wrongKindHints: { readonly [kind in ProtocolKind]: string } = {
   log: 'This protocol replicates a log: use quorate.submit.',
   broadcast: 'This protocol has no store: use quorate.broadcast.',
+  custom: 'This protocol runs a user’s program: use quorate.propose.',
   decision: 'This protocol chooses a single value: use quorate.propose.',
 };
 
@@ -64,7 +65,7 @@ export function encodeBroadcast(protocolKind: ProtocolKind, node: NodeId, value:
 
 export function encodeProposal(protocolKind: ProtocolKind, value: Json): EncodedRequest {
   requireJson(value);
-  requireKind(protocolKind, 'decision');
+  requireKind(protocolKind, 'decision', 'custom');
   return { kind: 'propose', operation: encodeValue(value) };
 }
 
@@ -131,8 +132,9 @@ export class NodeClient implements Omit<ClientApi, 'status'> {
   }
 
   async propose(value: Json): Promise<ChosenValue> {
-    const { protocolKind, send } = this.#getTarget();
+    const { node, protocolKind, send } = this.#getTarget();
     const answer = orThrow(toResultBytesOrError(await send(encodeProposal(protocolKind, value))));
+    if (protocolKind === 'custom') return { value: JSON.parse(String(decodeValue(answer))), by: node };
     const { by, payload } = decodeDecision(answer);
     return { value: decodePayloadForDisplay(payload, maxPayloadPreviewLength) as Json, by };
   }

@@ -1,4 +1,5 @@
 import type { FaultWithId } from '@quorate/shared/faults';
+import type { Submission } from '@quorate/shared/protocols/custom';
 import type { ByzantineNodeInfo, NodeInfo, NodeSummary } from './cluster.js';
 import type { LessonInfo } from './lessons.js';
 import type { PollInfo } from './polls.js';
@@ -182,7 +183,11 @@ export type RoomInfo = {
   readonly byzantineNodes: readonly ByzantineNodeInfo[];
   /** The active runs in which agreement is violated, according to the host's tab. */
   readonly violatedRuns: readonly string[];
+  /** The latest code that each tab has offered. Only the host's tab has any. */
+  readonly offers: readonly CodeOffer[];
 };
+
+export type CodeOffer = Submission & { readonly node: string };
 
 /** The state of one group (one of several concurrent runs), as last reported by its leader. */
 export type GroupInfo = {

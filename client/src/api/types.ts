@@ -1,6 +1,7 @@
 import type { HistoryLine } from '@quorate/shared/check';
 import type { BroadcastId } from '@quorate/shared/core';
 import type { ByzantineFaultInput, ByzantineStrategy, FaultInput } from '@quorate/shared/faults';
+import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Breakpoint, InputRecording, PauseTrigger } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
@@ -200,7 +201,7 @@ export interface ClientApi {
   broadcast(value: Json): Promise<BroadcastId>;
   /**
    * Proposes a value, if the run uses a single-value consensus protocol. Resolves to the value that was
-   * chosen.
+   * chosen. In a `custom` run, it sends a request to this node's program and resolves to the reply.
    */
   propose(value: Json): Promise<ChosenValue>;
   /** Returns the invocations and results of the commands that this node has submitted in the current run. */
@@ -277,6 +278,8 @@ export interface QuorateApi extends ClientApi, RunControlApi {
   broadcastAt(node: string, value: Json, run?: string): Promise<void>;
   /** Like `submitAt`, for `propose`. */
   proposeAt(node: string, value: Json, run?: string): Promise<void>;
+  /** Sends code to the host, who can read it and start it. It replaces this tab's earlier offer. */
+  offerCode(submission: Submission): Promise<void>;
   /**
    * Returns the result of checking a run's invariants, or null if nothing is running or nothing has been
    * checked yet.

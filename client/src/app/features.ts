@@ -6,6 +6,7 @@ import { leases } from '../features/leases/feature.js';
 import { membership } from '../features/membership/feature.js';
 import { playground } from '../features/playground/feature.js';
 import { polls } from '../features/polls/feature.js';
+import { programs } from '../features/programs/feature.js';
 import { raftExtensions } from '../features/raft-extensions/feature.js';
 import { recordings } from '../features/recordings/feature.js';
 import { classroom } from '../lessons/classroom/feature.js';
@@ -21,6 +22,7 @@ export const allFeatures: readonly Feature[] = [
   scenarios,
   playground,
   raftExtensions,
+  programs,
   groups,
   recordings,
   membership,

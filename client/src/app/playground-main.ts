@@ -1,4 +1,5 @@
 import { h } from 'preact';
+import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { Playground } from '../features/playground/playground.js';
 import {
@@ -21,6 +22,8 @@ import {
   type QuizRoute,
 } from '../lessons/routes.js';
 import { homeText } from '../screens/home/text.js';
+import { chooseOptions, chooseProtocol } from '../screens/lobby/protocol-choice.js';
+import { startAndView } from '../screens/lobby/StartPanel.js';
 import { createStores } from '../stores/index.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
@@ -74,9 +77,12 @@ async function startPlayground(nodeCount: number, element: Element): Promise<voi
   // Show a notice first, because replaying a long run takes a while.
   const textContent = homeText.peek().working;
   element.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
+  const assignment = params.get('play');
+  const customProtocol = assignment === null ? undefined : await chooseDraft(assignment);
   let unmount = (): void => element.replaceChildren();
   const playground: Playground = new Playground({
     nodeCount,
+    customProtocol,
     onProgress: createReplayProgressBar(document.body),
     show: (stores, cluster) => {
       unmount();
@@ -86,6 +92,17 @@ async function startPlayground(nodeCount: number, element: Element): Promise<voi
   });
   const isIntact = await playground.enter();
   if (!isIntact) element.before(notice(branchesText.peek().damaged));
+  const { stores } = playground;
+  if (assignment !== null && stores.cluster.rewind?.branches.peek().length === 0)
+    await startAndView(stores, (choice) => requireControl(stores.cluster).start(choice));
+}
+
+/** Loads the user's draft of an assignment, and selects it for the playground's next run. */
+async function chooseDraft(assignment: string) {
+  const { loadDraftProtocol } = await import('../features/playground/draft-protocol.js');
+  chooseProtocol('custom');
+  chooseOptions('custom', { assignment });
+  return loadDraftProtocol(assignment);
 }
 
 async function startQuiz(first: QuizRoute, element: Element): Promise<void> {

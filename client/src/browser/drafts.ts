@@ -19,6 +19,7 @@ const storedDraftSchema = v.pipe(v.string(), v.parseJson(), draftSchema);
 export type Draft = Readonly<v.InferOutput<typeof draftSchema>>;
 
 const keyPrefix = 'quorate.draft.';
+const latestKeyPrefix = 'quorate.latest-starter.';
 
 /** Returns all drafts, sorted by the IDs of their assignment and starter. */
 export function listDrafts(): Draft[] {
@@ -33,10 +34,19 @@ export function readDraft(assignment: string, starter: string): Draft | null {
   return readKey(`${keyPrefix}${assignment}/${starter}`);
 }
 
+/** Returns the draft of an assignment that was stored last. This is the one that a cluster runs. */
+export function readLatestDraft(assignment: string): Draft | null {
+  return readDraft(assignment, tryStorage(() => localStorage.getItem(latestKeyPrefix + assignment)) ?? '');
+}
+
 /** Stores a draft. Returns false if storage is blocked or full, which the caller must report. */
 export function writeDraft(draft: Draft): boolean {
   const key = `${keyPrefix}${draft.assignment}/${draft.starter}`;
-  return tryStorage(() => localStorage.setItem(key, JSON.stringify(draft))) !== null;
+  const write = (): void => {
+    localStorage.setItem(key, JSON.stringify(draft));
+    localStorage.setItem(latestKeyPrefix + draft.assignment, draft.starter);
+  };
+  return tryStorage(write) !== null;
 }
 
 function readKey(key: string): Draft | null {

@@ -178,6 +178,11 @@ export function getProtocolKind({ status }: Cluster): ProtocolKind {
   return findManifest(status.value.protocol ?? '')?.kind ?? 'log';
 }
 
+/** Whether the running protocol is known to need a quorum. */
+export function needsQuorum(cluster: Cluster): boolean {
+  return ['log', 'decision'].includes(getProtocolKind(cluster));
+}
+
 /** Whether the running protocol tolerates Byzantine nodes. */
 export function toleratesByzantine({ status }: Cluster): boolean {
   return findManifest(status.value.protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;

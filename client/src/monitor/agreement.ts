@@ -9,5 +9,5 @@ export function listAgreementViolations(report: SafetyReport | null): readonly I
 function isAgreement({ kind, violations }: InvariantVerdict): boolean {
   // With a subject, the invariant is about one ballot and not about the chosen value.
   if (kind === 'one-value') return violations[0]?.subject === '';
-  return kind === 'applied' || kind === 'prepared' || kind === 'same-content';
+  return kind === 'applied' || kind === 'prepared' || kind === 'same-content' || kind === 'output-safety';
 }

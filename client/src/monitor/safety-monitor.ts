@@ -4,6 +4,7 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { listTraceInvariants } from '@quorate/shared/trace-invariants';
 import type { SafetyReport } from '../api/types.js';
+import { AssignmentCheck } from './assignment-check.js';
 
 /** The description of a run whose invariants are checked. */
 export type MonitoredRun = {
@@ -16,6 +17,8 @@ export type MonitoredRun = {
 
 type RunCheck = {
   readonly checker: TraceInvariantChecker;
+  /** Null unless the run is of users' programs. */
+  readonly assignment: AssignmentCheck | null;
   cached: { readonly byzantineNodes: string; readonly result: Judged } | null;
 };
 
@@ -50,6 +53,7 @@ export class SafetyMonitor {
     const found = this.#checks.get(event.run);
     if (found === undefined) return;
     found.checker.add(event, receivedMs);
+    found.assignment?.add(event);
     found.cached = null;
   }
 
@@ -79,17 +83,26 @@ export class SafetyMonitor {
         result: keepViolations(found.checker, result, byzantineNodes, tolerated),
       };
     }
-    return { ...found.cached.result, run: run.id, byzantineTolerated: tolerated, excluded: byzantineNodes };
+    const report = found.assignment?.extend(found.cached.result) ?? found.cached.result;
+    return { ...report, run: run.id, byzantineTolerated: tolerated, excluded: byzantineNodes };
   }
 
   /**
    * Starts checking a run with the events already stored, since some may have arrived before the run was
    * known.
    */
-  #open({ id, protocol, options, recoveredFrom }: MonitoredRun, storedEvents: readonly TraceEvent[]): void {
+  #open(
+    { id, protocol, voters, options, recoveredFrom }: MonitoredRun,
+    storedEvents: readonly TraceEvent[],
+  ): void {
     const checker = new TraceInvariantChecker(listTraceInvariants(protocol, options), recoveredFrom?.node);
-    for (const event of storedEvents) if (event.run === id) checker.add(event);
-    this.#checks.set(id, { checker, cached: null });
+    const assignment =
+      protocol === 'custom' ? new AssignmentCheck(String(Object(options).assignment), voters) : null;
+    for (const event of storedEvents.filter(({ run }) => run === id)) {
+      checker.add(event);
+      assignment?.add(event);
+    }
+    this.#checks.set(id, { checker, assignment, cached: null });
   }
 }
 

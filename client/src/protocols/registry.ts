@@ -1,5 +1,6 @@
 import { isProtocolName, type ProtocolName } from '@quorate/shared/manifest';
 import { bestEffortView } from './best-effort/view.js';
+import { customView } from './custom/view.js';
 import { gossipView } from './gossip/view.js';
 import { multiPaxosView } from './multi-paxos/view.js';
 import { paxosView } from './paxos/view.js';
@@ -23,6 +24,7 @@ export const protocolViews: Readonly<Record<ProtocolName, ProtocolView>> = {
 
 /** Returns the view of the named protocol. Throws if there is no such protocol. */
 export function getProtocolView(name: string): ProtocolView {
+  if (name === 'custom') return customView;
   if (!isProtocolName(name)) throw new Error(`This version of Quorate has no protocol named "${name}".`);
   return protocolViews[name];
 }

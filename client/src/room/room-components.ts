@@ -81,6 +81,7 @@ export class RoomComponents {
       executeByzantine: (by, command, done) => this.byzantine.execute(by, command, done),
       receiveAnswer: (from, answer, done) => this.answers.receiveAnswer(from, answer, done),
       run: () => this.run?.id ?? null,
+      onOffer: owner.onChange,
       onRestart: () => {
         this.dataPlane.peers.restarted();
         this.presence.write({ nodeState: this.run === null ? 'idle' : 'running' });

@@ -1,4 +1,5 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
+import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
@@ -179,6 +180,7 @@ export class Room {
       ...presence.info(),
       unreachable: this.links.unreachable,
       byzantineNodes: listActiveRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
+      offers: this.#components.commands.offers,
       violatedRuns: listActiveRuns(this.document).flatMap((run) => (run.isAgreementViolated ? run.id : [])),
     };
   }
@@ -210,6 +212,10 @@ export class Room {
   /** Sends a remote command, such as crash or restart, to a node if this tab is permitted to. */
   sendCommand(node: NodeId, action: NodeAction, done: DoneCallback): void {
     this.#components.commands.sendToNode(node, action, done);
+  }
+
+  offerCode(submission: Submission, done: DoneCallback): void {
+    this.#components.commands.offer(submission, done);
   }
 
   flash(serial: number): void {

@@ -59,6 +59,8 @@ export type SlotProps = {
   clusterButtons: NoProps;
   /** Above the input for commands and messages, in the cluster view and on the user's own node's screen. */
   aboveCommandInput: NoProps;
+  /** Replaces that input. */
+  commandInput: NoProps;
   /** Replaces the inspector's buttons that deliver or drop a message. */
   messageButtons: { readonly message: TrackedMessage };
   aboveInvariants: NoProps;

@@ -28,7 +28,8 @@ export class Roster {
       const seen = [...viewStore.panels.value.nodes.keys()].sort();
       if (voters.length === 0) return seen;
       // Non-voters also take part in a broadcast and learn a chosen value.
-      if (getProtocolKind(cluster) !== 'log') return [...new Set([...voters, ...seen])];
+      if (['broadcast', 'decision'].includes(getProtocolKind(cluster)))
+        return [...new Set([...voters, ...seen])];
       return [...new Set([...voters, ...incoming, ...learners])];
     });
   }

@@ -1,3 +1,5 @@
+import type { AnyProtocol } from '@quorate/shared/core';
+import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import { DiskError } from '@quorate/shared/runtime';
 import { encodeTraceEvents } from '@quorate/shared/wire';
 import type { Scheduler } from '../../src/net/index.js';
@@ -7,6 +9,8 @@ import { NodeWorker } from '../../src/node/worker/node-worker.js';
 import * as registry from '../../src/node/worker/registry.js';
 import type { VirtualDisks } from './virtual-disks.js';
 import { createFakeSignatureScheme, createVirtualWorkerClock } from './virtual-ports.js';
+
+export type ProgramLoader = (options: CustomOptions) => AnyProtocol;
 
 /**
  * Returns whether a message between page and worker must be cloned, as `postMessage` would do. Network frames
@@ -26,6 +30,9 @@ export function startVirtualWorker(
   disks: VirtualDisks,
   { onMessage, onError }: NodeWorkerCallbacks,
   encode = encodeTraceEvents,
+  loadProgram: ProgramLoader = () => {
+    throw new Error('this test provides no programs');
+  },
 ): NodeWorkerConnection {
   let isAlive = true;
   const whileAlive = (run: () => void) => () => {
@@ -60,6 +67,7 @@ export function startVirtualWorker(
         else done(opened);
       }),
     loadRegistry: (done) => time.soon(() => done(registry)),
+    loadProgram: (options, done) => time.soon(() => done(loadProgram(options))),
     clock: createVirtualWorkerClock(time),
     wallMs: () => startedAtMs + scheduler.now(),
     signatures: createFakeSignatureScheme(time),

@@ -18,7 +18,7 @@ import type {
 } from '../net/virtual-network.js';
 import type { VirtualDisks } from '../node/virtual-disks.js';
 import { createFakeSignatureScheme } from '../node/virtual-ports.js';
-import { startVirtualWorker } from '../node/virtual-worker.js';
+import { type ProgramLoader, startVirtualWorker } from '../node/virtual-worker.js';
 import type { SimulatedPageScheduler } from './page-scheduler.js';
 import type { SimulatedSignalingServer } from './virtual-server.js';
 
@@ -127,7 +127,7 @@ export class VirtualPagePorts {
     };
   }
 
-  createNodeHandle(generation: number, listener: NodeListener): NodeHandle {
+  createNodeHandle(generation: number, listener: NodeListener, loadProgram?: ProgramLoader): NodeHandle {
     const { scheduler } = this;
     const { code, disks, isFast } = this.#infrastructure;
     const encode = isFast === true ? encodeTraceEventsUncompressed : encodeTraceEvents;
@@ -138,7 +138,7 @@ export class VirtualPagePorts {
       fence: { generation },
       isReturning: generation > 1,
       listener,
-      createWorker: (events) => startVirtualWorker(scheduler, disks, events, encode),
+      createWorker: (events) => startVirtualWorker(scheduler, disks, events, encode, loadProgram),
       scheduler,
       random: () => this.#random(),
     });

@@ -19,6 +19,7 @@ import {
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
+import type { ProgramLoader } from '../node/virtual-worker.js';
 import { type SimulatedInfrastructure, VirtualPagePorts } from './page-ports.js';
 import { SimulatedPageScheduler } from './page-scheduler.js';
 import type { VirtualServerConnection } from './virtual-server.js';
@@ -54,6 +55,8 @@ type OpenPage = {
  * as they do in a browser profile.
  */
 export class VirtualTab {
+  /** Provides the protocol of a `custom` run. Set it before the tab opens. */
+  loadProgram: ProgramLoader | undefined;
   readonly name: string;
   /** Whether the tab only watches the room and runs no node. */
   readonly isWatching: boolean;
@@ -311,7 +314,9 @@ export class VirtualTab {
       version: this.#version,
       tabs: this.#tabs,
       hostKey,
-      createNode: this.isWatching ? null : (listener) => ports.createNodeHandle(this.#generation, listener),
+      createNode: this.isWatching
+        ? null
+        : (listener) => ports.createNodeHandle(this.#generation, listener, this.loadProgram),
       setSignalingEnabled,
       save: ({ version, tabs, byzantine, answers }, done) => {
         if (!this.#isSuperseded(scheduler) && version !== this.#activeVersion) {

@@ -216,6 +216,8 @@ export type Effect<Message> =
   | { readonly type: 'reply'; readonly request: RequestId; readonly result: Uint8Array }
   | { readonly type: 'refuse'; readonly request: RequestId; readonly error: RequestError }
   | { readonly type: 'notify'; readonly notice: ClientNotification }
+  /** Crashes the node, because the user's program that it runs has failed. */
+  | { readonly type: 'crash'; readonly reason: string }
   /**
    * Emits an output, such as a delivered broadcast or a suspected failure, to the processes on this node that
    * are layered on this one.

@@ -15,10 +15,11 @@ import type { RandomState } from './util/random.js';
  * - `broadcast`: sends each proposed payload to every node. The reply is the broadcast's id, and means only
  *   that the local node has accepted it.
  * - `decision`: chooses exactly one of the proposed payloads. The reply is the chosen value.
+ * - `custom`: runs a user's program. A proposal is a request to that program.
  *
- * The last two kinds output each delivered or chosen payload as a `DeliveredBroadcast`.
+ * A `broadcast` and a `decision` output each delivered or chosen payload as a `DeliveredBroadcast`.
  */
-export type ProtocolKind = 'log' | 'broadcast' | 'decision';
+export type ProtocolKind = 'log' | 'broadcast' | 'decision' | 'custom';
 
 /** A summary of a message, for the trace and the views. */
 export type MessageDisplayInfo = {
@@ -219,6 +220,11 @@ export interface Protocol<State, ClientState, Message, Options> {
   readonly mutator?: MessageMutator<Message>;
   readonly faultModel: FaultModel<Options>;
   readonly invariants: ProtocolInvariants<State, Message, Options>;
+  /**
+   * True if the processes keep state outside their `State`, and reset it at `start`. A checkpoint cannot save it, so
+   * a simulation rewinds by replaying from the beginning.
+   */
+  readonly hasExternalState?: boolean;
   /** Absent if the protocol is not included in the cost measurements. */
   readonly cost?: CostModel;
 }

@@ -301,6 +301,8 @@ export class Instance {
         return context.answer(effect.request, effect.error);
       case 'notify':
         return context.notify(effect.notice);
+      case 'crash':
+        return context.fail('its program failed', new Error(effect.reason));
       case 'indicate':
         return context.indicate(effect.output);
       case 'connect':

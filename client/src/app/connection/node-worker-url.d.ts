@@ -5,3 +5,9 @@ declare module 'node-worker-url' {
   const url: string;
   export default url;
 }
+
+/** Likewise for the script with which the node worker runs a user's program. */
+declare module 'node-program-url' {
+  const url: string;
+  export default url;
+}

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import nodeWorkerUrl from 'node-worker-url';
 import type { NodeWorkerCallbacks, NodeWorkerConnection } from '../../node/index.js';
+import type { FromWorkerMessage, ProgramRequest } from '../../node/worker/messages.js';
 import { copyScriptToBlobUrl } from './worker-copy.js';
 
 /** Blob URL of the in-memory copy of the worker's scripts, or null if they have not been copied. */
@@ -42,8 +43,12 @@ export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWo
     setTimeout(() => onError('this browser could not start a worker'));
     return { post: () => undefined, terminate: () => undefined };
   }
-  worker.onmessage = ({ data }: MessageEvent<Parameters<NodeWorkerCallbacks['onMessage']>[0]>) =>
-    onMessage(data);
+  worker.onmessage = ({ data }: MessageEvent<FromWorkerMessage | ProgramRequest>) => {
+    if (data.type !== 'loadProgram') return onMessage(data);
+    import('./send-program.js')
+      .then(({ sendProgram }) => sendProgram(data))
+      .catch((cause: unknown) => onError(`its program could not be loaded (${String(cause)})`));
+  };
   worker.onerror = (event: Event) => {
     if (event instanceof ErrorEvent) return onError(event.message);
     // A plain Event means that the script did not load. A static host's CSP may forbid the copy, so the next start uses the network.

@@ -1,5 +1,5 @@
 /** Matches a relative reference from one built chunk to another. */
-const chunkReference = /\.\/[\w-]+-[\w-]{8}\.js/g;
+const chunkReference = /\.\/[\w.-]+-[\w-]{8}\.js/g;
 
 /**
  * Copies a built script and all its imports into memory, so that it can be loaded while the server is

@@ -23,6 +23,8 @@ export type SimulatedNodes = {
   readonly names: readonly string[];
   /** Determines election timeouts and network delays. The default is 1. */
   readonly seed?: number;
+  /** The implementation of the protocol `custom`, if a user's program has been loaded. */
+  readonly customProtocol?: AnyProtocol | undefined;
 };
 
 /** One run of a protocol on the simulator. It outlives the clusters that display its branches. */
@@ -34,13 +36,14 @@ export class SimulatedRun {
 
   /** Starts a run. Throws a `QuorateError` if the setup is invalid. */
   constructor(
-    { names, seed = 1 }: SimulatedNodes,
+    { names, seed = 1, customProtocol }: SimulatedNodes,
     setup: Omit<RunSetup, 'voters'> & { readonly voters?: RunSetup['voters'] | undefined },
     { startMs = simulationStartMs, isRewindable = true } = {},
   ) {
     const identities: readonly SimulatedIdentity[] = names.map(createSimulatedIdentity);
     const ids = identities.map(({ id }) => id);
-    const protocol = requireImplementation(setup.protocol);
+    const protocol =
+      setup.protocol === customProtocol?.name ? customProtocol : requireImplementation(setup.protocol);
     const { min, max, allowsObservers } = protocol.voters;
     const voters = validateVoters(setup.voters, { known: ids, present: ids }, min, max);
     const options = checkProtocolOptions(() => protocol.parseOptions(setup.options ?? {}));

@@ -135,7 +135,7 @@ function StrategyCheckbox(props: {
       throw error;
     }
   };
-  const does = { log: undefined, broadcast: text.broadcasts, decision: text.decisions }[
+  const does = { log: undefined, custom: undefined, broadcast: text.broadcasts, decision: text.decisions }[
     getProtocolKind(cluster)
   ]?.[strategy];
   return (

@@ -12,7 +12,7 @@ import {
   type Violation,
 } from '@quorate/shared/assignments';
 import { programLimits } from '@quorate/shared/sdk';
-import { formatEditorUrl } from '../../ui/platform/page-urls.js';
+import { formatEditorUrl, standalonePageUrl } from '../../ui/platform/page-urls.js';
 import { language } from '../../ui/text/language.js';
 import { DraftFile } from './draft-file.js';
 import { normaliseLineEndings, readExample } from './examples.js';
@@ -103,6 +103,15 @@ export class Workspace {
       if (message.kind === 'compiled') this.draft.saveScript(source, message.script);
     });
     if (!abort.aborted) this.syntaxError.value = violation && { source, violation };
+  }
+
+  /** Opens the draft in the playground. That page cannot interrupt the compiler, so the draft must compile here first. */
+  async play(): Promise<void> {
+    await this.compileDraft(new AbortController().signal);
+    // The playground runs the draft that was stored last, and unedited starter code has not been stored.
+    this.draft.edit(this.draft.source.value);
+    if (this.syntaxError.value !== null || !this.draft.isSaved.value) this.notice.value = 'notPlayable';
+    else location.assign(`${standalonePageUrl}?tabs=5&play=${this.route.assignment}`);
   }
 
   /** Replaces the draft and displays it. */

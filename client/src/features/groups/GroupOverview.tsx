@@ -85,7 +85,7 @@ function GroupState({ group, members }: Props) {
   const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
   const problems = <GroupFaults group={group} members={members} />;
   const kind = findManifest(group.protocol)?.kind;
-  if (kind === 'broadcast' || kind === 'decision') {
+  if (kind !== 'log') {
     const delivered = Math.max(0, ...members.map((member) => member.number));
     return (
       <>

@@ -14,7 +14,9 @@ export const shareDialogName = 'share';
 
 export const openShareDialog: Action = {
   label: () => `${branchesText.value.share.title}…`,
-  isAvailable: ({ cluster }) => (cluster.rewind?.branches.value.length ?? 0) > 0,
+  // A link does not contain the user's code.
+  isAvailable: ({ cluster }) =>
+    cluster.status.value.protocol !== 'custom' && (cluster.rewind?.branches.value.length ?? 0) > 0,
   perform: ({ navigation }) => navigation.toggleOverlay(shareDialogName),
 };
 

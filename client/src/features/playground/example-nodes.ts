@@ -5,6 +5,6 @@ import { listExampleNames } from '../../model/membership/example-names.js';
 const seed = 11;
 
 /** Returns the nodes of the playground. Lessons use the same ones, so that it can continue their runs. */
-export function createExampleNodes(count: number): Required<SimulatedNodes> {
+export function createExampleNodes(count: number): Required<Pick<SimulatedNodes, 'names' | 'seed'>> {
   return { names: listExampleNames(count), seed };
 }

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import type { AnyProtocol } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { runInRealTime } from '../../cluster/real-time.js';
 import {
@@ -25,6 +26,8 @@ const cacheUpdateIntervalMs = 10_000;
 
 export type PlaygroundOptions = {
   readonly nodeCount: number;
+  /** The protocol that runs the user's draft, if the editor has opened one. */
+  readonly customProtocol?: AnyProtocol | undefined;
   /** Renders a branch. It is called whenever another branch is shown. */
   readonly show: (stores: Stores, cluster: SimulatedCluster) => void;
   readonly onProgress?: ReplayProgressListener;
@@ -73,7 +76,8 @@ export class Playground implements PlaygroundState {
   }
 
   setNodeCount(count: number): void {
-    history.replaceState(null, '', `?tabs=${count}`);
+    const play = new URLSearchParams(location.search).get('play');
+    history.replaceState(null, '', `?tabs=${count}${play === null ? '' : `&play=${play}`}`);
     this.isTooLong.value = false;
     this.#simulation = this.#createSimulation(count);
     this.#show(this.#simulation.cluster);
@@ -88,6 +92,7 @@ export class Playground implements PlaygroundState {
   #createSimulation(nodeCount: number): BranchingSimulation {
     return new BranchingSimulation({
       ...createExampleNodes(nodeCount),
+      customProtocol: this.#options.customProtocol,
       onProgress: this.#options.onProgress,
       onShow: (cluster) => this.#show(cluster),
     });

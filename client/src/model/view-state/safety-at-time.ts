@@ -30,7 +30,7 @@ function invariantAtTime(
     const then = sides.filter(
       ({ event }) => eventToLocalTime(clock, event.node, event.wallMs) <= localMs + toleranceMs,
     );
-    return then.length > 1;
+    return then.length >= Math.min(2, sides.length);
   });
   if (violations.length === invariant.violations.length) return invariant;
   return {

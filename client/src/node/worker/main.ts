@@ -1,7 +1,9 @@
+import type { AnyProtocol } from '@quorate/shared/core';
+import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import { encodeTraceEvents } from '@quorate/shared/wire';
 import { openDisk } from '../disk/index.js';
 import { signWithKeys, verifySignature } from '../keys/index.js';
-import type { ToWorkerMessage } from './messages.js';
+import type { ProgramFiles, ProgramRequest, ToWorkerMessage } from './messages.js';
 import { NodeWorker } from './node-worker.js';
 
 /** The entry point of the node worker, which the browser runs on its own thread. */
@@ -22,6 +24,7 @@ const worker = new NodeWorker({
   post: (message) => scope.postMessage(message),
   openDisk: (node, options, done) => toCallback(openDisk(node, { ...options, heldTimeoutMs }), done),
   loadRegistry: (done) => toCallback(registry(), done),
+  loadProgram: (options, done) => toCallback(loadProgram(options), done),
   clock: {
     nowMs: () => performance.now(),
     dateMs: () => Date.now(),
@@ -41,6 +44,19 @@ const worker = new NodeWorker({
 });
 
 scope.onmessage = (event: MessageEvent<ToWorkerMessage>) => worker.receive(event.data);
+
+async function loadProgram(options: CustomOptions): Promise<AnyProtocol> {
+  const { port1, port2: port } = new MessageChannel();
+  scope.postMessage({ type: 'loadProgram', options, port } satisfies ProgramRequest, [port]);
+  const { data } = await new Promise<MessageEvent<ProgramFiles>>((resolve) => {
+    port1.onmessage = resolve;
+  });
+  const code: typeof import('./program.js') = await import(/* @vite-ignore */ data.scriptUrl);
+  const engine = await code.compileEngine(data.wasm);
+  const protocol = code.createCustomProtocol(options.assignment, data.source, [await engine.instantiate()]);
+  port1.postMessage('compiled');
+  return protocol;
+}
 
 /**
  * Passes a promise's result to `done`. A rejection, or an error thrown by `done`, fails the worker instead of

@@ -1,5 +1,6 @@
 import type { AdminAction, ClientNotification, InstanceName, NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
+import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import type {
   BreakpointHit,
   BreakpointWithId,
@@ -172,3 +173,21 @@ export type FromWorkerMessage =
       readonly code: WireErrorCode;
       readonly reason: string;
     };
+
+/**
+ * A worker's request for a user's program. The page answers on `port` with `ProgramFiles`, and the worker confirms
+ * there that it has compiled the program.
+ */
+export type ProgramRequest = {
+  readonly type: 'loadProgram';
+  readonly options: CustomOptions;
+  readonly port: MessagePort;
+};
+
+export type ProgramFiles = {
+  /** The URL of `program.ts`. Every tab would download that script if the worker imported it by name. */
+  readonly scriptUrl: string;
+  readonly wasm: Uint8Array;
+  /** Null if the node is to run its owner's draft and there is none. */
+  readonly source: string | null;
+};

@@ -36,6 +36,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
         if (opened instanceof DiskError) throw opened;
         clock.after(1, () => done(opened));
       },
+      loadProgram: () => expect.unreachable(),
       loadRegistry: (done) => clock.after(loadMs, () => done(registry)),
       clock: createVirtualWorkerClock(clock),
       wallMs: () => clock.now(),

@@ -1,9 +1,9 @@
-import { type NodeId, serverInstanceName } from '@quorate/shared/core';
+import { type AnyProtocol, type NodeId, serverInstanceName } from '@quorate/shared/core';
 import type { ByzantineSpec } from '@quorate/shared/faults';
+import { customManifest } from '@quorate/shared/protocols/custom';
 import {
   type Disk,
   DiskError,
-  type RunSpec,
   type Runtime,
   type RuntimeOptions,
   realTimeTraceOptions,
@@ -236,25 +236,33 @@ export class NodeWorker {
     const { registry, runtime, disk, ended } = node;
     if (ended.has(run)) return;
     this.#newestRun = run;
+    const begin = (loaded: AnyProtocol): void => {
+      runtime.startRun({ run, protocol: loaded, voters, options: loaded.parseOptions(options), instances });
+      runtime.setByzantine(run, this.#byzantineSpecs.get(run) ?? null);
+      runtime.setFaults(run, faults);
+      runtime.setBreakpoints(run, breakpoints);
+    };
+    if (protocol === customManifest.name) {
+      // Only voters download and run a user's program.
+      if (!voters.includes(runtime.self)) return;
+      this.#queuedCommands = [];
+      return this.#ports.loadProgram(customManifest.parseOptions(options), (loaded) => {
+        begin(loaded);
+        this.#drainQueue();
+      });
+    }
     const found = registry.findProtocol(protocol);
     if (found === null)
       return this.fail(
         new Error(`unknown protocol ${protocol}: this tab is older than the host's, so reload it`),
       );
-    const spec: RunSpec = { run, protocol: found, voters, options: found.parseOptions(options), instances };
-    const begin = (): void => {
-      runtime.startRun(spec);
-      runtime.setByzantine(run, this.#byzantineSpecs.get(run) ?? null);
-      runtime.setFaults(run, faults);
-      runtime.setBreakpoints(run, breakpoints);
-    };
-    if (recoverFrom === null) return begin();
+    if (recoverFrom === null) return begin(found);
     this.#queuedCommands = [];
     registry.recoverRunUnsafely(
       { disk, protocol: found, from: recoverFrom, to: run, self: runtime.self },
       (error) => {
         if (error !== null) return this.fail(error);
-        begin();
+        begin(found);
         this.#drainQueue();
       },
     );

@@ -1,4 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { AnyProtocol, NodeId } from '@quorate/shared/core';
+import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import type { Clock } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { OpenDiskOptions, OpenedDisk } from '../disk/index.js';
@@ -36,6 +37,8 @@ export type NodeWorkerEnvironment = {
   readonly openDisk: (node: NodeId, options: OpenDiskOptions, done: (opened: OpenedDisk) => void) => void;
   /** Loads the runtime and the protocols, and calls `done` asynchronously. */
   readonly loadRegistry: (done: (registry: ProtocolRegistry) => void) => void;
+  /** Loads the protocol that runs a user's program, and calls `done` asynchronously. */
+  readonly loadProgram: (options: CustomOptions, done: (protocol: AnyProtocol) => void) => void;
   readonly clock: WorkerClock;
   /**
    * Returns ms since the Unix epoch, unaffected by changes to the system clock. Used only to timestamp trace

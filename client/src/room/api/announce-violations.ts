@@ -17,8 +17,8 @@ export function announceViolations(room: Room, getVerdict: (run: RunEntry) => Sa
   let isCaughtUp = false;
   const announce = (): void => {
     for (const run of listActiveRuns(room.document)) {
-      // Students are offered Byzantine behaviour in such a run, so check it whatever the host's page displays.
-      if (findManifest(run.protocol)?.faultModel.maxByzantineNodes !== undefined)
+      // Students can cause a violation in such a run, so check it whatever the host's page displays.
+      if (run.protocol === 'custom' || findManifest(run.protocol)?.faultModel.maxByzantineNodes !== undefined)
         room.trace.followForScript(run.id);
       const isAgreementViolated = listAgreementViolations(getVerdict(run)).length > 0;
       if (isAgreementViolated === run.isAgreementViolated || !(isAgreementViolated || isCaughtUp)) continue;

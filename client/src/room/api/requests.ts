@@ -1,5 +1,7 @@
 import { type ProtocolKind, serverInstanceName } from '@quorate/shared/core';
+import { type Submission, submissionSchema } from '@quorate/shared/protocols/custom';
 import type { InputRecording } from '@quorate/shared/runtime';
+import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { type EncodedRequest, NodeClient, type RequestTarget } from '../../api/node-client.js';
 import { requireProtocol } from '../../api/validation.js';
@@ -7,7 +9,7 @@ import type { FetchInputsOutcome } from '../../node/index.js';
 import { listActiveRuns } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { RoomApiPreconditions } from './room-access.js';
-import { sendNodeCommand } from './when-done.js';
+import { promisify, sendNodeCommand } from './when-done.js';
 
 /** Sends client requests through this tab's node, or makes another tab's node send them. */
 export class RoomRequests extends NodeClient {
@@ -24,6 +26,13 @@ export class RoomRequests extends NodeClient {
     const { kind, operation } = encode(requireProtocol(run.protocol).kind);
     const action = { kind, operation: new Uint8Array(operation) };
     await sendNodeCommand(room, node, { kind: 'control', run: run.id, action });
+  }
+
+  async offerCode(given: Submission): Promise<void> {
+    const room = this.#access.requireRoom();
+    const parsed = v.safeParse(submissionSchema, given);
+    if (!parsed.success) throw new QuorateError('bad-options', parsed.issues[0].message);
+    await promisify((done) => room.offerCode(parsed.output, done));
   }
 
   async inputs(instance: string = serverInstanceName): Promise<InputRecording> {

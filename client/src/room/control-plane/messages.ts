@@ -11,7 +11,7 @@ import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 15;
+export const controlPlaneVersion = 16;
 
 /**
  * The error in a reply to another tab's command. An error code that this version does not know is read as

@@ -1,4 +1,5 @@
 import { byzantineSpecSchema } from '@quorate/shared/faults';
+import { submissionSchema } from '@quorate/shared/protocols/custom';
 import { messageStepKinds } from '@quorate/shared/runtime';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
@@ -61,7 +62,7 @@ export type ByzantineCommand = v.InferOutput<typeof ByzantineCommandSchema>;
 
 /**
  * A request from one tab to another. It asks the receiver to act on its node, to sign a change to the room
- * document, or to record a poll answer.
+ * document, or to record a poll answer or an offer of code.
  */
 export const RemoteCommandSchema = v.variant('type', [
   v.object({
@@ -77,6 +78,7 @@ export const RemoteCommandSchema = v.variant('type', [
   }),
   v.object({ type: v.literal('change'), change: DocumentChangeSchema }),
   v.object({ type: v.literal('answer'), answer: PollAnswerSchema }),
+  v.object({ type: v.literal('offer'), submission: submissionSchema }),
 ]);
 export type RemoteCommand = v.InferOutput<typeof RemoteCommandSchema>;
 export type NodeAction = Extract<RemoteCommand, { type: 'node' }>['action'];

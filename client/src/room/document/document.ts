@@ -41,7 +41,7 @@ const RevealedByzantineStrategySchema = v.object({
   strategy: v.picklist(byzantineStrategies),
   ended: v.optional(v.boolean(), false),
 });
-const protocolNames: readonly string[] = listProtocolNames();
+const protocolNames: readonly string[] = [...listProtocolNames(), 'custom'];
 export const RunEntrySchema = v.object({
   id: RunIdSchema,
   protocol: v.picklist(
@@ -276,7 +276,8 @@ export function upsertRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[
     const oldest = replaced.findIndex((run) => !run.running);
     replaced.splice(oldest === -1 ? 0 : oldest, 1);
   }
-  return replaced;
+  // Every version of the document goes to every tab, so it does not keep the source code of earlier runs.
+  return replaced.map((run) => (run.protocol === 'custom' && !run.running ? { ...run, options: {} } : run));
 }
 
 export function updateRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {

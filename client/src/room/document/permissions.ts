@@ -82,7 +82,7 @@ export function checkDocumentChangePermission(
   node: NodeId,
   change: { readonly kind: DocumentChangeKind; readonly node?: NodeId },
 ): PermissionDenial {
-  const needed = requiredRole[change.kind];
+  const needed = startsProgram(change) ? 'co-host' : requiredRole[change.kind];
   if (needed === 'control')
     return version !== null && change.kind !== 'breakpointHit' && isBlockedByPoll(version, node)
       ? 'poll-open'
@@ -92,6 +92,13 @@ export function checkDocumentChangePermission(
   if (needed === 'owner' && change.node === node && version !== null && !isRemovedFromRoom(version, node))
     return null;
   return role === 'host' || (role === 'co-host' && needed !== 'host') ? null : 'not-host';
+}
+
+/** Returns whether a change contains a run of users' code, which no student may start on other tabs. */
+function startsProgram(change: object): boolean {
+  return Object.values(change)
+    .flat()
+    .some((field) => field?.protocol === 'custom');
 }
 
 /** Checks whether `node` may crash or restart `target`. Returns an error code, or null if it may. */

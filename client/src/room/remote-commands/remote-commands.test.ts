@@ -102,6 +102,7 @@ function openTab(
       answer(null);
     },
     run: () => null,
+    onOffer: () => undefined,
     onRestart: () => undefined,
   });
   const tab = { commands, document, done, sent };

@@ -1,6 +1,8 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
+import { evictOldest, type NodeId, type RunId } from '@quorate/shared/core';
+import type { Submission } from '@quorate/shared/protocols/custom';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages, toResultBytesOrError } from '../../api/request-errors.js';
+import type { CodeOffer } from '../../api/types.js';
 import type { Scheduler, SendOutcome } from '../../net/index.js';
 import type { NodeHandle, RequestOutcome } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
@@ -20,12 +22,13 @@ import {
   checkDocumentChangePermission,
   createPermissionDeniedError,
   getRoomRole,
+  isRemovedFromRoom,
   listSigners,
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
 import type { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomLinks } from '../tabs/room-links.js';
-import type { Roster } from '../tabs/roster.js';
+import { maxTabs, type Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';
 import { PendingCommands } from './pending-commands.js';
 
@@ -54,6 +57,7 @@ export type RemoteCommandsDependencies = {
   readonly run: () => RunId | null;
   /** Called after the node has been restarted. */
   readonly onRestart: () => void;
+  readonly onOffer: () => void;
 };
 
 type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' }>;
@@ -67,6 +71,7 @@ export class RemoteCommands {
   readonly #pending: PendingCommands;
   /** Number of commands in progress, by sender. Senders with none have no entry. */
   readonly #inProgress = new Map<NodeId, number>();
+  readonly #offers = new Map<NodeId, CodeOffer>();
 
   constructor(context: RemoteCommandsDependencies) {
     this.#context = context;
@@ -123,6 +128,33 @@ export class RemoteCommands {
     done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
   }
 
+  /** The latest code that each tab has offered to this one. It is not stored on disk. */
+  get offers(): readonly CodeOffer[] {
+    return [...this.#offers.values()].filter(
+      ({ node }) => !isRemovedFromRoom(this.#context.document.version, node),
+    );
+  }
+
+  /** Sends code to the host. */
+  offer(submission: Submission, done: DoneCallback): void {
+    const { self, document, links } = this.#context;
+    const host = document.version?.document.host;
+    if (host === self) return this.#receiveOffer(self, submission, done);
+    if (host !== undefined && links.isPresent(host))
+      return this.#send(host, { type: 'offer', submission }, done);
+    done(new QuorateError('unreachable', 'The host is not connected.'));
+  }
+
+  #receiveOffer(node: NodeId, submission: Submission, done: DoneCallback): void {
+    const { self, document, roster, onOffer } = this.#context;
+    if (getRoomRole(document.version, self) !== 'host' || roster.get(node)?.watching !== false)
+      return done(new QuorateError('not-allowed', 'Only participants can offer code, and only to the host.'));
+    this.#offers.set(node, { ...submission, node });
+    evictOldest(this.#offers, maxTabs);
+    onOffer();
+    done(null);
+  }
+
   /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
   receive(from: NodeId, message: Received): void {
     if (message.type === 'commandReply') return this.#pending.onReply(from, message.id, message.error);
@@ -167,6 +199,7 @@ export class RemoteCommands {
     const { self, document } = this.#context;
     if (command.type === 'change') return document.change(command.change, from, done);
     if (command.type === 'answer') return this.#context.receiveAnswer(from, command.answer, done);
+    if (command.type === 'offer') return this.#receiveOffer(from, command.submission, done);
     const { action } = command;
     const refusal = this.#refusal(from, self, action);
     if (refusal !== null) done(refusal);

@@ -5,7 +5,7 @@ export const panelsText = defineText('panels', {
   choose: 'Panel',
   history: 'Replicated log',
   /** The panel with the state of every node, by the kind of protocol. */
-  nodes: { log: 'Logs by node', decision: 'Acceptors', broadcast: 'Deliveries' },
+  nodes: { log: 'Logs by node', decision: 'Acceptors', broadcast: 'Deliveries', custom: 'State and outputs' },
   messages: 'Messages',
   events: 'Events',
 });

@@ -18,6 +18,8 @@ export function ProtocolInput(props: { readonly title: string }) {
     case 'broadcast':
     case 'decision':
       return <MessageBox />;
+    case 'custom':
+      return null;
     case 'log':
       return <CommandBox title={props.title} />;
   }

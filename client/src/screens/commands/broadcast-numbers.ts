@@ -20,7 +20,7 @@ export const broadcastBurst: Action = {
   label: () => chatText.value.numbered(numberedMessageCount),
   title: () => chatText.value.numberedHint,
   kind: () => 'quiet',
-  isAvailable: ({ cluster }) => getProtocolKind(cluster) !== 'decision',
+  isAvailable: ({ cluster }) => ['log', 'broadcast'].includes(getProtocolKind(cluster)),
   disabledReason: ({ commands }) => commands.sendDisabledReason(),
   perform: async ({ roster, commands, navigation }) => {
     navigation.showPanel('deliveries');

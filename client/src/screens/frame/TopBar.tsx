@@ -1,5 +1,12 @@
 import type { Cluster } from '../../cluster/cluster.js';
-import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import {
+  canControl,
+  getProtocolKind,
+  getRunId,
+  isRunActive,
+  needsQuorum,
+  requireControl,
+} from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { type Stores, useStores } from '../../stores/index.js';
 import type { NavigationStore, ViewName } from '../../stores/navigation.js';
@@ -89,7 +96,7 @@ function RunChip() {
   if (!isRunActive(cluster) || cluster.status.value.protocol === null) return null;
   const { voters, pace } = cluster.status.value;
   const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id)).length;
-  const hasClients = others > 0 && getProtocolKind(cluster) !== 'broadcast';
+  const hasClients = others > 0 && needsQuorum(cluster);
   return (
     <span class="chip run">
       <strong>{getRunText(cluster).name}</strong>

@@ -26,6 +26,9 @@ export function StartPanel() {
   const text = lobbyText.value;
   const protocol = getLobbyProtocol(stores);
   const isRunning = isRunActive(stores.cluster);
+  // The playground has options for it only if the editor has opened a draft there.
+  const offersCustom =
+    protocol === 'custom' || canManageRoom(stores.room) || 'assignment' in getChosenOptions('custom');
   const title = isRunning ? text.running(getProtocolName(protocol)) : text.experiment;
   return (
     <section class="panel start-card" aria-label={title}>
@@ -37,7 +40,7 @@ export function StartPanel() {
           value={protocol}
           onChange={({ currentTarget }) => chooseProtocol(currentTarget.value)}
         >
-          {listProtocolNames().map((name) => (
+          {[...listProtocolNames(), ...(offersCustom ? ['custom'] : [])].map((name) => (
             <option key={name} value={name}>
               {getProtocolName(name)}
             </option>
@@ -67,7 +70,7 @@ export function VoterSummary(props: { readonly tolerance?: string }) {
   return (
     <p>
       {getLobbyText(stores).voters} <strong>{voters.length}</strong>
-      {findManifest(protocol)?.kind !== 'broadcast' && (
+      {protocol !== 'custom' && findManifest(protocol)?.kind !== 'broadcast' && (
         // Emphasise the text if there are too few voters to tolerate a Byzantine node.
         <span class={toleratesNoByzantine ? '' : 'muted'}>
           {' '}

@@ -57,7 +57,11 @@ export function MyNodeScreen() {
       </div>
       <RoleCard member={member} />
       <Slot name="aboveCommandInput" />
-      {takesPart && self.nodeState !== 'crashed' && <MessageSection />}
+      {takesPart && self.nodeState !== 'crashed' && (
+        <Slot name="commandInput">
+          <MessageSection />
+        </Slot>
+      )}
       {takesPart && (member === undefined ? <Voters /> : <OwnState member={member} />)}
       {member !== undefined && <MainFault member={member} />}
       {takesPart && <Details member={member} />}

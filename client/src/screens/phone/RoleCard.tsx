@@ -1,7 +1,8 @@
 import { findLeader, majority, type Observation } from '@quorate/shared/core';
-import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
+import { getProtocolKind, isRunActive, needsQuorum } from '../../cluster/cluster.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
+import { customText } from '../../protocols/custom/text.js';
 import type { RoleCardText } from '../../protocols/protocol-text.js';
 import { type Stores, useCluster, useStores } from '../../stores/index.js';
 import { getGroups, getHostName, getOwnGroup } from '../../stores/room.js';
@@ -74,6 +75,10 @@ function roleTextOf(
     return only(text.outside, text.outsideText);
   const observation = member?.node?.observation ?? null;
   const { roleCard } = getRunText(cluster);
+  if (getProtocolKind(cluster) === 'custom')
+    return member === undefined
+      ? only(commonText.value.watcher, customText.value.notVoter)
+      : only(customText.value.ownId(member.remark ?? ''), '', member.role);
   // A protocol without a leader or votes has no roles to describe.
   if (roleCard === undefined) return only(text.member, text.memberText);
   if (member === undefined || observation === null) return nonVoterRoleText(stores, roleCard);
@@ -105,7 +110,7 @@ function OwnPartitionNote() {
   const stores = useStores();
   const { cluster } = stores;
   const own = findOwnPartition(stores);
-  if (own === undefined || getProtocolKind(cluster) === 'broadcast') return null;
+  if (own === undefined || !needsQuorum(cluster)) return null;
   const { length } = cluster.status.value.voters;
   return <p class="own-partition">{partitionsText.value.own(own.up, length, own.hasQuorum)}</p>;
 }

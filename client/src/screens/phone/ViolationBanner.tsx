@@ -1,4 +1,6 @@
 import { useState } from 'preact/hooks';
+import { getProtocolKind } from '../../cluster/cluster.js';
+import { customText } from '../../protocols/custom/text.js';
 import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { isViolationAnnounced } from '../cluster/safety/displayed-safety.js';
@@ -12,11 +14,12 @@ export function ViolationBanner() {
   const [isDismissed, setDismissed] = useState(false);
   if (isDismissed || !isViolationAnnounced(stores)) return null;
   const text = safetyText.value;
+  const isCustom = getProtocolKind(stores.cluster) === 'custom';
   return (
     <section class="panel own-violation" role="alert">
-      <h2>{text.violation.title}</h2>
+      <h2>{isCustom ? customText.value.conflictTitle : text.violation.title}</h2>
       <Button onClick={() => setDismissed(true)}>{text.dismiss}</Button>
-      <p>{myNodeText.value.diverged}</p>
+      <p>{isCustom ? customText.value.conflict : myNodeText.value.diverged}</p>
     </section>
   );
 }

@@ -58,6 +58,7 @@ export function createElectionAssignment({ election: text, harness }: Assignment
     sampleRequests: [],
     createChecker: (nodes) => new ElectionChecker(nodes, text),
     createRules: (_node, nodes) => new ElectionRules(nodes, text),
+    canResumeRules: true,
     tests: [
       {
         id: 'no-faults',

@@ -37,6 +37,11 @@ export type Assignment<F extends Formats = Formats> = Specification<F> & {
   readonly starters: readonly Starter[];
   /** Requests that a user can send by hand, as they are or edited. */
   readonly sampleRequests: readonly RequestOf<F>[];
+  /**
+   * True if `createRules` is also sound from any step after a node's start. A live node loses its rules when it
+   * crashes, so they are otherwise checked only until then.
+   */
+  readonly canResumeRules?: boolean;
   readonly tests: readonly AssignmentTest<F>[];
 };
 

@@ -38,6 +38,14 @@ export const harness: HarnessText = {
     title: '메시지 폭주',
     explanation: `한 번의 실행에 허용된 메시지와 타이머를 ${timeMs} ms 만에 모두 썼습니다. 끝없이 서로를 유발하는 메시지나 너무 짧은 타이머가 있는지 확인하세요.`,
   }),
+  nodeFlood: (node) => ({
+    title: '처리량 한도 초과',
+    explanation: `메시지나 계산이 너무 많아 ${node}의 실행을 중단했습니다. 너무 짧은 타이머, 느린 핸들러, 자신에게 끝없이 보내는 메시지가 있는지 확인하세요.`,
+  }),
+  noProgram: (node) => ({
+    title: '실행할 코드 없음',
+    explanation: `${node}의 브라우저에 이 과제의 코드가 없습니다. 먼저 편집기에서 작성하세요.`,
+  }),
   tooMuchWork: (timeMs) => ({
     title: '연산량 초과',
     explanation: `한 번의 실행에 허용된 연산량을 ${timeMs} ms 만에 모두 썼습니다. 느린 핸들러나 끝없이 서로를 유발하는 메시지가 있는지 확인하세요.`,

@@ -38,6 +38,14 @@ export const harness = {
     title: 'Message flood',
     explanation: `The nodes used up a whole run's allowance of messages and timers in ${timeMs} ms. Look for messages that trigger each other without end, or for a very short timer.`,
   }),
+  nodeFlood: (node: string) => ({
+    title: 'Too much work',
+    explanation: `${node} was stopped because it sent or computed too much. Look for a very short timer, a slow handler, or endless messages to itself.`,
+  }),
+  noProgram: (node: string) => ({
+    title: 'No code to run',
+    explanation: `The browser of ${node} has no draft of this assignment. Write one in the editor first.`,
+  }),
   tooMuchWork: (timeMs: number) => ({
     title: 'Too much computation',
     explanation: `The nodes used up a whole run's computation in ${timeMs} ms. Look for a slow handler, or for messages that trigger each other without end.`,

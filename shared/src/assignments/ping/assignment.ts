@@ -29,6 +29,7 @@ export function createPingAssignment({ ping: text, harness }: AssignmentsText): 
     createChecker: () => new PingChecker(text),
     // The checker's safety properties depend only on the node that received the request.
     createRules: () => new PingChecker(text),
+    canResumeRules: true,
     tests: [
       { id: 'one', title: text.onePing, runs: 2, nodeCounts: [2], run: (cluster) => sendPings(cluster, 1) },
       {

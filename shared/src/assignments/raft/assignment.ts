@@ -39,6 +39,7 @@ export function createRaftAssignment(text: AssignmentsText): Assignment {
     ],
     createChecker: (nodes) => new RaftChecker(nodes, text),
     createRules: (_node, nodes) => new ElectionRules(nodes, text.election),
+    canResumeRules: true,
     tests: createTests(text),
   });
 }

@@ -21,12 +21,14 @@ export type TraceViolation = {
    * the conflict.
    */
   readonly unless: readonly NodeId[];
+  /** Describes a violation by users' programs: `title.en` and `explanation.en` for each language, and `line`. */
+  readonly problem?: { readonly [field: string]: string | number | boolean | null };
 };
 
 export type InvariantVerdict = {
   readonly invariant: string;
   readonly description: string;
-  readonly kind: TraceInvariant['kind'];
+  readonly kind: TraceInvariant['kind'] | 'output-safety' | 'node-rules';
   /**
    * The result for this invariant. `holds`: no received trace events contradict each other. `violated`: some
    * do. `unchecked`: no relevant event has arrived, or too few non-Byzantine nodes remain to compare.

@@ -50,7 +50,9 @@ function instantiate(module: object): Promise<EngineInstance> {
         .catch(reject);
       return {};
     };
-    const emscriptenModule = { instantiateWasm, postRun: [checkAllocations] };
+    // Without `locateFile`, the loader resolves a relative URL, which fails in a script from a blob.
+    const locateFile = (file: string) => file;
+    const emscriptenModule = { instantiateWasm, locateFile, postRun: [checkAllocations] };
     // The package's types describe its CommonJS build, whose default export is wrapped.
     const variant = newVariant(quickJs as unknown as QuickJSSyncVariant, {
       wasmMemory: wasmMemory as never,

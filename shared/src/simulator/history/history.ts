@@ -51,7 +51,8 @@ export class ClusterHistory {
     { minCheckpointIntervalMs = 1_000, ...options }: HistoryOptions,
     listeners: HistoryListeners = {},
   ) {
-    this.minCheckpointIntervalMs = minCheckpointIntervalMs;
+    const { hasExternalState = false } = options.protocol;
+    this.minCheckpointIntervalMs = hasExternalState ? Number.POSITIVE_INFINITY : minCheckpointIntervalMs;
     this.listeners = listeners;
     this.cluster = new InteractiveCluster(options, {
       onTrace: (events) => {
@@ -61,6 +62,8 @@ export class ClusterHistory {
       onViolation: (violation) => this.activeListeners.onViolation?.(violation),
       onNotice: (node, notice) => this.activeListeners.onNotice?.(node, notice),
     });
+    // Such a protocol can be saved only before its processes start.
+    if (hasExternalState) this.save();
     this.cluster.scheduler.advanceTo(0);
     this.save();
   }
@@ -164,6 +167,7 @@ export class ClusterHistory {
   /** Takes a checkpoint, and discards the least useful ones if there are too many. */
   private save(): void {
     const { branch } = this;
+    if (this.cluster.options.protocol.hasExternalState === true && this.saved.length > 0) return;
     if (this.saved.some((point) => isPrefix(point, branch) && isPrefix(branch, point))) return;
     const point = { ...branch, checkpoint: this.cluster.checkpoint(), trace: this.traceBuffer.copy() };
     const own = [...this.checkpointsOn(branch), point];

@@ -33,6 +33,7 @@ const maxEvents = 20_000_000;
 const scenarioRun = 'scenario';
 /** The kind of request that each kind of protocol supports, for error messages. */
 const supportedRequest: { readonly [kind in ProtocolKind]: string } = {
+  custom: 'propose',
   log: 'put a value',
   broadcast: 'broadcast a value',
   decision: 'propose a value',

@@ -317,6 +317,7 @@ function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sa
       new WatchAndEphemeralClients(cluster, owners, expectsExpiry),
     );
   }
+  if (kind === 'custom') throw new RangeError('users’ programs are tested by their assignments');
   return new BroadcastOrProposeWorkload(cluster, load, users, {
     kind,
     fromMs: firstRequestMs(options, sampled),

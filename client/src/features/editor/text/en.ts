@@ -42,6 +42,7 @@ export const en = {
     'The draft could not be saved, because this browser’s storage is blocked or full. Export the file before you leave.',
   notices: {
     replaced: 'The draft was replaced. You can restore the previous version from the File menu.',
+    notPlayable: 'The playground can run only a draft that is saved and has no syntax errors.',
     notReplaced: 'The draft was not replaced, because this browser has no space to keep the current version.',
     notSource: `Choose a JavaScript or TypeScript file with at most ${programLimits.sourceLength} characters.`,
     unreadableFile: 'The file could not be read.',
@@ -50,6 +51,8 @@ export const en = {
     unknownAssignment: 'The assignment in this link does not exist, so the first one is shown.',
   },
 
+  play: 'Play',
+  playTitle: 'Run this draft in the playground',
   runTests: 'Run tests',
   runReplay: 'Run replay',
   runKeys: 'Ctrl+Enter or ⌘+Enter in the code',

@@ -22,7 +22,11 @@ export function Toolbar({ workspace }: Props) {
           {origin === 'link' ? text.runReplay : text.runTests}
         </Button>
       )}
-      {origin !== 'draft' && (
+      {origin === 'draft' ? (
+        <Button title={text.playTitle} onClick={() => workspace.play()}>
+          {text.play}
+        </Button>
+      ) : (
         <a class="button" href={formatEditorUrl(workspace.route)}>
           {text.openDraft}
         </a>

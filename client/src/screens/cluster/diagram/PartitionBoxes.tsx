@@ -1,4 +1,4 @@
-import { getProtocolKind } from '../../../cluster/cluster.js';
+import { needsQuorum } from '../../../cluster/cluster.js';
 import type { NetworkPartition } from '../../../model/faults/network-partitions.js';
 import type { Box } from '../../../model/layout/geometry.js';
 import { lineHeightEm } from '../../../model/layout/node-labels.js';
@@ -20,7 +20,7 @@ type Props = {
  */
 export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
   const stores = useStores();
-  const kind = getProtocolKind(stores.cluster);
+  const showsQuorum = needsQuorum(stores.cluster);
   const { voters } = getQuorumConfig(stores);
   const text = partitionsText.value;
   return (
@@ -32,10 +32,7 @@ export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
         const status = hasQuorum ? text.hasQuorum : text.noQuorum;
         const isNarrow = hasTwoLineTitle(box, fontPx);
         return (
-          <g
-            key={nodes.join()}
-            class={hasQuorum || kind === 'broadcast' ? 'partition' : 'partition no-quorum'}
-          >
+          <g key={nodes.join()} class={hasQuorum || !showsQuorum ? 'partition' : 'partition no-quorum'}>
             <rect
               x={box.left + 1}
               y={box.top + 1}
@@ -45,9 +42,9 @@ export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
             />
             <text class="partition-title" x={middle} y={box.top + fontPx * (boxPaddingEm + 1)}>
               <tspan>{text.count(up, voters.length)}</tspan>
-              {kind !== 'broadcast' && !isNarrow && `: ${status}`}
+              {showsQuorum && !isNarrow && `: ${status}`}
             </text>
-            {kind !== 'broadcast' && isNarrow && (
+            {showsQuorum && isNarrow && (
               <text
                 class="partition-title"
                 x={middle}

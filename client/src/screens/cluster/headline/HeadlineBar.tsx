@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import { getProtocolKind, isRunActive } from '../../../cluster/cluster.js';
+import { isRunActive, needsQuorum } from '../../../cluster/cluster.js';
 import { findLeaders, headlineDisplayDurationMs } from '../../../model/narration/current-state.js';
 import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
 import { describeEquivocation } from '../../../protocols/common/describe-event.js';
@@ -143,8 +143,7 @@ function usePartitionHeadline(): HeadlineText | null {
   const partitions = usePartitions(useClusterMembers());
   const text = narrationText.value;
   const { voters, needed } = getQuorumConfig(stores);
-  // Broadcast protocols have neither quorums nor a leader.
-  if (getProtocolKind(cluster) === 'broadcast') return null;
+  if (!needsQuorum(cluster)) return null;
   if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
     const largest = Math.max(...partitions.map(({ up }) => up));
     return {

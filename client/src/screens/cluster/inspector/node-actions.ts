@@ -167,7 +167,7 @@ export function submitFromNode(member: ClusterMember): Action {
   };
   return {
     label: (stores) => inspectorText.value.submit(redact(getValue(stores))),
-    isAvailable: ({ cluster }) => canControl(cluster),
+    isAvailable: ({ cluster }) => canControl(cluster) && getProtocolKind(cluster) !== 'custom',
     disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? downReason(member),
     perform: controlRun((control, run, stores) =>
       getProtocolKind(stores.cluster) === 'decision'

@@ -11,6 +11,7 @@ const milestonesOf: { readonly [Kind in ProtocolKind]: readonly PauseTrigger[] }
   log: pauseTriggers,
   decision: ['vote', 'commit'],
   broadcast: [],
+  custom: [],
 };
 
 /** A drop-down that resumes the run until a chosen milestone, such as a vote or a commit. */

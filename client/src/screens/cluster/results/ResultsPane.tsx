@@ -76,14 +76,16 @@ function CommandInput() {
   return (
     <div class="results-input">
       <Slot name="aboveCommandInput" />
-      {canTypeFreely(room) ? (
-        <ProtocolInput title={commandText.value.title(roster.self?.name ?? commonText.value.you)} />
-      ) : (
-        <div>
-          <PresetButtons />
-          <MessageStatusLine />
-        </div>
-      )}
+      <Slot name="commandInput">
+        {canTypeFreely(room) ? (
+          <ProtocolInput title={commandText.value.title(roster.self?.name ?? commonText.value.you)} />
+        ) : (
+          <div>
+            <PresetButtons />
+            <MessageStatusLine />
+          </div>
+        )}
+      </Slot>
     </div>
   );
 }

@@ -5,6 +5,8 @@ import { type Cluster, getProtocolKind } from '../../../cluster/cluster.js';
 import { eventToLocalTime, localToClusterTime } from '../../../model/view-state/clock.js';
 import { countPartlyDeliveredBroadcasts } from '../../../protocols/common/broadcast/headline.js';
 import { describeInvariant } from '../../../protocols/common/invariant-text.js';
+import { describeProblem } from '../../../protocols/custom/problem.js';
+import { customText } from '../../../protocols/custom/text.js';
 import { type Stores, useCluster, useStores } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
@@ -46,7 +48,7 @@ export function InvariantsPanel() {
         {getProtocolKind(cluster) === 'broadcast' && <BroadcastAgreement />}
       </ul>
       <p class="muted">
-        {text.tolerance(safety.byzantineTolerated)}
+        {getProtocolKind(cluster) !== 'custom' && text.tolerance(safety.byzantineTolerated)}
         {safety.excluded.length > 0 && ` ${text.leftOut(safety.excluded.length)}`}
       </p>
     </section>
@@ -129,12 +131,20 @@ type InvariantProps = {
 };
 
 function ViolatedInvariant(props: InvariantProps) {
+  const { invariant } = props;
+  // Every faulty program is listed. For other invariants, the first violation is enough.
+  const shown =
+    invariant.kind === 'node-rules'
+      ? invariant.violations.map((each) => ({ ...invariant, violations: [each], count: 1 }))
+      : [invariant];
   return (
     <li>
       <Verdict invariant={props.invariant}>
         <LikelyCause {...props} />
       </Verdict>
-      <Reasons invariant={props.invariant} />
+      {shown.map((each, i) => (
+        <Reasons key={i} invariant={each} />
+      ))}
     </li>
   );
 }
@@ -159,6 +169,8 @@ function LikelyCause({ invariant, safety }: InvariantProps) {
   const toleranceWarning = describeExceededTolerance(safety, cluster);
   if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
   if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
+  if (invariant.kind === 'output-safety' || invariant.kind === 'node-rules')
+    return <>: {customText.value.causes[invariant.kind]}</>;
   const suspects = invariant.unless.map((id) => markUpNodeName(roster.nameOf(id)));
   // If the protocol tolerates no Byzantine node, the nodes whose reports conflict may be victims and not the
   // cause.
@@ -219,11 +231,16 @@ export function describeFirstConflict(
 /** Describes one violation of an invariant, with the node names and numbers involved. */
 function reasonOf(
   { kind }: InvariantVerdict,
-  { subject, sides }: TraceViolation,
+  { subject, sides, problem = {} }: TraceViolation,
   { cluster, roster }: Stores<'cluster' | 'roster'>,
 ): string {
   const { reasons } = safetyText.value;
   const name = (id: string): string => markUpNodeName(roster.nameOf(id));
+  if (kind === 'output-safety' || kind === 'node-rules')
+    return describeProblem(
+      problem,
+      cluster.status.value.voters.map((id) => roster.nameOf(id)),
+    ).why;
   const [one, other] = sides;
   if (one === undefined || other === undefined) return '';
   const last = subject.split(' ').at(-1) ?? '';

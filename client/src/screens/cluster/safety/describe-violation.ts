@@ -2,6 +2,7 @@ import type { TraceViolation } from '@quorate/shared/check';
 import { toleratesByzantine } from '../../../cluster/cluster.js';
 import { getProposalCommands } from '../../../model/narration/proposals.js';
 import { describeInvariant, type InvariantText } from '../../../protocols/common/invariant-text.js';
+import { describeProblem } from '../../../protocols/custom/problem.js';
 import type { Stores } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
@@ -27,6 +28,8 @@ export function describeViolation(
       ? invariant.violations.flatMap((each) => describeConflict(stores, each) ?? [])
       : [];
   const conflict = descriptions[0] ?? describeFirstConflict(invariant, stores);
+  const problem = invariant.violations[0]?.problem;
+  if (problem !== undefined) return { text: describeProblem(problem, []).text, why: conflict };
   if (safety.excluded.length === 0) return { text: text.title, why: conflict };
   const byzantine = namesOf(stores.roster, safety.excluded);
   const { voters } = stores.cluster.status.value;

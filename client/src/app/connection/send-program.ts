@@ -1,0 +1,29 @@
+import nodeProgramUrl from 'node-program-url';
+import { readLatestDraft } from '../../browser/drafts.js';
+import { loadEngineBytes } from '../../browser/sandbox-engine.js';
+import type { ProgramFiles, ProgramRequest } from '../../node/worker/messages.js';
+import { copyScriptToBlobUrl } from './worker-copy.js';
+
+/** How long a worker may take to load a program. The compiler is not metered, and hostile source can hang it. */
+const loadTimeoutMs = 30_000;
+
+/** The in-memory copy lets a node restart without the server. The development server's modules cannot be copied. */
+let scriptUrl = import.meta.env.DEV ? nodeProgramUrl : null;
+
+/**
+ * Sends a node worker what it needs to run a user's program, and resolves once it has compiled that program. If this
+ * rejects, the caller must terminate the worker.
+ */
+export async function sendProgram({ options, port }: ProgramRequest): Promise<void> {
+  const [url, wasm] = await Promise.all([
+    scriptUrl ?? copyScriptToBlobUrl(nodeProgramUrl),
+    loadEngineBytes(),
+  ]);
+  scriptUrl = url;
+  const source = options.source ?? readLatestDraft(options.assignment)?.source ?? null;
+  port.postMessage({ scriptUrl, wasm, source } satisfies ProgramFiles);
+  await new Promise((resolve, reject) => {
+    port.onmessage = resolve;
+    setTimeout(() => reject(new Error('compiling it took too long')), loadTimeoutMs);
+  }).finally(() => port.close());
+}

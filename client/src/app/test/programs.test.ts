@@ -1,0 +1,87 @@
+import { createCustomProtocol } from '@quorate/shared/programs';
+import { expect, it } from 'vitest';
+import { correctElections, doubleVoter } from '../../../../shared/testing/election-programs.js';
+import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
+import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { loadAssignments } from '../../monitor/assignment-check.js';
+
+/** Opens one tab for each draft. Each can load a program twice. */
+async function openRoom(drafts: readonly (string | null)[]) {
+  const [engine] = await Promise.all([loadEngine(), loadAssignments()]);
+  const sim = new SimulatedRoom(drafts.length, 1);
+  const loadedAt = new Set<number>();
+  for (const [i, tab] of sim.tabs.entries()) {
+    const instances = [await engine.instantiate(), await engine.instantiate()];
+    tab.loadProgram = ({ assignment, source }) => {
+      loadedAt.add(i);
+      return createCustomProtocol(assignment, source ?? drafts[i] ?? null, instances);
+    };
+    tab.open();
+    sim.advance(500);
+  }
+  return { sim, host: sim.host.quorate, ids: sim.tabs.map(({ id }) => id), loadedAt };
+}
+
+const ping = { assignment: 'ping', source: readExample('ping.ts') };
+
+it('runs offered code only once the host starts it, and only on the voters', async () => {
+  const { sim, host, ids, loadedAt } = await openRoom([null, null, null]);
+  const student = sim.tab(1).quorate;
+  await sim.waitFor(student.offerCode({ ...ping, source: 'an earlier version' }));
+  await sim.waitFor(student.offerCode(ping));
+  expect(sim.tabs.map(({ quorate }) => quorate.room().offers)).toEqual([[{ ...ping, node: ids[1] }], [], []]);
+  await sim.waitFor(host.setStudentPermissions('everything'));
+  sim.advanceUntil(() => student.room().canControl);
+  const run = { protocol: 'custom', options: ping, voters: ids.slice(0, 2) };
+  await expect(sim.waitFor(student.start(run))).rejects.toMatchObject({ code: 'not-host' });
+  await expect(sim.waitFor(student.groups.split([run.voters], run))).rejects.toMatchObject({
+    code: 'not-host',
+  });
+  expect(loadedAt.size).toBe(0);
+
+  await sim.waitFor(host.start(run));
+  sim.advance(500);
+  expect(await sim.waitFor(student.propose({ type: 'ping', to: 'n1' }))).toEqual({
+    value: 'pong',
+    by: ids[1],
+  });
+  expect([...loadedAt].sort()).toEqual([0, 1]);
+  await sim.waitFor(host.stop());
+  await sim.waitFor(host.start({ protocol: 'raft' }));
+  expect(JSON.stringify(sim.host.room.document)).not.toContain('defineProtocol');
+});
+
+it('blames none of three different elections while their tabs are closed and reopened', async () => {
+  const { sim, host, ids } = await openRoom([null, ...correctElections]);
+  await sim.waitFor(
+    host.start({ protocol: 'custom', options: { assignment: 'election' }, voters: ids.slice(1) }),
+  );
+  for (const tab of sim.tabs.slice(1)) {
+    sim.advance(1_500);
+    tab.close();
+    sim.advanceUntil(() => ![null, tab.id].includes(host.status().leader));
+    tab.open();
+  }
+  sim.advance(1_500);
+  expect(host.safety()?.invariants.map(({ verdict }) => verdict)).toEqual(['holds', 'holds']);
+});
+
+it('reports two correct leaders as a conflict, and only the double voter as faulty', async () => {
+  const { sim, host, ids } = await openRoom([correctElections[0], correctElections[2], doubleVoter]);
+  const [a = '', b = '', faulty] = ids;
+  await sim.waitFor(host.start({ protocol: 'custom', options: { assignment: 'election' } }));
+  await sim.waitFor(
+    host.faults.set([
+      { kind: 'cut', from: a, to: b },
+      { kind: 'cut', from: b, to: a },
+    ]),
+  );
+  sim.advanceUntil(() => sim.tab(1).quorate.room().violatedRuns.length > 0, 5_000);
+  sim.advance(1_500);
+  const involved = host
+    .safety()
+    ?.invariants.map(({ violations }) =>
+      violations.flatMap(({ sides }) => sides.flatMap(({ nodes }) => nodes)).sort(),
+    );
+  expect(involved).toEqual([[a, b].sort(), [faulty]]);
+});

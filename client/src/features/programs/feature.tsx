@@ -1,0 +1,39 @@
+import { readLatestDraft } from '../../browser/drafts.js';
+import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
+import { ActionButton } from '../../screens/actions/action.js';
+import type { Feature } from '../../screens/feature.js';
+import { getLobbyProtocol } from '../../screens/lobby/protocol-choice.js';
+import { formatEditorUrl } from '../../ui/platform/page-urls.js';
+import { OfferDialog, offerDialogName, openOfferDialog } from './OfferDialog.js';
+import { ProgramChoice, ReviewDialog, reviewDialogName } from './ProgramChoice.js';
+import { RequestForm } from './RequestForm.js';
+import { programsText } from './text.js';
+
+/** Runs users' programs: offering code, choosing the code for a run, and sending an assignment's requests. */
+export const programs: Feature = {
+  slots: {
+    startOptions: (stores) =>
+      stores.room !== null &&
+      !isRunActive(stores.cluster) &&
+      getLobbyProtocol(stores) === 'custom' && <ProgramChoice />,
+    clusterButtons: ({ cluster }) =>
+      cluster.rewind !== null &&
+      getProtocolKind(cluster) === 'custom' && (
+        <EditLink assignment={Object(cluster.status.value.options).assignment} />
+      ),
+    menuItems: () => <ActionButton action={openOfferDialog} />,
+    dialog: (_, { name }) =>
+      name === offerDialogName ? <OfferDialog /> : name === reviewDialogName && <ReviewDialog />,
+    commandInput: ({ cluster }) =>
+      getProtocolKind(cluster) === 'custom' && <RequestForm key={cluster.status.value.run} />,
+  },
+};
+
+function EditLink({ assignment }: { readonly assignment: string }) {
+  const starter = readLatestDraft(assignment)?.starter ?? '';
+  return (
+    <a class="button" href={formatEditorUrl({ assignment, starter })}>
+      {programsText.value.edit}
+    </a>
+  );
+}

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { toVisibleLines } from './source-lines.js';
+
+it('reveals code that is disguised as a comment', () => {
+  expect(toVisibleLines('// a\u2028run()\r\n\t/* \u202e */ 한글')).toEqual([
+    '// a',
+    'run()',
+    '\t/* ‹U+202e› */ 한글',
+  ]);
+});

@@ -1,0 +1,103 @@
+import type { NodeId, Observation } from '@quorate/shared/core';
+import { redact } from '../../ui/redaction/redact.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { NodeRow } from '../common/node-table.js';
+import type { ExplainedSentence, NarratedRun, OwnStateProps, PanelProps } from '../protocol-view.js';
+import { describeProblem, getProgramId } from './problem.js';
+import { customText } from './text.js';
+import './programs-panel.css';
+
+/** Describes the error that has stopped a node's program. Returns null if there is none. */
+export function describeFailure(
+  { state, quorum, nameOf }: NarratedRun,
+  node: NodeId,
+): ExplainedSentence | null {
+  const note = state.narration.notes.findLast((each) => each.node === node);
+  return note === undefined ? null : describeProblem(note.data, quorum.voters.map(nameOf));
+}
+
+/** Shows each node's latest output and its state, or the error that has stopped it. */
+export function ProgramsPanel({ run }: PanelProps) {
+  return (
+    <section class="panel program-states" aria-label={run.text.stateTitle}>
+      <header>
+        <h2>{run.text.stateTitle}</h2>
+      </header>
+      <table>
+        <tbody>
+          {run.members.map((member) => (
+            <NodeRow
+              key={member.id}
+              run={run}
+              member={member}
+              badge={<small>{getProgramId(run.quorum.voters, member.id)}</small>}
+            >
+              <td>
+                <ProgramState
+                  isBrief
+                  run={run}
+                  node={member.id}
+                  observation={member.node?.observation ?? null}
+                />
+              </td>
+            </NodeRow>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+export function OwnProgramState(props: OwnStateProps) {
+  const { stateTitle } = props.run.text;
+  return (
+    <section class="panel" aria-label={stateTitle}>
+      <header>
+        <h2>{stateTitle}</h2>
+      </header>
+      <ProgramState {...props} />
+    </section>
+  );
+}
+
+function ProgramState({
+  run,
+  node,
+  observation,
+  isBrief = false,
+}: PanelProps & {
+  readonly node: NodeId;
+  readonly observation: Observation | null;
+  /** Leaves arrays and objects to the inspector, so that all nodes fit in the table. */
+  readonly isBrief?: boolean;
+}) {
+  const failure = describeFailure(run, node);
+  if (failure !== null)
+    return (
+      <p class="error">
+        <Sentence text={run.isProjector ? failure.text : failure.why} />
+      </p>
+    );
+  const { outputs = '', ...fields } = observation?.detail ?? {};
+  const shown = Object.entries(fields).filter(([, value]) => !isBrief || !/^[[{]/.test(String(value)));
+  const output = String(outputs).split('\n').at(-1);
+  return (
+    <>
+      {output ? (
+        <p class="program-output">{redact(output)}</p>
+      ) : (
+        <p class="muted">{customText.value.noOutput}</p>
+      )}
+      {!run.isProjector && (
+        <dl class="program-fields">
+          {shown.map(([name, value]) => (
+            <div key={name}>
+              <dt title={redact(name)}>{redact(name.replace(/^\w+\./, ''))}</dt>{' '}
+              <dd>{redact(String(value))}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </>
+  );
+}

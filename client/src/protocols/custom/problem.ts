@@ -1,0 +1,26 @@
+import type { NodeId } from '@quorate/shared/core';
+import { redact } from '../../ui/redaction/redact.js';
+import type { EventFields } from '../../ui/text/event-sentences.js';
+import { language } from '../../ui/text/language.js';
+import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
+import type { ExplainedSentence } from '../protocol-view.js';
+import { customText } from './text.js';
+
+/** Returns the id by which programs know a voter. */
+export function getProgramId(voters: readonly NodeId[], node: NodeId): string {
+  return `n${voters.indexOf(node) + 1}`;
+}
+
+/** Describes an error or violation of a user's program in the current language. `names` has the voters' names. */
+export function describeProblem(problem: EventFields, names: readonly string[]): ExplainedSentence {
+  const read = (field: string) =>
+    redact(stripMarkup(String(problem[`${field}.${language.value}`] ?? '')).replaceAll('`', ''));
+  const { line } = problem;
+  const text = customText.value;
+  // A request's id, such as n1.2.3, starts with a node's id.
+  const why = read('explanation').replace(/\bn(\d)\b(?!\.\d)/g, (id, number) => {
+    const name = names[number - 1];
+    return name === undefined ? id : text.named(markUpNodeName(name), id);
+  });
+  return { text: read('title'), why: typeof line === 'number' ? text.atLine(why, line) : why };
+}

@@ -1,0 +1,64 @@
+import { computed } from '@preact/signals';
+import { plainDiagram } from '../../model/layout/diagram-style.js';
+import { findLeaders } from '../../model/narration/current-state.js';
+import { withNote } from '../../model/narration/narration.js';
+import type { TraceRules } from '../../model/trace-rules.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { combineText } from '../protocol-text.js';
+import type { ExplainedSentence, NarratedRun, ProtocolView } from '../protocol-view.js';
+import { describeFailure, OwnProgramState, ProgramsPanel } from './ProgramsPanel.js';
+import { getProgramId } from './problem.js';
+import { customText } from './text.js';
+
+const onlyRepeats = { kind: 'retries', keys: ['id', 'value'] } as const;
+
+const trace: TraceRules = {
+  leaderRole: 'leader',
+  mergeRules: {
+    'note:request': onlyRepeats,
+    'note:reply': onlyRepeats,
+    'note:output': onlyRepeats,
+    'note:log': onlyRepeats,
+  },
+  // The narration's notes are the errors of the nodes that have not restarted since.
+  narrate: (narration, event, when) => {
+    if (event.type === 'started')
+      return { ...narration, notes: narration.notes.filter(({ node }) => node !== event.node) };
+    return event.type === 'note' && event.code === 'program-failed'
+      ? withNote(narration, event, when)
+      : narration;
+  },
+};
+
+/** The view of users' programs. It knows only what their `display`, their state and their outputs say. */
+export const customView: ProtocolView = {
+  text: computed(() => combineText(customText.value)),
+  trace,
+  diagram: { ...plainDiagram, shapes: { RequestVoteReply: 'vote' } },
+  describeRun,
+  describeNode: ({ id, node }, _state, nodes) => ({
+    number: node?.observation?.epoch ?? 0,
+    isPending: node?.observation?.role === 'candidate',
+    role: redact(node?.observation?.role ?? ''),
+    remark: getProgramId(nodes, id),
+  }),
+  tableColumnsOf: ({ epoch }) => [epoch],
+  Results: ProgramsPanel,
+  OwnState: OwnProgramState,
+};
+
+function describeRun(run: NarratedRun): ExplainedSentence {
+  const text = customText.value;
+  const { narration } = run.state;
+  const failure = describeFailure(run, narration.notes.at(-1)?.node ?? '');
+  if (failure !== null) return failure;
+  const up = [...narration.members.values()].filter(({ isUp }) => isUp).length;
+  const running = text.running(up, run.quorum.voters.length);
+  const [leader] = findLeaders(narration);
+  if (leader === undefined) return { text: running, why: text.runningWhy };
+  return {
+    text: run.text.wording.elected(markUpNodeName(run.nameOf(leader))),
+    why: `${running} ${text.runningWhy}`,
+  };
+}

@@ -1,0 +1,37 @@
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect } from '@playwright/test';
+import { readExample } from '../../shared/testing/programs.js';
+import { test } from '../support/live.js';
+import { repositoryRoot } from '../support/root.js';
+import { getCode, pasteCode } from '../support/screens/editor.js';
+
+const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
+
+for (const isOffline of [false, true])
+  test(`Play runs a draft in the playground, which can rewind it, ${isOffline ? 'offline' : 'online'} @full`, async ({
+    page,
+    context,
+    server,
+  }) => {
+    test.slow();
+    const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+    await context.setOffline(isOffline);
+    await page.goto(`${isOffline ? offlineFile : `${server.url}/editor/`}?assignment=paxos`);
+    await pasteCode(page, 'const = 1');
+    await press('Play');
+    await expect(page.getByText('has no syntax errors')).toBeVisible();
+    await pasteCode(page, readExample('paxos.ts'));
+    await press('Play');
+    await press('Submit');
+    await page.evaluate('quorate.advance(10_000)');
+    const decisions = page.locator('.program-output', { hasText: 'pizza' });
+    await expect(decisions).toHaveCount(5);
+    await page.getByText('Undo…').click();
+    await press('Undo last action');
+    await expect(page.getByText('No output yet')).toHaveCount(5);
+    await page.reload();
+    await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
+    await page.getByRole('link', { name: 'Edit code' }).click();
+    await expect(getCode(page)).toContainText('type Message');
+  });

@@ -1,0 +1,2 @@
+export { AssignmentMonitor } from './assignment-monitor.js';
+export { createCustomProtocol } from './protocol.js';

@@ -1,0 +1,294 @@
+import {
+  type AssignmentLanguage,
+  assignmentsText,
+  checkFormats,
+  compareStates,
+  type Formats,
+  type NodeRules,
+  type Step,
+} from '../assignments/index.js';
+import {
+  assert,
+  type DiskContents,
+  type DiskOp,
+  type Effect,
+  emptyLogObservation,
+  type LeadershipStatus,
+  type Observation,
+  type ProcessEvent,
+  type ProcessInit,
+  type RequestId,
+  type WriteId,
+} from '../core/index.js';
+import { listNodeIds, type NodeAction, type NodeInput, ProgramError, type Sandbox } from '../sdk/index.js';
+import { decodePayloadForDisplay, encodeValue } from '../wire/index.js';
+import { DurableLog } from './durable-log.js';
+import {
+  describeProblem,
+  fitField,
+  languages,
+  parseTagged,
+  requireAssignment,
+  summariseField,
+  summariseOutput,
+} from './values.js';
+import { WorkBudget } from './work-budget.js';
+
+/** A program's message. It travels as JSON text, because MessagePack cannot carry every JSON value unchanged. */
+export type CustomMessage = { readonly json: string };
+type CustomEffect = Effect<CustomMessage>;
+type Note = Extract<CustomEffect, { type: 'note' }>;
+
+/** Maximum length of a request's JSON. It leaves space for an output that repeats it in one trace event. */
+const maxRequestLength = 1_000;
+/** A program need not reply, so the oldest request times out beyond this number or this age. */
+const maxWaitingRequests = 32;
+const requestTimeoutMs = 10_000;
+/** Maximum number of replies and notes that wait for the disk. */
+const maxHeldEffects = 20_000;
+/** The longest delay that a browser's timer supports. */
+const maxDelayMs = 0x7fff_ffff;
+const maxShownFields = 24;
+const maxShownNameLength = 64;
+const maxShownOutputs = 3;
+
+/** One incarnation of a node that runs a user's program. It turns events into handler calls, and actions into effects. */
+export class ProgramNode {
+  status: LeadershipStatus = { role: '', epoch: 0, leader: null };
+  private readonly ids: readonly string[];
+  private readonly id: string;
+  private readonly formats: Formats;
+  private readonly durable: DurableLog;
+  /** The number of this start, which makes request ids unique. */
+  private readonly incarnation: number;
+  private readonly budget = new WorkBudget();
+  private readonly rules = new Map<AssignmentLanguage, NodeRules | undefined>();
+  private readonly requests = new Map<string, { readonly request: RequestId; readonly atMs: number }>();
+  private readonly floodingPeers = new Set<string>();
+  private held: { readonly after: WriteId; readonly effect: CustomEffect }[] = [];
+  private lastWrite: WriteId = 0;
+  private lastDurable: WriteId = 0;
+  private nowMs = 0;
+  private outputs: readonly string[] = [];
+  /** The displayed state, or null if a handler has run since it was read. */
+  private fields: Observation['detail'] | null = null;
+  private error: ProgramError | null = null;
+
+  constructor(
+    private readonly init: ProcessInit<unknown>,
+    assignment: string,
+    private readonly getSandbox: () => Sandbox | null,
+    disk: DiskContents,
+  ) {
+    this.ids = listNodeIds(init.voters.length);
+    this.id = this.toProgramId(init.self);
+    this.formats = requireAssignment(assignment).formats;
+    this.durable = new DurableLog(disk.log);
+    this.incarnation = Number(disk.values['incarnation'] ?? 0) + 1;
+    for (const language of languages) {
+      const { createRules, canResumeRules = false } = requireAssignment(assignment, language);
+      if (this.incarnation === 1 || canResumeRules)
+        this.rules.set(language, createRules?.(this.id, this.ids));
+    }
+  }
+
+  step(event: ProcessEvent<CustomMessage>): CustomEffect[] {
+    this.nowMs = event.now;
+    const effects = this.guard(() => this.handleEvent(event));
+    if (this.error === null) return [...(effects ?? []), ...this.expireRequests()];
+    const { kind, message, line } = this.error;
+    const problem = describeProblem((language) => ({
+      ...assignmentsText[language].harness.programErrors[kind](this.id, message),
+      line: line ?? undefined,
+    }));
+    return crash(problem);
+  }
+
+  observe(): Observation {
+    this.fields ??= this.guard(() => this.readFields());
+    const detail = { ...this.fields, outputs: this.outputs.join('\n') };
+    return { ...emptyLogObservation, ...this.status, detail };
+  }
+
+  /** Runs code that enters the sandbox. After an error it returns null, and the node stops in this step or the next. */
+  private guard<Result>(enter: () => Result): Result | null {
+    try {
+      return this.error === null ? enter() : null;
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      this.error = error;
+      return null;
+    }
+  }
+
+  private readFields(): Observation['detail'] {
+    const sandbox = this.getSandbox();
+    if (sandbox === null) return {};
+    const before = { ...sandbox.usage };
+    const fields = compareStates(null, sandbox.inspect()).slice(0, maxShownFields);
+    this.budget.charge(this.id, this.nowMs, 0, before, sandbox.usage);
+    return Object.fromEntries(
+      fields.map(({ name, after }) => [name.slice(0, maxShownNameLength), summariseField(after)]),
+    );
+  }
+
+  private handleEvent(event: ProcessEvent<CustomMessage>): CustomEffect[] {
+    switch (event.type) {
+      case 'start':
+        return this.callHandler(this.id, { kind: 'start' });
+      case 'timeout':
+        return this.callHandler(this.id, { kind: 'timer', name: event.timer });
+      case 'deliver':
+        return this.deliver(this.toProgramId(event.from), event.message);
+      case 'propose':
+      case 'read':
+        return this.request(event.request, event.operation);
+      case 'persisted':
+        this.lastDurable = event.write;
+        return this.release();
+      default:
+        return [];
+    }
+  }
+
+  private deliver(from: string, { json }: CustomMessage): CustomEffect[] {
+    if (from === this.id || !this.budget.isExhausted(from, this.nowMs))
+      return this.callHandler(from, { kind: 'message', from, message: JSON.parse(json) });
+    if (this.floodingPeers.has(from)) return [];
+    this.floodingPeers.add(from);
+    return [note('peer-flooding', { from: this.toNodeId(from) })];
+  }
+
+  private request(request: RequestId, operation: Uint8Array): CustomEffect[] {
+    const json = JSON.stringify(decodePayloadForDisplay(operation, 0));
+    if (json.length > maxRequestLength) return [{ type: 'refuse', request, error: 'too-large' }];
+    const body = parseTagged(this.formats.requests, json);
+    if (body === null) return [{ type: 'refuse', request, error: 'bad-command' }];
+    if (this.budget.isExhausted('client', this.nowMs)) return [{ type: 'refuse', request, error: 'busy' }];
+    const id = `${this.id}.${this.incarnation}.${request}`;
+    this.requests.set(id, { request, atMs: this.nowMs });
+    this.hold(note('request', { id, value: json }));
+    return this.callHandler('client', { kind: 'request', request: { ...body, id } });
+  }
+
+  private expireRequests(): CustomEffect[] {
+    const effects: CustomEffect[] = [];
+    for (const [id, { request, atMs }] of this.requests) {
+      if (this.requests.size <= maxWaitingRequests && this.nowMs - atMs < requestTimeoutMs) break;
+      this.requests.delete(id);
+      effects.push({ type: 'refuse', request, error: 'timeout' });
+    }
+    return effects;
+  }
+
+  /** Calls a handler, and charges its work to `source`. */
+  private callHandler(source: string, input: NodeInput): CustomEffect[] {
+    const { id, nowMs, init } = this;
+    const sandbox = this.getSandbox();
+    if (sandbox === null)
+      return crash(describeProblem((language) => assignmentsText[language].harness.noProgram(id)));
+    const before = { ...sandbox.usage };
+    const peers = this.ids.filter((other) => other !== id);
+    const { actions, durable } =
+      input.kind === 'start'
+        ? sandbox.start(
+            { id, peers, durable: this.durable.read(), seed: init.seed, recordsLines: true },
+            nowMs,
+          )
+        : sandbox.handle(input, nowMs);
+    const { role = '', epoch = 0 } = sandbox.display();
+    this.status = { role, epoch, leader: role === 'leader' ? init.self : null };
+    this.fields = null;
+    this.budget.charge(source, nowMs, actions.length, before, sandbox.usage);
+    if (this.budget.isExhausted(id, nowMs))
+      return crash(
+        describeProblem((language) => ({
+          ...assignmentsText[language].harness.nodeFlood(id),
+          line: actions[0]?.line,
+        })),
+      );
+    const step = { node: id, timeMs: nowMs, input, actions: this.omitIneffectiveReplies(actions) };
+    const wrongFormat = describeProblem((language) =>
+      checkFormats(this.formats, step, assignmentsText[language].harness),
+    );
+    if (wrongFormat !== null) return [note('rule-violated', wrongFormat), ...crash(wrongFormat)];
+    const ops: DiskOp[] = durable === null ? [] : this.durable.write(durable);
+    if (input.kind === 'start') ops.push({ kind: 'set', key: 'incarnation', value: this.incarnation });
+    const effects = this.checkRules(step);
+    if (ops.length > 0) effects.push({ type: 'persist', write: ++this.lastWrite, ops });
+    return [...effects, ...step.actions.flatMap((action) => this.perform(action)), ...this.release()];
+  }
+
+  /** Only the first reply to a waiting request reaches a client. */
+  private omitIneffectiveReplies(actions: readonly NodeAction[]): NodeAction[] {
+    const waiting = new Set(this.requests.keys());
+    return actions.filter((action) => action.kind !== 'reply' || waiting.delete(action.requestId));
+  }
+
+  /** Reports this incarnation's first violation. The node keeps running, so that the class sees the consequences. */
+  private checkRules(step: Step): CustomEffect[] {
+    // New rules would take a restart for the first start, and assume that the disk is empty.
+    if (step.input.kind === 'start' && this.incarnation > 1) return [];
+    const problem = describeProblem((language) => this.rules.get(language)?.afterStep(step));
+    if (problem === null) return [];
+    this.rules.clear();
+    return [note('rule-violated', problem)];
+  }
+
+  private perform(action: NodeAction): CustomEffect[] {
+    switch (action.kind) {
+      case 'send': {
+        const message = { json: JSON.stringify(action.message) };
+        return [{ type: 'send', to: this.toNodeId(action.to), message, after: this.lastWrite }];
+      }
+      case 'setTimer':
+        return [{ type: 'setTimer', timer: action.name, afterMs: Math.min(action.delayMs, maxDelayMs) }];
+      case 'clearTimer':
+        return [{ type: 'cancelTimer', timer: action.name }];
+      case 'log':
+        return [note('log', { value: action.text })];
+      case 'output':
+        this.outputs = [...this.outputs, summariseOutput(action.output)].slice(-maxShownOutputs);
+        this.hold(note('output', { value: fitField(JSON.stringify(action.output)) }));
+        return [];
+      case 'reply': {
+        const [id, json] = [action.requestId, JSON.stringify(action.result ?? null)];
+        const request = this.requests.get(id)?.request;
+        this.requests.delete(id);
+        if (request !== undefined) this.hold({ type: 'reply', request, result: encodeValue(json) });
+        this.hold(note('reply', { id, value: fitField(json) }));
+        return [];
+      }
+    }
+  }
+
+  /** Delays an effect until all writes so far are durable. The runtime does the same for messages. */
+  private hold(effect: CustomEffect): void {
+    if (this.held.push({ after: this.lastWrite, effect }) > maxHeldEffects)
+      throw new ProgramError('limit', `At most ${maxHeldEffects} outputs and replies may wait for the disk.`);
+  }
+
+  private release(): CustomEffect[] {
+    const due = this.held.filter(({ after }) => after <= this.lastDurable);
+    this.held = this.held.slice(due.length);
+    return due.map(({ effect }) => effect);
+  }
+
+  private toProgramId(node: string): string {
+    return this.ids[this.init.voters.indexOf(node)] ?? node;
+  }
+
+  private toNodeId(id: string): string {
+    return this.init.voters[this.ids.indexOf(id)] ?? id;
+  }
+}
+
+function note(code: string, data: Note['data']): Note {
+  return { type: 'note', code, data };
+}
+
+function crash(problem: Note['data'] | null): CustomEffect[] {
+  assert(problem !== null, 'a node stops only with a reason');
+  const line = problem['line'] === null ? '' : ` (line ${problem['line']})`;
+  return [note('program-failed', problem), { type: 'crash', reason: `${problem['explanation.en']}${line}` }];
+}

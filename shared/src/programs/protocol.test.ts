@@ -1,0 +1,202 @@
+import { describe, expect, it } from 'vitest';
+import { loadEngine, readExample } from '../../testing/programs.js';
+import { listAssignments } from '../assignments/index.js';
+import { emptyDisk } from '../core/index.js';
+import { maxSourceLength } from '../protocols/custom/index.js';
+import { programLimits } from '../sdk/index.js';
+import { ClusterHistory, createSimulatedIdentity } from '../simulator/index.js';
+import { encodeValue } from '../wire/index.js';
+import { AssignmentMonitor, createCustomProtocol } from './index.js';
+
+const identities = ['Ada', 'Jun', 'Minji', 'Sam'].map(createSimulatedIdentity);
+const voters = identities.map(({ id }) => id);
+const [first = ''] = voters;
+const define = (handlers: string) => `export default defineProtocol({\n${handlers}\n});`;
+
+async function start(assignment: string, source: string | null) {
+  const engine = await loadEngine();
+  const protocol = createCustomProtocol(
+    assignment,
+    source,
+    await Promise.all(voters.map(engine.instantiate)),
+  );
+  const history = new ClusterHistory({
+    room: 'room',
+    run: 'run',
+    protocol,
+    protocolOptions: {},
+    identities,
+    voters,
+    seed: 1,
+  });
+  const notes = () => history.trace.all.filter((event) => event.type === 'note');
+  return {
+    history,
+    notes,
+    dataOf: (code: string) =>
+      notes()
+        .filter((note) => note.code === code)
+        .map(({ data }) => data),
+    request: (node: string, body: object) =>
+      history.perform({ type: 'propose', node, operation: encodeValue(body) }),
+    restart: (node: string) => {
+      history.perform({ type: 'crash', node });
+      history.perform({ type: 'restart', node });
+    },
+    up: () => history.cluster.nodes.map(({ up }) => up),
+  };
+}
+
+it('accepts source of the same length as the SDK', () => {
+  expect(maxSourceLength).toBe(programLimits.sourceLength);
+});
+
+it.each(listAssignments('en'))(
+  'runs the reference solution of $id through restarts without blaming it',
+  async ({ id, sampleRequests }) => {
+    const { history, notes, request, restart, up } = await start(id, readExample(`${id}.ts`));
+    for (const [i, restarted] of voters.entries()) {
+      history.advance(500);
+      for (const node of voters) for (const sample of sampleRequests) request(node, sample);
+      history.advance(4 + 3 * i);
+      restart(restarted);
+    }
+    history.advance(1_000);
+    const monitor = new AssignmentMonitor(id, voters);
+    for (const note of notes()) monitor.add(note);
+    expect(monitor.verdicts().filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
+    expect(up()).not.toContain(false);
+    expect(history.cluster.violation).toBeNull();
+  },
+);
+
+it('holds messages, outputs and replies until the state that precedes them is durable', async () => {
+  const source = define(`onRequest(node, { id, type }) {
+    if (type === 'put') return void (node.durable.x = 1);
+    node.send('n2', { type: 'RequestVoteReply', term: 0, voteGranted: false });
+    node.output({ type: 'committed', index: 1, term: 1, command: null });
+    node.reply(id, 1);
+  }`);
+  const { process } = createCustomProtocol('raft', source, [await (await loadEngine()).instantiate()])
+    .instances.server;
+  const state = process.create({
+    self: first,
+    run: 'run',
+    voters,
+    options: { assignment: 'raft', source },
+    seed: 1,
+  });
+  const request = (request: number, type: string) =>
+    process.step(state, {
+      type: 'propose',
+      now: 0,
+      request,
+      operation: encodeValue({ type, key: 'k', value: 1 }),
+    });
+  process.step(state, { type: 'start', now: 0, disk: emptyDisk });
+  expect(request(1, 'put')).toMatchObject([{ type: 'persist', write: 2 }]);
+  expect(request(2, 'get')).toMatchObject([{ type: 'send', to: voters[1], after: 2 }]);
+  expect(process.step(state, { type: 'persisted', now: 1, write: 1 })).toMatchObject([{ code: 'request' }]);
+  expect(process.step(state, { type: 'persisted', now: 2, write: 2 })).toMatchObject([
+    { code: 'request' },
+    { code: 'output' },
+    { type: 'reply', request: 2 },
+    { code: 'reply' },
+  ]);
+});
+
+it('keeps only durable state across a restart, and never repeats a request id', async () => {
+  const handlers =
+    'durable: () => ({ n: 0 }), onRequest: (node, { id }) => node.log(id, ++node.durable.n, ++n)';
+  const { history, dataOf, request, restart } = await start('ping', `let n = 0; ${define(handlers)}`);
+  for (let i = 0; i < 2; i++) {
+    request(first, { type: 'ping', to: 'n2' });
+    request(first, { type: 'ping', to: 2 });
+    history.advance(50);
+    restart(first);
+  }
+  expect(dataOf('log')).toEqual([{ value: 'n1.1.1 1 1' }, { value: 'n1.2.1 2 1' }]);
+});
+
+it.each([
+  null,
+  { json: 1 },
+  { json: '{' },
+  { json: '{"type":"Other"}' },
+  { json: '{"type":"Ping","id":1}' },
+  { json: `{"type":"Ping","id":"${'x'.repeat(programLimits.valueLength)}"}` },
+  { json: `{"type":"Ping","id":"","x":${'['.repeat(9_000)}${']'.repeat(9_000)}}` },
+])('rejects invalid message %# from a peer', (body) => {
+  expect(() => createCustomProtocol('ping', null, []).parseMessage(body, 'server')).toThrow('not a message');
+});
+
+describe('a failing program', () => {
+  const ping = "{ type: 'Ping', id: '' }";
+  const answer =
+    "onMessage: (node, from, { type }) => type === 'Ping' && node.broadcast({ type: 'Pong', id: '' })";
+  it.each([
+    ['Uncaught exception', 'onTimer() { missing(); }'],
+    ['Wrong format', "onTimer: (node) => node.broadcast({ type: 'Ping' })"],
+    [
+      'Too much work',
+      `onTimer: (node) => node.send('n1', ${ping}), onMessage: (node) => node.send('n1', ${ping})`,
+    ],
+    [
+      'Too much work',
+      `onTimer(node) { for (let i = 0; i < 900; i++) node.send('n2', ${ping}); node.setTimer('t', 9); }, ${answer}`,
+    ],
+    [
+      'Time limit exceeded',
+      "onTimer(node) { node.volatile.toJSON = () => { for (;;); }; node.setTimer('t', 100); }",
+    ],
+  ])('stops only its own node, and reports the line: %s', async (title, handlers) => {
+    const { history, dataOf, up } = await start(
+      'ping',
+      define(`${handlers},\nonStart: (node) => node.id === 'n1' && node.setTimer('t', 9)`),
+    );
+    history.advance(500);
+    expect(up()).toEqual([false, true, true, true]);
+    expect(dataOf('program-failed')).toMatchObject([{ 'title.en': title, line: 2 }]);
+  });
+
+  it.each([
+    ['Syntax error', 'const = 1'],
+    ['No code to run', null],
+  ])('reports why it cannot start, also after a restart: %s', async (title, source) => {
+    const { history, dataOf, restart } = await start('ping', source);
+    history.advance(10);
+    restart(first);
+    history.advance(10);
+    expect(dataOf('program-failed').map((data) => data['title.en'])).toEqual(
+      Array(voters.length + 1).fill(title),
+    );
+  });
+});
+
+it('rewinds by replaying from the start', async () => {
+  const { history, restart } = await start('election', readExample('election.ts'));
+  history.advance(1_100);
+  const earlier = history.branch;
+  restart(history.cluster.leader?.id ?? '');
+  history.advance(1_000);
+  const [later, trace] = [history.branch, JSON.stringify(history.trace.all)];
+  history.seek(earlier);
+  history.advance(100);
+  history.seek(later);
+  expect(JSON.stringify(history.trace.all)).toBe(trace);
+  expect(history.checkpointCount).toBe(1);
+});
+
+it('shows the end of a long log, and outputs in short', async () => {
+  const { history } = await start(
+    'election',
+    define(
+      "durable: () => ({ log: Array(99).fill('a') }), onStart: (node) => node.output({ type: 'leader', term: 3 })",
+    ),
+  );
+  history.advance(10);
+  expect(history.cluster.observed(first)?.detail).toEqual({
+    'durable.log': '[…, 98: "a"]',
+    outputs: 'leader(3)',
+  });
+});

@@ -1,0 +1,108 @@
+import { type Format, formatValue } from '../assignments/index.js';
+import {
+  assert,
+  emptyLogObservation,
+  type MessageDisplayInfo,
+  type NodeId,
+  type ProcessInit,
+  type Protocol,
+} from '../core/index.js';
+import { type CustomOptions, customManifest } from '../protocols/custom/index.js';
+import { compileProgram, type EngineInstance, Sandbox } from '../sdk/index.js';
+import { WireError } from '../wire/index.js';
+import { type CustomMessage, ProgramNode } from './program-node.js';
+import { parseTagged, requireAssignment } from './values.js';
+
+type State = ProcessInit<CustomOptions> & { isStarted: boolean };
+
+const notStarted = { ...emptyLogObservation, role: '', detail: {} };
+
+/**
+ * Returns a protocol that runs users' programs for one assignment, in one run at a time. Throws an `OptionsError` if
+ * there is no such assignment.
+ *
+ * Each node that starts takes one of the `instances`. If `source` cannot be loaded, or is null because the user has
+ * written none, the node stops and reports that. The source is compiled here, so see `compileProgram`'s warning.
+ */
+export function createCustomProtocol(
+  assignment: string,
+  source: string | null,
+  instances: EngineInstance[],
+): Protocol<State, never, CustomMessage, CustomOptions> {
+  const { messages } = requireAssignment(assignment).formats;
+  const getScript = captureOutcome(() => (source === null ? null : compileProgram(source)));
+  const createSandbox = (): Sandbox | null => {
+    const [script, instance] = [getScript(), instances.pop()];
+    assert(instance !== undefined, 'there is an engine instance for each voter');
+    return script === null ? null : new Sandbox(instance, script);
+  };
+  const sandboxes: (typeof createSandbox)[] = [];
+  const nodes = new Map<NodeId, ProgramNode>();
+  const nodeOf = ({ self, isStarted }: State) => (isStarted ? nodes.get(self) : undefined);
+  return {
+    ...customManifest,
+    hasExternalState: true,
+    instances: {
+      server: {
+        runsAt: 'servers',
+        process: {
+          create: (init) => ({ ...init, isStarted: false }),
+          step(state, event) {
+            if (event.type === 'start') {
+              const voter = state.voters.indexOf(state.self);
+              sandboxes[voter] ??= captureOutcome(createSandbox);
+              nodes.set(state.self, new ProgramNode(state, assignment, sandboxes[voter], event.disk));
+              state.isStarted = true;
+            }
+            const node = nodeOf(state);
+            assert(node !== undefined, 'the first event is start');
+            return node.step(event);
+          },
+          observe: (state) => nodeOf(state)?.observe() ?? notStarted,
+          leadershipStatus: (state) => nodeOf(state)?.status ?? notStarted,
+        },
+      },
+    },
+    parseMessage(body) {
+      const message = parseTagged(messages, Object(body).json);
+      if (message === null) throw new WireError('malformed', `not a message of the assignment ${assignment}`);
+      return { json: JSON.stringify(message) };
+    },
+    senderOf: () => 'server',
+    describe: (message) => describeMessage(messages, message),
+    faultModel: { sampleOptions: () => ({ assignment, source: null }) },
+    invariants: {
+      // `AssignmentMonitor` checks the trace instead, in simulations as on live tabs.
+      createChecker: () => ({ invariants: [], afterStep: () => null, afterCrash: () => undefined }),
+      evidenceNotes: ['output', 'rule-violated', 'program-failed'],
+    },
+  };
+}
+
+/** Calls a function now, and returns one that repeats its result or its error. */
+function captureOutcome<Result>(call: () => Result): () => Result {
+  try {
+    const result = call();
+    return () => result;
+  } catch (error) {
+    return () => {
+      throw error;
+    };
+  }
+}
+
+function describeMessage(formats: readonly Format[], { json }: CustomMessage): MessageDisplayInfo {
+  const { type, ...fields }: Record<string, unknown> = JSON.parse(json);
+  const epoch = fields['term'] ?? fields['ballot'];
+  // Only the assignment's fields are listed, because a peer's own could make this node's trace invalid.
+  const known = Object.keys(formats.find(({ entries }) => entries.type.literal === type)?.entries ?? {});
+  const shown = Object.entries(fields).filter(([name]) => known.includes(name));
+  const answer = shown.find(([, value]) => typeof value === 'boolean')?.[1];
+  return {
+    kind: String(type),
+    epoch: typeof epoch === 'number' && Number.isSafeInteger(epoch) && epoch > 0 ? epoch : 0,
+    entries: shown.map(([, value]) => value).find(Array.isArray)?.length ?? Number('value' in fields),
+    ...(answer === undefined ? {} : { answer: answer ? 'yes' : 'no' }),
+    summary: Object.fromEntries(shown.map(([name, value]) => [name, formatValue(value)])),
+  };
+}

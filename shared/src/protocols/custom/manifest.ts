@@ -1,0 +1,36 @@
+import * as v from 'valibot';
+import { OptionsError, type ProtocolManifest } from '../../core/index.js';
+
+/** Equals `programLimits.sourceLength`. Importing that would add the SDK to every page's first download. */
+export const maxSourceLength = 64_000;
+
+/** A user's source code, with the id of the assignment that it solves. */
+export const submissionSchema = v.object({
+  assignment: v.pipe(v.string(), v.regex(/^[a-z-]{1,64}$/)),
+  source: v.pipe(v.string(), v.maxLength(maxSourceLength)),
+});
+export type Submission = Readonly<v.InferOutput<typeof submissionSchema>>;
+
+const optionsSchema = v.strictObject({
+  assignment: v.optional(submissionSchema.entries.assignment, 'ping'),
+  /** The code that every voter runs, or null if each runs its owner's draft. */
+  source: v.nullish(submissionSchema.entries.source, null),
+});
+export type CustomOptions = Readonly<v.InferOutput<typeof optionsSchema>>;
+
+/** The manifest of the protocol that runs a user's program. Its implementation is in `shared/src/programs`. */
+export const customManifest = {
+  name: 'custom',
+  kind: 'custom',
+  instances: { server: { runsAt: 'servers' } },
+  voters: { min: 2, max: 9, canChange: false },
+  parseOptions(given: unknown): CustomOptions {
+    const parsed = v.safeParse(optionsSchema, given);
+    if (parsed.success) return parsed.output;
+    throw new OptionsError(
+      `custom takes an assignment's id as assignment, and at most ${maxSourceLength} characters as source`,
+    );
+  },
+  faultModel: {},
+  invariants: {},
+} satisfies ProtocolManifest<unknown, CustomOptions>;
