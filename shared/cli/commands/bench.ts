@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { assignmentsCommand } from '../bench/assignments.js';
 import { detectorCommand } from '../bench/detector.js';
 import { figure16Command } from '../bench/figure-16.js';
 import { gossipCommand } from '../bench/gossip.js';
@@ -8,6 +9,7 @@ export const benchCommand = new Command('bench')
   .description(
     'Runs a benchmark in virtual time. `npm run bench -- --help` also lists those in real browsers.',
   )
+  .addCommand(assignmentsCommand)
   .addCommand(detectorCommand)
   .addCommand(gossipCommand)
   .addCommand(figure16Command);

@@ -21,5 +21,8 @@ export default defineProtocol({
     // Then handle RequestVote, RequestVoteReply and Heartbeat.
   },
 
-  display: (node) => ({ role: node.volatile.role, epoch: node.durable.currentTerm }),
+  display: (node) => ({
+    role: node.volatile.role,
+    epoch: node.durable.currentTerm,
+  }),
 });

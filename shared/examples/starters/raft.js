@@ -1,10 +1,16 @@
 import { defineProtocol } from 'quorate';
 
-// Follow Figure 2 of the Raft paper. Your leader election is a good starting point.
+// Follow Figure 2 of the Raft paper. Your leader election is a good
+// starting point.
 export default defineProtocol({
   name: 'raft',
   durable: () => ({ currentTerm: 0, votedFor: null, log: [] }),
-  volatile: () => ({ role: 'follower', commitIndex: 0, lastApplied: 0, store: new Map() }),
+  volatile: () => ({
+    role: 'follower',
+    commitIndex: 0,
+    lastApplied: 0,
+    store: new Map(),
+  }),
 
   onStart(node) {
     // Set the 'election' timer.
@@ -12,7 +18,8 @@ export default defineProtocol({
 
   onTimer(node, name) {
     // 'election': become a candidate and request votes.
-    // 'heartbeat': if this node is the leader, send AppendEntries to every peer.
+    // 'heartbeat': if this node is the leader, send AppendEntries to every
+    // peer.
   },
 
   onMessage(node, from, message) {
@@ -25,5 +32,8 @@ export default defineProtocol({
     node.reply(request.id, { ok: false });
   },
 
-  display: (node) => ({ role: node.volatile.role, epoch: node.durable.currentTerm }),
+  display: (node) => ({
+    role: node.volatile.role,
+    epoch: node.durable.currentTerm,
+  }),
 });

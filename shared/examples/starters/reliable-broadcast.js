@@ -22,6 +22,7 @@ export default defineProtocol({
   },
 
   onTimer(node, name) {
-    // Retransmit every Data that has not been acknowledged, and set the timer again.
+    // Retransmit every Data that has not been acknowledged, and set the
+    // timer again.
   },
 });

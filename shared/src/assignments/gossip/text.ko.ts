@@ -34,7 +34,7 @@ export const gossip: typeof english = {
   }),
   overBudget: (node, max, elapsedMs, gossips, digests) => ({
     title: '메시지 예산 초과',
-    explanation: `${node} 노드가 보낸 메시지로 ${elapsedMs} ms 만에 클러스터의 예산 ${max}개를 넘었습니다(\`Gossip\` ${gossips}개, \`Digest\` ${digests}개). 새 항목만 배치로 모아 소수의 노드에 푸시하고, \`Digest\`를 너무 자주 보내지 마세요.`,
+    explanation: `${node} 노드가 보낸 메시지로 첫 요청 후 ${elapsedMs} ms 만에 클러스터의 예산 ${max}개를 넘었습니다(\`Gossip\` ${gossips}개, \`Digest\` ${digests}개). 새 항목만 배치로 모아 소수의 노드에 푸시하고, \`Digest\`를 너무 자주 보내지 마세요.`,
   }),
   tooSlow: (meanMs, maxMs, origin, last, slowestMs) => ({
     title: '지연 시간 예산 초과',

@@ -32,7 +32,7 @@ export const gossip = {
   }),
   overBudget: (node: string, max: number, elapsedMs: number, gossips: number, digests: number) => ({
     title: 'Message budget exceeded',
-    explanation: `A message from ${node} exceeded the cluster’s budget of ${max} after ${elapsedMs} ms (${gossips} \`Gossip\`, ${digests} \`Digest\`). Push only new items, in batches, to a few peers, and do not send digests too often.`,
+    explanation: `A message from ${node} exceeded the cluster’s budget of ${max}, ${elapsedMs} ms after the first request (${gossips} \`Gossip\`, ${digests} \`Digest\`). Push only new items, in batches, to a few peers, and do not send digests too often.`,
   }),
   tooSlow: (meanMs: number, maxMs: number, origin: string, last: string, slowestMs: number) => ({
     title: 'Latency budget exceeded',

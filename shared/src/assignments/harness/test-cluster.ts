@@ -59,6 +59,9 @@ export class RunFailed extends Error {
 /** The most that the handlers may use in one run, per node. It is many times what any reference solution needs. */
 const runLimits = { actions: 6_000, fuel: 40_000_000, characters: 3_000_000 };
 
+/** The fuel per node and run for all of a program's code, including `display` and its own invariants. */
+const totalFuelLimit = 3 * runLimits.fuel;
+
 type TestNode = {
   readonly id: string;
   readonly sandbox: Sandbox;
@@ -92,12 +95,14 @@ export class TestCluster<F extends Formats = Formats> {
   private readonly rules = new Map<string, NodeRules<StepOf<F>>[]>();
   private readonly listeners: ((step: StepOf<F>) => void)[] = [];
   private heldTimers: readonly string[] = [];
+  private readonly startFuel: number;
   private requestCount = 0;
   private optionalCount = 0;
 
   constructor(private readonly options: TestClusterOptions<F>) {
     const { specification, spec, sandboxes, recordsEvents } = options;
     this.nodes = listNodeIds(spec.nodeCount);
+    this.startFuel = this.sumFuel();
     this.random = seedRandom(spec.seed, spec.test);
     this.recorder = new RunRecorder(spec, recordsEvents, this.scheduler);
     this.network = new TestNetwork(this.scheduler, this.recorder);
@@ -307,7 +312,13 @@ export class TestCluster<F extends Formats = Formats> {
     const exceeds = (name: keyof typeof runLimits) => this.usage[name] > runLimits[name] * this.nodes.length;
     const { text } = this.options;
     if (exceeds('actions') || exceeds('characters')) this.check({ ...text.flood(this.nowMs), nodes: [node] });
-    if (exceeds('fuel')) this.check({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
+    if (exceeds('fuel') || this.sumFuel() - this.startFuel > totalFuelLimit * this.nodes.length)
+      this.check({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
+  }
+
+  private sumFuel(): number {
+    const { sandboxes, invariantSandbox } = this.options;
+    return sandboxes.reduce((sum, { usage }) => sum + usage.fuel, invariantSandbox?.usage.fuel ?? 0);
   }
 
   private perform({ id, timers }: TestNode, action: NodeAction<MessageOf<F>>): void {

@@ -30,3 +30,12 @@ it('stops a flood of messages in which no time passes', async () => {
     export default { onStart: flood, onMessage: flood };`;
   expect((await createTester('ping', source)).findFailure()?.violation.title).toBe('Message flood');
 });
+
+it('limits the total work of `display` in a replay', async () => {
+  const source = `const bytes = new Uint8Array(64_000);
+    const tick = (node) => node.setTimer('tick', 20);
+    export default { onStart: tick, onTimer: tick, display() { for (let i = 0; i < 2_000; i++) bytes.copyWithin(0, 64); } };`;
+  const { tester } = await createTester('ping', source);
+  const { failure } = tester.replay({ test: 'one', seed: 1, nodeCount: 2, only: null });
+  expect(failure?.violation.title).toBe('Too much computation');
+});

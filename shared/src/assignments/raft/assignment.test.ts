@@ -32,7 +32,7 @@ testAssignment('raft', {
       report: /Keep the log in `node.durable`/,
     },
     'a vote without a log check': {
-      edits: [[/if \(request.lastLogTerm.*/g, '']],
+      edits: [[/if \(request.lastLogTerm[^;]*;/g, '']],
       test: 'lagging-candidate',
       report: /Election restriction/,
     },
