@@ -93,6 +93,12 @@ for (const { id } of course)
     expect(problems).toEqual([]);
   });
 
+test('a step’s own headline replaces the cluster’s @full', async ({ page }) => {
+  await open(page, 'lesson=failure-detection');
+  await page.waitForFunction(() => 'simulatedClass' in window);
+  await expect(page.locator('.scene-title')).toHaveText('The nodes exchange heartbeats.');
+});
+
 // A room of up to twelve tabs displays every node. A larger one displays only the voters, except in gossip.
 const largestDisplayedClasses = { 'best-effort': 11, 'failure-detection': 11, gossip: 40 };
 

@@ -15,6 +15,7 @@ export const leasesLesson: typeof text.value = {
       body: `[리더](leader)는 자신도 모르는 사이에 교체되었을 수 있습니다. 그래서 읽기에 응답하기 전에 [왕복](roundTrip) 한 번을 들여 [과반수](majority)에 확인해야 합니다. [리스(lease)](lease)가 있으면 이 확인을 생략할 수 있습니다. 이제 ${josa(leader, '이/가')} 리더가 되어 점심(/lunch)을 ${josa(pizza, '으로/로')} 정하고 리스를 얻습니다.`,
     }),
     lease: ({ leader, grantMs }) => ({
+      headline: '리더가 리스를 얻었습니다.',
       body: `[하트비트](heartbeat)에 응답하는 [수락자](acceptor)는 ${grantMs}ms 동안 다른 리더를 지지하지 않겠다는 리스를 부여합니다(얇은 막대). 과반수에게서 리스를 받은 ${josa(leader, '은/는')} 혼자 읽기에 응답할 수 있습니다(굵은 막대). 리스는 하트비트마다 갱신됩니다(눈금). 시간은 각자 자기 시계로 재며, ${josa(leader, '은/는')} 안전을 위해 조금 일찍 끝냅니다.`,
     }),
     drift: ({ leader, slowdown }) => ({
@@ -39,6 +40,7 @@ export const leasesLesson: typeof text.value = {
       },
     }),
     stale: ({ leader, pizza, bulgogi }) => ({
+      headline: '오래된 읽기(stale read)가 발생했습니다.',
       body: `${bulgogi} 쓰기가 이미 완료되었는데도 ${josa(leader, '은/는')} ${josa(pizza, '을/를')} 반환했습니다. 이것이 [오래된 읽기(stale read)](staleRead)입니다. 빨간 빗금은 두 리더가 모두 자기 리스를 유효하다고 본 구간입니다. 빗금이 끊긴 곳은 레슨이 잠시 멈췄던 때입니다. 시계가 정확했다면 ${leader}의 리스는 새 리더가 선출되기 전에 끝났을 것입니다.`,
     }),
     conclusion: ({ leader, bulgogi, driftPercent }) => ({

@@ -16,9 +16,11 @@ export const text = defineText('zabDiscoveryLesson', {
       body: `${leader} is the [leader](leader) of [epoch](epoch) ${oldEpoch} and has just proposed ${tea}. Its PROPOSAL messages are delayed in the network, so no [follower](follower) has ${tea}. Next, a [network partition](partition) separates ${leader} from the others.`,
     }),
     elected: ({ leader, elected }: NamedFacts<'leader' | 'elected'>) => ({
+      headline: 'A prospective leader is elected.',
       body: `The other four lost contact with ${leader} and elected ${elected}. ${elected} is only a [prospective leader](prospectiveLeader), and must complete two phases before it may propose anything. The first is [discovery](discovery). Each follower reports the last epoch that it accepted (CEPOCH), which is the number in its circle.`,
     }),
     newEpoch: ({ elected, oldEpoch, epoch }: NamedFacts<'elected', 'oldEpoch' | 'epoch'>) => ({
+      headline: 'The followers accept a new epoch.',
       body: `${elected} collected the epochs of a [quorum](quorum). The highest was ${oldEpoch}, so it proposed a higher one, ${epoch}, in a NEWEPOCH message. Each follower writes epoch ${epoch} to disk and replies with its last [zxid](zxid) (ACK-E). Those replies have not arrived yet.`,
     }),
     predict: ({ leader, elected, oldEpoch, tea }: NamedFacts<'leader' | 'elected' | 'tea', 'oldEpoch'>) => ({

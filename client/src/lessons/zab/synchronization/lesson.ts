@@ -33,7 +33,7 @@ export const zabSynchronization = defineLesson({
     diff: { panel: 'nodes' },
     established: { panel: 'nodes' },
     predict: { panel: 'nodes', answer: 'deleted' },
-    trunc: { panel: 'nodes' },
+    trunc: { panel: 'nodes', phase: 'synchronization' },
     conclusion: { panel: 'nodes' },
   },
   async *play(stage) {
