@@ -32,8 +32,8 @@ export const costOfByzantineTolerance = defineLesson({
     violated: { panel: 'invariants' },
     pbft: { panel: 'messages' },
     survived: { panel: 'nodes' },
-    predictCost: { panel: 'nodes', answer: 'quadratic' },
-    conclusion: { panel: 'nodes' },
+    predictCost: { answer: 'quadratic' },
+    conclusion: {},
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;

@@ -79,6 +79,7 @@ export const text = defineText('costOfByzantineToleranceLesson', {
       },
     }),
     conclusion: ({ raft, four, seven }: { raft: number; four: number; seven: number }) => ({
+      headline: 'PBFT’s cost grows quadratically.',
       body: `Seven replicas exchanged ${seven} messages. Raft’s cost per command grows linearly with the number of nodes, and PBFT’s grows quadratically. PBFT also authenticates every message, and needs 3f + 1 nodes where Raft needs 2f + 1. That is the price of trusting no single node.`,
       table: [
         ['', 'Raft', 'PBFT', 'PBFT'],
