@@ -84,8 +84,10 @@ export type ProtocolText = Omit<OwnText, 'wording'> & Required<SharedText> & { r
 /** Combines a protocol's own text with the tables that it shares and with the general wording. */
 export function combineText(own: OwnText, ...shared: readonly SharedText[]): ProtocolText {
   const layers = [...shared, own];
-  const merge = <Entry>(tableOf: (layer: SharedText) => { readonly [key: string]: Entry } | undefined) =>
-    Object.fromEntries(layers.flatMap((layer) => Object.entries(tableOf(layer) ?? {})));
+  // The tables have no prototype, because a user's program can name a role or timer `__proto__`.
+  const merge = <Entry>(
+    tableOf: (layer: SharedText) => { readonly [key: string]: Entry } | undefined,
+  ): Record<string, Entry> => Object.assign(Object.create(null), ...layers.map(tableOf));
   return {
     ...own,
     roles: merge(({ roles }) => roles),

@@ -1,0 +1,7 @@
+import { expect, it } from 'vitest';
+import { customView } from './view.js';
+
+it.each(['__proto__', 'toString'])('has no label for a role or timer that a program names %s', (name) => {
+  const { roles, timers } = customView.text.value;
+  expect([roles[name], timers[name]]).toEqual([undefined, undefined]);
+});
