@@ -1,44 +1,69 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 
 const full = process.env['QUORATE_FULL'] === '1';
 
-/** Client tests that replace no globals and do not depend on test order, so they can share a module cache. */
-const inVirtualTime = [
-  'client/src/{cluster/*,model,net/framing,net/paths,net/relay,net/signaling}/**/*.test.ts',
-  'client/src/{net/mesh,node}/*.test.ts',
-  'client/src/{api,lessons,features/polls/templates,node/worker}/**/*.test.ts',
-  'client/src/room/{api,control-plane,data-plane,document,remote-commands,tools}/*.test.ts',
-  'client/src/{monitor,room/tabs,room/trace}/!(auth-failures|evidence-log).test.ts',
+/** Returns the test files in a folder that replace modules or globals, directly or through `client/testing/live`. */
+function findTestsWithStubs(folder: string): string[] {
+  const stubs = /vi\.(?:mock|doMock|resetModules|stubGlobal)\(|\/testing\/live\//;
+  return readdirSync(path.join(import.meta.dirname, folder), { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.test\.tsx?$/.test(name))
+    .map((name) => normalizePath(path.join(folder, name)))
+    .filter((file) => stubs.test(readFileSync(path.join(import.meta.dirname, file), 'utf8')));
+}
+
+/**
+ * Test files that need their own copy of every module. All other files share a module cache, because loading the
+ * modules takes longer than most tests. Those files must restore whatever they change.
+ */
+const isolated = [
+  ...['client/src', 'client/testing'].flatMap(findTestsWithStubs),
+  // These tests change state that a module keeps for the lifetime of a page.
+  'client/src/**/{features,group-choice}.test.ts',
+  // These tests measure retained memory.
+  'shared/fuzz/**/*.test.ts',
+  // These tests use real sockets or processes, whose events could arrive during a later file.
+  'client/src/net/browser/**/*.test.ts',
+  'signaling-server/src/**/*.test.ts',
+  'e2e/bench/**/*.full.test.ts',
+  'scripts/**/*.test.mjs',
 ];
 
+const shared = normalizePath(path.join(import.meta.dirname, 'shared'));
+
+/** Makes the tests in `shared` import its compiled modules, as the other packages' tests do. */
+const compiledShared: Plugin = {
+  name: 'compiled-shared',
+  enforce: 'pre',
+  resolveId(source, importer) {
+    if (importer === undefined || !source.startsWith('.')) return null;
+    const file = path.posix.relative(shared, path.posix.join(importer, '..', source));
+    const isCompiled = /^(?:src|testing)\/.+\.js$/.test(file) && !file.includes('/test/');
+    return isCompiled ? `${shared}/dist/${file}` : null;
+  },
+};
+
 export default defineConfig({
+  plugins: [compiledShared],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
     projects: [
       {
         extends: true,
-        // This code keeps no global state, and reloading it for each file took longer than most tests.
         test: {
           name: 'pure',
-          include: ['shared/{src,mutants,cli}/**/*.test.ts', ...inVirtualTime],
+          include: [
+            'shared/{src,mutants,cli}/**/*.test.ts',
+            'client/{src,testing}/**/*.test.{ts,tsx}',
+            'e2e/bench/**/*.test.ts',
+          ],
+          exclude: isolated,
           isolate: false,
         },
       },
-      {
-        extends: true,
-        test: {
-          name: 'others',
-          exclude: inVirtualTime,
-          include: [
-            // These tests measure retained memory, so they need isolation.
-            'shared/fuzz/**/*.test.ts',
-            'signaling-server/src/**/*.test.ts',
-            'client/{src,testing}/**/*.test.{ts,tsx}',
-            'e2e/bench/**/*.test.ts',
-            'scripts/**/*.test.mjs',
-          ],
-        },
-      },
+      { extends: true, test: { name: 'isolated', include: isolated } },
     ],
     exclude: ['**/node_modules/**', '**/dist/**', ...(full ? [] : ['**/*.full.test.{ts,mjs}'])],
     environment: 'node',
