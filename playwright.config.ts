@@ -1,13 +1,12 @@
 import process from 'node:process';
 import { defineConfig } from '@playwright/test';
+import { chromiumArgs } from './e2e/support/chromium.js';
 import { findInstalledChromium } from './scripts/setup.mjs';
 
 const full = process.env['QUORATE_FULL'] === '1';
 const executablePath = process.env['QUORATE_CHROMIUM'] ?? (await findInstalledChromium());
 // Tests that launch their own browser use the same executable.
 if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
-// Chromium refuses to start its sandbox as root.
-const isRoot = process.getuid?.() === 0;
 
 /**
  * Test files that use a single page and do not race against real time, so a slow machine only makes them
@@ -20,10 +19,17 @@ const noTests = ['**/dist/**', '**/bench/**'];
 
 export default defineConfig({
   testDir: './e2e',
+  // Playwright would otherwise pass compiled JavaScript through Babel.
+  build: { external: ['**/dist/**', '**/*.mjs'] },
   projects: [
-    // `npm test` runs this project first, with two workers.
+    // A room test opens several tabs, so two concurrent ones would slow each other down.
+    {
+      name: 'room',
+      workers: 1,
+      testIgnore: [...noTests, onePage, screenshots],
+      outputDir: './test-results/room',
+    },
     { name: 'page', testMatch: onePage, testIgnore: noTests, outputDir: './test-results/page' },
-    { name: 'room', testIgnore: [...noTests, onePage, screenshots], outputDir: './test-results/room' },
     // `npm test` omits this project, because the pictures depend on the browser's version and the system's fonts.
     {
       name: 'screenshots',
@@ -34,7 +40,6 @@ export default defineConfig({
     },
   ],
   ...(full ? {} : { grepInvert: /@full/ }),
-  // A room test opens several tabs, so two concurrent tests would slow each other down.
   workers: 1,
   retries: 0,
   forbidOnly: true,
@@ -51,18 +56,10 @@ export default defineConfig({
     // Without this, a click on a missing element waits until the test times out.
     actionTimeout: 60_000,
     // Trace only actions, console and network. Screenshots of five tabs cost more than the tabs themselves.
-    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
+    trace: { mode: full ? 'retain-on-failure' : 'off', screenshots: false, snapshots: false },
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),
-      args: [
-        ...(isRoot ? ['--no-sandbox'] : []),
-        '--disable-background-networking',
-        '--disable-component-update',
-        '--disable-sync',
-        '--no-first-run',
-        '--disable-quic',
-        '--disable-gpu',
-      ],
+      args: [...chromiumArgs],
     },
   },
 });

@@ -64,18 +64,20 @@ const stages = {
     await ensureBrowser();
     await compileTypeScript('shared', 'signaling-server');
     await bundleClient();
-    return sumTestCounts([await runProject('page', 2, full), await runProject('room', 1, full)]);
+    if (!full) return runProjects(['room', 'page'], full);
+    // The largest rooms need the whole machine.
+    return sumTestCounts([await runProjects(['page'], full), await runProjects(['room'], full)]);
   },
 };
 
 /**
- * @param {string} project one of playwright.config.ts
- * @param {number} workers
+ * Runs browser tests with two workers, of which the `room` project uses at most one.
+ * @param {readonly string[]} projects names from playwright.config.ts
  * @param {boolean} full
  */
-async function runProject(project, workers, full) {
-  const report = clearReport(`e2e-${project}.json`);
-  const args = ['test', `--project=${project}`, `--workers=${workers}`, '--reporter=list,json'];
+async function runProjects(projects, full) {
+  const report = clearReport(`e2e-${projects.join('-')}.json`);
+  const args = ['test', '--project', ...projects, '--workers=2', '--reporter=list,json'];
   // Playwright's own timeout ends a slow run with a report. This limit only catches a hung process.
   const options = { timeLimitMs: full ? 0 : 20 * minute, env: { PLAYWRIGHT_JSON_OUTPUT_FILE: report } };
   const code = await runPackageCommand('@playwright/test', 'playwright', args, options);

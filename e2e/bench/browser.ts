@@ -2,6 +2,7 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import type { BrowserContext, LaunchOptions } from '@playwright/test';
+import { chromiumArgs } from '../support/chromium.js';
 import { insecureHostnameArg } from '../support/harness.js';
 import { BrowserProfile } from '../support/profile.js';
 import { repositoryRoot } from '../support/root.js';
@@ -11,12 +12,7 @@ import { repositoryRoot } from '../support/root.js';
  * loopback.
  */
 const args = [
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  '--no-first-run',
-  '--disable-quic',
-  '--disable-gpu',
+  ...chromiumArgs,
   // Give each tab its own process, so that a crash does not take other tabs of the same site with it.
   '--renderer-process-limit=64',
   insecureHostnameArg,
@@ -41,8 +37,7 @@ export function createProfile(): Promise<BrowserProfile> {
 export function browserOptions(): Pick<LaunchOptions, 'args' | 'executablePath'> {
   const executablePath = process.env['QUORATE_CHROMIUM'];
   return {
-    // Chromium refuses to start its sandbox as root.
-    args: [...args, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
+    args,
     ...(executablePath ? { executablePath } : {}),
   };
 }
