@@ -25,3 +25,11 @@ describe.each(listProtocolNames())('%s', { timeout: 3_600_000 }, (protocol) => {
     expect(status, `${stdout}\n${stderr}`).toBe(0);
   });
 });
+
+describe('npm run rooms', () => {
+  it('fails if a mutant is not detected within the given seeds', () => {
+    const { status, stderr } = cli('rooms --mutants co-hosts-appoint --seeds 1 --steps 1');
+    expect(stderr).toContain('co-hosts-appoint: no violation in 1 seeds; expected rights');
+    expect(status).toBe(1);
+  });
+});

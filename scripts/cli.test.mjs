@@ -34,11 +34,3 @@ describe('npm run mutants', () => {
     expect(status).toBe(1);
   });
 });
-
-describe('npm run rooms', () => {
-  it('fails if a mutant is not detected within the given seeds', () => {
-    const { status, stderr } = cli('rooms --mutants co-hosts-appoint --seeds 1 --steps 1');
-    expect(stderr).toContain('co-hosts-appoint: no violation in 1 seeds; expected rights');
-    expect(status).toBe(1);
-  });
-});

@@ -1,11 +1,14 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import process from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { build, type PreviewServer, preview } from 'vite';
 import type { computeFuzzFingerprint } from '../../client/testing/room-fuzzer/run-room.js';
 import { startFirefox } from '../support/firefox.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 type Rooms = { readonly computeFuzzFingerprint: typeof computeFuzzFingerprint };
 
@@ -14,7 +17,7 @@ type Rooms = { readonly computeFuzzFingerprint: typeof computeFuzzFingerprint };
  * browsers.
  */
 const root = fileURLToPath(new URL('../../client/', import.meta.url));
-const seeds = [3, 18, 27].map((seed) => ({ seed, tabs: 4, steps: 40 }));
+const seeds = (isFull ? [3, 18, 27] : [3]).map((seed) => ({ seed, tabs: 4, steps: 40 }));
 
 let folder = '';
 let server: PreviewServer;

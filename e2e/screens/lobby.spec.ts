@@ -23,7 +23,9 @@ test('the lobby shows at most a dozen controls, and offers the tabs that a proto
   await expect.poll(() => page.evaluate(() => window.quorate.room().studentPermissions)).toBe('everything');
 });
 
-test('a returning student sees their name and the rejoin button without scrolling', async ({ page }) => {
+test('a returning student sees their name and the rejoin button without scrolling @full', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 640 });
   const enterCode = async (): Promise<void> => {
     await open(page, 'page=home');

@@ -91,7 +91,7 @@ test('a student can crash and restart their PBFT replica @full', async ({ page }
   await expect(page.getByRole('heading', { name: 'You are a backup' })).toBeVisible();
 });
 
-test('a tab shows a crash notice when its node has crashed', async ({ page }) => {
+test('a tab shows a crash notice when its node has crashed @full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=5#my-node');
   await page.getByRole('button', { name: 'Crash my node' }).click();

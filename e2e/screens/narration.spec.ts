@@ -86,7 +86,7 @@ test('the projector view shows the status headline without controls, and the hos
   await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible();
 });
 
-test('the projector view shows the speed and whether the run is paused', async ({ page }) => {
+test('the projector view shows the speed and whether the run is paused @full', async ({ page }) => {
   await open(page, 'slow=20&watch=1');
   await expect(page.getByText('20× slower')).toBeVisible();
   await page.evaluate(() => window.dev.sim.host.quorate.pause());

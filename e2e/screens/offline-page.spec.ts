@@ -83,7 +83,7 @@ test('the offline page opens from a file, and a challenge can be solved with its
   expect(errors).toEqual([]);
 });
 
-test('the Copy button falls back to copying a text selection when a sandboxed iframe blocks the clipboard', async ({
+test('the Copy button falls back to copying a text selection when a sandboxed iframe blocks the clipboard @full', async ({
   page,
 }) => {
   const html = await readFile(new URL(file), 'utf8');
@@ -193,7 +193,7 @@ test('the table of contents marks a finished quiz as completed', async ({ page }
   await expect(raft.getByRole('link', { name: 'Completed' })).toHaveText('Quiz: Be the node');
 });
 
-test('a link to an unknown lesson shows a notice above the table of contents', async ({ page }) => {
+test('a link to an unknown lesson shows a notice above the table of contents @full', async ({ page }) => {
   await page.goto(`${file}?lesson=no-such-lesson`);
   await expect(page.getByRole('alert')).toContainText('no lesson or challenge called “no-such-lesson”');
   await page.getByRole('link', { name: /^Playground/ }).click();
@@ -215,7 +215,7 @@ test('a solved challenge keeps its buttons and all six nodes in view on a laptop
   await expect(page.locator('.delivered-commands tr').nth(5)).toBeInViewport({ ratio: 1 });
 });
 
-test('log values in a challenge have no buttons for redacting them', async ({ page }) => {
+test('log values in a challenge have no buttons for redacting them @full', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(`${file}?challenge=staleRead&moves=0`);
   await expect(page.getByRole('region', { name: 'Replicated log' }).getByText('pizza')).toBeVisible();
@@ -294,7 +294,9 @@ test('the playground shows the progress of a long replay, which the user can sto
   await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
 });
 
-test('a playground link in an older format shows a notice and an empty playground', async ({ page }) => {
+test('a playground link in an older format shows a notice and an empty playground @full', async ({
+  page,
+}) => {
   const encoded = Buffer.from(deflate(encodeValue({ format: 2, nowMs: 900, actions: [] })));
   await page.goto(`${file}?tabs=3#cluster~${encoded.toString('base64url')}`);
   await expect(page.getByRole('alert')).toContainText('another version of Quorate');

@@ -136,7 +136,9 @@ test('the host can hide a word and show it again, with the pointer or the keyboa
   await expect(word).toBeVisible();
 });
 
-test("only user-supplied text can be hidden, not the app's own text or a poll's answer", async ({ page }) => {
+test("only user-supplied text can be hidden, not the app's own text or a poll's answer @full", async ({
+  page,
+}) => {
   await openDemoCase(open, page, 'poll', 'host');
   await page.evaluate(async () => {
     const { sim } = window.dev;

@@ -121,7 +121,7 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
   await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
 });
 
-test('the Space key pauses the run, unless a text field or a keyboard-focused button needs it', async ({
+test('the Space key pauses the run, unless a text field or a keyboard-focused button needs it @full', async ({
   page,
 }) => {
   // Slow motion gives a busy machine time to pause before a new leader is elected.
@@ -196,7 +196,9 @@ test('a held key triggers its shortcut only once, except for the arrow keys @ful
   await expect(page.locator('#command')).toHaveValue('');
 });
 
-test('shortcuts are disabled while a dialog is open, except for the one that closes it', async ({ page }) => {
+test('shortcuts are disabled while a dialog is open, except for the one that closes it @full', async ({
+  page,
+}) => {
   await open(page, 'slow=5');
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog');
@@ -292,7 +294,7 @@ test("guests see a notice when the room's host has left @full", async ({ page })
   await expect(page.getByText('The host, Ada, is offline.')).toHaveCount(0);
 });
 
-test('the buttons for delay and link faults toggle their fault', async ({ page }) => {
+test('the buttons for delay and link faults toggle their fault @full', async ({ page }) => {
   await open(page, 'slow=5');
   await openNodeInspector(page, 'Ada');
   const slow = page.getByRole('button', { name: 'Delay 120 ms' });
@@ -338,11 +340,11 @@ test("each Byzantine strategy's name is shown in full beside its node, in both l
   }
 });
 
-for (const [width, height, tag] of [
-  [390, 844, ''],
-  [1440, 900, ' @full'],
+for (const [width, height] of [
+  [390, 844],
+  [1440, 900],
 ] as const) {
-  test(`the list of Byzantine strategies scrolls into view when opened at ${width} by ${height}${tag}`, async ({
+  test(`the list of Byzantine strategies scrolls into view when opened at ${width} by ${height} @full`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -355,7 +357,7 @@ for (const [width, height, tag] of [
   });
 }
 
-test('no panel moves or covers the command input, and the selected panel survives a reload', async ({
+test('no panel moves or covers the command input, and the selected panel survives a reload @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -396,7 +398,7 @@ test('selecting a log entry by its index shows the command that this tab submitt
   );
 });
 
-test('each arrow key press moves the speed slider to the next preset speed', async ({ page }) => {
+test('each arrow key press moves the speed slider to the next preset speed @full', async ({ page }) => {
   await open(page, 'slow=20');
   const slider = page.getByRole('slider', { name: 'Speed' });
   await slider.focus();
@@ -425,7 +427,7 @@ test('the lobby starts the selected protocol with the selected voters', async ({
 
 const readOptions = (page: Page) => page.evaluate(() => window.quorate.status().options);
 
-test('one switch in the lobby explains PreVote and CheckQuorum and turns them on', async ({ page }) => {
+test('one switch in the lobby explains PreVote and CheckQuorum and turns them on @full', async ({ page }) => {
   await open(page, 'page=lobby&tabs=3');
   await page.getByLabel('PreVote and CheckQuorum').check();
   await expect(page.getByText('a leader without a quorum steps down')).toBeVisible();
@@ -447,19 +449,19 @@ test('the home page asks for a room code and then for a name, and accepts an inv
   await expect(page.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
 });
 
-test('"Find my node" highlights the tab\'s own node in the cluster view', async ({ page }) => {
+test('"Find my node" highlights the tab\'s own node in the cluster view @full', async ({ page }) => {
   await open(page, 'host=0&slow=5#my-node');
   await page.getByRole('button', { name: 'Find my node' }).click();
   await page.keyboard.press('2');
   await expect(page.getByRole('button', { name: /^민지 Minji, / }).locator('.flash')).toBeAttached();
 });
 
-for (const [width, height, tag] of [
-  [390, 844, ''],
-  [1280, 720, ' @full'],
-  [1600, 1000, ' @full'],
+for (const [width, height] of [
+  [390, 844],
+  [1280, 720],
+  [1600, 1000],
 ] as const) {
-  test(`no screen scrolls sideways at ${width} by ${height}${tag}`, async ({ page }) => {
+  test(`no screen scrolls sideways at ${width} by ${height} @full`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     for (const query of [
       'page=home',

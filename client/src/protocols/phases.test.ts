@@ -1,7 +1,10 @@
+import process from 'node:process';
 import type { Observation, SequenceNumberPhase } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
 import { getProtocolView } from './registry.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 const phaseOf = (name: string) => getProtocolView(name).phase ?? expect.fail(`${name} has no phases`);
 
@@ -52,10 +55,15 @@ test.each(['paxos', 'multi-paxos', 'zab', 'pbft'])(
   '%s: every phase shown during a simulated run has a name',
   (name) => {
     const seen = new Set<string | null>();
-    checkNarrationInSimulations(name, 1, ({ recent }) => {
-      const running = [...(recent.at(-1)?.nodes.values() ?? [])].filter((state) => state !== null);
-      seen.add(phaseOf(name).ofCluster(running));
-    });
+    checkNarrationInSimulations(
+      name,
+      1,
+      ({ recent }) => {
+        const running = [...(recent.at(-1)?.nodes.values() ?? [])].filter((state) => state !== null);
+        seen.add(phaseOf(name).ofCluster(running));
+      },
+      isFull ? 2_000 : 600,
+    );
     seen.delete(null);
     expect(seen.size).toBeGreaterThan(1);
     expect(Object.keys(getProtocolView(name).text.value.phases ?? {})).toEqual(

@@ -84,6 +84,7 @@ describe('the grade command', () => {
     expect(readGrades()).toEqual([expect.stringContaining('Stopped after 2 s')]);
   });
 
+  if (!isFull) return;
   it("grades the guide's example assignment with private seeds", () => {
     const guide = readFileSync(path.join(import.meta.dirname, '../../../docs/sdk.md'), 'utf8');
     write('maximum.mjs', /```js\s(export default \(.*?)```/s.exec(guide)?.[1] ?? '');

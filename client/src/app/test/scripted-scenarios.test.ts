@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
@@ -22,6 +23,8 @@ import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import type { Stores } from '../../stores/index.js';
 import { requireRoom } from '../../stores/room.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 /*
  * Tests the scenarios that a host starts with one button. Each test calls the button's handler on the host's
@@ -107,7 +110,7 @@ function press(stores: Stores, name: string): void {
   action.perform(stores, null);
 }
 
-test.each(['raft', 'multi-paxos', 'zab', 'pbft'])(
+test.each(isFull ? ['raft', 'multi-paxos', 'zab', 'pbft'] : ['raft'])(
   '%s: after the leader’s crash, no election starts before the poll, however slow the host’s page is',
   async (protocol) => {
     const stores = await openScreen(protocol, 4);

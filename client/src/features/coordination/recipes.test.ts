@@ -54,7 +54,7 @@ async function startRoom(protocol: string, seed: number): Promise<SimulatedRoom>
  * The protocols to test. Raft and PBFT cover both client implementations, so the other protocols run only in
  * the full suite.
  */
-const protocols = process.env['QUORATE_FULL'] === '1' ? listProtocolNames('log') : ['raft', 'pbft'];
+const protocols = process.env['QUORATE_FULL'] === '1' ? listProtocolNames('log') : ['raft'];
 
 describe.each(protocols)('coordination recipes under %s', (protocol) => {
   test('a lock passes to the next requester when the tab that holds it, the leader, closes', async () => {

@@ -110,7 +110,7 @@ test('the PREPARE count shown for a pending command is the lowest that any repli
 test('attributes equivocation only to the Byzantine node, under every kind of fault', () => {
   const protocol = findSimulatedProtocol('pbft');
   if (protocol === null) throw new Error('The simulator has no protocol named pbft.');
-  const seeds = process.env['QUORATE_FULL'] === '1' ? 200 : 4;
+  const seeds = process.env['QUORATE_FULL'] === '1' ? 200 : 1;
   const [byzantineNode, strategies] = ['node1', ['equivocating']] as const;
   const faults = new Set(faultKinds);
   let equivocations = 0;

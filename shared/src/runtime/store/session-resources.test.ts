@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { type HarnessNode, harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import { type ClientNotification, findLeader, type NodeId } from '../../core/index.js';
@@ -12,6 +13,8 @@ import {
   encodeSessionExpiryClaim,
 } from '../../store/index.js';
 import type { RequestResult } from '../user-requests.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 const voters: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4'];
 const sessionMs = 3_000;
@@ -108,7 +111,9 @@ class Cluster {
 
 const fired = (watch: number, index: number): ClientNotification => ({ kind: 'fired', watch, index });
 
-describe.each(listProtocolNames('log'))('ephemeral entries and watches under %s', (name) => {
+const protocolNames = isFull ? listProtocolNames('log') : (['raft', 'pbft'] as const);
+
+describe.each(protocolNames)('ephemeral entries and watches under %s', (name) => {
   it('keeps an ephemeral entry while its owner runs and deletes it after the owner crashes', () => {
     const cluster = new Cluster(name);
     cluster.createEphemeral(cluster.guest, '/members/guest');

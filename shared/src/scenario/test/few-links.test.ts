@@ -1,7 +1,10 @@
+import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { nextBoolean, nextInt, pickRandom, seedRandom } from '../../core/index.js';
 import { findManifest, listProtocolNames } from '../../manifest.js';
 import { parseScenarioFile, runScenario } from '../index.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 /** A network topology: the number of nodes and the directed links that are cut. */
 type Graph = { readonly count: number; readonly cuts: readonly (readonly [from: number, to: number])[] };
@@ -51,7 +54,7 @@ const commits = ['put /x 1 at leader as write', 'run until write answered within
  * Seeds for random network topologies. The last three reproduce a past bug that left ZAB without a leader for
  * seconds.
  */
-const seeds = [1, 2, 3, 4, 5, 22, 41, 43];
+const seeds = [...(isFull ? [1, 2, 3, 4, 5] : []), 22, 41, 43];
 
 // A Byzantine quorum is larger than the one that these graphs leave.
 describe.each(

@@ -13,7 +13,7 @@ import {
   selectNodes,
 } from '../index.js';
 
-const runs = process.env['QUORATE_FULL'] === '1' ? 3_000 : 40;
+const runs = process.env['QUORATE_FULL'] === '1' ? 3_000 : 10;
 const voters = 5;
 
 const options = fc.constantFrom(

@@ -10,7 +10,7 @@ import type { VirtualNode } from '../cluster/node.js';
 import { simulatedRunId } from '../seeds/seed-cluster.js';
 
 const path = '/lunch';
-const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
+const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 1;
 
 /**
  * Isolates the lease holder and runs its clock at `rate`. The other nodes overwrite a value while a client

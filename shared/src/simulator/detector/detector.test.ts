@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { describe, expect, it } from 'vitest';
 import type { ProcessEvent } from '../../core/index.js';
 import { failureDetector, parseDetectorOptions } from '../../detector/index.js';
@@ -11,6 +12,8 @@ import {
   measureFalseSuspicions,
 } from './measure.js';
 import { standaloneDetector } from './standalone.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 const faults = new Set(faultKinds);
 const faultFree: MeasurementConditions = {
@@ -31,7 +34,7 @@ describe('the failure detector under faults', () => {
     [5, 15],
     [9, 2],
   ])('keeps its invariants with %i nodes and is eventually complete and accurate', (nodes, seeds) => {
-    for (let seed = 1; seed <= seeds; seed++) {
+    for (let seed = 1; seed <= (isFull ? seeds : Math.ceil(seeds / 5)); seed++) {
       const { verdict, reason } = runSeedSimulation({
         protocol: standaloneDetector,
         nodes,
@@ -89,6 +92,7 @@ describe('detecting a failed tab', () => {
     expect(measureFailureDetectionTimes(simple, faultFree, 'frozen', 1).accusations).toBe(4);
   });
 
+  if (!isFull) return;
   it('detects a failure on all of thirty nodes, with a bounded message rate per node', () => {
     const crowd: MeasurementConditions = { ...faultFree, nodes: 30 };
     const { suspectedMs } = measureFailureDetectionTimes(ours, crowd, 'killed', 1);

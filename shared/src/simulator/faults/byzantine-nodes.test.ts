@@ -9,6 +9,8 @@ import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.
 import type { ByzantineNodes } from './byzantine-nodes.js';
 import { faultKinds } from './fault-kinds.js';
 
+const isFull = process.env['QUORATE_FULL'] === '1';
+
 const found = protocols.pbft;
 const protocol = {
   ...found,
@@ -42,8 +44,8 @@ function run(
 
 describe('PBFT with f Byzantine nodes', () => {
   test.each(byzantineStrategies)('stays safe, linearizable and live under the strategy %s', (strategy) => {
-    // Try both the primary of the first view and a backup.
-    for (const byzantineNode of ['node1', 'node3']) {
+    // The primary of the first view is node1, and node3 is a backup.
+    for (const byzantineNode of isFull ? ['node1', 'node3'] : ['node1']) {
       const { verdict, reason, acknowledged } = run(4, 1, byzantineNodesWith(strategy, byzantineNode));
       expect({ verdict, reason }).toEqual({ verdict: 'clean', reason: '' });
       expect(acknowledged).toBeGreaterThan(0);
@@ -58,7 +60,7 @@ describe('PBFT with f Byzantine nodes', () => {
   });
 
   test('tolerates two colluding nodes out of seven together with other faults', () => {
-    for (const seed of [1, 2]) {
+    for (const seed of isFull ? [1, 2] : [1]) {
       const { verdict, reason } = run(7, seed, byzantineNodesWith('colluding', 'node1', 'node4'), false);
       expect({ verdict, reason }).toEqual({ verdict: 'clean', reason: '' });
     }
@@ -86,8 +88,6 @@ describe('PBFT with f + 1 colluding nodes', () => {
 });
 
 describe('PBFT with f + 1 randomly chosen colluding nodes', () => {
-  const isFull = process.env['QUORATE_FULL'] === '1';
-
   test.each(
     isFull
       ? [
@@ -187,7 +187,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
   test.each(listProtocolNames().filter((name) => protocols[name].faultModel.maxByzantineNodes === undefined))(
     '%s: random fault selection never makes a node Byzantine',
     (name) => {
-      for (const seed of seeds) {
+      for (const seed of isFull ? seeds : seeds.slice(0, 3)) {
         const faults = new Set(faultKinds);
         expect(
           runSeedSimulation({ protocol: protocols[name], nodes: 3, seed, steps: 50, faults }).byzantineNodes,

@@ -5,8 +5,10 @@ import { faultKinds } from '../faults/fault-kinds.js';
 import { findSimulatedProtocol, listSimulatedProtocolNames } from '../simulated.js';
 import { runSeedSimulation } from './run-seed.js';
 
+const isFull = process.env['QUORATE_FULL'] === '1';
+
 /** Number of seeds to test. For more and longer runs, use `npm run sim -- --checkpoints`. */
-const seeds = process.env['QUORATE_FULL'] === '1' ? 12 : 2;
+const seeds = isFull ? 12 : 1;
 /** Stable periods are left out, because they would take up most of a short run. */
 const faults = new Set(faultKinds.filter((kind) => kind !== 'stable-periods'));
 
@@ -27,7 +29,9 @@ function expectSameTraces(protocol: AnyProtocol): void {
 }
 
 describe('a seed that is rewound to checkpoints under random faults', { timeout: 300_000 }, () => {
-  it.each(listSimulatedProtocolNames())('has the trace of the uninterrupted run with %s', (name) => {
+  // history.test.ts also rewinds every protocol.
+  const names = isFull ? listSimulatedProtocolNames() : ['raft', 'detector'];
+  it.each(names)('has the trace of the uninterrupted run with %s', (name) => {
     expectSameTraces(protocolNamed(name));
   });
 

@@ -29,15 +29,15 @@ function run(
   });
 }
 
-/** Returns `count` seeds, or three times as many in a full run. */
-const seeds = (count: number): number[] =>
-  Array.from({ length: process.env['QUORATE_FULL'] === '1' ? 3 * count : count }, (_, i) => i + 1);
+/** Returns `count` seeds, or `fullCount` in the full suite. */
+const seeds = (count: number, fullCount: number): number[] =>
+  Array.from({ length: process.env['QUORATE_FULL'] === '1' ? fullCount : count }, (_, i) => i + 1);
 
 describe('an equivocating PBFT replica', () => {
   it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])(
     'is exposed by its own conflicting signed messages when it uses the strategy %s',
     (strategy) => {
-      const reports = seeds(4).map((seed) => run(pbft, seed, 4, strategy));
+      const reports = seeds(1, 12).map((seed) => run(pbft, seed, 4, strategy));
       const proven = reports.filter((report) => report.provenByzantine.includes('node1'));
       // In some seeds it is lost, or never becomes primary.
       expect(proven.length).toBeGreaterThanOrEqual(0.75 * reports.length);
@@ -50,14 +50,14 @@ describe('a Byzantine PBFT replica that does not equivocate', () => {
   it.each<ByzantineStrategy>(['silent', 'delaying', 'corrupt-replies'])(
     'leaves no proof of equivocation when it uses the strategy %s',
     (strategy) => {
-      expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
+      expect(seeds(1, 6).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
     },
   );
 });
 
 describe('a correct replica', () => {
   it('is never accused of equivocation, even if it crashes or has Byzantine peers', () => {
-    const reports = seeds(6).map((seed) => run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random'));
+    const reports = seeds(2, 18).map((seed) => run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random'));
     expect(
       reports.flatMap(({ provenByzantine }) => provenByzantine).filter((node) => node !== 'node1'),
     ).toEqual([]);
@@ -115,9 +115,9 @@ describe('unsigned messages from one sender', () => {
   ] as const)('never contradict each other in %s unless the sender is Byzantine', (name, byzantineNode) => {
     const protocol = protocols[name];
     const contradictions: string[] = [];
-    for (const seed of seeds(5)) run(listeningTo(protocol, contradictions), seed, 3);
+    for (const seed of seeds(2, 15)) run(listeningTo(protocol, contradictions), seed, 3);
     expect(contradictions).toEqual([]);
-    const isDetected = seeds(10).some((seed) => {
+    const isDetected = seeds(10, 30).some((seed) => {
       run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
       return contradictions.length > 0;
     });

@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { expect, test } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { listProtocolNames } from '../../manifest.js';
@@ -5,11 +6,13 @@ import { protocols } from '../../registry.js';
 import type { DiskAreaContents } from '../../runtime/index.js';
 import { simulatedRunId } from './seed-cluster.js';
 
+const isFull = process.env['QUORATE_FULL'] === '1';
+
 const commandBytes = 250 * 1024;
 const commands = 100;
 
 // PBFT bounds its log with watermarks instead.
-test.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
+test.each(listProtocolNames('log').filter((name) => (isFull ? name !== 'pbft' : name === 'raft')))(
   '%s: keeps the log below 20 MiB even with large commands',
   (name) => {
     const protocol = protocols[name];

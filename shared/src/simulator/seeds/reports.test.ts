@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { expect, test } from 'vitest';
 import { smallPbftOptions } from '../../../testing/runtime/index.js';
 import { type SafetyReport, TraceInvariantChecker } from '../../check/index.js';
@@ -8,6 +9,8 @@ import { listTraceInvariants } from '../../trace-invariants.js';
 import type { ByzantineNodes } from '../faults/byzantine-nodes.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 const steps = 800;
 
@@ -64,7 +67,7 @@ const violated = ({ invariants }: SafetyReport): string[] =>
 test.each(['raft', 'pbft', 'paxos'] as const)(
   '%s: the traces of correct nodes show no invariant violation under any kind of fault',
   (name) => {
-    for (const seed of [1, 2]) {
+    for (const seed of isFull ? [1, 2] : [1]) {
       const { report, safety } = run(name, name === 'pbft' ? 4 : 3, seed, new Map(), true);
       expect(report.verdict).toBe('clean');
       const { invariants } = safety();

@@ -11,6 +11,8 @@ import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 import { createSimulatedNodeIds } from './seed-cluster.js';
 import { TranscriptLog } from './transcript-log.js';
 
+const isFull = process.env['QUORATE_FULL'] === '1';
+
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const none: ReadonlySet<FaultKind> = new Set();
 const steps = 1500;
@@ -144,7 +146,9 @@ describe('runSeedSimulation', () => {
   test('never reports a run as passed if it loses more nodes than the cluster tolerates', () => {
     const verdicts = new Set<string>();
     // About one seed in 25 loses two or all nodes, and some of those runs end before it happens.
-    for (let seed = 95; seed <= 115 || (verdicts.size < 2 && seed <= 400); seed++) {
+    for (let seed = 95; (isFull && seed <= 115) || (verdicts.size < 2 && seed <= 400); seed++) {
+      const mayLoseQuorum = sampleFaultBudget(seed, createSimulatedNodeIds(3)).gone.length > 1;
+      if (!isFull && !mayLoseQuorum && verdicts.has('clean')) continue;
       const faults = new Set(['lost-disks', 'left-down'] as const);
       const { verdict, schedule } = runSeedSimulation({
         protocol: raft,
@@ -165,12 +169,11 @@ function summarise({ seed, reason }: SeedSimulationReport): { seed: number; reas
   return { seed, reason };
 }
 
-/** Multiplier for the number of seeds: 5 in the full test suite, and otherwise 1. */
-const seedFactor = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
+const raftSeeds = isFull ? 30 : 3;
 
 describe('Raft under all fault kinds', () => {
   test.each([3, 4, 5, 7])('keeps its invariants on fixed seeds with %i nodes', (nodes) => {
-    for (let seed = 1; seed <= 6 * seedFactor; seed++) {
+    for (let seed = 1; seed <= raftSeeds; seed++) {
       expect(summarise(runSeedSimulation({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({
         seed,
         reason: '',
@@ -182,9 +185,9 @@ describe('Raft under all fault kinds', () => {
     // New seeds each day cover more over time than a fixed set, and the date makes them reproducible.
     const day = Math.floor(Date.now() / 86_400_000);
     const random = seedRandom(day, 'seeds of the day');
-    const seeds = Array.from({ length: 8 }, () => nextInt(random, 1, 1_000_000_000));
+    const seeds = Array.from({ length: isFull ? 8 : 2 }, () => nextInt(random, 1, 1_000_000_000));
     console.info(
-      `raft: seeds 1 to ${6 * seedFactor} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
+      `raft: seeds 1 to ${raftSeeds} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
     );
     for (const seed of seeds) {
       expect(summarise(runSeedSimulation({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
@@ -196,13 +199,20 @@ describe('Raft under all fault kinds', () => {
 });
 
 describe('PBFT under all fault kinds, including Byzantine nodes', () => {
-  test.each([
-    [4, 4],
-    [5, 2],
-    [7, 2],
-    [10, 1],
-  ])('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
-    for (let seed = 1; seed <= seeds * seedFactor; seed++) {
+  test.each(
+    isFull
+      ? [
+          [4, 20],
+          [5, 10],
+          [7, 10],
+          [10, 5],
+        ]
+      : [
+          [4, 3],
+          [7, 1],
+        ],
+  )('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
+    for (let seed = 1; seed <= seeds; seed++) {
       expect(summarise(runSeedSimulation({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({
         seed,
         reason: '',

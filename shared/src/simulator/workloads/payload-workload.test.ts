@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import {
@@ -16,6 +17,8 @@ import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import { shrinkFailingFaults } from '../seeds/shrink.js';
 import { TranscriptLog } from '../seeds/transcript-log.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const steps = 800;
@@ -101,7 +104,7 @@ describe.each(['best-effort', 'reliable'] as const)('simulating %s broadcast', (
 
   test('keeps its invariants under all fault kinds', () => {
     const verdicts = new Set<string>();
-    for (let seed = 1; seed <= 6; seed++) {
+    for (let seed = 1; seed <= (isFull ? 6 : 2); seed++) {
       const { verdict, acknowledged, reason } = runSeedSimulation({
         protocol,
         nodes: 5,

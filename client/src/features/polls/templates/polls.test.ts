@@ -33,10 +33,10 @@ type Asked = { readonly question: SuggestedPoll; readonly atMs: number };
 
 /** Each row gives a protocol, simulation seeds in which a node crashes, and a poll that must be suggested. */
 test.each([
-  ['raft', [1, 2, 3, 4], 'next-leader'],
+  ['raft', [1], 'next-leader'],
   ['multi-paxos', [1], 'next-leader'],
   ['zab', [6], 'state-after-restart'],
-  ['pbft', [1, 2], 'state-after-restart'],
+  ['pbft', [1], 'state-after-restart'],
 ] as const)(
   '%s: every suggested poll is eventually resolved with the correct answer',
   (name, few, expected) => {

@@ -15,7 +15,7 @@ import { type MergedLog, mergeLogs } from './merged-log.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
-test.each(listProtocolNames('log'))(
+test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
   '%s: everything that the UI says about a run matches the actual state of the simulated nodes',
   (name) => {
     const headlineKinds = new Set<string>();
