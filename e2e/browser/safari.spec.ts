@@ -11,11 +11,13 @@ const phone = { width: 390, height: 844 };
 test("no chunk imports the node worker's entry script, which WebKit would execute twice", () => {
   const folder = path.join(repositoryRoot, 'client/dist/assets');
   const scripts = readdirSync(folder).filter((name) => name.endsWith('.js'));
-  const [workerScript, ...others] = scripts.filter((name) => /^node-worker-.{8}\.js$/.test(name));
-  expect([workerScript, others]).toEqual([expect.any(String), []]);
-  expect(
-    scripts.filter((name) => readFileSync(path.join(folder, name), 'utf8').includes(`./${workerScript}`)),
-  ).toEqual([]);
+  // The folder may also hold the previous build.
+  const workerScripts = scripts.filter((name) => /^node-worker-.{8}\.js$/.test(name));
+  expect(workerScripts).not.toEqual([]);
+  for (const workerScript of workerScripts)
+    expect(
+      scripts.filter((name) => readFileSync(path.join(folder, name), 'utf8').includes(`./${workerScript}`)),
+    ).toEqual([]);
 });
 
 test('WebKit opens a room at phone size and is the same node with the same disk after a reload @full', async ({

@@ -29,7 +29,13 @@ test.beforeAll(async () => {
   await build({
     root,
     logLevel: 'error',
-    build: { outDir: folder, sourcemap: false, lib: { entry, formats: ['es'], fileName: () => 'rooms.mjs' } },
+    build: {
+      outDir: folder,
+      sourcemap: false,
+      lib: { entry, formats: ['es'], fileName: () => 'rooms.mjs' },
+      // Node would load a `.js` chunk as CommonJS.
+      rolldownOptions: { output: { chunkFileNames: '[name]-[hash].mjs' } },
+    },
   });
   server = await preview({
     root,
