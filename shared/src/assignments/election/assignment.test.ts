@@ -80,6 +80,24 @@ testAssignment('election', {
       test: 'no-faults',
       report: /just after a heartbeat/,
     },
+    'an outdated heartbeat that resets the election timer': {
+      edits: [
+        [
+          'if (isCurrent) becomeFollower(node);',
+          '$& else if (node.volatile.role !== "leader") resetElectionTimer(node);',
+        ],
+      ],
+      test: 'message-faults',
+      report: /heartbeat with a lower term/,
+    },
+    'a follower that still counts votes': {
+      edits: [
+        ["if (role !== 'candidate') return;", "if (role === 'leader') return;"],
+        ['isCurrent && message.voteGranted', 'message.voteGranted'],
+      ],
+      test: 'message-faults',
+      report: /not a candidate in that term/,
+    },
     'a candidate that never retries': {
       edits: [[/resetElectionTimer\(node\);\s+node.broadcast/, 'node.broadcast']],
       test: 'failover',

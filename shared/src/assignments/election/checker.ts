@@ -26,6 +26,8 @@ export class ElectionChecker implements Checker<ElectionStep> {
   private lastVictory: Candidacy | null = null;
   /** The last election that was started just after a term that had a leader. */
   private lastChallenge: Candidacy | null = null;
+  /** The last time that a message from an outdated leader reset an election timer. */
+  private lastStaleReset: { node: string; leader: string; timeMs: number } | null = null;
   private lastElectionMs = 0;
   private nowMs = 0;
 
@@ -89,22 +91,31 @@ export class ElectionChecker implements Checker<ElectionStep> {
   }
 
   private explainNoLeader(nodes: readonly string[], nowMs: number): string {
-    const { lastVictory, text } = this;
-    const isRecent = ({ timeMs }: Candidacy) => nowMs - timeMs < candidacyMs;
+    const { lastVictory, lastStaleReset, text } = this;
+    const isRecent = ({ timeMs }: { timeMs: number }) => nowMs - timeMs < candidacyMs;
     if (lastVictory !== null && isRecent(lastVictory) && !this.leaders.has(lastVictory.term))
       return text.unclaimedVictory(lastVictory.node, lastVictory.term);
     const term = this.getHighestTerm(nodes);
     const candidacies = nodes.flatMap((node) => this.recordOf(node).candidacy ?? []).filter(isRecent);
-    if (candidacies.length === 0) return text.noCandidate(nodes.join(', '));
+    if (candidacies.length === 0)
+      return lastStaleReset !== null && isRecent(lastStaleReset)
+        ? text.staleHeartbeat(lastStaleReset.node, lastStaleReset.leader)
+        : text.noCandidate(nodes.join(', '));
     const isSplit = candidacies.filter((candidacy) => candidacy.term === term).length === nodes.length;
     return (isSplit ? text.splitVotes : text.noVotes)(nodes.join(', '), term);
   }
 
-  private recordInput(record: NodeRecord, { input, timeMs }: ElectionStep): void {
+  private recordInput(record: NodeRecord, { node, input, actions, timeMs }: ElectionStep): void {
     if (input.kind === 'start') record.isLeader = false;
     if (input.kind !== 'message') return;
     const { message, from } = input;
     if (isFromLeader(message)) record.lastHeartbeatMs = timeMs;
+    if (
+      isFromLeader(message) &&
+      message.term < record.term &&
+      actions.some((action) => action.kind === 'setTimer' && action.name === 'election')
+    )
+      this.lastStaleReset = { node, leader: from, timeMs };
     if (message.term > record.term) record.isLeader = false;
     const { candidacy } = record;
     if (

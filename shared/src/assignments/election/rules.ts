@@ -118,6 +118,7 @@ export class ElectionRules implements NodeRules<ElectionStep> {
   private findMiscount(input: ElectionStep['input'], term: number): keyof ElectionText['noMajorityCauses'] {
     if (input.kind !== 'message' || input.message.type !== 'RequestVoteReply')
       return this.announcedTerm === term ? 'tooFew' : 'notLeader';
+    if (this.candidacy.term !== term) return 'notCandidate';
     if (!input.message.voteGranted) return 'refusal';
     if (input.message.term !== term) return 'otherTerm';
     return this.candidacy.hasDuplicate ? 'duplicate' : 'tooFew';

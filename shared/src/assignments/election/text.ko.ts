@@ -6,7 +6,7 @@ export const election: typeof english = {
   statement: [
     '로그를 뺀 Raft의 리더 선출(leader election, 논문 §5.2)을 구현하세요. 모든 노드는 임기(term) 0의 팔로워로 시작합니다. 메시지에는 항상 보내는 노드의 현재 임기를 담습니다. 더 높은 임기를 받은 노드는 그 임기를 따르고 팔로워가 됩니다.',
     '`election` 타이머가 만료되면 후보가 됩니다. 임기를 1 올리고 자신에게 투표한 뒤 다른 노드에 `RequestVote`를 보내세요. 받은 노드는 `RequestVoteReply`로 답합니다. 한 임기에는 한 후보에게만 투표하고, 지난 임기의 후보에게는 투표하지 않습니다.',
-    "전체 노드 과반수의 표를 얻은 후보는 리더가 되어 `node.output({ type: 'leader', term })`을 호출합니다. 그 뒤에는 다른 노드가 선거를 시작하지 않도록 `heartbeat` 타이머로 `Heartbeat`를 계속 보냅니다.",
+    "전체 노드 과반수의 표를 얻은 후보는 리더가 되어 `node.output({ type: 'leader', term })`을 호출합니다. `Heartbeat`는 당선 즉시 보내고, 그 뒤에는 `heartbeat` 타이머가 만료될 때마다 보냅니다. 현재 임기의 하트비트를 받은 노드는 팔로워가 되고 `election` 타이머를 다시 설정합니다. 표를 줄 때도 이 타이머를 다시 설정합니다.",
     '메시지는 보통 15 ms 안에 도착합니다. 선거 타임아웃은 150~300 ms, 하트비트 주기는 50 ms로 하세요. 뒤쪽 테스트에서는 메시지 유실·중복·지연, 선거 타이머의 조기 만료, 네트워크 파티션, 노드 재시작이 일어납니다. 장애가 끝나면 5초 안에 리더가 안정되어야 합니다.',
   ],
   hints: [
@@ -42,6 +42,7 @@ export const election: typeof english = {
     explanation: `${node} 노드가 필요한 ${needed}표 중 ${votes}표만 얻고 임기 ${term}의 리더로 동작했습니다. ${cause}`,
   }),
   noMajorityCauses: {
+    notCandidate: '이 임기에는 후보가 아니었습니다. 팔로워가 된 뒤에 도착한 응답은 무시하세요.',
     refusal: '`voteGranted`가 false인 응답을 표로 셌습니다.',
     otherTerm: '다른 임기의 표를 셌습니다.',
     duplicate: '같은 노드의 표를 두 번 셌습니다. 메시지는 중복될 수 있습니다.',
@@ -55,6 +56,8 @@ export const election: typeof english = {
   noLeader: '리더가 선출되지 않음',
   noCandidate: (nodes) =>
     `${nodes} 노드는 서로 통신할 수 있고 리더가 없는데도 \`RequestVote\`를 보내지 않습니다. 팔로워와 후보는 항상 \`election\` 타이머가 설정되어 있어야 합니다. 시작 직후, 타이머가 만료된 뒤, 리더에서 물러난 뒤를 확인하세요.`,
+  staleHeartbeat: (node, leader) =>
+    `지난 임기의 리더인 ${leader} 노드가 하트비트를 보낼 때마다 ${node} 노드가 \`election\` 타이머를 다시 설정해서 선거가 시작되지 않습니다. 임기가 더 낮은 하트비트에는 타이머를 그대로 두세요.`,
   splitVotes: (nodes, term) =>
     `${nodes} 노드가 매번 동시에 후보가 되어 임기 ${term}까지 표가 분산되었습니다. 선거 타임아웃을 매번 무작위로 정하세요.`,
   noVotes: (nodes, term) =>

@@ -7,7 +7,7 @@ export const election = {
   statement: [
     'Implement Raft’s leader election (§5.2 of the Raft paper), without a log. Every node starts as a follower in term 0. Every message carries its sender’s current term. A node that receives a higher term adopts it and becomes a follower.',
     'When its `election` timer fires, a node becomes a candidate: it increments its term, votes for itself and sends `RequestVote` to its peers. They answer with `RequestVoteReply`. A node votes for at most one candidate per term, and never for a candidate of an earlier term.',
-    "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`. It then uses the `heartbeat` timer to keep sending `Heartbeat`, so that no other node starts an election.",
+    "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`. It sends `Heartbeat` at once, and again whenever its `heartbeat` timer fires. A node that receives a heartbeat of the current term becomes a follower and resets its `election` timer. Granting a vote also resets that timer.",
     'A message normally takes up to 15 ms. Use election timeouts of 150 to 300 ms and a heartbeat every 50 ms. Later tests lose, duplicate and delay messages, fire election timers early, partition the network and restart nodes. Once the faults stop, there must be a stable leader within 5 s.',
   ],
   hints: [
@@ -43,6 +43,7 @@ export const election = {
     explanation: `${node} acted as the leader of term ${term} with ${votes} of the ${needed} votes that it needs. ${cause}`,
   }),
   noMajorityCauses: {
+    notCandidate: 'It was not a candidate in that term. Ignore replies after becoming a follower.',
     refusal: 'It counted a reply whose `voteGranted` is false.',
     otherTerm: 'It counted a vote from another term.',
     duplicate: 'It counted the same voter twice. Messages can be duplicated.',
@@ -56,6 +57,8 @@ export const election = {
   noLeader: 'No leader elected',
   noCandidate: (nodes: string) =>
     `${nodes} can communicate and have no leader, but none of them is sending \`RequestVote\`. A follower or candidate must always have a pending \`election\` timer: after starting, after the timer fires, and after stepping down.`,
+  staleHeartbeat: (node: string, leader: string) =>
+    `${leader} is the leader of an outdated term, but its heartbeats keep resetting the \`election\` timer of ${node}, so no election starts. A heartbeat with a lower term must not reset the timer.`,
   splitVotes: (nodes: string, term: number) =>
     `${nodes} keep becoming candidates at the same time and splitting the vote, up to term ${term}. Choose a new random election timeout each time.`,
   noVotes: (nodes: string, term: number) =>
