@@ -21,7 +21,7 @@ function saveDraft({ page }: Tab, assignment: string, source: string): Promise<v
       localStorage.setItem(`quorate.draft.${draft.assignment}/${draft.starter}`, JSON.stringify(draft));
       localStorage.setItem(`quorate.latest-starter.${draft.assignment}`, draft.starter);
     },
-    { assignment, starter: assignment, source, script: null },
+    { assignment, starter: assignment, source },
   );
 }
 

@@ -10,8 +10,6 @@ const draftSchema = v.object({
   assignment: v.string(),
   starter: v.string(),
   source: v.string(),
-  /** The result of `compileProgram`, or null if the source has an error or has not been compiled yet. */
-  script: v.nullable(v.string()),
 });
 const storedDraftSchema = v.pipe(v.string(), v.parseJson(), draftSchema);
 
@@ -20,15 +18,6 @@ export type Draft = Readonly<v.InferOutput<typeof draftSchema>>;
 
 const keyPrefix = 'quorate.draft.';
 const latestKeyPrefix = 'quorate.latest-starter.';
-
-/** Returns all drafts, sorted by the IDs of their assignment and starter. */
-export function listDrafts(): Draft[] {
-  const keys = tryStorage(() => Object.keys(localStorage)) ?? [];
-  return keys
-    .filter((key) => key.startsWith(keyPrefix))
-    .sort()
-    .flatMap((key) => readKey(key) ?? []);
-}
 
 export function readDraft(assignment: string, starter: string): Draft | null {
   return readKey(`${keyPrefix}${assignment}/${starter}`);

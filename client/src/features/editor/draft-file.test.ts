@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { listDrafts } from '../../browser/drafts.js';
 import { savePreference } from '../../preferences.js';
 import { DraftFile, maxVersions } from './draft-file.js';
 
@@ -51,14 +50,4 @@ it('does not let another tab replace unsaved code', () => {
   open().edit('other');
   draft.reload();
   expect([draft.isSaved.value, draft.source.value]).toEqual([false, 'unsaved']);
-});
-
-it('stores a script only with the source that it was compiled from', () => {
-  const draft = open();
-  draft.edit('old');
-  draft.saveScript('old', 'compiled');
-  expect(listDrafts()).toEqual([{ assignment: 'raft', starter: 'vote', source: 'old', script: 'compiled' }]);
-  draft.edit('new');
-  draft.saveScript('old', 'compiled');
-  expect(listDrafts()).toMatchObject([{ source: 'new', script: null }]);
 });

@@ -21,7 +21,6 @@ export class DraftFile {
   readonly #versionsKey: string;
   /** The stored source when this tab last read or wrote it. */
   #lastStored: string | null;
-  #isEditedElsewhere = false;
 
   constructor(
     assignment: string,
@@ -38,9 +37,8 @@ export class DraftFile {
   edit(source: string): void {
     const stored = this.#readSource();
     const canOverwrite = stored === null || stored === this.#lastStored || this.#keepVersion(stored);
-    this.#isEditedElsewhere = false;
     this.source.value = source;
-    this.isSaved.value = canOverwrite && writeDraft({ ...this.#key, source, script: null });
+    this.isSaved.value = canOverwrite && writeDraft({ ...this.#key, source });
     if (this.isSaved.value) this.#lastStored = source;
   }
 
@@ -57,16 +55,8 @@ export class DraftFile {
     this.versions.value = this.#readVersions();
     const stored = this.#readSource();
     if (stored === null || stored === this.#lastStored || !this.isSaved.value) return;
-    this.#isEditedElsewhere = true;
     this.#lastStored = stored;
     this.source.value = stored;
-  }
-
-  /** Adds the compiled script to the stored draft, if that still has this source. */
-  saveScript(source: string, script: string): void {
-    // `localStorage` has no locks, so a write from here could undo a keystroke in the tab that is being edited.
-    if (this.#isEditedElsewhere || this.#readSource() !== source) return;
-    if (!writeDraft({ ...this.#key, source, script })) this.isSaved.value = false;
   }
 
   #keepVersion(source: string): boolean {

@@ -96,12 +96,10 @@ export class Workspace {
     await this.#start([test], null);
   }
 
-  /** Compiles the draft without running it, and stores its script or displays its error. */
+  /** Compiles the draft without running it, and displays any error. */
   async compileDraft(abort: AbortSignal): Promise<void> {
     const source = this.draft.source.value;
-    const violation = await runJob({ source, task: null }, abort, (message) => {
-      if (message.kind === 'compiled') this.draft.saveScript(source, message.script);
-    });
+    const violation = await runJob({ source, task: null }, abort, () => undefined);
     if (!abort.aborted) this.syntaxError.value = violation && { source, violation };
   }
 

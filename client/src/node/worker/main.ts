@@ -29,7 +29,8 @@ const worker = new NodeWorker({
     nowMs: () => performance.now(),
     dateMs: () => Date.now(),
     schedule: (afterMs, callback) => {
-      const id = setTimeout(callback, afterMs);
+      // A longer delay, which a user's protocol can reach in slow motion, would overflow and fire at once.
+      const id = setTimeout(callback, Math.min(afterMs, 0x7fff_ffff));
       return () => clearTimeout(id);
     },
     soon: (run) => queueMicrotask(run),

@@ -6,7 +6,8 @@ const post = (message: WorkerMessage): void => postMessage(message);
 
 async function perform({ source, language, task }: Job): Promise<void> {
   post({ kind: 'compiling' });
-  post({ kind: 'compiled', script: compileProgram(source) });
+  compileProgram(source);
+  post({ kind: 'compiled' });
   if (task === null) return;
   const assignment = findAssignment(task.assignment, language);
   if (assignment === null) throw new RangeError(`there is no assignment ${task.assignment}`);
