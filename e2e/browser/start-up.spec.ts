@@ -101,7 +101,7 @@ test('a node stays crashed while its OPFS disk is unavailable, and recovers its 
   expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 7 });
 });
 
-test("when a node's disk is unreadable, the tab reports it and can join as a new node", async ({
+test("when a node's disk is unreadable, the tab reports it and can join as a new node @full", async ({
   browser,
   context,
   server,

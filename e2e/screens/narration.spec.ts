@@ -70,7 +70,7 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   await expect(branches).toHaveCount(0);
 });
 
-test('the projector view shows the status headline without controls, and the host can toggle that view with a key', async ({
+test('the projector view shows the status headline without controls, and the host can toggle that view with a key @full', async ({
   page,
 }) => {
   await open(page, 'watch=1');

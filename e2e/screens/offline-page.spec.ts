@@ -184,7 +184,7 @@ test('the quiz resumes from the URL and warns if another version of Quorate crea
   await expect(page).toHaveURL(/answers=no\.no\.[a-z]+&/);
 });
 
-test('the table of contents marks a finished quiz as completed', async ({ page }) => {
+test('the table of contents marks a finished quiz as completed @full', async ({ page }) => {
   await page.goto(`${file}?quiz=raft&seed=1&answers=no.no.no.no.no.no.no`);
   await page.getByRole('button', { name: /^(Don’t vote|Reject)$/ }).click();
   await page.getByRole('button', { name: 'Next' }).click();
@@ -303,7 +303,9 @@ test('a playground link in an older format shows a notice and an empty playgroun
   await expect(page.getByRole('button', { name: 'Start Raft' })).toBeVisible();
 });
 
-test('opening a truncated URL shows instructions, and the rest of the page still works', async ({ page }) => {
+test('opening a truncated URL shows instructions, and the rest of the page still works @full', async ({
+  page,
+}) => {
   await page.goto(`${file}?tabs=3#cluster~AQAAAXZ9T01OwkAYXXgH`);
   await expect(page.getByRole('alert')).toContainText('Copy the whole link');
   await expect(page.getByRole('button', { name: 'Start Raft' })).toBeVisible();

@@ -1,15 +1,12 @@
-import process from 'node:process';
 import { expect, test } from 'vitest';
 import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/playground-page.js';
 import { applyEventsToViewState } from '../../model/view-state/reduce.js';
 import { emptyViewState } from '../../model/view-state/state.js';
 import { getRunProtocol } from '../../screens/run-protocol.js';
 
-const isFull = process.env['QUORATE_FULL'] === '1';
-
 usePlaygroundBrowser();
 
-test.each(isFull ? [1, 1 / 20] : [1])(
+test.each([1, 1 / 20])(
   'at speed %f, the branches of a long run share the view state of their common past',
   async (speed) => {
     const { now } = await openPlayground(5);
