@@ -63,7 +63,7 @@ export const notices: typeof noticesText.value = {
   'load-failed': loadFailed,
   'no-links':
     '이 브라우저는 다른 탭에 연결할 수 없습니다. WebRTC가 없고 서버도 중계하지 않습니다. 다른 브라우저를 쓰세요.',
-  'not-persisted': '이 브라우저가 더는 방을 저장하지 못합니다. 수업이 끝날 때까지 탭 하나는 열어 두세요.',
+  'not-persisted': '방의 최근 변경 내용이 아직 저장되지 않았습니다. 이 탭을 열어 두세요.',
   'room-discarded': '예전 버전의 Quorate에서 저장한 방입니다. 방을 새로 만드세요.',
   'mixed-versions': '이 방의 다른 탭과 버전이 다릅니다. 두 탭을 모두 새로고침하세요.',
   'packet-too-large': '이 탭이 서버에 데이터를 한꺼번에 너무 많이 보내 잠시 연결이 끊겼습니다.',

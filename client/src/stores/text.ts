@@ -66,7 +66,7 @@ export const noticesText = defineText('notices', {
   'load-failed': loadFailed,
   'no-links':
     'This browser can’t reach other tabs: it has no WebRTC, and the server does not relay. Use another browser.',
-  'not-persisted': 'This browser can no longer save the room. Leave a tab open until the lesson ends.',
+  'not-persisted': 'This browser has not saved the room’s latest changes. Keep this tab open.',
   'room-discarded': 'This room was saved by an older version of Quorate. Open a new room.',
   'mixed-versions': 'Another tab in this room runs a different version. Reload both.',
   'packet-too-large': 'This tab sent the server too much at once and was briefly disconnected.',

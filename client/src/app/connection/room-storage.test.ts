@@ -7,6 +7,8 @@ import { emptyStoredRoom, RoomStorage } from './room-storage.js';
 
 /** Replaces IndexedDB with a single record. */
 const stored = vi.hoisted((): { record: unknown } => ({ record: undefined }));
+/** Returns a promise that resolves when a new transaction commits. */
+const commit = vi.hoisted(() => vi.fn(() => Promise.resolve()));
 vi.mock('../../browser/database.js', () => {
   const store = {
     get: async () => stored.record,
@@ -14,7 +16,7 @@ vi.mock('../../browser/database.js', () => {
       stored.record = record;
     },
   };
-  const database = { get: store.get, transaction: () => ({ store, done: Promise.resolve() }) };
+  const database = { get: store.get, transaction: () => ({ store, done: commit() }) };
   return {
     Database: class {
       use = (work: (opened: typeof database) => Promise<unknown>) => work(database);
@@ -50,6 +52,7 @@ function createOldRecord() {
 }
 
 beforeEach(() => {
+  commit.mockReset();
   stored.record = createOldRecord();
 });
 
@@ -62,4 +65,22 @@ test('overwrites a room stored in an older format, even if its version number is
   const storage = new RoomStorage();
   await storage.save({ ...emptyStoredRoom, node: host.node, version: current });
   expect((await storage.load(testRoomCode, host.node)).version).toEqual(current);
+});
+
+test('resolves a save without waiting for later saves, which share one write', async () => {
+  const finishers: (() => void)[] = [];
+  commit.mockImplementation(() => new Promise((resolve) => finishers.push(resolve)));
+  const storage = new RoomStorage();
+  const room = { ...emptyStoredRoom, node: host.node, version: current, byLink: false };
+  const first = storage.save(room);
+  await expect.poll(() => finishers.length).toBe(1);
+  const later = [storage.save(room), storage.save({ ...room, byLink: true })];
+  finishers[0]?.();
+  await expect.poll(() => finishers.length).toBe(2);
+  expect(await Promise.race([first, 'pending'])).toBeUndefined();
+  expect(await Promise.race([...later, 'pending'])).toBe('pending');
+  finishers[1]?.();
+  await Promise.all(later);
+  expect(finishers).toHaveLength(2);
+  expect(stored.record).toMatchObject({ byLink: true });
 });

@@ -66,8 +66,10 @@ export class RoomStorage {
   readonly #database = new Database<Schema>('quorate-rooms', (database) => {
     database.createObjectStore('rooms', { keyPath: ['room', 'node'] });
   });
-  #saving: Promise<void> | null = null;
-  #waiting: RoomToStore | null = null;
+  /** The most recently scheduled write. */
+  #saving = Promise.resolve();
+  /** The state for the write that has not started yet, if there is one. */
+  #waiting: { room: RoomToStore } | null = null;
 
   /**
    * Loads a node's stored room state. Parts that are unreadable or have an invalid signature are discarded,
@@ -98,26 +100,25 @@ export class RoomStorage {
    * stored settings are never overwritten, because another tab may have taken over this node.
    */
   save(room: RoomToStore): Promise<void> {
-    this.#waiting = room;
-    this.#saving ??= this.#saveWaiting().finally(() => {
-      this.#saving = null;
-    });
+    if (this.#waiting === null) this.#saving = this.#scheduleWrite(room);
+    else this.#waiting.room = room;
     return this.#saving;
   }
 
-  /** Resolves when no save is in progress, even if the save failed. Errors go to the callers of `save`. */
+  /** Resolves when all earlier saves have ended, even if they failed. Errors go to the callers of `save`. */
   async settled(): Promise<void> {
     await Promise.allSettled([this.#saving]);
   }
 
-  async #saveWaiting(): Promise<void> {
-    for (let next = this.#waiting; next !== null; next = this.#waiting) {
-      this.#waiting = null;
-      await this.#database.use(async (database) => {
-        const transaction = database.transaction('rooms', 'readwrite', { durability: 'strict' });
-        await Promise.all([write(transaction.store, next), transaction.done]);
-      });
-    }
+  async #scheduleWrite(room: RoomToStore): Promise<void> {
+    const next = { room };
+    this.#waiting = next;
+    await this.settled();
+    this.#waiting = null;
+    await this.#database.use(async (database) => {
+      const transaction = database.transaction('rooms', 'readwrite', { durability: 'strict' });
+      await Promise.all([write(transaction.store, next.room), transaction.done]);
+    });
   }
 }
 
