@@ -155,6 +155,17 @@ describe('receiving document versions', () => {
     expect(student.refused).toHaveLength(1);
   });
 
+  test('does not report a replay when a tab that has just joined repeats an old version', async () => {
+    const student = tab(eve, base);
+    nowMs += 60_000;
+    await deliver(student, 'projector', first);
+    await deliver(student, 'projector', first, false);
+    expect(student.refused).toEqual([]);
+    nowMs += 5_000;
+    await deliver(student, 'projector', first);
+    expect(student.refused).toEqual([['projector', 'older']]);
+  });
+
   test('temporarily ignores a peer that has sent many forged versions', async () => {
     const student = tab(eve, base);
     const newer = signChange(base, host, slower);

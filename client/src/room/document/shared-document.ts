@@ -90,6 +90,8 @@ type Incoming = {
   readonly onSettled: (() => void)[];
   /** The newest version that the peer has sent over this link. */
   newestReceived: RoomDocumentVersion | null;
+  /** When the peer first sent a version over this link, in ms since the Unix epoch. */
+  readonly firstOfferMs: number;
 };
 
 type OwnChange = { readonly number: number; readonly change: DocumentChange };
@@ -158,6 +160,7 @@ export class RoomDocumentReplica {
       waiting: null,
       onSettled: [],
       newestReceived: null,
+      firstOfferMs: this.#options.dateMs(),
     };
     this.#remember(from, incoming);
     incoming.waiting = { signed, mustBroadcast };
@@ -309,7 +312,7 @@ export class RoomDocumentReplica {
   /**
    * Handles a document version that is older than the current one. That is usually harmless, because the peer
    * was offline or the message was delayed. It counts as a replay attack only if the peer has already sent a
-   * version at least as new and `propagationMs` has passed.
+   * version at least as new and has had `propagationMs` to receive the current one.
    */
   #handleOlder(
     from: NodeId,
@@ -317,10 +320,10 @@ export class RoomDocumentReplica {
     version: RoomDocumentVersion,
     current: RoomDocumentVersion,
   ): void {
-    const { newestReceived } = incoming;
+    const { newestReceived, firstOfferMs } = incoming;
     if (newestReceived === null || compareDocumentVersions(version, newestReceived) > 0) {
       incoming.newestReceived = version;
-    } else if (this.#options.dateMs() - this.#inForceSinceMs >= propagationMs) {
+    } else if (this.#options.dateMs() - Math.max(this.#inForceSinceMs, firstOfferMs) >= propagationMs) {
       const numbers = `version ${version.document.version}, but the current version is ${current.document.version}`;
       this.#refuse(from, 'older', `an older room document: ${numbers}`);
     }
