@@ -27,6 +27,6 @@ testLesson('gossip spreads without its sender, and Plumtree needs far fewer copi
   const conclusion = at('conclusion');
   const treeCopies = listDataMessages(conclusion.events).length - listDataMessages(at('tree').events).length;
   expect(listDeliverers(conclusion.events, at('tree').facts.kimbap)).toHaveLength(others + 1);
-  expect(conclusion.facts).toMatchObject({ treeReached: others, treeCopies });
+  expect(conclusion.facts).toMatchObject({ treeOthers: others, treeReached: others, treeCopies });
   expect(treeCopies).toBeLessThan(1.25 * others);
 });

@@ -74,7 +74,10 @@ export const gossip = defineLesson({
 
     await stage.setSpeed(watchingSpeed);
     const tree = await broadcastToAll(stage, root, kimbap);
-    yield { step: 'conclusion', facts: { ...spread, treeReached: tree.reached, treeCopies: tree.copies } };
+    yield {
+      step: 'conclusion',
+      facts: { ...spread, treeOthers: tree.others, treeReached: tree.reached, treeCopies: tree.copies },
+    };
   },
 });
 

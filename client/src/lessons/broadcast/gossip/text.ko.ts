@@ -47,12 +47,12 @@ export const gossipLesson: typeof text.value = {
     tree: ({ root, tea, kimbap }) => ({
       body: `이번 실행은 노드마다 이웃을 몇 개씩 두는 Plumtree입니다. ${root}의 첫 브로드캐스트인 ${josa(tea, '은/는')} 모든 이웃 링크를 지났습니다. 중복 사본이 지나간 링크는 가지치기(prune)되어 점선이 되었고, 남은 실선은 [신장 트리(spanning tree)](spanningTree)를 이룹니다. 이제 ${josa(root, '이/가')} ${josa(kimbap, '을/를')} 브로드캐스트합니다.`,
     }),
-    conclusion: ({ reached, copies, treeReached, treeCopies }) => ({
+    conclusion: ({ others, reached, copies, treeOthers, treeReached, treeCopies }) => ({
       body: '가십은 중복 덕분에 다운을 견딥니다. Plumtree는 메시지를 트리로만 보내고 점선 링크로는 ID만 알려서 중복 사본을 대부분 없앱니다. 노드가 다운되어 트리가 끊기면 ID만 받은 노드가 메시지를 요청하고, 이로써 트리가 복구됩니다.',
       table: [
         ['', '도달한 노드', '보낸 사본'],
-        ['팬아웃 가십', `${reached}`, `${copies}`],
-        ['Plumtree', `${treeReached}`, `${treeCopies}`],
+        ['팬아웃 가십', `${others}개 중 ${reached}개`, `${copies}`],
+        ['Plumtree', `${treeOthers}개 중 ${treeReached}개`, `${treeCopies}`],
       ],
     }),
   },

@@ -61,12 +61,12 @@ export const text = defineText('gossipLesson', {
     tree: ({ root, tea, kimbap }: { root: string; tea: string; kimbap: string }) => ({
       body: `This new run uses Plumtree, in which each node keeps a few neighbours. ${root}’s first broadcast, ${tea}, used all their links. Each link that carried a duplicate was pruned, and is now dashed. That leaves a [spanning tree](spanningTree) of solid links. Next, ${root} will broadcast ${kimbap}.`,
     }),
-    conclusion: (facts: Spread & { treeReached: number; treeCopies: number }) => ({
+    conclusion: (facts: Spread & { treeOthers: number; treeReached: number; treeCopies: number }) => ({
       body: 'Gossip tolerates crashes because it is redundant. Plumtree removes most of the redundant copies: it sends the message along the tree, and only its ID along the dashed links. If a crash breaks the tree, a node that receives only the ID requests the message, which repairs the tree.',
       table: [
         ['', 'Nodes reached', 'Copies sent'],
-        ['Fan-out gossip', `${facts.reached}`, `${facts.copies}`],
-        ['Plumtree', `${facts.treeReached}`, `${facts.treeCopies}`],
+        ['Fan-out gossip', `${facts.reached} of ${facts.others}`, `${facts.copies}`],
+        ['Plumtree', `${facts.treeReached} of ${facts.treeOthers}`, `${facts.treeCopies}`],
       ],
     }),
   },
