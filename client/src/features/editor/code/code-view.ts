@@ -23,6 +23,7 @@ import type { Formats } from '@quorate/shared/assignments';
 import type { LineMark } from '../failure/failure-replay.js';
 import type { EditorText } from '../text/en.js';
 import { completeProtocol } from './completion.js';
+import { readOnly } from './read-only.js';
 import { codeTheme } from './theme.js';
 import { indentedWrapping } from './wrapping.js';
 
@@ -85,7 +86,7 @@ export class CodeView {
 
   configure(isReadOnly: boolean, text: EditorText): void {
     const effects = this.#settings.reconfigure([
-      EditorState.readOnly.of(isReadOnly),
+      isReadOnly ? readOnly : [],
       EditorState.phrases.of(text.codeMirrorPhrases),
       EditorView.contentAttributes.of({ 'aria-label': text.codeLabel, tabindex: '0' }),
     ]);

@@ -1,0 +1,11 @@
+import { insertCompletionText } from '@codemirror/autocomplete';
+import { EditorState, Transaction } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { readOnly } from './read-only.js';
+
+it('rejects a completion, but lets the page replace the source', () => {
+  const state = EditorState.create({ extensions: readOnly });
+  expect(state.update(insertCompletionText(state, 'node', 0, 0)).docChanged).toBe(false);
+  const replacement = { changes: { from: 0, insert: 'node' }, annotations: Transaction.remote.of(true) };
+  expect(state.update(replacement).docChanged).toBe(true);
+});
