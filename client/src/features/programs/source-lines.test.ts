@@ -8,3 +8,7 @@ it('reveals code that is disguised as a comment', () => {
     '\t/* ‹U+202e› */ 한글',
   ]);
 });
+
+it('writes out right-to-left letters, which reverse the punctuation between them', () => {
+  expect(toVisibleLines('\u05d0 */ \u0627')).toEqual(['‹U+5d0› */ ‹U+627›']);
+});

@@ -1,13 +1,13 @@
 /**
- * Splits source code wherever JavaScript ends a line, and writes out invisible and bidirectional control
- * characters. Either could otherwise disguise code as a comment.
+ * Splits source code wherever JavaScript ends a line, and writes out invisible characters, control characters
+ * and right-to-left scripts. Any of these could otherwise disguise code as a comment.
  */
 export function toVisibleLines(source: string): string[] {
   return source
     .split(/\r\n|[\n\r\u2028\u2029]/)
     .map((line) =>
       line.replace(
-        /(?!\t)[\p{Cc}\p{Default_Ignorable_Code_Point}]/gu,
+        /(?!\t)[\p{Cc}\p{Default_Ignorable_Code_Point}\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/gu,
         (each) => `‹U+${each.codePointAt(0)?.toString(16)}›`,
       ),
     );
