@@ -12,6 +12,14 @@ const identities = ['Ada', 'Jun', 'Minji', 'Sam'].map(createSimulatedIdentity);
 const voters = identities.map(({ id }) => id);
 const [first = ''] = voters;
 const define = (handlers: string) => `export default defineProtocol({\n${handlers}\n});`;
+const appendEntries = (command: object | null) => ({
+  type: 'AppendEntries',
+  term: 1,
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  entries: [{ term: 1, command }],
+  leaderCommit: 1,
+});
 
 async function start(assignment: string, source: string | null) {
   const engine = await loadEngine();
@@ -128,6 +136,36 @@ it.each([
   { json: `{"type":"Ping","id":"","x":${'['.repeat(9_000)}${']'.repeat(9_000)}}` },
 ])('rejects invalid message %# from a peer', (body) => {
   expect(() => createCustomProtocol('ping', null, []).parseMessage(body, 'server')).toThrow('not a message');
+});
+
+it('rejects a number that would reach the program as null', () => {
+  const parse = (value: string) =>
+    createCustomProtocol('raft', null, []).parseMessage(
+      { json: JSON.stringify(appendEntries({ type: 'put', id: '', key: '', value: 7 })).replace('7', value) },
+      'server',
+    );
+  expect(parse('8').json).toContain('"value":8');
+  expect(() => parse('1e999')).toThrow('not a message');
+});
+
+it.each([
+  ['election', 'the highest term', { type: 'Heartbeat', term: Number.MAX_SAFE_INTEGER }],
+  ['election', 'the highest accepted term', { type: 'Heartbeat', term: 2 ** 52 }],
+  ['raft', 'the highest index', { ...appendEntries(null), prevLogIndex: Number.MAX_SAFE_INTEGER }],
+  ['raft', 'a long id', appendEntries({ type: 'get', key: '', id: 'x'.repeat(65) })],
+  ['ping', 'a long id', { type: 'Pong', id: 'x'.repeat(65) }],
+  ['ping', 'a Pong for another node’s Ping', { type: 'Pong', id: 'n1.1.1' }],
+])('neither stops nor blames the reference of %s if a peer sends %s', async (id, _, message) => {
+  const source = `${readExample(`${id}.ts`).replace('export default', 'const reference =')}
+    ${define(`...reference,
+      onStart: (node) => node.id === 'n4' ? node.setTimer('election', 50) : reference.onStart?.(node),
+      onTimer: (node, name) => node.id === 'n4' ? node.send('n1', ${JSON.stringify(message)}) : reference.onTimer(node, name),
+      onMessage: (node, from, message) => node.id === 'n1' && reference.onMessage(node, from, message)`)}`;
+  const { history, notes, request } = await start(id, source);
+  if (id === 'ping') request(first, { type: 'ping', to: 'n2' });
+  history.advance(500);
+  const problems = notes().filter(({ code }) => code === 'rule-violated' || code === 'program-failed');
+  expect(problems.filter(({ node }) => node === first)).toEqual([]);
 });
 
 describe('a failing program', () => {

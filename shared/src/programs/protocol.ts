@@ -15,6 +15,12 @@ import { parseTagged, requireAssignment } from './values.js';
 
 type State = ProcessInit<CustomOptions> & { isStarted: boolean };
 
+/**
+ * The highest term, index or ballot that is accepted from a peer. It is far below the formats' limit, so that a
+ * correct node that increments it is not blamed for a wrong format.
+ */
+const maxReceivedNumber = 2 ** 52;
+
 const notStarted = { ...emptyLogObservation, role: '', detail: {} };
 
 /**
@@ -66,6 +72,12 @@ export function createCustomProtocol(
     parseMessage(body) {
       const message = parseTagged(messages, Object(body).json);
       if (message === null) throw new WireError('malformed', `not a message of the assignment ${assignment}`);
+      if (
+        listKnownFields(messages, message).some(
+          ([, value]) => typeof value === 'number' && value > maxReceivedNumber,
+        )
+      )
+        throw new WireError('malformed', 'a number in the message is too large');
       return { json: JSON.stringify(message) };
     },
     senderOf: () => 'server',
@@ -91,12 +103,17 @@ function captureOutcome<Result>(call: () => Result): () => Result {
   }
 }
 
+/** Returns the fields that the message's format defines, except for its type. */
+function listKnownFields(formats: readonly Format[], { type, ...fields }: Record<string, unknown>) {
+  const known = Object.keys(formats.find(({ entries }) => entries.type.literal === type)?.entries ?? {});
+  return Object.entries(fields).filter(([name]) => known.includes(name));
+}
+
 function describeMessage(formats: readonly Format[], { json }: CustomMessage): MessageDisplayInfo {
   const { type, ...fields }: Record<string, unknown> = JSON.parse(json);
   const epoch = fields['term'] ?? fields['ballot'];
   // Only the assignment's fields are listed, because a peer's own could make this node's trace invalid.
-  const known = Object.keys(formats.find(({ entries }) => entries.type.literal === type)?.entries ?? {});
-  const shown = Object.entries(fields).filter(([name]) => known.includes(name));
+  const shown = listKnownFields(formats, { type, ...fields });
   const answer = shown.find(([, value]) => typeof value === 'boolean')?.[1];
   return {
     kind: String(type),

@@ -20,7 +20,14 @@ export function requireAssignment(id: string, language: AssignmentLanguage = 'en
   return assignment;
 }
 
-const jsonSchema = v.pipe(v.string(), v.maxLength(programLimits.valueLength), v.parseJson(), taggedSchema);
+const jsonSchema = v.pipe(
+  v.string(),
+  v.maxLength(programLimits.valueLength),
+  v.parseJson(),
+  taggedSchema,
+  // A number such as 1e999 parses as Infinity, but reaches the program as null.
+  v.transform((value): Tagged => JSON.parse(JSON.stringify(value))),
+);
 
 /** Parses untrusted JSON text. Returns null unless it is within the limits and has one of these formats. */
 export function parseTagged(formats: readonly Format[], json: unknown): Tagged | null {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { NodeAction, Tagged } from '../../sdk/index.js';
+import { type NodeAction, programLimits, type Tagged } from '../../sdk/index.js';
 import type { HarnessText } from './text.js';
 import type { Step, Violation } from './types.js';
 
@@ -24,6 +24,9 @@ export type StepOf<F extends Formats> = Step<MessageOf<F>, RequestOf<F>, OutputO
 
 /** A term, index or count. */
 export const naturalNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/** A request's id. A longer one would make the receiver's `node.reply` throw. */
+export const requestIdSchema = v.pipe(v.string(), v.maxLength(programLimits.nameLength));
 
 export function defineFormat<const Type extends string, const Fields extends v.ObjectEntries>(
   type: Type,

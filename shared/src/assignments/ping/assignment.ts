@@ -2,13 +2,13 @@ import * as v from 'valibot';
 import { nextInt, pickRandom } from '../../core/index.js';
 import { type Assignment, defineAssignment } from '../harness/assignment.js';
 import { formatValue } from '../harness/describe.js';
-import { defineFormat, type StepOf } from '../harness/formats.js';
+import { defineFormat, requestIdSchema, type StepOf } from '../harness/formats.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import type { Checker, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 
 const formats = {
-  messages: [defineFormat('Ping', { id: v.string() }), defineFormat('Pong', { id: v.string() })],
+  messages: [defineFormat('Ping', { id: requestIdSchema }), defineFormat('Pong', { id: requestIdSchema })],
   requests: [defineFormat('ping', { to: v.string() })],
   outputs: [],
   timers: null,
@@ -28,7 +28,7 @@ export function createPingAssignment({ ping: text, harness }: AssignmentsText): 
     sampleRequests: [{ type: 'ping', to: 'n2' }],
     createChecker: () => new PingChecker(text),
     // The checker's safety properties depend only on the node that received the request.
-    createRules: () => new PingChecker(text),
+    createRules: () => new PingChecker(text, true),
     canResumeRules: true,
     tests: [
       { id: 'one', title: text.onePing, runs: 2, nodeCounts: [2], run: (cluster) => sendPings(cluster, 1) },
@@ -63,7 +63,11 @@ type PendingPing = { readonly node: string; readonly to: string; status: 'noPing
 class PingChecker implements Checker<PingStep> {
   private readonly pending = new Map<string, PendingPing>();
 
-  constructor(private readonly text: AssignmentsText['ping']) {}
+  constructor(
+    private readonly text: AssignmentsText['ping'],
+    /** Whether any peer's Pong permits a reply. A faulty peer could otherwise get a node blamed by guessing an id. */
+    private readonly trustsAnyPeer = false,
+  ) {}
 
   afterStep({ node, input, actions }: PingStep): Violation | null {
     if (input.kind === 'request')
@@ -72,7 +76,12 @@ class PingChecker implements Checker<PingStep> {
       const { type, id } = input.message;
       const ping = this.pending.get(id);
       if (type === 'Ping' && ping?.to === node && ping.status === 'noPing') ping.status = 'noPong';
-      if (type === 'Pong' && ping?.node === node && ping.to === input.from) ping.status = 'noReply';
+      if (
+        type === 'Pong' &&
+        ping?.node === node &&
+        (input.from === ping.to || (this.trustsAnyPeer && input.from !== node))
+      )
+        ping.status = 'noReply';
     }
     for (const { requestId, result, line } of actions.filter((action) => action.kind === 'reply')) {
       const ping = this.pending.get(requestId);

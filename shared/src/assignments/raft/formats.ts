@@ -1,10 +1,16 @@
 import * as v from 'valibot';
-import { defineFormat, type MessageOf, naturalNumber, type StepOf } from '../harness/formats.js';
+import {
+  defineFormat,
+  type MessageOf,
+  naturalNumber,
+  requestIdSchema,
+  type StepOf,
+} from '../harness/formats.js';
 
 const [term, index] = [naturalNumber, naturalNumber];
 const put = defineFormat('put', { key: v.string(), value: v.union([v.string(), v.number()]) });
 const get = defineFormat('get', { key: v.string() });
-const id = v.string();
+const id = requestIdSchema;
 const command = v.nullable(
   v.pipe(
     v.variant('type', [v.object({ ...put.entries, id }), v.object({ ...get.entries, id })]),
