@@ -16,6 +16,8 @@ type GossipNode = Node<object, Volatile, Message>;
 const fanOut = 3;
 const batchMs = 120;
 const antiEntropyMs = 500;
+/** Keeps a message below the size limit. Anti-entropy spreads the rumours that do not fit. */
+const maxItems = 100;
 
 function samplePeers(node: GossipNode, count: number): string[] {
   const peers = [...node.peers];
@@ -36,7 +38,7 @@ function deliver(node: GossipNode, { id, value }: Rumour) {
 
 function push(node: GossipNode) {
   for (const peer of samplePeers(node, fanOut))
-    node.send(peer, { type: 'Gossip', items: node.volatile.batch });
+    node.send(peer, { type: 'Gossip', items: node.volatile.batch.slice(0, maxItems) });
   node.volatile.batch = [];
 }
 
@@ -48,7 +50,7 @@ function pull(node: GossipNode) {
 
 function answerDigest(node: GossipNode, from: string, ids: Set<string>) {
   const items = [...node.volatile.known.values()].filter(({ id }) => !ids.has(id));
-  if (items.length > 0) node.send(from, { type: 'Gossip', items });
+  if (items.length > 0) node.send(from, { type: 'Gossip', items: items.slice(0, maxItems) });
 }
 
 export default defineProtocol({

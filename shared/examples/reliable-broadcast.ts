@@ -13,6 +13,8 @@ type Durable = {
 type BroadcastNode = Node<Durable, object, Message>;
 
 const retransmitMs = 100;
+/** Limits the traffic to a peer that stays down. */
+const windowSize = 8;
 
 function deliverAndRelay(node: BroadcastNode, id: string, value: string) {
   if (node.durable.delivered.includes(id)) return;
@@ -23,7 +25,10 @@ function deliverAndRelay(node: BroadcastNode, id: string, value: string) {
 }
 
 function retransmit(node: BroadcastNode) {
-  for (const { to, id, value } of node.durable.pending) node.send(to, { type: 'Data', id, value });
+  for (const peer of node.peers) {
+    const oldest = node.durable.pending.filter(({ to }) => to === peer).slice(0, windowSize);
+    for (const { id, value } of oldest) node.send(peer, { type: 'Data', id, value });
+  }
   node.setTimer('retransmit', retransmitMs);
 }
 

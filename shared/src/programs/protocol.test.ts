@@ -238,3 +238,25 @@ it('shows the end of a long log, and outputs in short', async () => {
     outputs: 'leader(3)',
   });
 });
+
+it.each(['reliable-broadcast', 'gossip'])(
+  'keeps the reference solution of %s running while a peer stays down',
+  async (id) => {
+    const { history, request, dataOf } = await start(id, readExample(`${id}.ts`));
+    for (const node of voters.slice(1)) history.perform({ type: 'crash', node });
+    history.advance(100);
+    const [count, value] = id === 'gossip' ? [170, 'x'.repeat(190)] : [80, 'x'];
+    for (let i = 0; i < count; i++) request(first, { type: 'broadcast', value });
+    history.advance(4_000);
+    expect(dataOf('program-failed')).toEqual([]);
+    expect(dataOf('output')).toHaveLength(count);
+  },
+);
+
+it("rejects a peer's value that is too large to relay in a batch", () => {
+  const { parseMessage } = createCustomProtocol('gossip', null, []);
+  const parse = (value: string) =>
+    parseMessage({ json: JSON.stringify({ type: 'Gossip', items: [{ id: 'a', value }] }) }, 'server');
+  expect(() => parse('pizza')).not.toThrow();
+  expect(() => parse('x'.repeat(17_000))).toThrow('not a message');
+});

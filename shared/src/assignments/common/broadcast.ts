@@ -1,15 +1,15 @@
 /* The checks that reliable broadcast and gossip share. */
 import * as v from 'valibot';
 import type { Tagged } from '../../sdk/index.js';
-import { defineFormat } from '../harness/formats.js';
+import { defineFormat, requestIdSchema, shortText } from '../harness/formats.js';
 import type { Checker, NodeRules, Step, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { Deliveries, type MissingDelivery } from './deliveries.js';
 import { History, NodeHistory } from './history.js';
 import { checkEmitted, listSends, quote, type Report } from './rules.js';
 
-export const itemFields = { id: v.string(), value: v.string() };
-export const broadcastRequest = defineFormat('broadcast', { value: v.string() });
+export const itemFields = { id: requestIdSchema, value: shortText };
+export const broadcastRequest = defineFormat('broadcast', { value: shortText });
 export const deliverOutput = defineFormat('deliver', itemFields);
 
 type Item = { readonly id: string; readonly value: string };

@@ -28,6 +28,14 @@ export const naturalNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** A request's id. A longer one would make the receiver's `node.reply` throw. */
 export const requestIdSchema = v.pipe(v.string(), v.maxLength(programLimits.nameLength));
 
+const maxTextLength = 200;
+
+/** A client's key or value. It is short, so that a node can always relay a batch of them in one message. */
+export const shortText = v.pipe(
+  v.string(),
+  v.check((text) => JSON.stringify(text).length <= maxTextLength),
+);
+
 export function defineFormat<const Type extends string, const Fields extends v.ObjectEntries>(
   type: Type,
   fields: Fields,

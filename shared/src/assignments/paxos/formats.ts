@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { defineFormat, type MessageOf, type StepOf } from '../harness/formats.js';
+import { defineFormat, type MessageOf, type StepOf, shortText } from '../harness/formats.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 
 /**
@@ -7,7 +7,7 @@ import type { TestCluster } from '../harness/test-cluster.js';
  * small number to 2^64 leaves it unchanged, which is not true of the highest safe integer.
  */
 const ballot = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(2 ** 64));
-const value = v.string();
+const value = shortText;
 
 export const formats = {
   messages: [

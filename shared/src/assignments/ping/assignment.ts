@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { nextInt, pickRandom } from '../../core/index.js';
+import { evictOldest, nextInt, pickRandom } from '../../core/index.js';
 import { type Assignment, defineAssignment } from '../harness/assignment.js';
 import { formatValue } from '../harness/describe.js';
 import { defineFormat, requestIdSchema, type StepOf } from '../harness/formats.js';
@@ -58,6 +58,8 @@ function sendPings(cluster: TestCluster<typeof formats>, count: number): void {
   cluster.expectProgress(1_000);
 }
 
+const maxPendingPings = 1_000;
+
 type PendingPing = { readonly node: string; readonly to: string; status: 'noPing' | 'noPong' | 'noReply' };
 
 class PingChecker implements Checker<PingStep> {
@@ -72,6 +74,7 @@ class PingChecker implements Checker<PingStep> {
   afterStep({ node, input, actions }: PingStep): Violation | null {
     if (input.kind === 'request')
       this.pending.set(input.request.id, { node, to: input.request.to, status: 'noPing' });
+    evictOldest(this.pending, maxPendingPings);
     if (input.kind === 'message') {
       const { type, id } = input.message;
       const ping = this.pending.get(id);

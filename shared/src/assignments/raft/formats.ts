@@ -5,11 +5,12 @@ import {
   naturalNumber,
   requestIdSchema,
   type StepOf,
+  shortText,
 } from '../harness/formats.js';
 
 const [term, index] = [naturalNumber, naturalNumber];
-const put = defineFormat('put', { key: v.string(), value: v.union([v.string(), v.number()]) });
-const get = defineFormat('get', { key: v.string() });
+const put = defineFormat('put', { key: shortText, value: v.union([shortText, v.number()]) });
+const get = defineFormat('get', { key: shortText });
 const id = requestIdSchema;
 const command = v.nullable(
   v.pipe(
