@@ -1,5 +1,5 @@
 /* The checks that reliable broadcast and gossip share. */
-import * as v from 'valibot';
+import type * as v from 'valibot';
 import type { Tagged } from '../../sdk/index.js';
 import { defineFormat, requestIdSchema, shortText } from '../harness/formats.js';
 import type { Checker, NodeRules, Step, Violation } from '../harness/types.js';
