@@ -16,6 +16,7 @@ test('browsers without WebRTC work as full nodes through the relay, with or with
   const tabs = [ada, jun, await openTab(context, `${server.url}/?room=${await ada.code()}&name=lea`)];
   await waitForLinks(tabs, 'relayed');
   await expect(ada.page.getByText('only through this server')).toBeVisible();
+  await expect(jun.page.getByText('only through this server')).toBeHidden();
   await startRaft(tabs);
   expect(await jun.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   await waitForStoresToAgree(tabs);

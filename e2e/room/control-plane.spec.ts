@@ -308,6 +308,7 @@ test.describe('a room saved in the browser', () => {
 async function expectRoomEnded(page: Page): Promise<void> {
   await expect(page.getByRole('alert')).toContainText('The host has ended this room.');
   await expect(page.getByText(/It ended on .*20\d\d/)).toBeVisible();
+  await expect(page.getByRole('dialog')).toBeHidden();
 }
 
 async function signer(): Promise<Signer> {

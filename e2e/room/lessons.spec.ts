@@ -18,7 +18,9 @@ const getNextButton = (teacher: Page) => teacher.locator('.lesson-buttons > .but
 
 async function pickLesson(teacher: Page, entry: CourseEntry): Promise<void> {
   await teacher.getByRole('button', { name: 'Teach a lesson…' }).click();
-  await teacher.locator('.teach-units').getByRole('button').nth(course.indexOf(entry)).click();
+  const button = teacher.locator('.teach-units').getByRole('button').nth(course.indexOf(entry));
+  await expect(button).toBeInViewport();
+  await button.click();
   await expect(teacher.getByRole('heading', { name: entry.lesson.text.value.title, level: 1 })).toBeVisible();
 }
 
@@ -59,6 +61,7 @@ for (const entry of course)
     for (const { page } of tabs) {
       await expect(page.getByRole('img', { name: `Step ${stepCount} of ${stepCount}` })).toBeVisible();
       await expect(page.getByRole('alert')).toHaveCount(0);
+      await expect(page.locator('.scene')).toHaveAttribute('aria-busy', 'false');
     }
   });
 

@@ -21,7 +21,10 @@ export function LessonList() {
               .map((entry) => {
                 const { title, summary } = entry.lesson.text.value;
                 return (
-                  <ActionButton key={entry.id} action={createStartAction(entry, () => title)}>
+                  <ActionButton
+                    key={entry.id}
+                    action={{ ...createStartAction(entry, () => title), title: () => summary }}
+                  >
                     <span>{title}</span> <small>{text.tabCount(entry.lesson.nodeCount)}</small>{' '}
                     <small class="teach-summary">{summary}</small>
                   </ActionButton>

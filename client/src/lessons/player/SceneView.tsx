@@ -2,6 +2,7 @@ import type { ComponentChildren, FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { EvidenceList } from '../../features/byzantine/Evidence.js';
 import { LeasesPanel } from '../../features/leases/LeasesPanel.js';
+import { isNodeUp } from '../../model/membership/tabs.js';
 import { DeliveriesPanel } from '../../protocols/common/broadcast/DeliveriesPanel.js';
 import { ClusterPanel } from '../../screens/cluster/diagram/ClusterPanel.js';
 import { SpaceTimePanel } from '../../screens/cluster/events/SpaceTimePanel.js';
@@ -59,16 +60,19 @@ export function SceneView({ lesson, scene, isRunning, isPanelFirst, panel: repla
     isRunning || headline?.isViolation === true ? headline?.text : (stepHeadline ?? headline?.text);
   // A headline can reveal what is about to happen.
   const isPredicting = answer !== undefined && !isRunning;
+  const isCatchingUp = useIsCatchingUp() && !isRunning;
+  const sentence = isPredicting ? text.predict : (title ?? '');
   useEffect(() => {
     selection.chosenEntry.value = scene.entry ?? null;
   }, [selection, scene]);
   return (
     <div
       class={`panel scene ${Panel === undefined ? '' : 'with-panel'} ${isPanelFirst ? 'panel-first' : ''}`}
+      aria-busy={isCatchingUp}
     >
       <div class="scene-headline">
         <h2 class={`scene-title ${headline?.isViolation === true && !isPredicting ? 'violated' : ''}`}>
-          <Sentence text={isPredicting ? text.predict : (title ?? '')} /> <ByzantineNodeNames />
+          <Sentence text={isCatchingUp ? text.catchingUp : sentence} /> <ByzantineNodeNames />
         </h2>
         <span class="chip">{isRunning ? text.running : text.paused}</span>
       </div>
@@ -83,6 +87,14 @@ export function SceneView({ lesson, scene, isRunning, isPanelFirst, panel: repla
       {children !== undefined && <div class="scene-footer">{children}</div>}
     </div>
   );
+}
+
+/** Returns whether a running voter's trace has yet to arrive, as on a page that opens during a lesson. */
+function useIsCatchingUp(): boolean {
+  const { cluster, viewStore } = useStores();
+  const { voters } = cluster.status.value;
+  const { nodes } = viewStore.now.value;
+  return cluster.nodes.value.some((tab) => voters.includes(tab.id) && isNodeUp(tab) && !nodes.has(tab.id));
 }
 
 function CompactDeliveries() {

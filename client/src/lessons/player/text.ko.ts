@@ -21,6 +21,7 @@ export const lessonPlayer: typeof playerText.value = {
   predict: '다음에 일어날 일을 예측해 보세요.',
   byzantine: (names) => `비잔틴 노드: ${names}`,
   paused: '일시정지됨',
+  catchingUp: '클러스터 상태를 불러오는 중…',
   running: '느리게 재생 중',
   inspect: '노드나 메시지를 누르면 내용을 볼 수 있습니다.',
   showCode: '코드 보기',

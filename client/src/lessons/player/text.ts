@@ -21,6 +21,7 @@ export const playerText = defineText('lessonPlayer', {
   predict: 'Predict what happens next.',
   byzantine: (names: string) => `Byzantine: ${names}`,
   paused: 'Paused',
+  catchingUp: 'Catching up with the cluster…',
   running: 'Slow motion',
   inspect: 'Select a node or a message to inspect it.',
   showCode: 'See the code',

@@ -212,10 +212,9 @@ export class TraceRecording {
     const behind = [...items.splice(index), ...added].sort((a, b) => a.localMs - b.localMs);
     for (const item of behind) items.push(item);
     this.#checkpoints = this.#checkpoints.filter(({ count }) => count <= index);
-    // Add at most one checkpoint, so that a long history in one batch is not reduced until it is viewed.
+    // Add at most one checkpoint, before this batch, so that a long history is not reduced until it is viewed.
     const nextCount = (this.#checkpoints.at(-1)?.count ?? 0) + checkpointInterval;
-    if (items.length > nextCount + unsettledTailLength)
-      this.#checkpointAt({ ...clock, paused: false }, nextCount);
+    if (index > nextCount + unsettledTailLength) this.#checkpointAt({ ...clock, paused: false }, nextCount);
     if (items.length > maxRecordedItems) this.#forgetOldest(clock);
     return isLate;
   }

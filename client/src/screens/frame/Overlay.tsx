@@ -33,6 +33,10 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
   const close = (): void => {
     navigation.overlay.value = null;
   };
+  // A dialog that was open when this tab lost its room would cover the explanation.
+  useEffect(() => {
+    if (isErrorPage) navigation.overlay.value = null;
+  }, [navigation, isErrorPage]);
   return (
     <>
       <dialog ref={ref} class="overlay" onClose={close}>

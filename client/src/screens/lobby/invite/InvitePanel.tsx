@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { usesRelay } from '../../../api/link-path.js';
 import { requireConnection } from '../../../stores/connection.js';
 import { useCommands, useConnection, useRoom } from '../../../stores/index.js';
-import { getRoomInfo, isSpectator } from '../../../stores/room.js';
+import { canManageRoom, getRoomInfo, isSpectator } from '../../../stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
 import { useTransientText } from '../../../ui/hooks/useTransientText.js';
@@ -114,12 +114,12 @@ export function RoomCodeDialog() {
   );
 }
 
-/** Warns if new tabs cannot join through the signaling server, or if the room depends on its relay. */
+/** Warns if new tabs cannot join through the signaling server. Warns the host if the room needs its relay. */
 function ServerStatusLine() {
   const room = useRoom();
   const info = getRoomInfo(room);
   const text = lobbyText.value;
-  if (usesRelay(info?.tabs ?? [])) return <p class="hint">{text.serverRelays}</p>;
+  if (canManageRoom(room) && usesRelay(info?.tabs ?? [])) return <p class="hint">{text.serverRelays}</p>;
   if (info?.signalingEnabled === false) return <p class="hint">{signalingText.value.waits}</p>;
   if (info?.server === 'online') return null;
   return <p class="hint">{info?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
