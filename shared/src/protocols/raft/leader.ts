@@ -59,6 +59,7 @@ export function becomeLeader(step: RaftStepContext): void {
     progress: {},
     ...createLeaderPendingRequests(),
     lease: createLease(),
+    heartbeatDueAt: step.now + state.options.heartbeatMs,
     noticeIndex: null,
     uncommittedBytes: logs.sumEntryBytesInRange(log, commitIndex, logs.lastIndex(log)),
     change: null,
@@ -86,6 +87,9 @@ export function onHeartbeatTimeout(step: RaftStepContext, leader: LeaderRole): v
   if (options.checkQuorum && !isQuorum(configuration, (node) => isRecentlyActive(step, leader, node))) {
     return stepDown(step, 'no-quorum');
   }
+  // A user who fires the timer early expects a heartbeat to every follower. The margin covers rounding.
+  const isEarly = step.now + 1 < leader.heartbeatDueAt;
+  leader.heartbeatDueAt = step.now + options.heartbeatMs;
   step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: options.heartbeatMs });
   if (options.leaseReads) {
     leader.round += 1;
@@ -93,7 +97,7 @@ export function onHeartbeatTimeout(step: RaftStepContext, leader: LeaderRole): v
   }
   for (const node of leader.others) {
     pauseReplicationIfUnresponsive(step, getFollowerProgress(leader, node));
-    if (needsHeartbeat(step, leader, node)) sendHeartbeat(step, leader, node);
+    if (isEarly || needsHeartbeat(step, leader, node)) sendHeartbeat(step, leader, node);
   }
   retryOrAbortTransfer(step, leader);
   advanceOrAbortReconfiguration(step, leader);

@@ -105,6 +105,8 @@ export type LeaderRole = LeaderPendingRequests & {
   others: readonly NodeId[];
   readonly progress: { [node: NodeId]: RaftFollowerProgress };
   readonly lease: Lease;
+  /** When the heartbeat timer expires, in ms on this node's clock. */
+  heartbeatDueAt: number;
   /**
    * The commit index when the leader last scheduled a commit index update for its followers, or null if none
    * is scheduled.

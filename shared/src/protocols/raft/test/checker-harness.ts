@@ -22,6 +22,7 @@ const leaderRole: LeaderRole = {
   progress: {},
   ...createLeaderPendingRequests(),
   lease: createLease(),
+  heartbeatDueAt: 0,
   noticeIndex: null,
   uncommittedBytes: 0,
   change: null,

@@ -423,11 +423,19 @@ describe('log replication at the leader (5.3)', () => {
   });
 
   it('skips the heartbeat for a follower that was recently sent entries (5.2)', () => {
+    const countHeartbeats = (sentAfterMs: number): number => {
+      const server = leading({ heartbeatMs: 50 });
+      server.step({ type: 'deliver', now: testNowMs + sentAfterMs, from: 'z', message: requests(1) });
+      return appends(server.fireAt('heartbeat', testNowMs + 50), 'b').length;
+    };
+    expect([25, 26].map(countHeartbeats)).toEqual([1, 0]);
+  });
+
+  it('sends a heartbeat to every follower when its timer is fired early', () => {
     const server = leading();
-    const soon = testNowMs + server.state.options.heartbeatMs / 2;
     server.deliver('z', requests(1));
-    expect(appends(server.fireAt('heartbeat', soon - 1), 'b')).toEqual([]);
-    expect(appends(server.fireAt('heartbeat', soon), 'b')).toHaveLength(1);
+    const effects = server.fireAt('heartbeat', testNowMs);
+    for (const follower of ['b', 'c']) expect(appends(effects, follower)).toHaveLength(1);
   });
 
   it('stays leader under intermittent writes with the longest allowed heartbeat interval', () => {
