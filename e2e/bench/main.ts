@@ -6,6 +6,7 @@ import { createProfile, describeMachine } from './browser.js';
 import { measureCpuCost } from './cost/cost.js';
 import { formatCostReport } from './cost/report.js';
 import { benchmarkDetector } from './detector/detector.js';
+import { benchmarkHome } from './home.js';
 import { addBenchCommands, type BenchOptions } from './options.js';
 import { compareWithOtherSystems } from './peers/peers.js';
 import { formatComparisonJson, formatComparisonReport } from './peers/report.js';
@@ -64,6 +65,8 @@ function runBenchmark(options: BenchOptions): Promise<BenchReport> {
       });
     case 'detector-live':
       return inBrowser((context, { url }) => benchmarkDetector(context, url, options.size.name));
+    case 'home':
+      return inBrowser((context, { url }) => benchmarkHome(context, url));
     case 'seek':
       return inBrowser(benchmarkSeek);
     case 'playground':

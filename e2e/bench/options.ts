@@ -29,7 +29,7 @@ export type BenchOptions =
   | PlaygroundOptions
   | ProtocolComparisonOptions
   | (ClusterOptions<'server-cluster'> & { readonly rooms: number; readonly minutes: number })
-  | Options<'relay' | 'seek' | 'detector-live'>;
+  | Options<'home' | 'relay' | 'seek' | 'detector-live'>;
 
 export type BenchSampleSizes = {
   readonly name: 'full' | 'quick';
@@ -121,6 +121,7 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
     'Measures how fast and how accurately five tabs detect a closed, killed or frozen tab.',
   );
   add('relay', "Compares commits through the server's relay with commits over direct links.");
+  add('home', "Measures how soon the home page's cluster moves, on a connection of 10 Mbit/s.");
   add('seek', 'Measures seeking to earlier times in a run of ten minutes.');
   add('playground', 'Measures going back, branching and reloading in the playground.')
     .option('--minutes <n>', 'duration of the run, in virtual time', integerFrom(1, 600), 10)
