@@ -75,6 +75,23 @@ test('rebuilds the same view state as was shown live, in whichever order the nod
     expect(shownOf(recording.viewAt(clock, atMs))).toEqual(shownOf(view));
 });
 
+test('does not replay the whole run again for every late batch', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
+  recording.add(clock, events);
+  const last = events.at(-1);
+  if (last === undefined) throw new Error('The simulation produced no events.');
+  const [first, second] = [2_000, 4_000].map((afterMs) => {
+    const wallMs = last.wallMs + afterMs;
+    const batch = [wallMs, wallMs - 1_000].map((ms) => ({ ...last, wallMs: ms }));
+    expect(recording.add(clock, batch)).not.toBeNull();
+    return recording.viewAt(clock, wallMs).narration.events[0];
+  });
+  expect(first).toBeDefined();
+  // A replay would have created an equal but distinct object.
+  expect(second).toBe(first);
+});
+
 test('shows a node as running before it went down and as crashed afterwards', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);

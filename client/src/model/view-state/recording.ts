@@ -39,8 +39,10 @@ export class TraceRecording {
   /** The cached view states, oldest first. The first is the state at the start of the recording. */
   #checkpoints: ViewCheckpoint[];
   readonly #gone = new Map<NodeId, RecordedItem>();
-  /** The clock offset of each machine that was used to timestamp the stored items. */
+  /** The clock offset of each machine that was used to timestamp the latest items. */
   #offsets: DisplayClock['offsets'] = new Map();
+  /** Whether all stored items were timestamped with `#offsets`. */
+  #hasUniformOffsets = false;
 
   /** The stored items in chronological order, at most `maxRecordedItems`. */
   get items(): readonly RecordedItem[] {
@@ -63,18 +65,23 @@ export class TraceRecording {
     const hasOffsetChanged = [...currentClock.offsets].some(
       ([node, ms]) => Math.abs(ms - (this.#offsets.get(node) ?? ms)) > lateMs,
     );
-    if (!isLate && !hasOffsetChanged) {
-      this.#offsets = currentClock.offsets;
-      return null;
-    }
+    this.#setOffsets(currentClock);
+    if (!isLate && !hasOffsetChanged) return null;
     const all = this.#items.flatMap(({ what }) => ('event' in what ? [what.event] : []));
     const clock = refineOffsetsFromMessages(currentClock, all);
-    this.#retime(clock);
+    this.#setOffsets(clock);
+    // On a busy page every batch is late. Discarding the checkpoints each time would make it busier still.
+    if (!this.#hasUniformOffsets) this.#retime(clock);
     return clock;
   }
 
+  #setOffsets({ offsets }: DisplayClock): void {
+    this.#hasUniformOffsets &&= [...offsets].every(([node, ms]) => this.#offsets.get(node) === ms);
+    this.#offsets = offsets;
+  }
+
   #retime(clock: DisplayClock): void {
-    this.#offsets = clock.offsets;
+    this.#hasUniformOffsets = true;
     this.#checkpoints = this.#checkpoints.slice(0, 1);
     this.#items = this.#items
       .map((items) =>
@@ -93,12 +100,12 @@ export class TraceRecording {
     }));
     const isLate = this.#insert(clock, added);
     const gone = [...this.#gone.keys()];
-    const currentClock = gone.filter((node) => events.some((event) => event.node === node));
+    const reporting = gone.filter((node) => events.some((event) => event.node === node));
     const missed = gone.filter((node) =>
       events.some((event) => event.type === 'peer' && event.peer === node),
     );
-    const moved = [...currentClock, ...missed].filter((node) => this.#addGone(clock, node, 0));
-    return isLate || currentClock.length > 0 || moved.length > 0;
+    const moved = [...reporting, ...missed].filter((node) => this.#addGone(clock, node, 0));
+    return isLate || reporting.length > 0 || moved.length > 0;
   }
 
   /**
