@@ -28,12 +28,10 @@ export { maxFaultPhaseMs } from './faults/schedule.js';
 export { type SimulationAction, simulationActionSchema } from './history/actions.js';
 export * from './history/history.js';
 export type { InteractiveCluster } from './history/interactive-cluster.js';
-export { Scheduler } from './scheduler.js';
 export { type CommandCost, listMeasuredProtocols, measureSingleCommandCost } from './scripted/cost.js';
 export { measureCommandCostUnderLoad } from './scripted/load-cost.js';
 export { ImpossibleStepError, type MessageFilter } from './scripted/message-router.js';
 export * from './scripted/scripted-cluster.js';
-export { minimiseFailingInput } from './seeds/minimise.js';
 export {
   runSeedSimulation,
   type SeedSimulationOptions,

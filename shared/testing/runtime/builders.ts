@@ -1,6 +1,5 @@
-import type { NodeId, Signed } from '../../src/core/index.js';
+import type { NodeId, Scheduler, Signed } from '../../src/core/index.js';
 import type { Crypto } from '../../src/runtime/index.js';
-import type { Scheduler } from '../../src/simulator/scheduler.js';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../src/store/index.js';
 import { encodeFrame, type Frame } from '../../src/wire/index.js';
 import type { ToyEffect, ToyMessage, ToySignedStatement } from './toy-protocol.js';

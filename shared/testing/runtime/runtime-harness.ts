@@ -1,4 +1,4 @@
-import type { ClientNotification, Effect, NodeId, ProcessEvent } from '../../src/core/index.js';
+import type { ClientNotification, Effect, NodeId, ProcessEvent, Scheduler } from '../../src/core/index.js';
 import { type FaultInput, parseFault } from '../../src/faults/index.js';
 import type {
   Clock,
@@ -13,7 +13,6 @@ import type { Instance } from '../../src/runtime/instance.js';
 import type { VirtualNode } from '../../src/simulator/cluster/node.js';
 import { VirtualCluster } from '../../src/simulator/cluster/virtual-cluster.js';
 import type { MemoryDisk } from '../../src/simulator/disk/memory-disk.js';
-import type { Scheduler } from '../../src/simulator/scheduler.js';
 import type { TraceEvent } from '../../src/trace/index.js';
 import { createFakeCrypto, encodeTestMessageFrame, harnessRunId, sendText } from './builders.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProtocol } from './toy-protocol.js';

@@ -1,4 +1,5 @@
-import { createMemoryDisk, Scheduler } from '@quorate/shared/simulator';
+import { Scheduler } from '@quorate/shared/core';
+import { createMemoryDisk } from '@quorate/shared/simulator';
 import { expect, test } from 'vitest';
 import { EndedRuns } from './ended-runs.js';
 

@@ -1,5 +1,4 @@
-import { nextFloat, nextInt, type RandomState, seedRandom } from '../../core/index.js';
-import type { Scheduler } from '../../simulator/index.js';
+import { nextFloat, nextInt, type RandomState, type Scheduler, seedRandom } from '../../core/index.js';
 import type { RunRecorder } from './recorder.js';
 import type { Envelope } from './types.js';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Scheduler } from '../../simulator/index.js';
+import { Scheduler } from '../../core/index.js';
 import { RunRecorder } from './recorder.js';
 
 it('keeps fewer events if they are large', () => {

@@ -1,4 +1,4 @@
-import type { Scheduler } from '../../simulator/index.js';
+import type { Scheduler } from '../../core/index.js';
 import type { Fault, RunEvent, RunSpec } from './types.js';
 
 const maxRecordedEvents = 1_500;

@@ -1,4 +1,4 @@
-import { nextUint32, type RandomState, seedRandom } from '../../core/index.js';
+import { nextUint32, type RandomState, Scheduler, seedRandom } from '../../core/index.js';
 import {
   type HandlerResult,
   listNodeIds,
@@ -9,7 +9,6 @@ import {
   type Sandbox,
   type Tagged,
 } from '../../sdk/index.js';
-import { Scheduler } from '../../simulator/index.js';
 import { checkFormats, type Formats, type MessageOf, type RequestOf, type StepOf } from './formats.js';
 import { TestNetwork } from './network.js';
 import { RunRecorder } from './recorder.js';

@@ -1,5 +1,5 @@
+import { minimiseFailingInput } from '../../core/index.js';
 import { compileProgram, type Engine, Sandbox } from '../../sdk/index.js';
-import { minimiseFailingInput } from '../../simulator/index.js';
 import type { Assignment, AssignmentTest } from './assignment.js';
 import { RunFailed, TestCluster } from './test-cluster.js';
 import type { HarnessText } from './text.js';

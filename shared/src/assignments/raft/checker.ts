@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { checkLinearizability, type HistoryLine } from '../../check/index.js';
-import { minimiseFailingInput } from '../../simulator/index.js';
+import { minimiseFailingInput } from '../../core/index.js';
 import { ElectionChecker } from '../election/checker.js';
 import { formatValue } from '../harness/describe.js';
 import type { Checker, Violation } from '../harness/types.js';

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { type HarnessNode, RuntimeHarness, toyProtocol } from '../../../testing/runtime/index.js';
-import type { AnyProtocol, DiskContents, UnsafeRecoveryResult } from '../../core/index.js';
+import {
+  type AnyProtocol,
+  type DiskContents,
+  Scheduler,
+  type UnsafeRecoveryResult,
+} from '../../core/index.js';
 import { protocols } from '../../registry.js';
 import { createMemoryDisk, type MemoryDisk } from '../../simulator/disk/memory-disk.js';
-import { Scheduler } from '../../simulator/scheduler.js';
 import { decodeResult, encodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { maxGroupCommitBytes } from '../limits.js';

@@ -4,12 +4,12 @@ import {
   type AnyProtocol,
   maxClaimLength,
   type NodeId,
+  Scheduler,
   type Signed,
   type SignedClaim,
 } from '../../core/index.js';
 import { encodeStatement } from '../../evidence/index.js';
 import { createIdealisedCrypto } from '../../simulator/cluster/crypto.js';
-import { Scheduler } from '../../simulator/scheduler.js';
 import { maxEvidenceSignatureBytes } from '../../trace/index.js';
 import { maxSignedStatementsPerFrame } from '../../wire/index.js';
 import { ClusterClock } from '../time/cluster-clock.js';

@@ -6,10 +6,9 @@ import {
   type ToyEffect,
   toyProtocol,
 } from '../../../testing/runtime/index.js';
-import type { NodeId } from '../../core/index.js';
+import type { NodeId, Scheduler } from '../../core/index.js';
 import type { VirtualNode } from '../../simulator/cluster/node.js';
 import { VirtualCluster } from '../../simulator/cluster/virtual-cluster.js';
-import type { Scheduler } from '../../simulator/scheduler.js';
 import { maxRequestedLinks } from '../limits.js';
 
 const connect = (peer: NodeId): ToyEffect => ({ type: 'connect', peer });

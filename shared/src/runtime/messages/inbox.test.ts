@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Scheduler } from '../../simulator/index.js';
+import { Scheduler } from '../../core/index.js';
 import { ClusterClock } from '../time/cluster-clock.js';
 import { Inbox, type InboxLimits } from './inbox.js';
 

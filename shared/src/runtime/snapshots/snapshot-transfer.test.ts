@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Scheduler } from '../../simulator/scheduler.js';
+import { Scheduler } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
 import {
   maxSnapshotBytes,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Scheduler } from '../../simulator/index.js';
+import { Scheduler } from '../../core/index.js';
 import { ClusterClock } from './cluster-clock.js';
 
 function setUp(startMs = 0): { clock: ClusterClock; scheduler: Scheduler; run: (untilMs: number) => void } {

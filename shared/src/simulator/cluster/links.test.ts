@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seedRandom } from '../../core/index.js';
-import { Scheduler } from '../scheduler.js';
+import { Scheduler, seedRandom } from '../../core/index.js';
 import { VirtualLinks } from './links.js';
 
 /**

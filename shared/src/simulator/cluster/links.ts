@@ -1,5 +1,4 @@
-import { type NodeId, nextFloat, type RandomState } from '../../core/index.js';
-import type { Scheduler } from '../scheduler.js';
+import { type NodeId, nextFloat, type RandomState, type Scheduler } from '../../core/index.js';
 
 /** A node as seen by its links: its id, whether it is up, and a callback for link changes. */
 export type LinkEndpoint = {

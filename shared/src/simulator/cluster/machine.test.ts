@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Scheduler } from '../scheduler.js';
+import { Scheduler } from '../../core/index.js';
 import { SimulatedMachine } from './machine.js';
 
 /** Creates a simulated machine, with helpers to queue event-loop tasks and record when they ran. */

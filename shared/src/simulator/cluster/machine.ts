@@ -1,5 +1,5 @@
+import type { Scheduler } from '../../core/index.js';
 import type { Clock, Disk } from '../../runtime/index.js';
-import type { Scheduler } from '../scheduler.js';
 
 type Turn = { readonly run: () => void; readonly dropped: () => void };
 

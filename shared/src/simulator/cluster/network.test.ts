@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seedRandom } from '../../core/index.js';
-import { Scheduler } from '../scheduler.js';
+import { Scheduler, seedRandom } from '../../core/index.js';
 import { type NetworkConditions, perfectNetwork, VirtualNetwork } from './network.js';
 
 /** Creates a three-node network that records delivered and lost frames. Each frame is one byte. */

@@ -1,4 +1,4 @@
-import type { AdminAction, NodeId } from '../../core/index.js';
+import type { AdminAction, NodeId, Scheduler } from '../../core/index.js';
 import {
   type ClusterClock,
   createRun,
@@ -13,7 +13,6 @@ import {
 } from '../../runtime/index.js';
 import { unlimitedTraceLimits } from '../../trace/index.js';
 import { createMemoryDisk, type MemoryDisk } from '../disk/memory-disk.js';
-import type { Scheduler } from '../scheduler.js';
 import { createIdealisedCrypto } from './crypto.js';
 import { SimulatedMachine } from './machine.js';
 

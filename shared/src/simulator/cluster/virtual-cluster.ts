@@ -6,6 +6,7 @@ import {
   type Observation,
   type RandomState,
   type RunId,
+  Scheduler,
   seedRandom,
 } from '../../core/index.js';
 import { type ByzantineSpec, type FaultWithId, getSupportedStrategies } from '../../faults/index.js';
@@ -20,7 +21,6 @@ import type {
 import type { TraceEvent } from '../../trace/index.js';
 import { Checkpoint } from '../checkpoint.js';
 import { InvariantMonitor, type ProcessStep, type SimulationViolation } from '../checks/invariant-monitor.js';
-import { Scheduler } from '../scheduler.js';
 import { VirtualLinks } from './links.js';
 import { VirtualNode, type VirtualNodeOptions } from './node.js';
 

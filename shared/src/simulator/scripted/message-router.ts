@@ -1,7 +1,6 @@
-import type { AnyProtocol, MessageDisplayInfo, NodeId } from '../../core/index.js';
+import type { AnyProtocol, MessageDisplayInfo, NodeId, Scheduler } from '../../core/index.js';
 import { decodeFrame, type Frame } from '../../wire/index.js';
 import type { ClusterNetwork } from '../cluster/virtual-cluster.js';
-import type { Scheduler } from '../scheduler.js';
 
 /** Transit time of every message in ms. Constant, so that transcript times are easy to read. */
 const transitMs = 1;

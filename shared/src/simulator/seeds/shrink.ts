@@ -1,6 +1,6 @@
+import { minimiseFailingInput } from '../../core/index.js';
 import type { ScheduledFault } from '../faults/actions.js';
 import { type FaultKind, scheduledFaultKinds } from '../faults/fault-kinds.js';
-import { minimiseFailingInput } from './minimise.js';
 import { runSeedSimulation, type SeedSimulationOptions, type SeedSimulationReport } from './run-seed.js';
 
 /** A minimal set of faults that still reproduces a seed's violation. */

@@ -1,5 +1,4 @@
-import { TimerQueue } from '../core/index.js';
-import type { Clock } from '../runtime/index.js';
+import { TimerQueue } from './timer-queue.js';
 
 /** A discrete-event scheduler that runs callbacks in virtual time, without waiting. */
 export class Scheduler {
@@ -29,12 +28,12 @@ export class Scheduler {
     this.currentMs = Math.max(this.currentMs, untilMs);
   }
 
-  /** Returns a machine clock backed by this scheduler. Its timers stop firing once `alive` returns false. */
-  clock(alive: () => boolean): Clock {
+  /** Returns a runtime's `Clock` backed by this scheduler. Its timers stop firing once `alive` returns false. */
+  clock(alive: () => boolean) {
     return {
       nowMs: () => this.currentMs,
       dateMs: () => this.currentMs,
-      schedule: (afterMs, callback) =>
+      schedule: (afterMs: number, callback: () => void) =>
         this.schedule(afterMs, () => {
           if (alive()) callback();
         }),
