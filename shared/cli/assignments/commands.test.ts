@@ -34,7 +34,7 @@ describe('the test command', () => {
     if (replay === null) throw new Error('the link is missing or corrupt');
     const { tester } = await createTester(replay.assignment, replay.source);
     expect(stdout).toContain(
-      `Request not answered: ${tester.replay(replay.spec).failure?.violation.explanation}`,
+      `Request not answered: ${(await tester.replay(replay.spec)).failure?.violation.explanation}`,
     );
   });
 

@@ -23,7 +23,7 @@ try {
   const tester = await Tester.create({ engine: await loadEngine(), assignment, source, text, isGrading });
   for (const test of assignment.tests.filter(({ id }) => id === (job.only ?? id))) {
     const { title } = test;
-    const result = tester.runTest(test, {
+    const result = await tester.runTest(test, {
       seeds: listSeeds(1, job.runs ?? test.runs).map(deriveSeed),
       onProgress: (progress) => emit({ kind: 'progress', title, ...progress }),
     });

@@ -1,9 +1,10 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { loadEngine, readExample } from '../../../testing/programs.js';
 import { createTester, editReference } from '../test/assignment-suite.js';
 
 it('shrinks a failure to one fault, and replays it with states and source lines', async () => {
   const source = editReference('election', [['votes.add(voter)', 'votes.add(votes.size)']]);
-  const failure = (await createTester('election', source, false)).findFailure('message-faults');
+  const failure = await (await createTester('election', source, false)).findFailure('message-faults');
   if (failure === null) throw new Error('the test passed');
   expect(failure.spec.nodeCount).toBe(4);
   expect(failure.events.filter(({ kind }) => kind !== 'step')).toMatchObject([{ kind: 'duplicate' }]);
@@ -12,7 +13,8 @@ it('shrinks a failure to one fault, and replays it with states and source lines'
     before: { volatile: { role: 'candidate' } },
     after: { volatile: { role: 'leader' } },
   });
-  expect((await createTester('election', source)).tester.replay(failure.spec).failure).toEqual(failure);
+  const { tester } = await createTester('election', source);
+  expect((await tester.replay(failure.spec)).failure).toEqual(failure);
 });
 
 it("checks a program's own invariants, except when grading", async () => {
@@ -28,7 +30,8 @@ it("checks a program's own invariants, except when grading", async () => {
 it('stops a flood of messages in which no time passes', async () => {
   const source = `const flood = (node) => { for (let i = 0; i < 900; i++) node.send(node.id, { type: 'Ping', id: '' }); };
     export default { onStart: flood, onMessage: flood };`;
-  expect((await createTester('ping', source)).findFailure()?.violation.title).toBe('Message flood');
+  const { findFailure } = await createTester('ping', source);
+  expect((await findFailure())?.violation.title).toBe('Message flood');
 });
 
 it('limits the total work of `display` in a replay', async () => {
@@ -36,6 +39,14 @@ it('limits the total work of `display` in a replay', async () => {
     const tick = (node) => node.setTimer('tick', 20);
     export default { onStart: tick, onTimer: tick, display() { for (let i = 0; i < 2_000; i++) bytes.copyWithin(0, 64); } };`;
   const { tester } = await createTester('ping', source);
-  const { failure } = tester.replay({ test: 'one', seed: 1, nodeCount: 2, only: null });
+  const { failure } = await tester.replay({ test: 'one', seed: 1, nodeCount: 2, only: null });
   expect(failure?.violation.title).toBe('Too much computation');
+});
+
+it('loads only the sandboxes that a test needs, and reuses them', async () => {
+  const instantiate = vi.spyOn(await loadEngine(), 'instantiate');
+  const { findFailure } = await createTester('gossip', readExample('gossip.ts'));
+  for (const seed of [1, 2]) expect(await findFailure('no-faults', [seed])).toBeNull();
+  expect(instantiate).toHaveBeenCalledTimes(5);
+  instantiate.mockRestore();
 });

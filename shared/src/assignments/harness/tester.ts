@@ -38,37 +38,38 @@ const shrinkingFuel = 100_000_000;
 const alternativeSeeds = 12;
 
 type Run = { readonly cluster: TestCluster; readonly failed: RunFailed | null };
+type Recording = { readonly events: readonly RunEvent[]; readonly failure: Failure | null };
 type FailedRun = Run & { readonly failed: RunFailed };
 
 /** Tests one program against an assignment. Its methods block, so a page must use it in a worker. */
 export class Tester {
   private constructor(
     private readonly options: TesterOptions,
-    private readonly sandboxes: readonly Sandbox[],
+    private readonly load: () => Promise<Sandbox>,
+    private readonly sandboxes: Sandbox[],
     private readonly invariantSandbox: Sandbox | null,
   ) {}
 
   /** Loads the program. Rejects with a `ProgramError` if it does not compile or does not define a protocol. */
   static async create(options: TesterOptions): Promise<Tester> {
-    const { engine, assignment, source, isGrading = false } = options;
+    const { engine, source, isGrading = false } = options;
     const script = compileProgram(source);
     const load = async () => new Sandbox(await engine.instantiate(), script);
-    const nodeCount = Math.max(...assignment.tests.flatMap(({ nodeCounts }) => nodeCounts));
-    const sandboxes: Sandbox[] = [];
-    while (sandboxes.length < nodeCount) sandboxes.push(await load());
-    const checksInvariants = !isGrading && sandboxes[0]?.description.hasInvariants;
-    return new Tester(options, sandboxes, checksInvariants ? await load() : null);
+    const first = await load();
+    const checksInvariants = !isGrading && first.description.hasInvariants;
+    return new Tester(options, load, [first], checksInvariants ? await load() : null);
   }
 
   /** Runs a test until its first failure, which it then shrinks. */
-  runTest(test: AssignmentTest, options: TestOptions = {}): TestResult {
+  async runTest(test: AssignmentTest, options: TestOptions = {}): Promise<TestResult> {
+    await this.loadSandboxes(Math.max(...test.nodeCounts));
     const { seeds = Array.from({ length: test.runs }, (_, i) => i + 1), onProgress } = options;
     const scores: Score[] = [];
     for (const [i, seed] of seeds.entries()) {
       const progress = { run: i + 1, runs: seeds.length, isShrinking: false };
       onProgress?.(progress);
       const nodeCount = test.nodeCounts[i % test.nodeCounts.length] ?? test.nodeCounts[0];
-      const { cluster, failed } = this.run({ test: test.id, seed, nodeCount, only: null }, false);
+      const { cluster, failed } = this.run(test, { test: test.id, seed, nodeCount, only: null }, false);
       if (failed !== null) {
         onProgress?.({ ...progress, isShrinking: true });
         return {
@@ -83,17 +84,27 @@ export class Tester {
     return { test: test.id, runs: seeds.length, failure: null, scores: average(scores) };
   }
 
-  /** Repeats one run and records it. Throws a `RangeError` if the assignment has no such test or cluster size. */
-  replay(spec: RunSpec): { readonly events: readonly RunEvent[]; readonly failure: Failure | null } {
-    const { cluster, failed } = this.run(spec, true);
-    return { events: cluster.recorder.events, failure: failed && toFailure({ cluster, failed }) };
-  }
-
-  private run(spec: RunSpec, recordsEvents: boolean): Run {
-    const { assignment, text } = this.options;
+  /** Repeats one run and records it. Rejects with a `RangeError` if the assignment has no such test or cluster size. */
+  async replay(spec: RunSpec): Promise<Recording> {
+    const { assignment } = this.options;
     const test = assignment.tests.find(({ id }) => id === spec.test);
     if (test === undefined || !test.nodeCounts.includes(spec.nodeCount))
       throw new RangeError(`${assignment.id} has no test "${spec.test}" with ${spec.nodeCount} nodes`);
+    await this.loadSandboxes(spec.nodeCount);
+    return this.record(test, spec);
+  }
+
+  private async loadSandboxes(count: number): Promise<void> {
+    while (this.sandboxes.length < count) this.sandboxes.push(await this.load());
+  }
+
+  private record(test: AssignmentTest, spec: RunSpec): Recording {
+    const { cluster, failed } = this.run(test, spec, true);
+    return { events: cluster.recorder.events, failure: failed && toFailure({ cluster, failed }) };
+  }
+
+  private run(test: AssignmentTest, spec: RunSpec, recordsEvents: boolean): Run {
+    const { assignment, text } = this.options;
     const { sandboxes, invariantSandbox } = this;
     const cluster = new TestCluster({
       specification: assignment,
@@ -116,7 +127,7 @@ export class Tester {
   private explain(test: AssignmentTest, run: FailedRun): Failure {
     if (this.options.isGrading) return toFailure(run);
     // A replay can pass if the program changes its state in `display`, which only replays call.
-    return this.replay(this.shrink(test, run)).failure ?? toFailure(run);
+    return this.record(test, this.shrink(test, run)).failure ?? toFailure(run);
   }
 
   /** Looks for a run that violates the same property with fewer nodes, and then with fewer faults and requests. */
@@ -125,7 +136,7 @@ export class Tester {
     const startFuel = getFuel() - original.cluster.usage.fuel;
     const attempt = (spec: RunSpec, maxFuel: number) => {
       if (getFuel() - startFuel > maxFuel) return null;
-      const { cluster, failed } = this.run(spec, false);
+      const { cluster, failed } = this.run(test, spec, false);
       return failed?.violation.title === original.failed.violation.title ? cluster.recorder : null;
     };
     let best = original.cluster.recorder;

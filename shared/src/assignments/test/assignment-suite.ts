@@ -25,19 +25,14 @@ export function editReference(id: string, edits: Edits): string {
   );
 }
 
-/** With `testId`, loads only as many sandboxes as that test needs. */
-export async function createTester(id: string, source: string, isGrading = true, testId?: string) {
-  const whole = findAssignment(id, 'en');
-  if (whole === null) throw new RangeError(`there is no assignment ${id}`);
-  const assignment = {
-    ...whole,
-    tests: whole.tests.filter((test) => testId === undefined || test.id === testId),
-  };
+export async function createTester(id: string, source: string, isGrading = true) {
+  const assignment = findAssignment(id, 'en');
+  if (assignment === null) throw new RangeError(`there is no assignment ${id}`);
   const text = assignmentsText.en.harness;
   const tester = await Tester.create({ engine: await loadEngine(), assignment, source, text, isGrading });
-  const findFailure = (only?: string, seeds?: readonly number[]): Failure | null => {
+  const findFailure = async (only?: string, seeds?: readonly number[]): Promise<Failure | null> => {
     for (const test of assignment.tests.filter((test) => only === undefined || test.id === only)) {
-      const { failure } = tester.runTest(test, { seeds });
+      const { failure } = await tester.runTest(test, { seeds });
       if (failure !== null) return failure;
     }
     return null;
@@ -62,18 +57,18 @@ export function testAssignment(
     'accepts %s',
     async (_, edits) => {
       const { findFailure } = await createTester(id, editReference(id, edits));
-      expect(findFailure(undefined, isFull ? undefined : [1])).toBeNull();
+      expect(await findFailure(undefined, isFull ? undefined : [1])).toBeNull();
     },
   );
 
   it.each(findAssignment(id, 'en')?.starters ?? [])('loads and rejects the starter $id', async (starter) => {
     const { findFailure } = await createTester(id, createStarterCode(starter, readExample(starter.file)));
-    expect(findFailure()).not.toBeNull();
+    expect(await findFailure()).not.toBeNull();
   });
 
   it.each(select(cases.mistakes))('reports %s', async (_, { edits, test, report }) => {
-    const { findFailure } = await createTester(id, editReference(id, edits), true, isFull ? undefined : test);
-    const failure = findFailure();
+    const { findFailure } = await createTester(id, editReference(id, edits));
+    const failure = await findFailure(isFull ? undefined : test);
     expect(`${failure?.violation.title}: ${failure?.violation.explanation}`).toMatch(report);
     expect(failure?.spec.test).toBe(test);
   });

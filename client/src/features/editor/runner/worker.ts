@@ -16,10 +16,10 @@ async function perform({ source, language, task }: Job): Promise<void> {
   for (const test of assignment.tests.filter(({ id }) => task.tests.includes(id))) {
     const result =
       task.replay === null
-        ? tester.runTest(test, {
+        ? await tester.runTest(test, {
             onProgress: (progress) => post({ kind: 'progress', test: test.id, ...progress }),
           })
-        : { test: test.id, runs: 1, scores: [], failure: tester.replay(task.replay).failure };
+        : { test: test.id, runs: 1, scores: [], failure: (await tester.replay(task.replay)).failure };
     post({ kind: 'result', result });
     if (result.failure !== null) return;
   }
