@@ -16,15 +16,14 @@ type GossipNode = Node<object, Volatile, Message>;
 const fanOut = 3;
 const batchMs = 120;
 const antiEntropyMs = 500;
-/** Keeps a message below the size limit. Anti-entropy spreads the rumours that do not fit. */
+/** These keep messages below the size limit. Answers are random samples, so every rumour still spreads. */
 const maxItems = 100;
+const maxIds = 450;
 
-function samplePeers(node: GossipNode, count: number): string[] {
-  const peers = [...node.peers];
-  const sample: string[] = [];
-  while (sample.length < count && peers.length > 0)
-    sample.push(...peers.splice(node.random(0, peers.length - 1), 1));
-  return sample;
+function sample<Item>(node: GossipNode, items: readonly Item[], count: number): Item[] {
+  const rest = [...items];
+  if (rest.length <= count) return rest;
+  return Array.from({ length: count }, () => rest.splice(node.random(0, rest.length - 1), 1)[0]);
 }
 
 function deliver(node: GossipNode, { id, value }: Rumour) {
@@ -37,20 +36,20 @@ function deliver(node: GossipNode, { id, value }: Rumour) {
 }
 
 function push(node: GossipNode) {
-  for (const peer of samplePeers(node, fanOut))
+  for (const peer of sample(node, node.peers, fanOut))
     node.send(peer, { type: 'Gossip', items: node.volatile.batch.slice(0, maxItems) });
   node.volatile.batch = [];
 }
 
 function pull(node: GossipNode) {
-  const ids = [...node.volatile.known.keys()];
-  for (const peer of samplePeers(node, 1)) node.send(peer, { type: 'Digest', ids });
+  const ids = [...node.volatile.known.keys()].slice(-maxIds);
+  for (const peer of sample(node, node.peers, 1)) node.send(peer, { type: 'Digest', ids });
   node.setTimer('pull', antiEntropyMs);
 }
 
 function answerDigest(node: GossipNode, from: string, ids: Set<string>) {
   const items = [...node.volatile.known.values()].filter(({ id }) => !ids.has(id));
-  if (items.length > 0) node.send(from, { type: 'Gossip', items: items.slice(0, maxItems) });
+  if (items.length > 0) node.send(from, { type: 'Gossip', items: sample(node, items, maxItems) });
 }
 
 export default defineProtocol({

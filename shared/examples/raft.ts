@@ -233,13 +233,14 @@ function onMessage(node: Server, from: string, message: Message) {
   applyCommitted(node);
 }
 
+/** Limits a handler's outputs when a restarted server has a long log. */
+const maxEntriesPerApply = 200;
+
 /** Applies committed entries to the state machine, in log order (§5.3). */
 function applyCommitted(node: Server) {
   const { lastApplied, commitIndex, store } = node.volatile;
-  for (const { term, command } of node.durable.log.slice(
-    lastApplied,
-    commitIndex,
-  )) {
+  const end = Math.min(commitIndex, lastApplied + maxEntriesPerApply);
+  for (const { term, command } of node.durable.log.slice(lastApplied, end)) {
     node.volatile.lastApplied += 1;
     node.output({
       type: 'committed',

@@ -1,11 +1,13 @@
 import {
+  type Assignment,
   type AssignmentLanguage,
   assignmentsText,
   checkFormats,
   compareStates,
-  type Formats,
+  type HarnessText,
   type NodeRules,
   type Step,
+  type Violation,
 } from '../assignments/index.js';
 import {
   assert,
@@ -14,19 +16,21 @@ import {
   type Effect,
   emptyLogObservation,
   type LeadershipStatus,
+  type NodeId,
   type Observation,
   type ProcessEvent,
   type ProcessInit,
   type RequestId,
   type WriteId,
 } from '../core/index.js';
-import { listNodeIds, type NodeAction, type NodeInput, ProgramError, type Sandbox } from '../sdk/index.js';
+import { listNodeIds, type NodeAction, type NodeInput, ProgramError, type Sandbox, type Tagged } from '../sdk/index.js';
 import { decodePayloadForDisplay, encodeValue } from '../wire/index.js';
 import { DurableLog } from './durable-log.js';
 import {
   describeProblem,
   fitField,
   languages,
+  omitExtraFields,
   parseTagged,
   requireAssignment,
   summariseField,
@@ -39,7 +43,7 @@ export type CustomMessage = { readonly json: string };
 type CustomEffect = Effect<CustomMessage>;
 type Note = Extract<CustomEffect, { type: 'note' }>;
 
-/** Maximum length of a request's JSON. It leaves space for an output that repeats it in one trace event. */
+/** Maximum length of a request's JSON, including any extra fields. */
 const maxRequestLength = 1_000;
 /** A program need not reply, so the oldest request times out beyond this number or this age. */
 const maxWaitingRequests = 32;
@@ -57,7 +61,7 @@ export class ProgramNode {
   status: LeadershipStatus = { role: '', epoch: 0, leader: null };
   private readonly ids: readonly string[];
   private readonly id: string;
-  private readonly formats: Formats;
+  private readonly assignment: Assignment;
   private readonly durable: DurableLog;
   /** The number of this start, which makes request ids unique. */
   private readonly incarnation: number;
@@ -68,6 +72,7 @@ export class ProgramNode {
   private held: { readonly after: WriteId; readonly effect: CustomEffect }[] = [];
   private lastWrite: WriteId = 0;
   private lastDurable: WriteId = 0;
+  private hasReceivedFromOtherCode = false;
   private nowMs = 0;
   private outputs: readonly string[] = [];
   /** The displayed state, or null if a handler has run since it was read. */
@@ -78,11 +83,12 @@ export class ProgramNode {
     private readonly init: ProcessInit<unknown>,
     assignment: string,
     private readonly getSandbox: () => Sandbox | null,
+    private readonly runsSameCode: (node: NodeId) => boolean,
     disk: DiskContents,
   ) {
     this.ids = listNodeIds(init.voters.length);
     this.id = this.toProgramId(init.self);
-    this.formats = requireAssignment(assignment).formats;
+    this.assignment = requireAssignment(assignment);
     this.durable = new DurableLog(disk.log);
     this.incarnation = Number(disk.values['incarnation'] ?? 0) + 1;
     for (const language of languages) {
@@ -97,17 +103,25 @@ export class ProgramNode {
     const effects = this.guard(() => this.handleEvent(event));
     if (this.error === null) return [...(effects ?? []), ...this.expireRequests()];
     const { kind, message, line } = this.error;
-    const problem = describeProblem((language) => ({
-      ...assignmentsText[language].harness.programErrors[kind](this.id, message),
-      line: line ?? undefined,
-    }));
-    return crash(problem);
+    return this.stop((text) => text.programErrors[kind](this.id, message), line ?? undefined);
   }
 
   observe(): Observation {
     this.fields ??= this.guard(() => this.readFields());
     const detail = { ...this.fields, outputs: this.outputs.join('\n') };
     return { ...emptyLogObservation, ...this.status, detail };
+  }
+
+  /** Stops the node. A correct program can also fail, for example if a faulty peer fills its disk. */
+  private stop(describe: (text: HarnessText) => Omit<Violation, 'nodes'>, line: number | undefined): CustomEffect[] {
+    return crash(
+      describeProblem((language) => {
+        const text = assignmentsText[language].harness;
+        const { title, explanation } = describe(text);
+        const caveat = this.hasReceivedFromOtherCode ? `${text.possiblePeerFault} ` : '';
+        return { title, explanation: caveat + explanation, line };
+      }),
+    );
   }
 
   /** Runs code that enters the sandbox. After an error it returns null, and the node stops in this step or the next. */
@@ -139,7 +153,7 @@ export class ProgramNode {
       case 'timeout':
         return this.callHandler(this.id, { kind: 'timer', name: event.timer });
       case 'deliver':
-        return this.deliver(this.toProgramId(event.from), event.message);
+        return this.deliver(event.from, event.message);
       case 'propose':
       case 'read':
         return this.request(event.request, event.operation);
@@ -151,19 +165,27 @@ export class ProgramNode {
     }
   }
 
-  private deliver(from: string, { json }: CustomMessage): CustomEffect[] {
-    if (from === this.id || !this.budget.isExhausted(from, this.nowMs))
-      return this.callHandler(from, { kind: 'message', from, message: JSON.parse(json) });
-    if (this.floodingPeers.has(from)) return [];
-    this.floodingPeers.add(from);
-    return [note('peer-flooding', { from: this.toNodeId(from) })];
+  private deliver(sender: NodeId, { json }: CustomMessage): CustomEffect[] {
+    const from = this.toProgramId(sender);
+    if (from !== this.id && this.budget.isExhausted(from, this.nowMs)) {
+      if (this.floodingPeers.has(from)) return [];
+      this.floodingPeers.add(from);
+      return [note('peer-flooding', { from: sender })];
+    }
+    let message: Tagged = JSON.parse(json);
+    if (!this.runsSameCode(sender)) {
+      this.hasReceivedFromOtherCode = true;
+      // The program could store or relay another program's extra fields until it exceeds a limit.
+      message = omitExtraFields(this.assignment.formats.messages, message);
+    }
+    return this.callHandler(from, { kind: 'message', from, message });
   }
 
   private request(request: RequestId, operation: Uint8Array): CustomEffect[] {
     const json = JSON.stringify(decodePayloadForDisplay(operation, 0));
     if (json.length > maxRequestLength) return [{ type: 'refuse', request, error: 'too-large' }];
-    const body = parseTagged(this.formats.requests, json);
-    if (body === null) return [{ type: 'refuse', request, error: 'bad-command' }];
+    const body = parseTagged(this.assignment.formats.requests, json);
+    if (body === null || this.assignment.acceptsRequest?.(body, this.ids) === false) return [{ type: 'refuse', request, error: 'bad-command' }];
     if (this.budget.isExhausted('client', this.nowMs)) return [{ type: 'refuse', request, error: 'busy' }];
     const id = `${this.id}.${this.incarnation}.${request}`;
     this.requests.set(id, { request, atMs: this.nowMs });
@@ -200,16 +222,10 @@ export class ProgramNode {
     this.status = { role, epoch, leader: role === 'leader' ? init.self : null };
     this.fields = null;
     this.budget.charge(source, nowMs, actions.length, before, sandbox.usage);
-    if (this.budget.isExhausted(id, nowMs))
-      return crash(
-        describeProblem((language) => ({
-          ...assignmentsText[language].harness.nodeFlood(id),
-          line: actions[0]?.line,
-        })),
-      );
+    if (this.budget.isExhausted(id, nowMs)) return this.stop((text) => text.nodeFlood(id), actions[0]?.line);
     const step = { node: id, timeMs: nowMs, input, actions: this.omitIneffectiveReplies(actions) };
     const wrongFormat = describeProblem((language) =>
-      checkFormats(this.formats, step, assignmentsText[language].harness),
+      checkFormats(this.assignment.formats, step, assignmentsText[language].harness),
     );
     if (wrongFormat !== null) return [note('rule-violated', wrongFormat), ...crash(wrongFormat)];
     const ops: DiskOp[] = durable === null ? [] : this.durable.write(durable);
@@ -247,10 +263,13 @@ export class ProgramNode {
         return [{ type: 'cancelTimer', timer: action.name }];
       case 'log':
         return [note('log', { value: action.text })];
-      case 'output':
+      case 'output': {
         this.outputs = [...this.outputs, summariseOutput(action.output)].slice(-maxShownOutputs);
-        this.hold(note('output', { value: fitField(JSON.stringify(action.output)) }));
+        // Without its extra fields, every output fits in a trace event, where it is checked.
+        const output = omitExtraFields(this.assignment.formats.outputs, action.output);
+        this.hold(note('output', { value: JSON.stringify(output) }));
         return [];
+      }
       case 'reply': {
         const [id, json] = [action.requestId, JSON.stringify(action.result ?? null)];
         const request = this.requests.get(id)?.request;

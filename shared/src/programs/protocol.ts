@@ -57,7 +57,8 @@ export function createCustomProtocol(
             if (event.type === 'start') {
               const voter = state.voters.indexOf(state.self);
               sandboxes[voter] ??= captureOutcome(createSandbox);
-              nodes.set(state.self, new ProgramNode(state, assignment, sandboxes[voter], event.disk));
+              const runsSameCode = (node: NodeId) => state.options.source !== null || nodes.has(node);
+              nodes.set(state.self, new ProgramNode(state, assignment, sandboxes[voter], runsSameCode, event.disk));
               state.isStarted = true;
             }
             const node = nodeOf(state);

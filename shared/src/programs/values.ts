@@ -35,6 +35,11 @@ export function parseTagged(formats: readonly Format[], json: unknown): Tagged |
   return parsed.success && formats.some((format) => v.is(format, parsed.output)) ? parsed.output : null;
 }
 
+/** Returns a copy of a well-formed value without the fields, at any depth, that its format does not define. */
+export function omitExtraFields(formats: readonly Format[], value: Tagged): Tagged {
+  return v.parse(v.union(formats), value);
+}
+
 const maxSummaryLength = 200;
 
 /** Writes an output's values without their names, as in `leader(3)`. */

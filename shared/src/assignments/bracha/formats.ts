@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { broadcastRequest, itemFields } from '../common/broadcast.js';
 import { defineFormat, type MessageOf, type StepOf } from '../harness/formats.js';
 
-const fields = { origin: v.pipe(v.string(), v.regex(/^n\d+$/)), ...itemFields };
+const fields = { origin: v.pipe(v.string(), v.regex(/^n\d{1,2}$/)), ...itemFields };
 
 export const formats = {
   messages: [defineFormat('Initial', fields), defineFormat('Echo', fields), defineFormat('Ready', fields)],

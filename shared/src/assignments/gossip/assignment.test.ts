@@ -3,12 +3,12 @@ import { testAssignment } from '../test/assignment-suite.js';
 testAssignment('gossip', {
   correct: {
     'pushing through a hub, with rare digests': [
-      ['samplePeers(node, fanOut)', "node.id === 'n1' ? node.peers : ['n1']"],
+      ['sample(node, node.peers, fanOut)', "node.id === 'n1' ? node.peers : ['n1']"],
       ['antiEntropyMs = 500', 'antiEntropyMs = 1000'],
     ],
     'relaying only to fixed neighbours': [
       [
-        'samplePeers(node, fanOut)',
+        'sample(node, node.peers, fanOut)',
         "[0, 3, 8].map((k) => 'n' + ((Number(node.id.slice(1)) + k) % (node.peers.length + 1) + 1))",
       ],
     ],
@@ -40,7 +40,7 @@ testAssignment('gossip', {
       report: /Set the timer again/,
     },
     'digests to a fixed peer': {
-      edits: [['samplePeers(node, 1)', '[node.peers[0]]']],
+      edits: [['sample(node, node.peers, 1)', '[node.peers[0]]']],
       test: 'anti-entropy',
       report: /random peer/,
     },

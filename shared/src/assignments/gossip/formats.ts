@@ -3,9 +3,12 @@ import { broadcastRequest, deliverOutput, itemFields } from '../common/broadcast
 import { defineFormat } from '../harness/formats.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 
+/** The receiver must be able to deliver all items of a message within one handler's limit on actions. */
+const maxItems = 500;
+
 export const formats = {
   messages: [
-    defineFormat('Gossip', { items: v.array(v.object(itemFields)) }),
+    defineFormat('Gossip', { items: v.pipe(v.array(v.object(itemFields)), v.maxLength(maxItems)) }),
     defineFormat('Digest', { ids: v.array(v.string()) }),
   ],
   requests: [broadcastRequest],

@@ -37,6 +37,8 @@ export type Assignment<F extends Formats = Formats> = Specification<F> & {
   readonly starters: readonly Starter[];
   /** Requests that a user can send by hand, as they are or edited. */
   readonly sampleRequests: readonly RequestOf<F>[];
+  /** Returns false for a well-formed request that a program need not handle. A live node refuses it. */
+  acceptsRequest?(request: RequestOf<F>, nodes: readonly string[]): boolean;
   /**
    * True if `createRules` is also sound from any step after a node's start. A live node loses its rules when it
    * crashes, so they are otherwise checked only until then.

@@ -25,16 +25,19 @@ export type StepOf<F extends Formats> = Step<MessageOf<F>, RequestOf<F>, OutputO
 /** A term, index or count. */
 export const naturalNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** A request's id. A longer one would make the receiver's `node.reply` throw. */
-export const requestIdSchema = v.pipe(v.string(), v.maxLength(programLimits.nameLength));
+/** Limits a string's length as JSON, in which an escaped character takes up to six. */
+function boundedText(maxJsonLength: number) {
+  return v.pipe(
+    v.string(),
+    v.check((text) => JSON.stringify(text).length <= maxJsonLength),
+  );
+}
 
-const maxTextLength = 200;
+/** A request's id. A longer one would make the receiver's `node.reply` throw. */
+export const requestIdSchema = boundedText(programLimits.nameLength);
 
 /** A client's key or value. It is short, so that a node can always relay a batch of them in one message. */
-export const shortText = v.pipe(
-  v.string(),
-  v.check((text) => JSON.stringify(text).length <= maxTextLength),
-);
+export const shortText = boundedText(200);
 
 export function defineFormat<const Type extends string, const Fields extends v.ObjectEntries>(
   type: Type,

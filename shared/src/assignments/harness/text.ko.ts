@@ -42,6 +42,7 @@ export const harness: HarnessText = {
     title: '처리량 한도 초과',
     explanation: `메시지나 계산이 너무 많아 ${node}의 실행을 중단했습니다. 너무 짧은 타이머, 느린 핸들러, 자신에게 끝없이 보내는 메시지가 있는지 확인하세요.`,
   }),
+  possiblePeerFault: '이 노드의 코드가 아니라 다른 노드가 보낸 메시지가 원인일 수도 있습니다.',
   noProgram: (node) => ({
     title: '실행할 코드 없음',
     explanation: `${node}의 브라우저에 이 과제의 코드가 없습니다. 먼저 편집기에서 작성하세요.`,

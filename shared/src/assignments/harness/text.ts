@@ -42,6 +42,7 @@ export const harness = {
     title: 'Too much work',
     explanation: `${node} was stopped because it sent or computed too much. Look for a very short timer, a slow handler, or endless messages to itself.`,
   }),
+  possiblePeerFault: 'The cause may be a peer’s messages rather than this node’s code.',
   noProgram: (node: string) => ({
     title: 'No code to run',
     explanation: `The browser of ${node} has no draft of this assignment. Write one in the editor first.`,

@@ -26,6 +26,7 @@ export function createPingAssignment({ ping: text, harness }: AssignmentsText): 
     formats,
     starters: [{ id: 'ping', title: harness.starter, file: 'starters/ping.js' }],
     sampleRequests: [{ type: 'ping', to: 'n2' }],
+    acceptsRequest: ({ to }, nodes) => nodes.includes(to),
     createChecker: () => new PingChecker(text),
     // The checker's safety properties depend only on the node that received the request.
     createRules: () => new PingChecker(text, true),
