@@ -132,7 +132,6 @@ export const guestSource = String.raw`(() => {
     switch (input.kind) {
       case 'start':
         node.durable = saved === null ? createState('durable') : parse(saved);
-        if (saved === null) stringify(node.durable, rejectNonFinite);
         node.volatile = createState('volatile');
         return protocol.onStart?.(node);
       case 'message': return protocol.onMessage?.(node, input.from, input.message);
@@ -163,6 +162,9 @@ export const guestSource = String.raw`(() => {
       if (callHandler(input) instanceof Promise) fail('A handler cannot be async. Use node.setTimer to wait.');
       if (!isObject(node.durable)) fail('node.durable must be an object.');
       const durable = stringify(node.durable);
+      // JSON writes NaN and Infinity as null. The search is slow, so a large state is searched only when it changes.
+      if ((durable !== saved || durable.length < 200) && durable.includes('null'))
+        stringify(node.durable, rejectNonFinite);
       const result = '{"actions":[' + actions + '],"durable":' + stringify(durable === saved ? null : durable) + '}';
       saved = durable;
       actions = null;

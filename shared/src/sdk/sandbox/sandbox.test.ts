@@ -79,6 +79,12 @@ describe('a sandbox', () => {
     expect(() => sandbox.handle({ kind: 'message', from: 'n2', message }, 1)).toThrow('out of memory');
   });
 
+  it.each([0, null])('rejects NaN that replaces %s in durable state', async (term) => {
+    const sandbox = await load(define(`durable: () => ({ term: ${term} }), onTimer(node) { node.durable.term = NaN; }`));
+    sandbox.start(options, 0);
+    expect(() => sandbox.handle(tick, 1)).toThrow('cannot store NaN (in "term")');
+  });
+
   it('lets a program declare its own Promise', async () => {
     const sandbox = await load(`const Promise = 'P'; ${define('onStart(node) { node.log(Promise); }')}`);
     expect(sandbox.start(options, 0).actions).toMatchObject([{ text: 'P' }]);
