@@ -1,4 +1,6 @@
+import type { AnyProtocol } from '@quorate/shared/core';
 import { h } from 'preact';
+import { readPlayedScript } from '../browser/drafts.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { Playground } from '../features/playground/playground.js';
@@ -27,6 +29,7 @@ import { startAndView } from '../screens/lobby/StartPanel.js';
 import { createStores } from '../stores/index.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
+import { formatEditorUrl } from '../ui/platform/page-urls.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { mountCluster } from './mount.js';
 import { mountRecordingViewer } from './mount-recording.js';
@@ -78,7 +81,13 @@ async function startPlayground(nodeCount: number, element: Element): Promise<voi
   const textContent = homeText.peek().working;
   element.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   const assignment = params.get('play');
-  const customProtocol = assignment === null ? undefined : await chooseDraft(assignment);
+  let customProtocol: AnyProtocol | undefined;
+  if (assignment !== null) {
+    // A link carries no code, and cannot start a draft for which the user has not pressed Play.
+    const script = readPlayedScript(assignment);
+    if (script === null) return location.replace(formatEditorUrl({ assignment }));
+    customProtocol = await chooseDraft(assignment, script);
+  }
   let unmount = (): void => element.replaceChildren();
   const playground: Playground = new Playground({
     nodeCount,
@@ -98,11 +107,11 @@ async function startPlayground(nodeCount: number, element: Element): Promise<voi
 }
 
 /** Loads the user's draft of an assignment, and selects it for the playground's next run. */
-async function chooseDraft(assignment: string) {
+async function chooseDraft(assignment: string, script: string) {
   const { loadDraftProtocol } = await import('../features/playground/draft-protocol.js');
   chooseProtocol('custom');
   chooseOptions('custom', { assignment });
-  return loadDraftProtocol(assignment);
+  return loadDraftProtocol(assignment, script);
 }
 
 async function startQuiz(first: QuizRoute, element: Element): Promise<void> {

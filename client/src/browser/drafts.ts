@@ -18,12 +18,13 @@ export type Draft = Readonly<v.InferOutput<typeof draftSchema>>;
 
 const keyPrefix = 'quorate.draft.';
 const latestKeyPrefix = 'quorate.latest-starter.';
+const playedKeyPrefix = 'quorate.played.';
 
 export function readDraft(assignment: string, starter: string): Draft | null {
   return readKey(`${keyPrefix}${assignment}/${starter}`);
 }
 
-/** Returns the draft of an assignment that was stored last. This is the one that a cluster runs. */
+/** Returns the draft of an assignment that was stored last. This is the one that a room runs. */
 export function readLatestDraft(assignment: string): Draft | null {
   return readDraft(assignment, tryStorage(() => localStorage.getItem(latestKeyPrefix + assignment)) ?? '');
 }
@@ -36,6 +37,16 @@ export function writeDraft(draft: Draft): boolean {
     localStorage.setItem(latestKeyPrefix + draft.assignment, draft.starter);
   };
   return tryStorage(write) !== null;
+}
+
+/** Returns the compiled draft for which the user last pressed Play. */
+export function readPlayedScript(assignment: string): string | null {
+  return tryStorage(() => localStorage.getItem(playedKeyPrefix + assignment));
+}
+
+/** Stores a compiled draft for the playground. Returns false if storage is blocked or full. */
+export function writePlayedScript(assignment: string, script: string): boolean {
+  return tryStorage(() => localStorage.setItem(playedKeyPrefix + assignment, script)) !== null;
 }
 
 function readKey(key: string): Draft | null {

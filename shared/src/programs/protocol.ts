@@ -28,15 +28,16 @@ const notStarted = { ...emptyLogObservation, role: '', detail: {} };
  * there is no such assignment.
  *
  * Each node that starts takes one of the `instances`. If `source` cannot be loaded, or is null because the user has
- * written none, the node stops and reports that. The source is compiled here, so see `compileProgram`'s warning.
+ * written none, the node stops and reports that. A string is compiled here, so see `compileProgram`'s warning.
+ * A page must pass a script that a worker has compiled.
  */
 export function createCustomProtocol(
   assignment: string,
-  source: string | null,
+  source: string | { readonly script: string } | null,
   instances: EngineInstance[],
 ): Protocol<State, never, CustomMessage, CustomOptions> {
   const { messages } = requireAssignment(assignment).formats;
-  const getScript = captureOutcome(() => (source === null ? null : compileProgram(source)));
+  const getScript = captureOutcome(() => (typeof source === 'string' ? compileProgram(source) : (source?.script ?? null)));
   const createSandbox = (): Sandbox | null => {
     const [script, instance] = [getScript(), instances.pop()];
     assert(instance !== undefined, 'there is an engine instance for each voter');

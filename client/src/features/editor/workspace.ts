@@ -12,6 +12,7 @@ import {
   type Violation,
 } from '@quorate/shared/assignments';
 import { programLimits } from '@quorate/shared/sdk';
+import { writePlayedScript } from '../../browser/drafts.js';
 import { formatEditorUrl, standalonePageUrl } from '../../ui/platform/page-urls.js';
 import { language } from '../../ui/text/language.js';
 import { DraftFile } from './draft-file.js';
@@ -96,20 +97,26 @@ export class Workspace {
     await this.#start([test], null);
   }
 
-  /** Compiles the draft without running it, and displays any error. */
-  async compileDraft(abort: AbortSignal): Promise<void> {
+  /** Compiles the draft without running it. Resolves to the script, or displays the error and resolves to null. */
+  async compileDraft(abort: AbortSignal): Promise<string | null> {
     const source = this.draft.source.value;
-    const violation = await runJob({ source, task: null }, abort, () => undefined);
+    let script: string | null = null;
+    const violation = await runJob({ source, task: null }, abort, (message) => {
+      if (message.kind === 'compiled') script = message.script;
+    });
     if (!abort.aborted) this.syntaxError.value = violation && { source, violation };
+    return script;
   }
 
-  /** Opens the draft in the playground. That page cannot interrupt the compiler, so the draft must compile here first. */
+  /** Opens the draft in the playground. That page could not interrupt the compiler, so it gets the compiled script. */
   async play(): Promise<void> {
-    await this.compileDraft(new AbortController().signal);
-    // The playground runs the draft that was stored last, and unedited starter code has not been stored.
+    const { assignment } = this.route;
+    const script = await this.compileDraft(new AbortController().signal);
+    // The playground links back to the draft that was stored last, and unedited starter code has not been stored.
     this.draft.edit(this.draft.source.value);
-    if (this.syntaxError.value !== null || !this.draft.isSaved.value) this.notice.value = 'notPlayable';
-    else location.assign(`${standalonePageUrl}?tabs=5&play=${this.route.assignment}`);
+    if (script !== null && this.draft.isSaved.value && writePlayedScript(assignment, script))
+      location.assign(`${standalonePageUrl}?tabs=5&play=${assignment}`);
+    else this.notice.value = 'notPlayable';
   }
 
   /** Replaces the draft and displays it. */

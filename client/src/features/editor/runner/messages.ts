@@ -23,7 +23,7 @@ export type Job = {
 
 export type WorkerMessage =
   | { readonly kind: 'compiling' }
-  | { readonly kind: 'compiled' }
+  | { readonly kind: 'compiled'; readonly script: string }
   | ({ readonly kind: 'progress'; readonly test: string } & TestProgress)
   | { readonly kind: 'result'; readonly result: TestResult }
   /** `error` says why the program could not be loaded. */

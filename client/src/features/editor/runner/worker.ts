@@ -6,8 +6,7 @@ const post = (message: WorkerMessage): void => postMessage(message);
 
 async function perform({ source, language, task }: Job): Promise<void> {
   post({ kind: 'compiling' });
-  compileProgram(source);
-  post({ kind: 'compiled' });
+  post({ kind: 'compiled', script: compileProgram(source) });
   if (task === null) return;
   const assignment = findAssignment(task.assignment, language);
   if (assignment === null) throw new RangeError(`there is no assignment ${task.assignment}`);
