@@ -17,7 +17,9 @@ for (const isOffline of [false, true])
     test.slow();
     const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
     await context.setOffline(isOffline);
-    await page.goto(`${isOffline ? offlineFile : `${server.url}/editor/`}?assignment=paxos`);
+    // Until the user has pressed Play, the link opens the editor.
+    await page.goto(`${isOffline ? offlineFile : `${server.url}/playground/`}?tabs=5&play=paxos`, { waitUntil: 'commit' });
+    await page.waitForURL(/assignment=paxos/);
     await pasteCode(page, 'const = 1');
     await press('Play');
     await expect(page.getByText('has no syntax errors')).toBeVisible();
@@ -27,6 +29,7 @@ for (const isOffline of [false, true])
     await page.evaluate('quorate.advance(10_000)');
     const decisions = page.locator('.program-output', { hasText: 'pizza' });
     await expect(decisions).toHaveCount(5);
+    await expect(page.locator('.legend').getByText('message', { exact: true })).toBeVisible();
     await page.getByText('Undo…').click();
     await press('Undo last action');
     await expect(page.getByText('No output yet')).toHaveCount(5);

@@ -43,8 +43,8 @@ export type ProtocolView = {
     readonly ofNode: (observation: Observation) => string | null;
     readonly ofCluster: (running: readonly Observation[]) => string | null;
   };
-  /** The fields of `Observation.detail` that the inspector omits. */
-  readonly hiddenFields?: readonly string[];
+  /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
+  readonly isFieldHidden?: (name: string, isRunning: boolean) => boolean;
   readonly costs?: CostTable;
   /** Determines what the class can predict about the next leader. */
   readonly election?: {

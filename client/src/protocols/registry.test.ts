@@ -16,7 +16,7 @@ test.each(listProtocolNames())(
   (name) => {
     const protocol =
       findSimulatedProtocol(name) ?? expect.fail(`The simulator has no protocol named ${name}.`);
-    const { trace, text, hiddenFields = [] } = protocolViews[name];
+    const { trace, text, isFieldHidden } = protocolViews[name];
     const [codes, roles] = [new Set<string>(), new Set<string>()];
     const [timers, fields] = [new Set<string>(), new Set<string>()];
     const onTrace = (events: readonly TraceEvent[]): void => {
@@ -35,7 +35,7 @@ test.each(listProtocolNames())(
     expect([...timers].filter((timer) => !(timer in text.value.timers))).toEqual([]);
     // The inspector labels the count for each sender of broadcasts itself.
     const shown = [...fields].filter(
-      (field) => !hiddenFields.includes(field) && !field.startsWith('delivered of '),
+      (field) => !isFieldHidden?.(field, true) && !field.startsWith('delivered of '),
     );
     expect(shown.filter((field) => !(field in text.value.fields))).toEqual([]);
   },

@@ -16,6 +16,11 @@ export function describeFailure(
   return note === undefined ? null : describeProblem(note.data, quorum.voters.map(nameOf));
 }
 
+/** Hides the volatile state of a node that is down, because the node has lost it. */
+export function isFieldHidden(name: string, isRunning: boolean): boolean {
+  return !isRunning && name.startsWith('volatile');
+}
+
 /** Shows each node's latest output and its state, or the error that has stopped it. */
 export function ProgramsPanel({ run }: PanelProps) {
   return (
@@ -79,7 +84,8 @@ function ProgramState({
       </p>
     );
   const { outputs = '', ...fields } = observation?.detail ?? {};
-  const shown = Object.entries(fields).filter(([, value]) => !isBrief || !/^[[{]/.test(String(value)));
+  const isRunning = run.state.nodes.get(node)?.nodeState === 'running';
+  const shown = Object.entries(fields).filter(([name]) => !isFieldHidden(name, isRunning)).filter(([, value]) => !isBrief || !/^[[{]/.test(String(value)));
   const output = String(outputs).split('\n').at(-1);
   return (
     <>

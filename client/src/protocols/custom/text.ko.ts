@@ -9,6 +9,7 @@ export const custom: typeof customText.value = {
   columns: ['노드', '역할', '에포크', '상태'],
   stateTitle: '상태와 출력',
   fields: { outputs: '최근 출력' },
+  legend: { message: '메시지', withValues: '값이나 목록을 담은 메시지' },
   noOutput: '아직 출력 없음',
   named: (name, id) => `${name}(${id})`,
   atLine: (explanation, line) => `${explanation} (${line}행)`,

@@ -8,6 +8,7 @@ export const customText = defineText('custom', {
   columns: ['Node', 'Role', 'Epoch', 'State'],
   stateTitle: 'State and outputs',
   fields: { outputs: 'latest outputs' },
+  legend: { message: 'message', withValues: 'message with a value or a list' },
   noOutput: 'No output yet',
   named: (name: string, id: string) => `${name} (${id})`,
   atLine: (explanation: string, line: number) => `${explanation} (line ${line})`,

@@ -7,7 +7,7 @@ import { redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { combineText } from '../protocol-text.js';
 import type { ExplainedSentence, NarratedRun, ProtocolView } from '../protocol-view.js';
-import { describeFailure, OwnProgramState, ProgramsPanel } from './ProgramsPanel.js';
+import { describeFailure, isFieldHidden, OwnProgramState, ProgramsPanel } from './ProgramsPanel.js';
 import { getProgramId } from './problem.js';
 import { customText } from './text.js';
 
@@ -35,7 +35,7 @@ const trace: TraceRules = {
 export const customView: ProtocolView = {
   text: computed(() => combineText(customText.value)),
   trace,
-  diagram: { ...plainDiagram, shapes: { RequestVoteReply: 'vote' } },
+  diagram: { ...plainDiagram, shapes: { RequestVoteReply: 'vote' }, legend: [{ label: 'message', kind: '' }, { label: 'withValues', kind: '', entries: 1 }] },
   describeRun,
   describeNode: ({ id, node }, _state, nodes) => ({
     number: node?.observation?.epoch ?? 0,
@@ -44,6 +44,7 @@ export const customView: ProtocolView = {
     remark: getProgramId(nodes, id),
   }),
   tableColumnsOf: ({ epoch }) => [epoch],
+  isFieldHidden,
   Results: ProgramsPanel,
   OwnState: OwnProgramState,
 };

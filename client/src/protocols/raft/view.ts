@@ -49,7 +49,7 @@ export const raftView: ProtocolView = {
     impliedRole: 'follower',
   }),
   // The inspector already shows the term.
-  hiddenFields: ['currentTerm'],
+  isFieldHidden: (name) => name === 'currentTerm',
   costs: {
     3: { atLeader: [4, 538, 3, 2], viaFollower: [6, 872, 3, 4] },
     4: { atLeader: [6, 807, 4, 2], viaFollower: [8, 1141, 4, 4] },

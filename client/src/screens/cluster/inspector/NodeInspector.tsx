@@ -78,13 +78,14 @@ const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 function NodeStateFields(props: { readonly member: ClusterMember }) {
   const { cluster, roster } = useStores();
   const text = inspectorText.value;
-  const { hiddenFields = [] } = props.member.protocol;
+  const { isFieldHidden } = props.member.protocol;
   const { fields, fieldValues, indices, wording } = props.member.protocol.text.value;
   const observation = props.member.node?.observation ?? null;
   if (observation === null) return null;
   const known = (name: string, value: string | number | boolean | null): string | undefined =>
     fieldValues?.[name]?.[String(value)];
-  const details = Object.entries(observation.detail).filter(([name]) => !hiddenFields.includes(name));
+  const isRunning = props.member.node?.nodeState === 'running';
+  const details = Object.entries(observation.detail).filter(([name]) => !isFieldHidden?.(name, isRunning));
   // A broadcast protocol keys its per-sender counts by node id, so replace the id with a name.
   const named = (name: string): string => {
     const origin = /^delivered of (\S+)$/.exec(name)?.[1];
