@@ -151,15 +151,15 @@ test('the reference Raft stays linearizable while leaders’ tabs are closed and
   await expect.poll(() => verdictsAt(getHostTab(tabs))).toEqual(['holds', 'holds']);
 });
 
-test('three different elections work together, and only a faulty fourth is blamed @full', async ({
+test('three different elections work together on five tabs, and only a faulty fourth is blamed @full', async ({
   browser,
   server,
 }) => {
   const { tabs, host, ids } = await openClass(browser, server.url, 'election', [
     ...correctElections,
-    doubleVoter,
+    ...correctElections.slice(0, 2),
   ]);
-  await start(host, { assignment: 'election' }, ids.slice(0, 3));
+  await start(host, { assignment: 'election' }, ids);
   const leader = await findLeader(tabs);
   await leader.page.evaluate(() => window.quorate.crash());
   await findLeader(tabs.filter((tab) => tab !== leader));
@@ -167,37 +167,31 @@ test('three different elections work together, and only a faulty fourth is blame
   await expect.poll(() => verdictsAt(host)).toEqual(['holds', 'holds']);
   await host.page.evaluate(() => window.quorate.stop());
 
-  // Two majorities of four nodes share a correct voter, so a double vote can only split three.
-  const [a = '', , b = '', faulty = ''] = ids;
-  await start(host, { assignment: 'election' }, [a, b, faulty]);
-  await host.page.evaluate(
-    ({ a, b }) =>
-      window.quorate.faults.set([
-        { kind: 'cut', from: a, to: b },
-        { kind: 'cut', from: b, to: a },
-      ]),
-    { a, b },
-  );
+  // Each of two pairs that cannot reach each other has a majority together with the double voter.
+  await saveDraft(getItemOrThrow(tabs, 4), 'election', doubleVoter);
+  await start(host, { assignment: 'election' }, ids);
+  const [left, right] = [ids.slice(0, 2), ids.slice(2, 4)];
+  await host.page.evaluate((cuts) => window.quorate.faults.set(cuts), left.flatMap((a) => right.flatMap((b) => [{ kind: 'cut', from: a, to: b }, { kind: 'cut', from: b, to: a }] as const)));
   // The nodes started at different times, so restart the leader of the lower term until the terms meet.
-  const rivals = [host, getItemOrThrow(tabs, 2)];
   await expect(async () => {
-    for (const tab of rivals) await findLeader([tab]);
+    const rivals = [await findLeader(tabs.slice(0, 2)), await findLeader(tabs.slice(2, 4))];
     const [one = 0, other = 0] = await Promise.all(rivals.map(async (tab) => (await tab.status()).epoch));
     if (one !== other)
       await getItemOrThrow(rivals, Number(other < one)).page.evaluate(() =>
         window.quorate.crash().then(() => window.quorate.restart()),
       );
-    expect(one).toBe(other);
+    expect(await verdictsAt(host)).toEqual(['violated', 'violated']);
   }).toPass();
-  await expect.poll(() => verdictsAt(host)).toEqual(['violated', 'violated']);
   const involved = await host.page.evaluate(() =>
     window.quorate
       .safety()
       ?.invariants.map(({ violations }) =>
-        violations.flatMap(({ sides }) => sides.flatMap(({ nodes }) => nodes)).sort(),
+        violations.flatMap(({ sides }) => sides.flatMap(({ nodes }) => nodes)),
       ),
   );
-  expect(involved).toEqual([[a, b].sort(), [faulty]]);
+  const [leaders, faulty] = involved ?? [];
+  expect([left, right].map((pair) => pair.some((id) => leaders?.includes(id)))).toEqual([true, true]);
+  expect(faulty).toEqual([ids[4]]);
   await host.page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await expect(host.page.getByRole('heading', { name: 'Election safety violated' })).toBeVisible();
 });

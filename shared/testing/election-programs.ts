@@ -1,42 +1,62 @@
 import { readExample } from './programs.js';
 
-/** Remembers its vote in every term, never sends a refusal, and counts its own vote through a message. */
-const ledger = `
-const wait = (node) => node.setTimer('election', 150 + node.random(0, 150));
+/** Stores no role, and derives it from the votes that it has received. */
+const derivedRole = `
+const countVotes = (node) => Object.keys(node.volatile.votes).length;
+const isLeader = (node) => 2 * countVotes(node) > node.peers.length + 1;
+const resetTimeout = (node) => node.setTimer('election', node.random(150, 300));
+function stepDown(node) {
+  if (isLeader(node)) resetTimeout(node);
+  node.clearTimer('heartbeat');
+  node.volatile.votes = {};
+}
+function sendHeartbeats(node) {
+  node.broadcast({ type: 'Heartbeat', term: node.durable.term });
+  node.setTimer('heartbeat', 50);
+}
+function addVote(node, voter) {
+  if (isLeader(node)) return;
+  node.volatile.votes[voter] = true;
+  if (!isLeader(node)) return;
+  node.clearTimer('election');
+  node.output({ type: 'leader', term: node.durable.term });
+  sendHeartbeats(node);
+}
 export default defineProtocol({
-  durable: () => ({ term: 0, votes: {} }),
-  volatile: () => ({ supporters: null, leads: false }),
-  onStart: wait,
-  onTimer(node, name) {
-    if (node.volatile.leads) {
-      node.broadcast({ type: 'Heartbeat', term: node.durable.term });
-      return node.setTimer('heartbeat', 40);
-    }
-    if (name !== 'election') return;
-    const term = ++node.durable.term;
-    node.durable.votes[term] = node.id;
-    node.volatile.supporters = {};
-    for (const to of [node.id, ...node.peers]) node.send(to, { type: 'RequestVote', term });
-    wait(node);
+  name: 'derived-role',
+  durable: () => ({ term: 0 }),
+  volatile: () => ({ votes: {} }),
+  onStart: resetTimeout,
+  onTimer(node) {
+    if (isLeader(node)) return sendHeartbeats(node);
+    node.durable = { term: node.durable.term + 1, choice: node.id };
+    node.volatile.votes = {};
+    resetTimeout(node);
+    node.broadcast({ type: 'RequestVote', term: node.durable.term });
+    addVote(node, node.id);
   },
   onMessage(node, from, { type, term, voteGranted }) {
-    if (term < node.durable.term) return;
-    if (term > node.durable.term || type === 'Heartbeat') {
-      node.durable.term = term;
-      node.volatile = { supporters: null, leads: false };
-      wait(node);
+    if (term > node.durable.term) {
+      node.durable = { term };
+      stepDown(node);
     }
-    if (type === 'RequestVote' && (node.durable.votes[term] ??= from) === from)
-      node.send(from, { type: 'RequestVoteReply', term, voteGranted: true });
-    const { supporters } = node.volatile;
-    if (!voteGranted || !supporters) return;
-    supporters[from] = true;
-    if (2 * Object.keys(supporters).length <= node.peers.length + 1) return;
-    node.volatile = { supporters: null, leads: true };
-    node.output({ type: 'leader', term });
-    node.setTimer('heartbeat', 1);
+    const isCurrent = term === node.durable.term;
+    if (type === 'RequestVote') {
+      if (isCurrent) node.durable.choice ??= from;
+      const grants = isCurrent && node.durable.choice === from;
+      if (grants) resetTimeout(node);
+      node.send(from, { type: 'RequestVoteReply', term: node.durable.term, voteGranted: grants });
+    } else if (isCurrent && type === 'Heartbeat') {
+      stepDown(node);
+      resetTimeout(node);
+    } else if (isCurrent && voteGranted && countVotes(node) > 0) {
+      addVote(node, from);
+    }
   },
-  display: (node) => ({ role: node.volatile.leads ? 'leader' : 'follower', epoch: node.durable.term }),
+  display: (node) => ({
+    role: isLeader(node) ? 'leader' : countVotes(node) > 0 ? 'candidate' : 'follower',
+    epoch: node.durable.term,
+  }),
 });`;
 
 /** Has a class for each role, and keeps the current one in a global variable. */
@@ -89,8 +109,8 @@ export default defineProtocol({
   display: (node) => ({ role: role.name, epoch: node.durable.term }),
 });`;
 
-/** Three correct solutions of the election assignment that share no code. */
-export const correctElections = [readExample('election.ts'), ledger, classes] as const;
+/** Three correct solutions of the election assignment that were written independently. */
+export const correctElections = [readExample('election.ts'), derivedRole, classes] as const;
 
 /** Grants every vote, so that two correct candidates can both win a term. */
 export const doubleVoter = `export default defineProtocol({

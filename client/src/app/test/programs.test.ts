@@ -67,21 +67,20 @@ it('blames none of three different elections while their tabs are closed and reo
 });
 
 it('reports two correct leaders as a conflict, and only the double voter as faulty', async () => {
-  const { sim, host, ids } = await openRoom([correctElections[0], correctElections[2], doubleVoter]);
-  const [a = '', b = '', faulty] = ids;
+  const { sim, host, ids } = await openRoom([...correctElections, correctElections[0], doubleVoter]);
+  const [left, right] = [ids.slice(0, 2), ids.slice(2, 4)];
   await sim.waitFor(host.start({ protocol: 'custom', options: { assignment: 'election' } }));
   await sim.waitFor(
-    host.faults.set([
-      { kind: 'cut', from: a, to: b },
-      { kind: 'cut', from: b, to: a },
-    ]),
+host.faults.set(left.flatMap((a) => right.flatMap((b) => [{ kind: 'cut', from: a, to: b }, { kind: 'cut', from: b, to: a }] as const))),
   );
   sim.advanceUntil(() => sim.tab(1).quorate.room().violatedRuns.length > 0, 5_000);
   sim.advance(1_500);
   const involved = host
     .safety()
     ?.invariants.map(({ violations }) =>
-      violations.flatMap(({ sides }) => sides.flatMap(({ nodes }) => nodes)).sort(),
+      violations.flatMap(({ sides }) => sides.flatMap(({ nodes }) => nodes)),
     );
-  expect(involved).toEqual([[a, b].sort(), [faulty]]);
+  const [leaders, faulty] = involved ?? [];
+  expect([left, right].map((pair) => pair.some((id) => leaders?.includes(id)))).toEqual([true, true]);
+  expect(faulty).toEqual([ids[4]]);
 });
