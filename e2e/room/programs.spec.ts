@@ -171,7 +171,18 @@ test('three different elections work together on five tabs, and only a faulty fo
   await saveDraft(getItemOrThrow(tabs, 4), 'election', doubleVoter);
   await start(host, { assignment: 'election' }, ids);
   const [left, right] = [ids.slice(0, 2), ids.slice(2, 4)];
-  await host.page.evaluate((cuts) => window.quorate.faults.set(cuts), left.flatMap((a) => right.flatMap((b) => [{ kind: 'cut', from: a, to: b }, { kind: 'cut', from: b, to: a }] as const)));
+  await host.page.evaluate(
+    (cuts) => window.quorate.faults.set(cuts),
+    left.flatMap((a) =>
+      right.flatMap(
+        (b) =>
+          [
+            { kind: 'cut', from: a, to: b },
+            { kind: 'cut', from: b, to: a },
+          ] as const,
+      ),
+    ),
+  );
   // The nodes started at different times, so restart the leader of the lower term until the terms meet.
   await expect(async () => {
     const rivals = [await findLeader(tabs.slice(0, 2)), await findLeader(tabs.slice(2, 4))];

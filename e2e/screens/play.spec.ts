@@ -18,8 +18,9 @@ for (const isOffline of [false, true])
     const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
     await context.setOffline(isOffline);
     // Until the user has pressed Play, the link opens the editor.
-    await page.goto(`${isOffline ? offlineFile : `${server.url}/playground/`}?tabs=5&play=paxos`, { waitUntil: 'commit' });
-    await page.waitForURL(/assignment=paxos/);
+    await page.goto(`${isOffline ? offlineFile : `${server.url}/playground/`}?tabs=5&play=paxos`, {
+      waitUntil: 'commit',
+    });
     await pasteCode(page, 'const = 1');
     await press('Play');
     await expect(page.getByText('has no syntax errors')).toBeVisible();

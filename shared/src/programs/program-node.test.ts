@@ -23,7 +23,8 @@ async function startNode(assignment: string, source = readExample(`${assignment}
   step({ type: 'start', now, disk: emptyDisk });
   return {
     effects,
-    dataOf: (code: string) => effects.flatMap((effect) => (effect.type === 'note' && effect.code === code ? [effect.data] : [])),
+    dataOf: (code: string) =>
+      effects.flatMap((effect) => (effect.type === 'note' && effect.code === code ? [effect.data] : [])),
     receive(body: object) {
       const message = protocol.parseMessage({ json: JSON.stringify(body) }, 'server');
       step({ type: 'deliver', now, from: 'b', message });
@@ -104,6 +105,9 @@ it('refuses a request to ping an unknown node', async () => {
 
 it('records a padded output in a form that can be checked', async () => {
   const output = "{ padding: 'x'.repeat(5000), type: 'leader', term: 1 }";
-  const { dataOf } = await startNode('election', `export default { onStart: (node) => node.output(${output}) };`);
+  const { dataOf } = await startNode(
+    'election',
+    `export default { onStart: (node) => node.output(${output}) };`,
+  );
   expect(dataOf('output')).toEqual([{ value: '{"type":"leader","term":1}' }]);
 });

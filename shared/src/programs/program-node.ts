@@ -23,7 +23,14 @@ import {
   type RequestId,
   type WriteId,
 } from '../core/index.js';
-import { listNodeIds, type NodeAction, type NodeInput, ProgramError, type Sandbox, type Tagged } from '../sdk/index.js';
+import {
+  listNodeIds,
+  type NodeAction,
+  type NodeInput,
+  ProgramError,
+  type Sandbox,
+  type Tagged,
+} from '../sdk/index.js';
 import { decodePayloadForDisplay, encodeValue } from '../wire/index.js';
 import { DurableLog } from './durable-log.js';
 import {
@@ -113,7 +120,10 @@ export class ProgramNode {
   }
 
   /** Stops the node. A correct program can also fail, for example if a faulty peer fills its disk. */
-  private stop(describe: (text: HarnessText) => Omit<Violation, 'nodes'>, line: number | undefined): CustomEffect[] {
+  private stop(
+    describe: (text: HarnessText) => Omit<Violation, 'nodes'>,
+    line: number | undefined,
+  ): CustomEffect[] {
     return crash(
       describeProblem((language) => {
         const text = assignmentsText[language].harness;
@@ -185,7 +195,8 @@ export class ProgramNode {
     const json = JSON.stringify(decodePayloadForDisplay(operation, 0));
     if (json.length > maxRequestLength) return [{ type: 'refuse', request, error: 'too-large' }];
     const body = parseTagged(this.assignment.formats.requests, json);
-    if (body === null || this.assignment.acceptsRequest?.(body, this.ids) === false) return [{ type: 'refuse', request, error: 'bad-command' }];
+    if (body === null || this.assignment.acceptsRequest?.(body, this.ids) === false)
+      return [{ type: 'refuse', request, error: 'bad-command' }];
     if (this.budget.isExhausted('client', this.nowMs)) return [{ type: 'refuse', request, error: 'busy' }];
     const id = `${this.id}.${this.incarnation}.${request}`;
     this.requests.set(id, { request, atMs: this.nowMs });

@@ -37,7 +37,9 @@ export function createCustomProtocol(
   instances: EngineInstance[],
 ): Protocol<State, never, CustomMessage, CustomOptions> {
   const { messages } = requireAssignment(assignment).formats;
-  const getScript = captureOutcome(() => (typeof source === 'string' ? compileProgram(source) : (source?.script ?? null)));
+  const getScript = captureOutcome(() =>
+    typeof source === 'string' ? compileProgram(source) : (source?.script ?? null),
+  );
   const createSandbox = (): Sandbox | null => {
     const [script, instance] = [getScript(), instances.pop()];
     assert(instance !== undefined, 'there is an engine instance for each voter');
@@ -59,7 +61,10 @@ export function createCustomProtocol(
               const voter = state.voters.indexOf(state.self);
               sandboxes[voter] ??= captureOutcome(createSandbox);
               const runsSameCode = (node: NodeId) => state.options.source !== null || nodes.has(node);
-              nodes.set(state.self, new ProgramNode(state, assignment, sandboxes[voter], runsSameCode, event.disk));
+              nodes.set(
+                state.self,
+                new ProgramNode(state, assignment, sandboxes[voter], runsSameCode, event.disk),
+              );
               state.isStarted = true;
             }
             const node = nodeOf(state);

@@ -71,7 +71,17 @@ it('reports two correct leaders as a conflict, and only the double voter as faul
   const [left, right] = [ids.slice(0, 2), ids.slice(2, 4)];
   await sim.waitFor(host.start({ protocol: 'custom', options: { assignment: 'election' } }));
   await sim.waitFor(
-host.faults.set(left.flatMap((a) => right.flatMap((b) => [{ kind: 'cut', from: a, to: b }, { kind: 'cut', from: b, to: a }] as const))),
+    host.faults.set(
+      left.flatMap((a) =>
+        right.flatMap(
+          (b) =>
+            [
+              { kind: 'cut', from: a, to: b },
+              { kind: 'cut', from: b, to: a },
+            ] as const,
+        ),
+      ),
+    ),
   );
   sim.advanceUntil(() => sim.tab(1).quorate.room().violatedRuns.length > 0, 5_000);
   sim.advance(1_500);

@@ -85,7 +85,9 @@ function ProgramState({
     );
   const { outputs = '', ...fields } = observation?.detail ?? {};
   const isRunning = run.state.nodes.get(node)?.nodeState === 'running';
-  const shown = Object.entries(fields).filter(([name]) => !isFieldHidden(name, isRunning)).filter(([, value]) => !isBrief || !/^[[{]/.test(String(value)));
+  const shown = Object.entries(fields)
+    .filter(([name]) => !isFieldHidden(name, isRunning))
+    .filter(([, value]) => !isBrief || !/^[[{]/.test(String(value)));
   const output = String(outputs).split('\n').at(-1);
   return (
     <>

@@ -8,6 +8,7 @@ it.each(['__proto__', 'toString'])('has no label for a role or timer that a prog
 
 it('shows only the durable state of a crashed node', () => {
   const fields = ['durable.term', 'volatile.role'];
-  const listShown = (isRunning: boolean) => fields.filter((name) => !customView.isFieldHidden?.(name, isRunning));
+  const listShown = (isRunning: boolean) =>
+    fields.filter((name) => !customView.isFieldHidden?.(name, isRunning));
   expect([listShown(true), listShown(false)]).toEqual([fields, ['durable.term']]);
 });

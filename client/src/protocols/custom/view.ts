@@ -35,7 +35,14 @@ const trace: TraceRules = {
 export const customView: ProtocolView = {
   text: computed(() => combineText(customText.value)),
   trace,
-  diagram: { ...plainDiagram, shapes: { RequestVoteReply: 'vote' }, legend: [{ label: 'message', kind: '' }, { label: 'withValues', kind: '', entries: 1 }] },
+  diagram: {
+    ...plainDiagram,
+    shapes: { RequestVoteReply: 'vote' },
+    legend: [
+      { label: 'message', kind: '' },
+      { label: 'withValues', kind: '', entries: 1 },
+    ],
+  },
   describeRun,
   describeNode: ({ id, node }, _state, nodes) => ({
     number: node?.observation?.epoch ?? 0,

@@ -80,7 +80,9 @@ describe('a sandbox', () => {
   });
 
   it.each([0, null])('rejects NaN that replaces %s in durable state', async (term) => {
-    const sandbox = await load(define(`durable: () => ({ term: ${term} }), onTimer(node) { node.durable.term = NaN; }`));
+    const sandbox = await load(
+      define(`durable: () => ({ term: ${term} }), onTimer(node) { node.durable.term = NaN; }`),
+    );
     sandbox.start(options, 0);
     expect(() => sandbox.handle(tick, 1)).toThrow('cannot store NaN (in "term")');
   });
