@@ -131,7 +131,7 @@ describe('in a class of forty', () => {
 
   it('gossip reaches every tab', async () => {
     expect(await teachToEnd(createSimulatedRoom(40, 1, { isFast: true }), getEntry('gossip'))).toMatchObject({
-      algorithm: { count: 40 },
+      algorithm: { peers: 39 },
       conclusion: { reached: 39, treeReached: 39 },
     });
   });
