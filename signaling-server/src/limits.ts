@@ -60,7 +60,7 @@ const mebibyte = 1024 * 1024;
  */
 export const defaultServerLimits: ServerLimits = {
   maxRooms: 5000,
-  maxMembers: 128,
+  maxMembers: 256,
   maxConnections: 10_000,
   emptyRoomGraceMs: 60_000,
   maxMessagePoints: 6000,
