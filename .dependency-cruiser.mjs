@@ -43,7 +43,7 @@ const layers = {
     ['document'],
     ['tabs'],
     ['control-plane'],
-    ['trace'],
+    ['trace', 'tunnels'],
     ['data-plane'],
     ['remote-commands'],
     ['api', 'browser'],

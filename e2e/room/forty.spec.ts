@@ -28,6 +28,8 @@ const longTimeouts = {
  * the gossip overlay.
  */
 const maxOverlayLinks = 8;
+/** Maximum number of links of a voter, which most clients reach through tunnels. */
+const maxVoterLinks = 32;
 /** Polling options for steps that are slow because all forty tabs share one machine. */
 const pollOptions = { timeout: 180_000, intervals: [250, 500, 1_000] };
 
@@ -96,8 +98,7 @@ async function waitForGossipConvergence(pages: readonly Page[]): Promise<void> {
 }
 
 /**
- * Picks four of the pages, one of which is a voting node. Testing all forty would take minutes, because each
- * needs about ten seconds to connect to the voters.
+ * Picks four of the pages, one of which is a voting node.
  */
 const sampleOfFour = (pages: readonly Page[]): Page[] =>
   [0, 1, 2, 3].map((quarter) => getItemOrThrow(pages, 1 + Math.floor((quarter * (pages.length - 1)) / 4)));
@@ -167,8 +168,9 @@ test('@full a room of forty tabs stays connected after losing the server, ten ta
     await waitForAll(watchers, async (page) => (await linkedTo(page)).length <= maxOverlayLinks);
     timer.add('surplus links are closed');
     expect(await countReachableFromFirst(pages)).toBe(tabCount);
-    await broadcastFromAll(sampleOfFour(pages), 'with the server', pages);
-    timer.add('four broadcasts reach all tabs');
+    await broadcastFromAll(pages, 'with the server', pages);
+    timer.add('forty broadcasts reach all tabs');
+    for (const page of voters) expect((await linkedTo(page)).length).toBeLessThanOrEqual(maxVoterLinks);
 
     await server.stop();
     await waitForAll(pages, (page) => page.evaluate(() => window.quorate.room().server === 'offline'));

@@ -128,7 +128,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/room',
-        find: "if (mustBroadcast) controlPlane.broadcast({ type: 'document', document: version.signed });",
+        find: 'if (mustBroadcast) this.#spread(version);',
         replace: ';',
       },
     ],
@@ -141,7 +141,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/control-plane/anti-entropy',
-        find: 'if (own.document !== theirs.document || own.tabs !== theirs.tabs) this.sendState(from, true);',
+        find: 'if (own.document !== theirs.document || differs.includes(true)) this.sendState(from, true, differs);',
         replace: ';',
       },
     ],
@@ -240,7 +240,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/tabs/presence',
-        find: 'if (own !== undefined && tab.stamp > own.stamp) this.write({}, tab.stamp);',
+        find: 'if (own !== undefined && tab.stamp > own.stamp) this.own.write({}, tab.stamp);',
         replace: ';',
       },
     ],
@@ -279,7 +279,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'net/mesh/peer-connector',
-        find: 'cancelDeadline: scheduler.after(CONNECTION_SETUP_TIMEOUT_MS, fail),',
+        find: 'cancelDeadline: scheduler.after(timing?.setUpTimeoutMs ?? CONNECTION_SETUP_TIMEOUT_MS, fail),',
         replace: 'cancelDeadline: scheduler.after(Number.MAX_SAFE_INTEGER, fail),',
       },
     ],

@@ -1,15 +1,16 @@
-export { createWebRtcMeshWithRelayFallback } from './browser/page-mesh.js';
+export { createWebRtcMeshWithRelayFallback, loadRelayMesh } from './browser/page-mesh.js';
 export { browserScheduler, createBrowserMeshDependencies } from './browser/ports.js';
 export { SignalingClient } from './browser/signaling.js';
 export { SignalingError, type SignalingErrorCode, transientErrorCodes } from './browser/signaling-error.js';
 export { createSimplePeerConnectionFactory } from './browser/simple-peer-connection.js';
-export type { FrameLane } from './framing/index.js';
+export { type FrameLane, PeerProtocolViolation } from './framing/index.js';
 export type { Connection, ConnectionEvents } from './mesh/connection.js';
 export type { MeshIdentityProvider } from './mesh/identity.js';
 export { Listeners } from './mesh/listeners.js';
 export { createMesh } from './mesh/mesh.js';
 export { PeerRateLimiter } from './mesh/peer-rate-limiter.js';
 export type { RelayPacketTransport } from './relay/ports.js';
+export type { TunnelMeshFactory } from './relay/relay-mesh.js';
 export { parseConnectionSignal } from './signaling/signals.js';
 export type {
   AuthFailureReason,
@@ -21,4 +22,5 @@ export type {
   SendOutcome,
   SignalingTransport,
   SignalRoute,
+  SingleTransportMesh,
 } from './types.js';

@@ -150,7 +150,7 @@ describe('malicious input from another tab', () => {
         command: { type: 'change', change: { kind: 'pace', pace: 1 } },
       }),
       encodeControlMessage({ type: 'summary', events: [{ type: 'note' }], touched: { fault: 1 } }),
-      encodeControlMessage({ type: 'digest', document: 1, tabs: 2 }),
+      encodeControlMessage({ type: 'digest', document: 1, tabs: [2] }),
       encodeControlMessage({ type: 'broadcast', payload: zeros }),
       encodeControlMessage({ type: 'overlay', message: { kind: 'x' } }),
       encodeControlMessage({ type: 'breakpointHit', run: 'r', breakpoint: 'b' }),

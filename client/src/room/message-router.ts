@@ -1,7 +1,14 @@
-import type { NodeId } from '@quorate/shared/core';
+import { type NodeId, Throttle } from '@quorate/shared/core';
+import type { Scheduler } from '../net/index.js';
 import type { ControlMessage, RejectionNotice } from './control-plane/messages.js';
 import type { RoomComponents } from './room-components.js';
 import type { TabRecord } from './tabs/roster.js';
+
+/**
+ * In a large room, new tab records are saved and their links evaluated at most once in this many real ms per tab.
+ * Both take time in proportion to the room's size, and so does the number of records.
+ */
+const recordIntervalMsPerTab = 5;
 
 type MessageRouterListener = {
   readonly onChange: () => void;
@@ -14,10 +21,21 @@ export class MessageRouter {
   readonly #listener: MessageRouterListener;
   /** Linked tabs that run another version and cannot read this tab's messages. */
   readonly #otherVersions = new Set<NodeId>();
+  readonly #recordsChanged: Throttle;
 
-  constructor(components: RoomComponents, listener: MessageRouterListener) {
+  constructor(components: RoomComponents, listener: MessageRouterListener, scheduler: Scheduler) {
+    const { links } = components;
     this.#components = components;
     this.#listener = listener;
+    this.#recordsChanged = new Throttle(
+      () => {
+        components.save();
+        links.update();
+        listener.onChange();
+      },
+      () => (links.isLargeRoom ? recordIntervalMsPerTab * links.tabCount : 0),
+      scheduler,
+    );
   }
 
   get hasPeerWithOtherVersion(): boolean {
@@ -25,12 +43,15 @@ export class MessageRouter {
   }
 
   linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
-    const { dataPlane, controlPlane, presence, links, commands, trace } = this.#components;
+    const { dataPlane, controlPlane, presence, links, commands, trace, antiEntropy, self } = this.#components;
     dataPlane.peers.updatePeer(peer);
     if (isUp) {
+      // In a large room, a tab requests all records on its first link, instead of receiving them on every link.
+      const tabs = presence.sharedRecords().filter(({ id }) => !links.isLargeRoom || id === self);
       // A removed tab learns from this document that it was removed.
       const document = this.#components.document.version?.signed ?? null;
-      controlPlane.send(peer, { type: 'hello', document, tabs: presence.sharedRecords() });
+      controlPlane.send(peer, { type: 'hello', document, tabs });
+      if (links.isLargeRoom && controlPlane.peers.size === 1) antiEntropy.sendDigest();
       // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
       if (controlPlane.peers.size === 1) controlPlane.broadcast({ type: 'requestSummaries' });
       links.linkUp(peer);
@@ -45,7 +66,7 @@ export class MessageRouter {
     }
     links.update();
     trace.follow();
-    presence.write({});
+    presence.own.writeLazily();
   }
 
   receive(from: NodeId, message: ControlMessage): void {
@@ -62,11 +83,13 @@ export class MessageRouter {
       case 'broadcast':
         // Handled by the control plane itself.
         return;
+      case 'tunnel':
+        return this.#components.tunnels.router.receive(from, message);
       case 'digest':
         return antiEntropy.compare(from, message);
       case 'sync':
         this.#mergeState(from, message);
-        if (message.wantsReply) antiEntropy.sendState(from, false);
+        if (message.wantsReply) antiEntropy.sendState(from, false, message.buckets);
         break;
       case 'document':
         // This arrived by room broadcast, so it need not be broadcast again.
@@ -119,13 +142,12 @@ export class MessageRouter {
   }
 
   #applyTabRecords(tabs: readonly TabRecord[], from: NodeId): void {
-    const { presence, dataPlane, links } = this.#components;
-    for (const tab of tabs) {
-      if (!presence.receiveRecord(tab, from)) continue;
-      this.#components.addPublicKey(tab);
+    const { presence, dataPlane } = this.#components;
+    const updated = tabs.filter((tab) => presence.receiveRecord(tab, from));
+    for (const tab of updated) {
+      if (presence.roster.get(tab.id) !== undefined) this.#components.addPublicKey(tab);
       dataPlane.peers.updatePeer(tab.id);
-      this.#components.save();
     }
-    links.update();
+    if (updated.length > 0) this.#recordsChanged.request();
   }
 }

@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { PollInfo } from '../api/types.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane, type ControlPlaneListener } from './control-plane/control-plane.js';
 import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
@@ -17,6 +18,7 @@ import { RoomLinks } from './tabs/room-links.js';
 import type { TabRecord } from './tabs/roster.js';
 import { createFailureLogger, type DoneCallback } from './tools/done.js';
 import { TraceExchange } from './trace/trace-exchange.js';
+import { Tunnels } from './tunnels/tunnels.js';
 
 type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;
 
@@ -31,10 +33,13 @@ export type RoomComponentsOwner = Pick<ControlPlaneListener, 'onMessage' | 'onPe
 
 /** Creates the components of a `Room`, connects them to each other, and saves their state to disk. */
 export class RoomComponents {
+  readonly self: NodeId;
   /** The room's runs, faults and permissions, signed by the host. */
   readonly document: RoomDocumentReplica;
   /** Sends and receives room messages over all links. */
   readonly controlPlane: ControlPlane;
+  /** Connects this tab to the voters and the host through other tabs, in a large room. */
+  readonly tunnels: Tunnels;
   /** Tracks which tabs are present and decides which of them this tab connects to. */
   readonly links: RoomLinks;
   /** Tracks the room's tabs through the status record that each one publishes about itself. */
@@ -55,11 +60,13 @@ export class RoomComponents {
 
   constructor(options: RoomOptions, owner: RoomComponentsOwner) {
     const { self, mesh, page } = options;
+    this.self = self;
     this.#options = options;
     this.#owner = owner;
     this.#secrets = { byzantine: options.byzantine, answers: options.answers };
     this.document = this.#createDocument();
     this.controlPlane = this.#createControlPlane();
+    this.tunnels = this.#createTunnels();
     this.links = this.#createLinks();
     this.presence = this.#createPresence();
     this.trace = this.#createTrace();
@@ -68,6 +75,8 @@ export class RoomComponents {
       ...shared,
       self,
       mesh,
+      tunnels: this.tunnels,
+      recordOf: (node) => this.#recordOf(node),
       presence: this.presence,
       trace: this.trace,
       createNode: options.createNode,
@@ -77,16 +86,20 @@ export class RoomComponents {
       self,
       scheduler: page.scheduler,
       nodeHandle: this.dataPlane.nodeHandle,
-      roster: this.presence.roster,
+      controlPlane: this.tunnels,
+      roster: { get: (node) => this.#recordOf(node) },
       executeByzantine: (by, command, done) => this.byzantine.execute(by, command, done),
-      receiveAnswer: (from, answer, done) => this.answers.receiveAnswer(from, answer, done),
+      receiveAnswer: (from, answer, done) => {
+        this.answers.receiveAnswer(from, answer, done);
+        this.publishAnswerCount();
+      },
       run: () => this.run?.id ?? null,
       onOffer: owner.onChange,
       onRestart: () => {
         this.dataPlane.peers.restarted();
-        this.presence.write({ nodeState: this.run === null ? 'idle' : 'running' });
+        this.presence.own.write({ nodeState: this.run === null ? 'idle' : 'running' });
         // Broadcast now, or a run that starts next would show this node as crashed.
-        this.presence.publishOwnRecord();
+        this.presence.own.publish();
       },
     });
     this.byzantine = this.#createByzantine();
@@ -95,6 +108,7 @@ export class RoomComponents {
       peers: this.controlPlane.peers,
       version: () => this.document.version,
       tabs: () => this.presence.sharedRecords(),
+      isLargeRoom: () => this.links.isLargeRoom,
       send: (to, message) => this.controlPlane.send(to, message),
     });
   }
@@ -111,6 +125,27 @@ export class RoomComponents {
   /** Returns true if the id belongs to a connected or listed tab. Unknown ids in gossip may be forged. */
   isKnown(node: NodeId): boolean {
     return this.controlPlane.peers.has(node) || this.presence.roster.get(node) !== undefined;
+  }
+
+  /** Returns a tab's record. One from the tab's own link or tunnel is preferred, because gossip can be forged. */
+  #recordOf(node: NodeId): TabRecord | undefined {
+    const tunnelled = this.controlPlane.peers.has(node) ? undefined : this.tunnels.peers.get(node);
+    return tunnelled ?? this.presence.roster.get(node);
+  }
+
+  pollInfo(): PollInfo | null {
+    return this.answers.info(() =>
+      this.presence.roster.list().filter(({ id }) => this.links.isPresent(id) && !this.isRemoved(id)),
+    );
+  }
+
+  /** Publishes the number of answers to this tab's poll, if the room is large or was during the poll. */
+  publishAnswerCount(): void {
+    const poll = this.pollInfo();
+    if (poll?.by !== this.self) return;
+    const last = this.presence.roster.get(this.self)?.answerCount;
+    if (last?.serial === poll.serial ? last.count !== poll.answered : this.links.isLargeRoom)
+      this.presence.own.write({ answerCount: { serial: poll.serial, count: poll.answered } });
   }
 
   addPublicKey({ id, publicKey }: TabRecord): void {
@@ -139,7 +174,7 @@ export class RoomComponents {
       onRejected: (from, code, message) =>
         this.controlPlane.refuse(from, { plane: 'document', code, message }),
       onChange: () => {
-        if (this.document.hasHostMismatch) this.presence.write({});
+        if (this.document.hasHostMismatch) this.presence.own.write({});
         this.#owner.onChange();
       },
     });
@@ -169,11 +204,33 @@ export class RoomComponents {
     );
   }
 
+  #createTunnels(): Tunnels {
+    return new Tunnels({
+      ...this.#options,
+      scheduler: this.#options.page.scheduler,
+      controlPlane: this.controlPlane,
+      linksOf: (node) => this.presence.roster.get(node)?.links.filter((id) => !this.isRemoved(id)) ?? [],
+      isPresent: (node) => this.links.isPresent(node),
+      isLargeRoom: () => this.links.isLargeRoom,
+      seemsAsleep: (node) => this.run?.servers.includes(node) === true && this.trace.isSummaryOverdue(node),
+      ownRecord: () => this.presence.roster.get(this.self),
+      onChange: (peer) => {
+        const record = this.tunnels.peers.get(peer);
+        if (record !== undefined && this.isKnown(peer)) this.addPublicKey(record);
+        this.dataPlane.peers.updatePeer(peer);
+        if (record !== undefined) this.links.linkUp(peer);
+      },
+      onMessage: this.#owner.onMessage,
+      onDataFrame: (from, frame, isBulk) => this.dataPlane.receive(from, frame, isBulk),
+    });
+  }
+
   #createLinks(): RoomLinks {
     const { code, mesh, maxFullMeshSize, page } = this.#options;
     return new RoomLinks({
       self: this.#options.self,
       mesh,
+      tunnels: this.tunnels,
       overlay: new RoomTopology(this.#options.self, code, this.controlPlane.overlay, maxFullMeshSize),
       linked: this.controlPlane.peers,
       linksOf: (node) => this.presence.roster.get(node)?.links ?? [],
@@ -193,6 +250,7 @@ export class RoomComponents {
       version: () => this.document.version,
       canTakePart: () => signer !== null && !this.document.hasHostMismatch,
       tabCount: () => this.links.tabCount,
+      isLargeRoom: () => this.links.isLargeRoom,
       isPresent: (node) => this.links.isPresent(node),
       isConfirmed: (node) => this.links.isConfirmed(node),
       onForget: (node) => {
@@ -204,6 +262,7 @@ export class RoomComponents {
       onPublish: (tab) => {
         if (this.#owner.isHalted()) return;
         this.controlPlane.broadcast({ type: 'tab', tab });
+        this.tunnels.announce(tab);
         this.save();
       },
     });
@@ -247,11 +306,11 @@ export class RoomComponents {
       stored: this.#secrets.answers,
       save: (answers, done) => this.#saveSecrets({ answers }, done),
       poll: () => this.document.version?.document.poll ?? null,
-      isParticipant: (node) => this.presence.roster.get(node)?.watching === false,
+      isParticipant: (node) => this.#recordOf(node)?.watching === false,
       isRemoved: (node) => this.isRemoved(node),
       change: (change, done) => this.commands.change(change, done),
       send: (to, answer, done) => this.commands.answer(to, answer, done),
-      onAnswered: (answered) => this.presence.write({ answered }),
+      onAnswered: (answered) => this.presence.own.writeLazily({ answered }),
       onChange: this.#owner.onChange,
     });
   }

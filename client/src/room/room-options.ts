@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Mesh, Scheduler } from '../net/index.js';
+import type { Mesh, Scheduler, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
@@ -49,6 +49,7 @@ export type RoomOptions = {
   readonly isExtra?: boolean;
   readonly page: PageEnvironment;
   readonly mesh: Mesh;
+  readonly createTunnelMesh: TunnelMeshFactory;
   /** The verified document version that this tab loaded from disk, if any. */
   readonly version: RoomDocumentVersion | null;
   readonly tabs: readonly TabRecord[];

@@ -58,6 +58,7 @@ export class Room {
   readonly onFlash = this.#flashed.add;
   /** The run selected for viewing. If null, the tab views its own run or the first one. */
   #selectedRun: RunId | null = null;
+  #hasDocument = false;
   #isOver = false;
   #halted = false;
 
@@ -81,10 +82,14 @@ export class Room {
     this.trace = this.#components.trace;
     this.byzantine = this.#components.byzantine;
     this.answers = this.#components.answers;
-    this.#router = new MessageRouter(this.#components, {
-      onChange,
-      onFlash: (node, serial) => this.#flashed.emit(node, serial),
-    });
+    this.#router = new MessageRouter(
+      this.#components,
+      {
+        onChange,
+        onFlash: (node, serial) => this.#flashed.emit(node, serial),
+      },
+      page.scheduler,
+    );
     this.#signaling = new SignalingPolicy(setSignalingEnabled, () => page.scheduler.now());
     this.#begin();
   }
@@ -97,11 +102,11 @@ export class Room {
     const answered = this.answers.lastAnswered;
     // The projector's panel is kept, so that a reload does not count as a new selection.
     const noProjector = { projectorReplay: null, projectorOverlay: null };
-    presence.write({ left: false, nodeState: 'idle', answered, ...noProjector });
+    presence.own.write({ left: false, nodeState: 'idle', answered, ...noProjector });
     this.#followDocument();
-    mesh.on({ onChange: () => this.#changed.emit(), onPath: () => presence.refreshPaths() });
+    mesh.on({ onChange: () => this.#changed.emit(), onPath: () => presence.own.refresh() });
     page.onVisibility(() => {
-      presence.write({});
+      presence.own.write({});
       this.trace.follow();
     });
     this.#scheduleRepair();
@@ -171,11 +176,7 @@ export class Room {
       rejectedUpdates: document.rejectedUpdates,
       authFailures: this.#authFailures.entries,
       server: presence.server,
-      poll: this.answers.info(() =>
-        presence.roster
-          .list()
-          .filter(({ id }) => this.links.isPresent(id) && !this.#components.isRemoved(id)),
-      ),
+      poll: this.#components.pollInfo(),
       ...getRoomSettings(this.document),
       ...presence.info(),
       unreachable: this.links.unreachable,
@@ -195,6 +196,7 @@ export class Room {
   /** Applies the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
     this.links.setMembers(members);
+    if (this.links.isLargeRoom) this.#components.tunnels.start();
     this.#changed.emit();
   }
 
@@ -234,10 +236,11 @@ export class Room {
   /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */
   leave(): void {
     const { presence, controlPlane } = this.#components;
-    presence.write({ left: true });
-    presence.publishOwnRecord();
+    presence.own.write({ left: true });
+    presence.own.publish();
     this.nodeHandle?.crash(leftRoomCrashReason);
     controlPlane.overlay.stop();
+    this.#components.tunnels.close();
     this.#options.mesh.goodbye('leave');
     // Close the mesh, because a new link request would wake it up again.
     this.#options.mesh.close();
@@ -247,6 +250,7 @@ export class Room {
   halt(): void {
     this.#halted = true;
     this.#components.controlPlane.overlay.stop();
+    this.#components.tunnels.close();
     this.#options.mesh.close();
     this.nodeHandle?.crash('another tab has taken over this node');
   }
@@ -255,7 +259,7 @@ export class Room {
   #adopt(version: RoomDocumentVersion, mustBroadcast: boolean): void {
     const { controlPlane, presence } = this.#components;
     this.#components.save();
-    if (mustBroadcast) controlPlane.broadcast({ type: 'document', document: version.signed });
+    if (mustBroadcast) this.#spread(version);
     for (const peer of version.document.removed) controlPlane.overlay.peer(peer, false);
     this.links.update();
     presence.followRemovals(version.document.removed);
@@ -264,9 +268,19 @@ export class Room {
     this.#changed.emit();
   }
 
+  #spread({ signed: document }: RoomDocumentVersion): void {
+    const { controlPlane } = this.#components;
+    if (this.#hasDocument || !this.links.isLargeRoom)
+      return controlPlane.broadcast({ type: 'document', document });
+    // A new tab's first version is news only to neighbours that joined at the same time.
+    for (const peer of controlPlane.peers)
+      controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
+  }
+
   #followDocument(): void {
     const { version } = this.#components.document;
     if (version === null) return;
+    this.#hasDocument = true;
     const { document } = version;
     this.trace.telemetry.followRuns(document.runs);
     this.trace.summaries.followRuns(document.runs);
@@ -292,13 +306,14 @@ export class Room {
     const { presence, antiEntropy, dataPlane } = this.#components;
     this.links.update();
     this.#updateSignaling();
-    presence.refreshPaths();
+    presence.own.refresh();
     antiEntropy.sendDigest();
     this.trace.follow();
     // In a large room a summary may have been lost, and an idle cluster sends no new ones.
     if (this.run !== null) this.trace.repeatSummary();
     this.byzantine.resendToReturned();
     this.answers.sendPending();
+    this.#components.publishAnswerCount();
     this.byzantine.refreshCollusion();
     dataPlane.reportBreakpointHits();
   }

@@ -2,60 +2,15 @@ import { x25519 } from '@noble/curves/ed25519.js';
 import type { FrameLane } from '../../src/net/framing/index.js';
 import { createMesh } from '../../src/net/mesh/mesh.js';
 import { MultipathMesh } from '../../src/net/paths/multipath-mesh.js';
-import type {
-  EphemeralKeyPair,
-  EphemeralKeyPairFactory,
-  RelayPacketTransport,
-} from '../../src/net/relay/ports.js';
+import type { EphemeralKeyPair, EphemeralKeyPairFactory } from '../../src/net/relay/ports.js';
 import { createRelayMesh } from '../../src/net/relay/relay-mesh.js';
 import type { Mesh } from '../../src/net/types.js';
 import { recordMeshEvents } from './mesh-harness.js';
 import { createFakeIdentityProvider } from './virtual-identity.js';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
+import { VirtualRelayServer } from './virtual-relay.js';
 
 /* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
-
-export type RelayedPacket = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
-
-/** A fake of the signaling server's packet relay. */
-class VirtualRelayServer {
-  readonly #clock: VirtualClock;
-  readonly #handlers = new Map<string, (from: string, packet: Uint8Array) => void>();
-  readonly #reconnectHandlers: (() => void)[] = [];
-  readonly sent: RelayedPacket[] = [];
-  latencyMs = 2;
-  /**
-   * Maps each incoming packet to the packets that the server delivers. Tests override it to drop, duplicate
-   * or modify packets.
-   */
-  forward: (packet: RelayedPacket) => readonly RelayedPacket[] = (packet) => [packet];
-
-  constructor(clock: VirtualClock) {
-    this.#clock = clock;
-  }
-
-  join(self: string): RelayPacketTransport {
-    return {
-      self,
-      send: (to, bytes) => {
-        this.sent.push({ from: self, to, bytes });
-        for (const packet of this.forward({ from: self, to, bytes })) this.deliver(packet);
-      },
-      onPacket: (handler) => this.#handlers.set(self, handler),
-      onReconnect: (handler) => this.#reconnectHandlers.push(handler),
-    };
-  }
-
-  /** Simulates every page reconnecting to the server, and restores normal forwarding. */
-  reconnectAll(): void {
-    this.forward = (packet) => [packet];
-    for (const handler of this.#reconnectHandlers) handler();
-  }
-
-  deliver({ from, to, bytes }: RelayedPacket): void {
-    this.#clock.after(this.latencyMs, () => this.#handlers.get(to)?.(from, bytes));
-  }
-}
 
 export function createKeyPairFromSecretKey(secretKey: Uint8Array): EphemeralKeyPair {
   return {

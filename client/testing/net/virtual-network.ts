@@ -157,6 +157,9 @@ export class VirtualNetwork {
   ambiguous = false;
   /** Returns true if packets cannot travel between the two pages. */
   isCut: (one: string, other: string) => boolean = () => false;
+  /** Called when a page has created its end of a connection. */
+  onOpen: (owner: string) => void = () => undefined;
+  onMessage: (from: string, to: string, bytes: number) => void = () => undefined;
 
   constructor(clock: VirtualClock) {
     this.clock = clock;
@@ -168,6 +171,7 @@ export class VirtualNetwork {
   open(initiator: boolean, events: ConnectionEvents, owner = ''): VirtualConnection {
     const connection = new VirtualConnection(this, this.connections.length, events, owner);
     this.connections.push(connection);
+    this.onOpen(owner);
     if (this.exhausted) connection.fail('too-many-connections');
     else if (initiator) connection.offer();
     return connection;
@@ -242,6 +246,7 @@ export class VirtualConnection implements Connection {
   send(channel: ChannelName, message: Uint8Array<ArrayBuffer>): void {
     if (this.#phase !== 'live') return;
     this.messagesSent += 1;
+    this.#network.onMessage(this.owner, this.#remote?.owner ?? '', message.length);
     this.#buffers[channel].push(message.slice());
     if (!this.#network.held) this.drain();
   }

@@ -5,7 +5,10 @@ import {
   createMesh,
   type Mesh,
   type MeshIdentityProvider,
+  type SingleTransportMesh,
 } from '../../src/net/index.js';
+import { MultipathMesh } from '../../src/net/paths/multipath-mesh.js';
+import { createRelayMesh, type RelayMeshOptions } from '../../src/net/relay/relay-mesh.js';
 import { NodeHandle, type NodeListener } from '../../src/node/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import type { PageEnvironment, Signer } from '../../src/room/index.js';
@@ -16,6 +19,7 @@ import type {
   VirtualNetwork,
   VirtualSignalingServer,
 } from '../net/virtual-network.js';
+import type { VirtualRelayServer } from '../net/virtual-relay.js';
 import type { VirtualDisks } from '../node/virtual-disks.js';
 import { createFakeSignatureScheme } from '../node/virtual-ports.js';
 import { type ProgramLoader, startVirtualWorker } from '../node/virtual-worker.js';
@@ -29,6 +33,8 @@ export type SimulatedInfrastructure = {
   readonly clock: VirtualClock;
   readonly network: VirtualNetwork;
   readonly relay: VirtualSignalingServer;
+  /** The server's packet relay, or null if tabs can only use WebRTC. */
+  readonly packetRelay: VirtualRelayServer | null;
   readonly server: SimulatedSignalingServer;
   readonly disks: VirtualDisks;
   /** The prefix of the host's node id, as it appears in an invitation link. */
@@ -72,19 +78,60 @@ export class VirtualPagePorts {
     };
   }
 
-  createMesh(page: EventTarget, connections: VirtualConnection[]): Mesh {
+  /** Creates a mesh of tunnels or relayed links. Packets are really encrypted, but the key agreement is fake. */
+  createRelayMesh(
+    page: EventTarget,
+    options: Pick<RelayMeshOptions, 'packets' | 'timing'>,
+  ): SingleTransportMesh {
     const { scheduler } = this;
-    const { code, network, relay } = this.#infrastructure;
-    const { publicKey } = this.#keys;
-    const signatures = createFakeSignatureScheme(scheduler);
-    const identity: MeshIdentityProvider = {
-      room: code,
-      publicKey,
+    const identity = this.#createIdentity();
+    const newKeyShare: RelayMeshOptions['newKeyShare'] = (done) => {
+      const publicKey = identity.randomBytes(32);
+      const combine = (other: Uint8Array) => other.map((byte, i) => byte ^ (publicKey[i] ?? 0));
+      scheduler.soon(() => done({ publicKey, agree: (other, agreed) => agreed(combine(other)) }));
+    };
+    return createRelayMesh({
+      ...options,
+      identity,
+      scheduler,
+      page,
+      newKeyShare,
+      random: () => this.#random(),
+    });
+  }
+
+  #createIdentity(): MeshIdentityProvider {
+    const signatures = createFakeSignatureScheme(this.scheduler);
+    return {
+      room: this.#infrastructure.code,
+      publicKey: this.#keys.publicKey,
       nodeIdOf: deriveNodeId,
       randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#rng, 0, 255)),
       sign: (bytes, done) => signatures.sign(this.#keys, bytes, done),
       verify: signatures.verify,
     };
+  }
+
+  createMesh(page: EventTarget, connections: VirtualConnection[]): Mesh {
+    const { scheduler } = this;
+    const webrtc = this.#createWebRtcMesh(page, connections);
+    const port = this.#infrastructure.packetRelay?.join(this.#id);
+    if (port === undefined) return webrtc;
+    const mesh = new MultipathMesh({
+      webrtc,
+      hasRelay: () => true,
+      scheduler,
+      identity: this.#createIdentity(),
+    });
+    const onPacket: typeof port.onPacket = (handler) => port.onPacket(scheduler.guard(handler));
+    mesh.addRelay(this.createRelayMesh(page, { packets: { ...port, onPacket } }));
+    return mesh;
+  }
+
+  #createWebRtcMesh(page: EventTarget, connections: VirtualConnection[]): SingleTransportMesh {
+    const { scheduler } = this;
+    const { network, relay } = this.#infrastructure;
+    const identity = this.#createIdentity();
     const port = relay.join(this.#id);
     return createMesh({
       signal: {

@@ -2,6 +2,7 @@ import { nextFloat, seedRandom } from '@quorate/shared/core';
 import { deriveNodeId } from '@quorate/shared/wire';
 import { getHostFingerprint } from '../../src/room/index.js';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../net/virtual-network.js';
+import { VirtualRelayServer } from '../net/virtual-relay.js';
 import { VirtualDisks } from '../node/virtual-disks.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
 import { SimulatedSignalingServer } from './virtual-server.js';
@@ -19,6 +20,8 @@ const stepMs = 10;
 export type SimulatedRoomOptions = Pick<SimulationEnvironment, 'maxFullMeshTabs' | 'isFast' | 'onVersion'> & {
   /** Unique names for the first tabs. The remaining tabs get default names. */
   readonly names?: readonly string[];
+  /** Whether the network blocks WebRTC, so that the server relays every link. */
+  readonly isRelayed?: boolean;
 };
 
 /**
@@ -31,9 +34,14 @@ export class SimulatedRoom {
   readonly server: SimulatedSignalingServer;
   readonly network: VirtualNetwork;
   readonly relay: VirtualSignalingServer;
+  readonly packetRelay: VirtualRelayServer | null;
   readonly #world: SimulationEnvironment;
 
-  constructor(tabs: number, seed: number, { names: given = [], ...options }: SimulatedRoomOptions = {}) {
+  constructor(
+    tabs: number,
+    seed: number,
+    { names: given = [], isRelayed = false, ...options }: SimulatedRoomOptions = {},
+  ) {
     this.clock = new VirtualClock();
     const rng = seedRandom(seed, 'class');
     const random = (): number => nextFloat(rng);
@@ -41,6 +49,8 @@ export class SimulatedRoom {
     this.network.latencyMs = () => 0.5 + 2 * random();
     this.relay = new VirtualSignalingServer(this.clock);
     this.relay.delayMs = () => 1 + 4 * random();
+    this.network.stuck = isRelayed;
+    this.packetRelay = isRelayed ? new VirtualRelayServer(this.clock) : null;
     this.server = new SimulatedSignalingServer(this.clock, random);
     const names = Array.from({ length: tabs }, (_, i) => given[i] ?? `tab ${i + 1}`);
     const hostPublicKey = createFakeKeyPair(names[0] ?? '').publicKey;
@@ -51,6 +61,7 @@ export class SimulatedRoom {
       clock: this.clock,
       network: this.network,
       relay: this.relay,
+      packetRelay: this.packetRelay,
       server: this.server,
       disks: new VirtualDisks(() => 0.5 + 2 * random()),
       hostKey: getHostFingerprint(deriveNodeId(hostPublicKey)),

@@ -170,7 +170,7 @@ export class VirtualTab {
       onState: scheduler.guard((state) => room.setServer(state)),
     };
     this.#activeVersion = this.#version;
-    const room = this.#createRoom(ports, mesh, (isWanted) => {
+    const room = this.#createRoom(ports, mesh, events, (isWanted) => {
       if (this.#isSuperseded(scheduler) || isWanted !== relay.disconnected.has(this.id)) return;
       if (isWanted) relay.disconnected.delete(this.id);
       else relay.disconnected.add(this.id);
@@ -295,7 +295,12 @@ export class VirtualTab {
     this.#environment.server.leave(serverConnection, isSilent);
   }
 
-  #createRoom(ports: VirtualPagePorts, mesh: Mesh, setSignalingEnabled: (isWanted: boolean) => void): Room {
+  #createRoom(
+    ports: VirtualPagePorts,
+    mesh: Mesh,
+    events: EventTarget,
+    setSignalingEnabled: (isWanted: boolean) => void,
+  ): Room {
     const { code, hostKey, maxFullMeshTabs } = this.#environment;
     const { scheduler } = ports;
     const page = ports.createEnvironment({
@@ -311,6 +316,7 @@ export class VirtualTab {
       isExtra: this.isExtra,
       page,
       mesh,
+      createTunnelMesh: (options, done) => scheduler.soon(() => done(ports.createRelayMesh(events, options))),
       version: this.#version,
       tabs: this.#tabs,
       hostKey,

@@ -3,6 +3,7 @@ import { QuorateError } from '../../api/error.js';
 import {
   createBrowserMeshDependencies,
   createWebRtcMeshWithRelayFallback,
+  loadRelayMesh,
   type SignalingClient,
 } from '../../net/index.js';
 import {
@@ -79,6 +80,7 @@ export function createBrowserRoom(
 ): Room {
   const signer = createSigner(identity);
   const ports = createBrowserMeshDependencies(() => signaling.iceServers);
+  const meshIdentity = createMeshIdentityProvider(code, signer);
   return new Room({
     ...options,
     self,
@@ -87,7 +89,8 @@ export function createBrowserRoom(
     browser: describeBrowser(navigator.userAgent),
     isExtra: isExtraTab(),
     page: browserPageEnvironment,
-    mesh: createWebRtcMeshWithRelayFallback(signaling, createMeshIdentityProvider(code, signer), ports),
+    mesh: createWebRtcMeshWithRelayFallback(signaling, meshIdentity, ports),
+    createTunnelMesh: (tunnel, done) => loadRelayMesh({ ...ports, ...tunnel, identity: meshIdentity }, done),
     version,
     tabs,
     byzantine,

@@ -1,7 +1,8 @@
 import type { MeshIdentityProvider } from '../mesh/identity.js';
 import { createMesh, type MeshDependencies } from '../mesh/mesh.js';
 import { MultipathMesh } from '../paths/multipath-mesh.js';
-import type { Mesh } from '../types.js';
+import type { RelayMeshOptions } from '../relay/relay-mesh.js';
+import type { Mesh, SingleTransportMesh } from '../types.js';
 import type { SignalingClient } from './signaling.js';
 
 /**
@@ -22,11 +23,18 @@ export function createWebRtcMeshWithRelayFallback(
     hasRelay: () => signaling.hasRelay,
   });
   // The relay code loads during WebRTC's head start.
+  loadRelayMesh({ ...shared, packets: signaling.packets(self) }, (relay) => paths.addRelay(relay));
+  return paths;
+}
+
+/** Loads the relay's code, which is not part of the first download, and creates a relay mesh. */
+export function loadRelayMesh(
+  options: Omit<RelayMeshOptions, 'newKeyShare'>,
+  done: (mesh: SingleTransportMesh) => void,
+): void {
   import('./browser-relay.js').then(
-    ({ createBrowserRelayMesh }) =>
-      paths.addRelay(createBrowserRelayMesh({ ...shared, packets: signaling.packets(self) })),
+    ({ createBrowserRelayMesh }) => done(createBrowserRelayMesh(options)),
     (error: unknown) =>
       console.warn('mesh: the relay code failed to load; reload this tab to use the relay', error),
   );
-  return paths;
 }

@@ -15,6 +15,8 @@ const SMOOTHING = 0.5;
 
 export type LinkMonitorDependencies = {
   readonly scheduler: Pick<Scheduler, 'now'>;
+  /** If set, a ping is sent only after receiving nothing for this long. */
+  readonly pingIntervalMs: number | undefined;
   readonly sendPing: (token: number) => void;
   readonly checkTurn: Connection['usesTurn'];
   /** Called when `state` or `roundTripMs` changes. */
@@ -70,12 +72,15 @@ export class LinkMonitor {
 
   /** Detects silence and starts the measurements that are due. Time spent suspended is not silence. */
   tick(wasSuspended: boolean): void {
-    const { scheduler, sendPing, checkTurn, onChange } = this.#context;
+    const { scheduler, sendPing, checkTurn, onChange, pingIntervalMs } = this.#context;
     const now = scheduler.now();
     if (wasSuspended) this.#lastReceivedAtMs = now;
     const idleMs = now - this.#lastReceivedAtMs;
     if (idleMs > SILENT_AFTER_MS) this.markSilent();
-    const isDue = idleMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS;
+    const isDue =
+      pingIntervalMs === undefined
+        ? idleMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS
+        : idleMs >= pingIntervalMs;
     if (isDue && (this.#ping === null || now - this.#ping.sentAtMs > PING_TIMEOUT_MS)) {
       this.#lastToken = (this.#lastToken + 1) >>> 0;
       this.#ping = { token: this.#lastToken, sentAtMs: now };

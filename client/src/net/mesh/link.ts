@@ -54,7 +54,7 @@ export type LinkEvents = {
 
 export type LinkOptions = Pick<
   PeerConnectorDependencies,
-  'self' | 'identity' | 'connect' | 'scheduler' | 'writer'
+  'self' | 'identity' | 'connect' | 'scheduler' | 'writer' | 'timing'
 > & {
   readonly peer: string;
   readonly initiator: boolean;
@@ -97,6 +97,7 @@ export class Link {
     this.#events = events;
     this.#monitor = new LinkMonitor({
       scheduler: options.scheduler,
+      pingIntervalMs: options.timing?.pingIntervalMs,
       sendPing: (token) => this.#queueLinkMessage({ type: 'ping', token }),
       checkTurn: (done) => this.#connection.usesTurn(done),
       onChange: () => {

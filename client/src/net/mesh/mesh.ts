@@ -24,7 +24,7 @@ import type { MeshIdentityProvider } from './identity.js';
 import type { Link } from './link.js';
 import { combineListeners } from './mesh-listeners.js';
 import { PeerConnector } from './peer-connector.js';
-import type { PeerConnectorDependencies } from './peer-context.js';
+import type { LinkTiming, PeerConnectorDependencies } from './peer-context.js';
 import { PeerRateLimiter } from './peer-rate-limiter.js';
 
 const TICK_MS = 1_000;
@@ -65,6 +65,7 @@ export type MeshDependencies = {
 
 export type MeshOptions = MeshDependencies & {
   readonly signal: SignalingTransport;
+  readonly timing?: LinkTiming;
   /**
    * This tab's public key and signing functions. The tab's id (`signal.self`) must be derived from that key.
    */

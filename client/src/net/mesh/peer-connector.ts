@@ -252,7 +252,7 @@ export class PeerConnector {
   #open(generation: number, initiatorSession: string, route: SignalRoute, viaPeers: boolean): Link {
     this.#goIdle();
     this.#generation = generation;
-    const { scheduler, events } = this.#context;
+    const { scheduler, events, timing } = this.#context;
     const fail = (): void => {
       // Once the channels are open, the link enforces its own handshake timeout.
       if (attempt.link.isOpen) return;
@@ -281,7 +281,7 @@ export class PeerConnector {
       ),
       generation,
       initiatorSession,
-      cancelDeadline: scheduler.after(CONNECTION_SETUP_TIMEOUT_MS, fail),
+      cancelDeadline: scheduler.after(timing?.setUpTimeoutMs ?? CONNECTION_SETUP_TIMEOUT_MS, fail),
       sent: [],
       peerSession: this.#initiator ? null : initiatorSession,
       route,

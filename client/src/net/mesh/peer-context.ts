@@ -4,6 +4,14 @@ import type { MeshListener, Scheduler } from '../types.js';
 import type { ConnectionFactory } from './connection.js';
 import type { MeshIdentityProvider } from './identity.js';
 
+/** Replaces the default timing of a mesh's links. */
+export type LinkTiming = {
+  readonly setUpTimeoutMs: number;
+  readonly maxBackoffMs: number;
+  /** The interval between pings. An idle link is reported as `silent` between them. */
+  readonly pingIntervalMs: number;
+};
+
 /** The state and dependencies that all `PeerConnector` instances of a mesh share. */
 export type PeerConnectorDependencies = {
   readonly identity: MeshIdentityProvider;
@@ -11,6 +19,7 @@ export type PeerConnectorDependencies = {
   readonly scheduler: Scheduler;
   /** Returns a random number from 0 to 1. */
   readonly random: () => number;
+  readonly timing?: LinkTiming;
   readonly self: string;
   /** A random id for this page load, which lets peers recognise messages from before a reload. */
   readonly session: string;

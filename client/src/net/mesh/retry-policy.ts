@@ -20,7 +20,7 @@ const AUTH_FAILURE_PENALTY = 3;
 /** The minimum interval between connection attempts for a peer that keeps requesting them. */
 const MIN_CONNECT_INTERVAL_MS = 1_000;
 
-type RetryPolicyDependencies = Pick<PeerConnectorDependencies, 'scheduler' | 'random'>;
+type RetryPolicyDependencies = Pick<PeerConnectorDependencies, 'scheduler' | 'random' | 'timing'>;
 
 /**
  * Decides when to connect to one peer again, and by which signaling route.
@@ -57,7 +57,8 @@ export class RetryPolicy {
 
   /** Returns a random delay for the next retry, as if there had been `extraFailures` more failures. */
   sampleBackoffMs(extraFailures: number): number {
-    const longestMs = Math.min(MAX_BACKOFF_MS, BACKOFF_BASE_MS * 2 ** (this.#failures + extraFailures));
+    const maxMs = this.#context.timing?.maxBackoffMs ?? MAX_BACKOFF_MS;
+    const longestMs = Math.min(maxMs, BACKOFF_BASE_MS * 2 ** (this.#failures + extraFailures));
     return longestMs * (0.5 + 0.5 * this.#context.random());
   }
 

@@ -1,14 +1,16 @@
-/** Sends packets to other tabs through the signaling server and receives theirs. Any packet may be lost. */
+/** Sends packets to other tabs and receives theirs, through the signaling server or other tabs. Any packet may be lost. */
 export type RelayPacketTransport = {
   readonly self: string;
   send(to: string, packet: Uint8Array<ArrayBuffer>): void;
-  /** Registers the packet handler. `from` is set by the server and is not authenticated. */
+  /** Registers the packet handler. `from` is not authenticated. */
   onPacket(handler: (from: string, packet: Uint8Array) => void): void;
   /**
    * Registers a handler for when the connection to the server is restored. The most recent packets may not
    * have been sent.
    */
   onReconnect(handler: () => void): void;
+  /** Reports that an acknowledgement from the peer is overdue, for the `count`th time in a row. */
+  reportTimeout?(peer: string, count: number): void;
 };
 
 /** An ephemeral X25519 key pair (RFC 7748) for one connection. */

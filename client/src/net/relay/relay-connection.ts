@@ -13,7 +13,7 @@ const KEY = /^[0-9a-f]{64}$/;
 export type RelayConnectionOptions = {
   readonly peer: string;
   readonly initiator: boolean;
-  readonly packets: Pick<RelayPacketTransport, 'self' | 'send'>;
+  readonly packets: Pick<RelayPacketTransport, 'self' | 'send' | 'reportTimeout'>;
   readonly newKeyShare: EphemeralKeyPairFactory;
   readonly scheduler: Scheduler;
   readonly onDestroy: () => void;
@@ -114,6 +114,7 @@ export class RelayConnection implements Connection {
       scheduler,
       outbound: new PacketCipher(secret, localEnd, remoteEnd),
       send: (packet) => packets.send(peer, packet),
+      onTimeout: (count) => packets.reportTimeout?.(peer, count),
       onMessage: (channel, message) => this.#events.onMessage(channel, message),
       onWritable: (channel) => this.#events.onWritable(channel),
       onEnd: (end) => this.#end(end),

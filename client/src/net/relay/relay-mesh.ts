@@ -16,8 +16,14 @@ export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
   readonly newKeyShare: EphemeralKeyPairFactory;
 };
 
+/** Creates a relay mesh whose packets the caller carries. `done` is never called if the code fails to load. */
+export type TunnelMeshFactory = (
+  options: Pick<RelayMeshOptions, 'packets' | 'timing'>,
+  done: (mesh: SingleTransportMesh) => void,
+) => void;
+
 /**
- * Creates a mesh in which both signaling and data travel as packets relayed by the server. It retries and
+ * Creates a mesh in which both signaling and data travel as packets relayed by a third party. It retries and
  * authenticates in the same way as the WebRTC mesh.
  */
 export function createRelayMesh(options: RelayMeshOptions): SingleTransportMesh {

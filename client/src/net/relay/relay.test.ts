@@ -6,9 +6,9 @@ import { ignoredConnectionEvents } from '../../../testing/net/attackers.js';
 import {
   createKeyPairFromSecretKey,
   createMultipathPagePair,
-  type RelayedPacket,
   range,
 } from '../../../testing/net/multipath-harness.js';
+import type { RelayedPacket } from '../../../testing/net/virtual-relay.js';
 import { encodeLinkMessage } from '../mesh/link-messages.js';
 import { ENCRYPTED_PACKET_TYPE } from './packets.js';
 import { RelayConnection } from './relay-connection.js';

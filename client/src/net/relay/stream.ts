@@ -38,6 +38,8 @@ export type ReliableStreamDependencies = Pick<ConnectionEvents, 'onMessage' | 'o
   readonly scheduler: Pick<Scheduler, 'after' | 'soon'>;
   readonly outbound: PacketCipher;
   readonly send: (packet: Uint8Array<ArrayBuffer>) => void;
+  /** Called before each probe, with the number of probes since the last progress. */
+  readonly onTimeout: (count: number) => void;
 };
 
 /**
@@ -126,6 +128,7 @@ export class ReliableStream {
       this.#cancelProbe = null;
       this.#probes += 1;
       if (this.#probes > MAX_UNANSWERED_PROBES) return this.#fail();
+      this.#context.onTimeout(this.#probes);
       this.#emit('probe');
       this.#flush();
     });

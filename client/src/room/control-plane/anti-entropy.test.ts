@@ -22,7 +22,12 @@ const first = openTestRoom(host);
 const second = signChange(first, host, { kind: 'pace', pace: 0.5 });
 
 /** Creates two linked tabs with different state. Messages are delivered immediately. */
-function pair(versions: readonly (RoomDocumentVersion | null)[], tabs: readonly (readonly TabRecord[])[]) {
+function pair(
+  versions: readonly (RoomDocumentVersion | null)[],
+  tabs: readonly (readonly TabRecord[])[],
+  isLarge = false,
+) {
+  const records: TabRecord[] = [];
   const sent: ControlMessage['type'][] = [];
   const sides = [0, 1].map((side) => {
     const roster = new Roster(tabs[side] ?? []);
@@ -31,6 +36,7 @@ function pair(versions: readonly (RoomDocumentVersion | null)[], tabs: readonly 
       peers: new Set([`${1 - side}`]),
       version: () => state.version,
       tabs: () => roster.list(),
+      isLargeRoom: () => isLarge,
       send: (to, message) => {
         sent.push(message.type);
         sides[Number(to)]?.take(`${side}`, message);
@@ -39,17 +45,18 @@ function pair(versions: readonly (RoomDocumentVersion | null)[], tabs: readonly 
     const take = (from: NodeId, message: ControlMessage): void => {
       if (message.type === 'digest') return entropy.compare(from, message);
       if (message.type !== 'sync') throw new Error(`unexpected message ${message.type}`);
+      records.push(...message.tabs);
       for (const record of message.tabs) roster.merge(record);
       if (message.document !== null) {
         const version = decodeDocumentVersion(message.document, testRoomCode);
         if (state.version === null || compareDocumentVersions(version, state.version) > 0)
           state.version = version;
       }
-      if (message.wantsReply) entropy.sendState(from, false);
+      if (message.wantsReply) entropy.sendState(from, false, message.buckets);
     };
     return { entropy, take, known: () => ({ ...state, tabs: roster.list() }) };
   });
-  return { sides, sent };
+  return { sides, sent, records };
 }
 
 test('two tabs with different state converge after one sends the other a hash of its state', () => {
@@ -85,10 +92,26 @@ test('a tab sends its state hash to each neighbour in turn, and sends nothing if
     peers,
     version: () => null,
     tabs: () => [],
+    isLargeRoom: () => false,
     send: (to) => asked.push(to),
   });
   entropy.sendDigest();
   for (const peer of ['x', 'y', 'z']) peers.add(peer);
   for (let turn = 0; turn < 3; turn += 1) entropy.sendDigest();
   expect(asked.sort()).toEqual(['x', 'y', 'z']);
+});
+
+test('in a large room, one outdated record does not make the tabs exchange all records', () => {
+  const common = Array.from({ length: 200 }, (_, i) => tab(`tab${i}`, 1));
+  const { sides, records } = pair(
+    [first, first],
+    [
+      [...common, tab('ada', 2)],
+      [...common, tab('ada', 1)],
+    ],
+    true,
+  );
+  sides[0]?.entropy.sendDigest();
+  expect(sides[1]?.known()).toEqual(sides[0]?.known());
+  expect(records.length).toBeLessThan(20);
 });

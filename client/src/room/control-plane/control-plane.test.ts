@@ -130,7 +130,7 @@ test('reports and drops oversized or invalid broadcasts without affecting later 
   b.receive('control', gossipOf(1_002, Uint8Array.of(1, 2, 3)));
   b.receive(
     'control',
-    gossipOf(1_003, deflate(encodeControlMessage({ type: 'digest', document: 1, tabs: 1 }))),
+    gossipOf(1_003, deflate(encodeControlMessage({ type: 'digest', document: 1, tabs: [1] }))),
   );
   expect(b.bad).toMatchObject([
     { plane: 'control', code: 'oversized', message: expect.stringContaining('bytes when inflated') },

@@ -29,7 +29,7 @@ describe('control messages', () => {
     { type: 'hello', document: null, tabs: [] },
     command,
     { type: 'requestSummaries' },
-    { type: 'digest', document: 3, tabs: 0xffff_ffff },
+    { type: 'digest', document: 3, tabs: [0xffff_ffff] },
     { type: 'sync', document, tabs: [tab], wantsReply: true },
     { type: 'overlay', message: { type: 'keepalive' } },
     { type: 'commandReply', id: 1, error: { code: 'not-host', message: 'Only the host may order that.' } },

@@ -11,7 +11,12 @@ import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 16;
+export const controlPlaneVersion = 17;
+
+/** Maximum number of tabs on a tunnel's route, including both ends. */
+export const maxRouteLength = 12;
+/** Maximum number of buckets into which anti-entropy divides the tab records. */
+export const maxBuckets = 64;
 
 /**
  * The error in a reply to another tab's command. An error code that this version does not know is read as
@@ -35,6 +40,7 @@ const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
  * - `breakpointHit` reports that a breakpoint has paused or crashed the sender's node.
  * - `summary` reports a node's state, and `proofs` passes on evidence of equivocation.
  * - `broadcast` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
+ * - `tunnel` carries a packet between two tabs that have no link.
  */
 const ControlMessageSchema = v.variant('type', [
   v.object({
@@ -47,10 +53,20 @@ const ControlMessageSchema = v.variant('type', [
   /** A message of the room's gossip protocol, which has its own schema. */
   v.object({ type: v.literal('overlay'), message: v.unknown() }),
   v.object({
+    type: v.literal('tunnel'),
+    route: v.pipe(
+      v.array(NodeIdSchema),
+      v.maxLength(maxRouteLength),
+      v.check((route) => new Set(route).size === route.length, 'the route has a loop'),
+    ),
+    packet: v.pipe(v.instance(Uint8Array), v.maxLength(17 * 1024)),
+  }),
+  v.object({
     type: v.literal('digest'),
     /** A hash of the sender's room document. Tabs compare hashes to detect that their copies differ. */
     document: CounterSchema,
-    tabs: CounterSchema,
+    /** A hash of the tab records in each bucket. */
+    tabs: v.pipe(v.array(CounterSchema), v.minLength(1), v.maxLength(maxBuckets)),
   }),
   v.object({
     type: v.literal('sync'),
@@ -58,6 +74,8 @@ const ControlMessageSchema = v.variant('type', [
     tabs,
     /** True if the receiver should reply with its own state. */
     wantsReply: v.boolean(),
+    /** For each bucket of tab records, whether it is being exchanged. By default, all are. */
+    buckets: v.exactOptional(v.pipe(v.array(v.boolean()), v.minLength(1), v.maxLength(maxBuckets))),
   }),
   v.object({ type: v.literal('document'), document: SignedDocumentSchema }),
   v.object({ type: v.literal('tab'), tab: TabRecordSchema }),

@@ -97,3 +97,8 @@ export function isByzantineCommand(action: NodeAction): action is ByzantineComma
 export function runsInClusterTime(command: RemoteCommand): boolean {
   return command.type === 'node' && typeof command.action === 'object' && command.action.kind === 'control';
 }
+
+/** Returns true for the commands that a whole class sends to one tab, which cannot link to all of it. */
+export function canUseTunnel({ type }: RemoteCommand): boolean {
+  return type === 'answer' || type === 'offer';
+}

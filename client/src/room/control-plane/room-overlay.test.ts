@@ -64,6 +64,7 @@ function createRoom(fullMax = maxFullMeshSize) {
     const links = new RoomLinks({
       self: id,
       mesh: page.mesh,
+      tunnels: { want: () => undefined, release: () => undefined, peers: new Map() },
       overlay: new RoomTopology(id, 'room', plane.overlay, fullMax),
       linked: plane.peers,
       linksOf: (node) => (closed.has(node) ? [] : [...(tabs.get(node)?.plane.peers ?? [])]),

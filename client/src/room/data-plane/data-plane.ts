@@ -17,7 +17,9 @@ import type { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { RoomLinks } from '../tabs/room-links.js';
+import type { TabRecord } from '../tabs/roster.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
+import type { Tunnels } from '../tunnels/tunnels.js';
 import { applyDocumentToNode } from './apply-document.js';
 import { NodePeerTracker } from './node-peers.js';
 
@@ -25,6 +27,11 @@ import { NodePeerTracker } from './node-peers.js';
 export const manualCrashReason = 'crashed by button';
 const breakpointCrashReason = 'crashed at a breakpoint';
 export const leftRoomCrashReason = 'left the room';
+/**
+ * In rooms of up to this many tabs, a protocol gets every link that it requests. Such links carry heartbeats and
+ * retransmissions, which cost several times as much in a tunnel.
+ */
+const maxTabsWithRequestedLinks = 32;
 
 export type DataPlaneDependencies = {
   readonly self: NodeId;
@@ -34,6 +41,8 @@ export type DataPlaneDependencies = {
   readonly document: RoomDocumentReplica;
   readonly controlPlane: ControlPlane;
   readonly links: RoomLinks;
+  readonly tunnels: Tunnels;
+  readonly recordOf: (node: NodeId) => TabRecord | undefined;
   readonly presence: TabPresenceTracker;
   readonly trace: TraceExchange;
 };
@@ -50,16 +59,18 @@ export class DataPlane {
   readonly #unrecordedHits = new Set<string>();
 
   constructor(context: DataPlaneDependencies) {
-    const { mesh, controlPlane, presence, document, self, createNode } = context;
+    const { mesh, controlPlane, tunnels, recordOf, document, self, createNode } = context;
     this.#context = context;
     this.peers = new NodePeerTracker({
       self,
       mesh,
+      tunnels,
+      allowsTunnel: (peer) => this.#allowsTunnel(peer),
       sendChannelId: (peer, id) => controlPlane.send(peer, { type: 'nodeChannel', id }),
       nodeHandle: () => this.nodeHandle ?? null,
       linked: controlPlane.peers,
       hasNoRunningNode: (peer) => {
-        const tab = presence.roster.get(peer);
+        const tab = recordOf(peer);
         return tab?.watching === true || tab?.nodeState === 'crashed';
       },
       isRemoved: (peer) => isRemovedFromRoom(document.version, peer),
@@ -79,6 +90,13 @@ export class DataPlane {
     return this.#context.document.version?.document ?? null;
   }
 
+  #allowsTunnel(peer: NodeId): boolean {
+    const { self, links } = this.#context;
+    const run = findActiveRunForNode(this.#document, self);
+    if (run === null || links.tabCount <= maxTabsWithRequestedLinks) return false;
+    return !run.servers.includes(self) || !run.servers.includes(peer);
+  }
+
   /** Applies a new version of the room document. */
   applyVersion(version: RoomDocumentVersion): void {
     const { document } = version;
@@ -90,7 +108,7 @@ export class DataPlane {
     if (this.nodeHandle === null) return;
     this.nodeHandle.settings.setAdministrators(listNodesWithControlPermission(version));
     this.#configureNode();
-    presence.write(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
+    presence.own.writeLazily(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
   }
 
   receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void {
@@ -155,11 +173,12 @@ export class DataPlane {
   }
 
   #listener(): NodeListener {
-    const { controlPlane, presence, trace } = this.#context;
+    const { controlPlane, tunnels, presence, trace } = this.#context;
     return {
       onFrames: (frames) => {
         for (const { to, priority, frame } of frames)
-          controlPlane.sendDataFrame(to, frame, priority === 'bulk');
+          if (controlPlane.peers.has(to)) controlPlane.sendDataFrame(to, frame, priority === 'bulk');
+          else tunnels.sendFrame(to, priority, frame);
       },
       onWantLink: (peer, owner, wanted) => this.peers.want(peer, owner, wanted),
       onBreakpointHit: (_run, hit) => this.#onOwnBreakpointHit(hit),
@@ -168,8 +187,8 @@ export class DataPlane {
       onCrash: (reason) => {
         if (![manualCrashReason, breakpointCrashReason, leftRoomCrashReason].includes(reason))
           console.error(`This tab's node has crashed: ${reason}`);
-        presence.write({ nodeState: 'crashed' });
-        presence.publishOwnRecord();
+        presence.own.write({ nodeState: 'crashed' });
+        presence.own.publish();
       },
       onViolation: (from, code, message) => controlPlane.refuse(from, { plane: 'data', code, message }),
     };

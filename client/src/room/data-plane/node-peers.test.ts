@@ -14,10 +14,16 @@ function make() {
     self: 'self',
     mesh: {
       want: (peer, owner) => owners.add(`${owner} ${peer}`),
-      release: (peer, owner) => owners.delete(`${owner} ${peer}`),
       links: () => new Map([...states].map(([peer, state]) => [peer, { state } as LinkInfo])),
       openChannel: () => null,
     },
+    tunnels: {
+      want: () => undefined,
+      release: (peer, owner) => owners.delete(`${owner} ${peer}`),
+      peers: new Map(),
+      isOpening: () => false,
+    },
+    allowsTunnel: () => false,
     sendChannelId: () => undefined,
     nodeHandle: () => ({
       settings: { setPeerUp: (peer, up) => events.push(`${peer} ${up ? 'up' : 'down'}`) },

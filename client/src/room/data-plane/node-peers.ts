@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh } from '../../net/index.js';
 import type { NodeHandle, NodeSettings } from '../../node/index.js';
+import type { Tunnels } from '../tunnels/tunnels.js';
 import { type ChannelNegotiatorDependencies, DataChannelNegotiator } from './channel-negotiator.js';
 
 type ConnectedNode = Pick<NodeHandle, 'linkFailed' | 'attachChannel' | 'dropChannel'> & {
@@ -8,7 +9,10 @@ type ConnectedNode = Pick<NodeHandle, 'linkFailed' | 'attachChannel' | 'dropChan
 };
 
 export type NodePeersDependencies = Pick<ChannelNegotiatorDependencies, 'self' | 'sendChannelId'> & {
-  readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'openChannel'>;
+  readonly mesh: Pick<Mesh, 'want' | 'links' | 'openChannel'>;
+  readonly tunnels: Pick<Tunnels, 'want' | 'release' | 'peers' | 'isOpening'>;
+  /** Returns whether a tunnel can take the place of a link that the node requests. */
+  readonly allowsTunnel: (peer: NodeId) => boolean;
   /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
   readonly nodeHandle: () => ConnectedNode | null;
   /** The tabs to which this tab has an open link. */
@@ -29,41 +33,51 @@ export class NodePeerTracker {
   readonly channels: DataChannelNegotiator;
   readonly #context: NodePeersDependencies;
   readonly #up = new Set<NodeId>();
+  /** The reachable peers that have a link, and not only a tunnel. */
+  readonly #upOnLink = new Set<NodeId>();
   /** Peers for which the node has requested a link and not yet received a result. */
   readonly #pendingLinks = new Set<NodeId>();
 
   constructor(context: NodePeersDependencies) {
     this.#context = context;
-    this.channels = new DataChannelNegotiator({ ...context, isUp: (peer) => this.#up.has(peer) });
+    this.channels = new DataChannelNegotiator({ ...context, isUp: (peer) => this.#upOnLink.has(peer) });
   }
 
   /** Requests or releases a link to `peer` on behalf of `owner`, which names a run and protocol instance. */
   want(peer: NodeId, owner: string, wanted: boolean): void {
-    const { mesh } = this.#context;
+    const { mesh, tunnels, allowsTunnel } = this.#context;
     const name = `node/${owner}`;
-    if (!wanted) return mesh.release(peer, name);
-    mesh.want(peer, name);
+    if (!wanted) return tunnels.release(peer, name);
+    (allowsTunnel(peer) ? tunnels : mesh).want(peer, name);
     this.#pendingLinks.add(peer);
     this.checkLinkRequest(peer);
   }
 
   /** Re-evaluates whether a peer is reachable and notifies the node of any change. */
   updatePeer(peer: NodeId): void {
-    const { nodeHandle, linked, hasNoRunningNode, isRemoved, isInSameRun } = this.#context;
-    const isUp = linked.has(peer) && !hasNoRunningNode(peer) && !isRemoved(peer) && isInSameRun(peer);
+    const { nodeHandle, linked, tunnels, hasNoRunningNode, isRemoved, isInSameRun } = this.#context;
+    const isConnected = linked.has(peer) || tunnels.peers.has(peer);
+    const isUp = isConnected && !hasNoRunningNode(peer) && !isRemoved(peer) && isInSameRun(peer);
     if (isUp !== this.#up.has(peer)) {
       if (isUp) this.#up.add(peer);
       else this.#up.delete(peer);
       nodeHandle()?.settings.setPeerUp(peer, isUp);
-      if (isUp) this.channels.peerUp(peer);
-      else this.channels.peerDown(peer);
+    }
+    const isUpOnLink = isUp && linked.has(peer);
+    if (isUpOnLink && !this.#upOnLink.has(peer)) {
+      this.#upOnLink.add(peer);
+      this.channels.peerUp(peer);
+    } else if (!isUpOnLink && this.#upOnLink.delete(peer)) {
+      this.channels.peerDown(peer);
+      if (isUp) nodeHandle()?.dropChannel(peer);
     }
     this.checkLinkRequest(peer);
   }
 
   /** Re-evaluates all peers, for example after the membership of runs has changed. */
   updateAll(): void {
-    for (const peer of new Set([...this.#up, ...this.#context.linked])) this.updatePeer(peer);
+    const { linked, tunnels } = this.#context;
+    for (const peer of new Set([...this.#up, ...linked, ...tunnels.peers.keys()])) this.updatePeer(peer);
   }
 
   /**
@@ -79,12 +93,12 @@ export class NodePeerTracker {
 
   /** Renegotiates channels after this tab's node has restarted in a new worker. */
   restarted(): void {
-    for (const peer of this.#up) this.channels.restarted(peer);
+    for (const peer of this.#upOnLink) this.channels.restarted(peer);
   }
 
   #hasFailed(peer: NodeId): boolean {
     const state = this.#context.mesh.links().get(peer)?.state ?? 'closed';
-    if (state === 'connecting') return false;
+    if (state === 'connecting' || this.#context.tunnels.isOpening(peer)) return false;
     // A crashed node is like a reachable machine on which nothing is listening.
     return state === 'backoff' || state === 'closed' || this.#context.hasNoRunningNode(peer);
   }

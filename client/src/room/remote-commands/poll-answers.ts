@@ -172,15 +172,19 @@ export class PollAnswers {
     const received = new Set(this.#current()?.choices.map(({ node }) => node));
     const hasAnswered = ({ id, answered }: TabRecord): boolean =>
       poll.by === this.#context.self ? received.has(id) : answered === poll.serial;
-    const participants = people().filter(
+    const tabs = people();
+    const participants = tabs.filter(
       (tab) => !tab.watching && tab.id !== poll.by && (tab.extra !== true || hasAnswered(tab)),
     );
+    const reported = tabs.find(({ id }) => id === poll.by && id !== this.#context.self)?.answerCount;
+    const reportedCount =
+      reported?.serial === poll.serial ? Math.min(reported.count, participants.length) : 0;
     return {
       ...rest,
       ownAnswer: this.ownAnswer,
       pending: this.#current()?.pending ?? null,
       participants: participants.length,
-      answered: participants.filter(hasAnswered).length,
+      answered: Math.max(participants.filter(hasAnswered).length, reportedCount),
       counts: outcome ?? this.counts(),
       correctChoice: outcome?.correctChoice ?? null,
     };

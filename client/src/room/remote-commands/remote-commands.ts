@@ -9,6 +9,7 @@ import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import {
   type ByzantineCommand,
+  canUseTunnel,
   isByzantineCommand,
   type NodeAction,
   type RemoteCommand,
@@ -192,7 +193,12 @@ export class RemoteCommands {
   }
 
   #send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
-    this.#context.links.withLink(to, (answered) => this.#pending.send(to, command, answered), done);
+    this.#context.links.withLink(
+      to,
+      (answered) => this.#pending.send(to, command, answered),
+      done,
+      canUseTunnel(command),
+    );
   }
 
   #execute(from: NodeId, command: RemoteCommand, done: DoneCallback): void {

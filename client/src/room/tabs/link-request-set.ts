@@ -3,6 +3,7 @@ import type { Mesh } from '../../net/index.js';
 
 /** An open link is released only after it has been unwanted for this many real ms. */
 export const unusedLinkLingerMs = 10_000;
+const minLingerMs = 250;
 
 /**
  * The set of peer connections that one component has requested. A connection that is no longer wanted stays
@@ -19,8 +20,16 @@ export class LinkRequestSet {
     this.#owner = owner;
   }
 
-  /** Replaces the set of wanted links. An unwanted link that is not up is released immediately. */
-  set(requested: ReadonlySet<NodeId>, isUp: (peer: NodeId) => boolean, nowMs: number): void {
+  /**
+   * Replaces the set of wanted links. An unwanted link that is not up is released immediately. Of the others, only
+   * the `maxLingering` most recent stay open for the whole delay.
+   */
+  set(
+    requested: ReadonlySet<NodeId>,
+    isUp: (peer: NodeId) => boolean,
+    nowMs: number,
+    maxLingering = Number.POSITIVE_INFINITY,
+  ): void {
     for (const peer of requested) {
       if (!this.#held.has(peer)) this.#mesh.want(peer, this.#owner);
       this.#held.set(peer, null);
@@ -30,15 +39,21 @@ export class LinkRequestSet {
       if (!isUp(peer)) this.#release(peer);
       else if (sinceMs === null) this.#held.set(peer, nowMs);
     }
-    this.#releaseExpired(isUp, nowMs);
+    this.#releaseExpired(isUp, nowMs, maxLingering);
   }
 
-  #releaseExpired(isUp: (peer: NodeId) => boolean, nowMs: number): void {
+  #releaseExpired(isUp: (peer: NodeId) => boolean, nowMs: number, maxLingering: number): void {
     const requested = [...this.#held].flatMap(([peer, sinceMs]) => (sinceMs === null ? [peer] : []));
     // Keep the old links until at least half of the wanted ones are up.
     if (2 * requested.filter(isUp).length < requested.length) return;
-    for (const [peer, sinceMs] of this.#held)
-      if (sinceMs !== null && nowMs - sinceMs >= unusedLinkLingerMs) this.#release(peer);
+    const lingering = [...this.#held].flatMap(([peer, sinceMs]) =>
+      sinceMs === null ? [] : { peer, sinceMs },
+    );
+    const surplus = lingering.toSorted((a, b) => b.sinceMs - a.sinceMs).slice(maxLingering);
+    // The last messages on a link that has only just become unwanted may still be queued.
+    for (const link of lingering)
+      if (nowMs - link.sinceMs >= (surplus.includes(link) ? minLingerMs : unusedLinkLingerMs))
+        this.#release(link.peer);
   }
 
   #release(peer: NodeId): void {

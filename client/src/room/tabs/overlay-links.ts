@@ -40,6 +40,11 @@ export class RoomTopology {
     this.#overlay = overlay;
   }
 
+  /** Returns whether a room with this many tabs is too large for a full mesh. */
+  isLarge(tabCount: number): boolean {
+    return tabCount > this.#maxFullSize;
+  }
+
   /**
    * Returns the tabs that this tab should link to. `present` may or may not include this tab, and `joined`
    * lists the tabs that are reachable over links.
@@ -48,7 +53,10 @@ export class RoomTopology {
     const tabs = new Set(present).add(this.#self);
     this.#isFull = tabs.size <= this.#maxFullSize * (this.#isFull ? 1 : fullMeshHysteresis);
     const chosen = new Set(this.#isFull ? tabs : this.#overlay.requestedPeers);
-    const contacts = this.#isFull ? [] : this.#contacts([...tabs]);
+    // Finding the contacts sorts the whole room, so skip it when there is nothing to search for.
+    const isConnected =
+      !this.#overlay.isAlone && [...tabs].every((tab) => tab === this.#self || joined.has(tab));
+    const contacts = this.#isFull || isConnected ? [] : this.#contacts([...tabs]);
     if (this.#overlay.isAlone) for (const contact of contacts) chosen.add(contact);
     else this.#lookFor(contacts.filter((contact) => !joined.has(contact)));
     chosen.delete(this.#self);

@@ -22,6 +22,7 @@ function presence(tabCount = 2) {
     version: () => null,
     canTakePart: () => true,
     tabCount: () => tabCount,
+    isLargeRoom: () => tabCount > 12,
     isPresent: () => true,
     isConfirmed: () => true,
     sendToOwner: () => undefined,
@@ -34,7 +35,7 @@ function presence(tabCount = 2) {
 
 test('a tab republishes its status when a peer holds a higher-numbered copy from before a reload', () => {
   const { made, published, clock } = presence();
-  made.write({});
+  made.own.write({});
   clock.advance(10_000);
   expect(published).toHaveLength(1);
   const [own] = published;
@@ -50,7 +51,7 @@ test('a tab republishes its status when a peer holds a higher-numbered copy from
 
 test("a tab's instructions for the projector screen are ignored if another tab forwards them", () => {
   const { made } = presence();
-  made.write({});
+  made.own.write({});
   const [own] = made.sharedRecords();
   if (own === undefined) expect.fail();
   const projectorReplay = { serial: 1, run: 'raft-1-a', from: 1, to: 1, durationMs: 1 };
@@ -66,9 +67,9 @@ test("a tab's instructions for the projector screen are ignored if another tab f
 
 test("changes to a tab's status record are batched for longer in a large room", () => {
   const { made, published, clock } = presence(40);
-  made.write({});
+  made.own.write({});
   clock.advance(900);
-  made.write({ nodeState: 'crashed' });
+  made.own.write({ nodeState: 'crashed' });
   expect(published).toEqual([]);
   clock.advance(100);
   expect(published).toMatchObject([{ nodeState: 'crashed' }]);

@@ -6,11 +6,12 @@ import type {
   RoomInfo,
   TabInfo,
 } from '../../api/types.js';
-import type { LinkInfo, Scheduler } from '../../net/index.js';
+import type { LinkInfo } from '../../net/index.js';
 import { deriveNodeId } from '../../node/index.js';
-import { listActiveRuns } from '../document/document.js';
+import { findActiveRunForNode, listActiveRuns } from '../document/document.js';
 import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
 import type { RoomDocumentVersion, SignedDocument } from '../document/signed.js';
+import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
   maxProjectorDataLength,
   maxTabs,
@@ -21,35 +22,9 @@ import {
 } from './roster.js';
 import { assignUniqueNames } from './unique-names.js';
 
-/** Changes to this tab's status record within this many real ms are broadcast together. */
-const recordBatchMs = 150;
-/**
- * How long changes to this tab's status are batched before being broadcast, in real ms per tab in the room.
- * Larger rooms wait longer, because every change is sent to every tab.
- */
-const recordBatchMsPerTab = 25;
-
-export type PresenceDependencies = {
-  readonly self: NodeId;
-  readonly name: string;
-  /** This tab's public key, or null if the page only observes. */
-  readonly publicKey: Uint8Array<ArrayBuffer> | null;
-  readonly browser: string;
-  readonly isExtra?: boolean;
-  readonly scheduler: Scheduler;
-  /** Returns true if the page is not visible. */
-  readonly isHidden: () => boolean;
+export type PresenceDependencies = OwnRecordDependencies & {
   readonly tabs: readonly TabRecord[];
-  readonly peers: ReadonlySet<NodeId>;
-  readonly links: () => ReadonlyMap<NodeId, LinkInfo>;
   readonly version: () => RoomDocumentVersion | null;
-  /**
-   * Returns whether this tab can take part in a run. It cannot if it is only an observer or has joined the
-   * wrong room.
-   */
-  readonly canTakePart: () => boolean;
-  /** Returns the number of present tabs, including this one. */
-  readonly tabCount: () => number;
   /** Returns whether a tab is present. This tab always is. */
   readonly isPresent: (node: NodeId) => boolean;
   /** Returns whether a link or the server confirms that a tab is present. */
@@ -57,14 +32,12 @@ export type PresenceDependencies = {
   readonly onForget: (node: NodeId) => void;
   /** Sends a connected tab the status record that this tab has stored about it. */
   readonly sendToOwner: (tab: TabRecord) => void;
-  readonly onWrite: () => void;
-  /** Called to broadcast this tab's record to the room. */
-  readonly onPublish: (own: TabRecord) => void;
 };
 
 /** Tracks the room's tabs and their state, and maintains this tab's own record. */
 export class TabPresenceTracker {
   readonly roster: Roster;
+  readonly own: OwnRecord;
   server: RoomInfo['server'] = 'online';
   readonly #context: PresenceDependencies;
   /**
@@ -73,7 +46,6 @@ export class TabPresenceTracker {
    */
   readonly #verified: Set<NodeId>;
   #removedBefore: readonly NodeId[];
-  #cancelTimer: (() => void) | null = null;
 
   constructor(context: PresenceDependencies) {
     this.#context = context;
@@ -83,6 +55,7 @@ export class TabPresenceTracker {
       this.#verified.delete(id);
       context.onForget(id);
     });
+    this.own = new OwnRecord(context, this.roster);
   }
 
   /** Returns the `RoomInfo` fields that are derived from the tabs' records. */
@@ -205,9 +178,10 @@ export class TabPresenceTracker {
    */
   receiveRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers } = this.#context;
-    if (tab.publicKey !== null && deriveNodeId(tab.publicKey) !== tab.id) return false;
-    // Records are not signed, so only a linked tab's own link can update its record.
     const current = this.roster.get(tab.id);
+    const isKnownKey = tab.publicKey && current?.publicKey && equalBytes(tab.publicKey, current.publicKey);
+    if (tab.publicKey !== null && !isKnownKey && deriveNodeId(tab.publicKey) !== tab.id) return false;
+    // Records are not signed, so only a linked tab's own link can update its record.
     if (tab.id !== from && peers.has(tab.id) && current !== undefined) {
       // The sender would keep a forged record for ever, unless its owner learns of the stamp and exceeds it.
       if (tab.stamp > current.stamp) this.#context.sendToOwner(tab);
@@ -219,7 +193,7 @@ export class TabPresenceTracker {
     const own = this.roster.get(self);
     // This tab's own record comes back in every anti-entropy exchange. React only to a stamp that it did not
     // publish.
-    if (own !== undefined && tab.stamp > own.stamp) this.write({}, tab.stamp);
+    if (own !== undefined && tab.stamp > own.stamp) this.own.write({}, tab.stamp);
     return false;
   }
 
@@ -230,65 +204,14 @@ export class TabPresenceTracker {
       this.roster.merge({ ...record, left: true, stamp: nextCounterValue(record.stamp) });
   }
 
-  /** Updates this tab's own record and schedules a broadcast of it. */
-  write(
-    change: Partial<Pick<TabRecord, 'left' | 'nodeState' | 'answered' | ProjectorField>>,
-    stampAbove = 0,
-  ): void {
-    const { self, name, publicKey, browser, scheduler, peers, canTakePart, tabCount } = this.#context;
-    const before = this.roster.get(self);
-    const indirectLinks = this.#indirectLinks();
-    this.roster.merge({
-      id: self,
-      publicKey,
-      name,
-      joinedMs: before?.joinedMs ?? scheduler.dateMs(),
-      stamp: Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove)),
-      watching: !canTakePart(),
-      hidden: this.#context.isHidden(),
-      left: change.left ?? before?.left ?? false,
-      nodeState: change.nodeState ?? (publicKey === null ? 'idle' : (before?.nodeState ?? 'idle')),
-      browser,
-      ...(this.#context.isExtra === true ? { extra: true } : {}),
-      answered: change.answered ?? before?.answered ?? 0,
-      ...pickProjectorFields({ ...before, ...change }),
-      links: [...peers].sort(),
-      ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
-    });
-    this.#context.onWrite();
-    const waitMs = Math.max(recordBatchMs, recordBatchMsPerTab * tabCount());
-    this.#cancelTimer ??= scheduler.after(waitMs, () => this.publishOwnRecord());
-  }
-
-  /**
-   * Updates this tab's status record if any link has switched between a direct connection, TURN and the
-   * server relay.
-   */
-  refreshPaths(): void {
-    const published = this.roster.get(this.#context.self)?.indirectLinks ?? [];
-    if (JSON.stringify(published) !== JSON.stringify(this.#indirectLinks())) this.write({});
-  }
-
-  #indirectLinks(): NonNullable<TabRecord['indirectLinks']> {
-    return [...this.#context.links()].flatMap(([to, { state: by }]) =>
-      by === 'turn' || by === 'relayed' ? [{ to, by }] : [],
-    );
-  }
-
-  /** Broadcasts this tab's own record immediately. */
-  publishOwnRecord(): void {
-    this.#cancelTimer?.();
-    this.#cancelTimer = null;
-    const own = this.roster.get(this.#context.self);
-    if (own !== undefined) this.#context.onPublish(own);
-  }
-
   /** Makes the classroom's projector screens show a replay. Null returns them to the live run. */
   setProjectorReplay(projectorReplay: ProjectorReplay | null): void {
     const { self, scheduler } = this.#context;
     if (projectorReplay === null && this.roster.get(self)?.projectorReplay === null) return;
-    this.write({ projectorReplay: projectorReplay && { ...projectorReplay, serial: scheduler.dateMs() } });
-    this.publishOwnRecord();
+    this.own.write({
+      projectorReplay: projectorReplay && { ...projectorReplay, serial: scheduler.dateMs() },
+    });
+    this.own.publish();
   }
 
   /**
@@ -297,8 +220,8 @@ export class TabPresenceTracker {
    */
   setProjectorOverlay(projectorOverlay: ProjectorOverlay | null): void {
     if ((this.roster.get(this.#context.self)?.projectorOverlay ?? null) === projectorOverlay) return;
-    this.write({ projectorOverlay });
-    this.publishOwnRecord();
+    this.own.write({ projectorOverlay });
+    this.own.publish();
   }
 
   /** Makes the classroom's projector screens show a panel beside the cluster. Null selects the default. */
@@ -312,8 +235,8 @@ export class TabPresenceTracker {
     if (before?.name === panel?.name && before?.data === panel?.data) return;
     const isSameSelection = before && before.name === panel?.name;
     const serial = isSameSelection ? before.serial : nextCounterValue(this.#latestPanel()?.serial ?? 0);
-    this.write({ projectorPanel: panel && { ...panel, serial } });
-    this.publishOwnRecord();
+    this.own.write({ projectorPanel: panel && { ...panel, serial } });
+    this.own.publish();
   }
 
   #latestPanel(): TabRecord['projectorPanel'] {
@@ -358,10 +281,17 @@ export class TabPresenceTracker {
     return this.#context.version()?.document.names.find(({ node }) => node === id)?.name ?? name;
   }
 
+  /** Returns the state of a tab's node. In a large room, tabs do not report that a run has started or stopped. */
+  #nodeStateOf({ id, nodeState, watching }: TabRecord): TabRecord['nodeState'] {
+    const { isLargeRoom, version } = this.#context;
+    if (!isLargeRoom() || nodeState === 'crashed' || watching) return nodeState;
+    return findActiveRunForNode(version()?.document ?? null, id) === null ? 'idle' : 'running';
+  }
+
   /** Builds a `TabInfo` from the tab's own record and this tab's view of it. */
   #tabInfo(record: TabRecord, displayName: string | undefined, link: LinkInfo | undefined): TabInfo {
     const { self, version, isPresent } = this.#context;
-    const { id, watching, nodeState, hidden, browser, links, indirectLinks } = record;
+    const { id, watching, hidden, browser, links, indirectLinks } = record;
     const role = getRoomRole(version(), id);
     const isSelf = id === self;
     const chosenName = this.#nameOf(record);
@@ -376,7 +306,7 @@ export class TabPresenceTracker {
       watching,
       link: isSelf ? 'self' : (link?.state ?? (isPresent(id) ? 'indirect' : 'closed')),
       presence: isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
-      nodeState,
+      nodeState: this.#nodeStateOf(record),
       hidden,
       browser,
       roundTripMs: link?.roundTripMs ?? null,

@@ -24,13 +24,14 @@ function roomLinks() {
     isAlone: false,
     lookFor: () => undefined,
   };
+  const requests = {
+    want: (peer: NodeId, owner: string) => wanted.add(`${owner} ${peer}`),
+    release: (peer: NodeId, owner: string) => wanted.delete(`${owner} ${peer}`),
+  };
   const links = new RoomLinks({
     self,
-    mesh: {
-      want: (peer, owner) => wanted.add(`${owner} ${peer}`),
-      links: () => new Map(),
-      release: (peer, owner) => wanted.delete(`${owner} ${peer}`),
-    },
+    mesh: { ...requests, links: () => new Map() },
+    tunnels: { ...requests, peers: new Map() },
     overlay: new RoomTopology(self, 'room', overlay),
     linked,
     linksOf: (node) => {
@@ -106,6 +107,16 @@ describe('link requests', () => {
     expect(of('room')).toHaveLength(5);
   });
 
+  test('keeps only two links to former neighbours in a large class', () => {
+    const { links, linked, clock, of } = roomLinks();
+    links.setMembers(others(11).map(member));
+    for (const node of [...others(11), ...others(105).slice(100)]) linked.add(node);
+    links.setMembers(others(105).map(member));
+    clock.advance(1_000);
+    links.update();
+    expect(of('room')).toHaveLength(5 + 2);
+  });
+
   test('keeps old links while their replacements are not up', () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(11).map(member));
@@ -135,7 +146,7 @@ describe('link requests', () => {
     expect(of('node/servers')).toEqual([]);
   });
 
-  test('connects servers to each other, and a client to the servers only while it sends requests', () => {
+  test('connects servers to each other, and a client to the servers from its first request until the run stops', () => {
     const { links, clock, of } = roomLinks();
     links.setMembers(others(30).map(member));
     const servers = others(5);
@@ -145,8 +156,11 @@ describe('link requests', () => {
     expect([of('node/servers'), of('node/client')]).toEqual([[], []]);
     links.ensureServerLinks();
     expect(of('node/client')).toEqual(servers);
-    clock.advance(60_000);
+    clock.advance(600_000);
     links.update();
+    expect(of('node/client')).toEqual(servers);
+    links.setRunServers([]);
+    links.setRunServers(servers);
     expect(of('node/client')).toEqual([]);
   });
 

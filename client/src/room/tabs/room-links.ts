@@ -7,8 +7,11 @@ import { LinkRequestSet } from './link-request-set.js';
 import type { RoomTopology } from './overlay-links.js';
 import { SpareLinkSelector } from './spare-links.js';
 
-/** How long a tab keeps its links to the run's servers after sending them a request, in real ms. */
-const serverLinkHoldMs = 60_000;
+/**
+ * In rooms with more than `fromTabs` tabs, a tab keeps only this many links to former neighbours. Neighbours change
+ * so quickly while a large class joins that those links would otherwise pile up.
+ */
+const lingerLimit = { fromTabs: 20, links: 2 } as const;
 /** How long to wait for an on-demand link to come up, in real ms. */
 const linkTimeoutMs = 10_000;
 
@@ -22,7 +25,9 @@ const unreachableProblems: ReadonlySet<LinkInfo['problem']> = new Set([
 export type RoomLinksDependencies = {
   readonly self: NodeId;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links'>;
-  readonly overlay: Pick<RoomTopology, 'neighbours'>;
+  readonly overlay: Pick<RoomTopology, 'neighbours' | 'isLarge'>;
+  /** Requests connections that may be tunnels instead of links. `peers` has the tabs with an open tunnel. */
+  readonly tunnels: Pick<Mesh, 'want' | 'release'> & { readonly peers: ReadonlyMap<NodeId, unknown> };
   /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
   /** Returns the links that a tab reports having. */
@@ -60,9 +65,9 @@ export class RoomLinks {
   #reachable: ReadonlySet<NodeId> = new Set();
   #runServers: readonly NodeId[] = [];
   #hasServer = false;
-  #needsServersUntilMs = Number.NEGATIVE_INFINITY;
+  #isClient = false;
   /** Callbacks that are waiting for a link, by tab. */
-  readonly #waiting = new Map<NodeId, Set<DoneCallback>>();
+  readonly #waiting = new Map<NodeId, Map<DoneCallback, { readonly allowsTunnel: boolean }>>();
   #uses = 0;
   #isUpdateScheduled = false;
 
@@ -71,7 +76,7 @@ export class RoomLinks {
     this.#overlay = new LinkRequestSet(context.mesh, 'room');
     this.#spare = new LinkRequestSet(context.mesh, 'room/spare');
     this.#servers = new LinkRequestSet(context.mesh, 'node/servers');
-    this.#clientLinks = new LinkRequestSet(context.mesh, 'node/client');
+    this.#clientLinks = new LinkRequestSet(context.tunnels, 'node/client');
   }
 
   /** Applies the member list received from the signaling server. */
@@ -94,15 +99,15 @@ export class RoomLinks {
   setRunServers(servers: readonly NodeId[], hasOne = servers.includes(this.#context.self)): void {
     this.#runServers = servers;
     this.#hasServer = hasOne;
+    if (servers.length === 0) this.#isClient = false;
     this.update();
   }
 
-  /** Keeps links to the run's servers for a while, because this tab is about to send them a request. */
+  /** Connects to the run's servers until no run is active, because this tab is about to send them a request. */
   ensureServerLinks(): void {
-    const now = this.#context.scheduler.now();
-    const isHeld = now < this.#needsServersUntilMs;
-    this.#needsServersUntilMs = now + serverLinkHoldMs;
-    if (!isHeld) this.update();
+    if (this.#isClient) return;
+    this.#isClient = true;
+    this.update();
   }
 
   /**
@@ -140,10 +145,16 @@ export class RoomLinks {
     return this.#present.size + 1;
   }
 
+  /** True if the room is too large for a full mesh. */
+  get isLargeRoom(): boolean {
+    return this.#context.overlay.isLarge(this.tabCount);
+  }
+
   /** True if some present tab has no link to this one. */
   get isPartial(): boolean {
     const { linked, self } = this.#context;
-    return [...this.#present].some((node) => node !== self && !linked.has(node));
+    for (const node of this.#present) if (node !== self && !linked.has(node)) return true;
+    return false;
   }
 
   /** Sorts nodes by join order. Those that the server does not list come last, in their given order. */
@@ -167,14 +178,15 @@ export class RoomLinks {
     const now = scheduler.now();
     const servers = new Set(this.#runServers.filter((node) => node !== self && this.#present.has(node)));
     const none: ReadonlySet<NodeId> = new Set();
-    this.#overlay.set(overlay.neighbours(this.#present, joined), isUp, now);
+    const maxLingering = this.tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
+    this.#overlay.set(overlay.neighbours(this.#present, joined), isUp, now, maxLingering);
     this.#spare.set(
       this.#spareLinks.choose({ present: this.#present, linked, countOf, nowMs: now }),
       isUp,
       now,
     );
     this.#servers.set(this.#hasServer ? servers : none, isUp, now);
-    this.#clientLinks.set(now < this.#needsServersUntilMs ? servers : none, isUp, now);
+    this.#clientLinks.set(this.#isClient && !this.#hasServer ? servers : none, isUp, now);
   }
 
   /** Schedules one call to `update`, so that several changes in a row are batched. */
@@ -189,10 +201,16 @@ export class RoomLinks {
 
   /**
    * Calls `use` once there is a link to `node`, and holds the link until `use` completes. Calls `done` with
-   * its result, or with `unreachable`.
+   * its result, or with `unreachable`. If `allowsTunnel` is set, a tunnel can take the place of the link.
    */
-  withLink(node: NodeId, use: (answered: DoneCallback) => void, done: DoneCallback): void {
-    const { mesh, linked } = this.#context;
+  withLink(
+    node: NodeId,
+    use: (answered: DoneCallback) => void,
+    done: DoneCallback,
+    allowsTunnel = false,
+  ): void {
+    const { tunnels, linked } = this.#context;
+    const mesh = allowsTunnel ? tunnels : this.#context.mesh;
     this.#uses += 1;
     // Use a unique owner, so that the first command to finish does not release a link that others still need.
     const owner = `command/${this.#uses}`;
@@ -201,19 +219,18 @@ export class RoomLinks {
       mesh.release(node, owner);
       done(error);
     };
-    if (linked.has(node)) use(answered);
-    else this.#whenLinked(node, (error) => (error === null ? use(answered) : answered(error)));
+    if (linked.has(node) || (allowsTunnel && tunnels.peers.has(node))) use(answered);
+    else this.#whenLinked(node, allowsTunnel, (error) => (error === null ? use(answered) : answered(error)));
   }
 
-  /** Runs the callbacks that were waiting for the link to `peer`. */
+  /** Runs the callbacks that were waiting for the link or tunnel to `peer`. */
   linkUp(peer: NodeId): void {
-    const waiting = this.#waiting.get(peer);
-    this.#waiting.delete(peer);
-    for (const go of waiting ?? []) go(null);
+    for (const [go, { allowsTunnel }] of [...(this.#waiting.get(peer) ?? [])])
+      if (allowsTunnel || this.#context.linked.has(peer)) go(null);
   }
 
-  #whenLinked(node: NodeId, done: DoneCallback): void {
-    const waiting = this.#waiting.get(node) ?? new Set();
+  #whenLinked(node: NodeId, allowsTunnel: boolean, done: DoneCallback): void {
+    const waiting = this.#waiting.get(node) ?? new Map<DoneCallback, { readonly allowsTunnel: boolean }>();
     this.#waiting.set(node, waiting);
     const go: DoneCallback = (error) => {
       cancel();
@@ -221,7 +238,7 @@ export class RoomLinks {
       if (waiting.size === 0) this.#waiting.delete(node);
       done(error);
     };
-    waiting.add(go);
+    waiting.set(go, { allowsTunnel });
     const cancel = this.#context.scheduler.after(linkTimeoutMs, () =>
       go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
     );

@@ -48,6 +48,8 @@ export const TabRecordSchema = v.object({
    * revealing its choice.
    */
   answered: v.optional(CounterSchema, 0),
+  /** The number of answers to the poll that the tab opened. In a large room, it replaces the others' `answered`. */
+  answerCount: v.exactOptional(v.object({ serial: CounterSchema, count: CounterSchema })),
   /**
    * The replay that the tab asks the classroom's projector screens to show. It is ignored unless the tab is
    * the host or a co-host.
@@ -87,7 +89,8 @@ function isNewer(record: TabRecord, current: TabRecord): boolean {
 /** Stores the newest known record of each tab in the room. */
 export class Roster {
   readonly #records = new Map<NodeId, TabRecord>();
-
+  /** The result of `list`, or null if the records have changed since. */
+  #sorted: readonly TabRecord[] | null = null;
   readonly #onForget: (id: NodeId) => void;
 
   constructor(records: readonly TabRecord[] = [], onForget: (id: NodeId) => void = () => undefined) {
@@ -113,16 +116,21 @@ export class Roster {
     if (current !== undefined && !isNewer(record, current)) return false;
     if (current === undefined && this.#records.size >= maxTabs && !this.#forgetOne(isLinked)) return false;
     this.#records.set(record.id, record);
+    this.#sorted = null;
     return true;
   }
 
   forget(id: NodeId): void {
+    this.#sorted = null;
     if (this.#records.delete(id)) this.#onForget(id);
   }
 
   /** Returns all records in join order. */
-  list(): TabRecord[] {
-    return [...this.#records.values()].sort((a, b) => a.joinedMs - b.joinedMs || compareIds(a.id, b.id));
+  list(): readonly TabRecord[] {
+    this.#sorted ??= [...this.#records.values()].sort(
+      (a, b) => a.joinedMs - b.joinedMs || compareIds(a.id, b.id),
+    );
+    return this.#sorted;
   }
 
   #forgetOne(isLinked: (id: NodeId) => boolean): boolean {

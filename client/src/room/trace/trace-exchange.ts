@@ -9,9 +9,9 @@ import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import { findActiveRun, type RunEntry } from '../document/document.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
+import { findRoute } from '../tabs/find-route.js';
 import { FaultedMessageCounter } from './fault-counts.js';
 import { selectNodesToSubscribeTo, type TraceSubscriptionScope } from './followed.js';
-import { findNextHop } from './next-hop.js';
 import { TraceEventBuffer } from './telemetry.js';
 import { TraceFetcher } from './trace-follower.js';
 import { TraceReader } from './trace-reader.js';
@@ -33,6 +33,8 @@ const backlogThresholdMs = 2_000;
  * once thus share one broadcast.
  */
 const summaryIntervalMs = (): number => 400;
+/** A node's summary is overdue after this many real ms. During a run, it is repeated every five seconds. */
+const summaryOverdueMs = 6_500;
 /** The delay between trace requests, in real ms, for a page that is not showing those traces. */
 const backgroundPollDelayMs = 1_000;
 /**
@@ -94,6 +96,7 @@ export class TraceExchange {
   /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
   #summary: Summary | null = null;
   readonly #summaryBroadcast: Throttle;
+  readonly #summaryReceivedAtMs = new Map<NodeId, number>();
   #bytesSinceKeyframe = 0;
   #scope: TraceScope = 'nothing';
   /** The time at which this page stops fetching the trace events that a script asked for. */
@@ -112,7 +115,7 @@ export class TraceExchange {
         const source = context.isPresent(node) && node !== self ? node : this.#backupTabOf(node);
         return source === null || source === self
           ? null
-          : findNextHop(source, controlPlane.peers, context.linksOf);
+          : (findRoute(source, controlPlane.peers, context.linksOf)?.[0] ?? null);
       },
       traces: this.#traces,
       followed: () => this.#followed(),
@@ -219,10 +222,17 @@ export class TraceExchange {
   }
 
   receiveSummary(from: NodeId, { events, touched: faultCounts }: Summary): void {
+    this.#summaryReceivedAtMs.set(from, this.#context.scheduler.now());
     this.faultCounts.setCounts(from, faultCounts);
     const error = this.summaries.receive(from, events);
     if (error !== null)
       this.#context.controlPlane.refuse(from, { plane: 'control', code: 'malformed', message: error });
+  }
+
+  /** Returns true if a node has sent summaries before, but has missed its periodic one. */
+  isSummaryOverdue(node: NodeId): boolean {
+    const now = this.#context.scheduler.now();
+    return now - (this.#summaryReceivedAtMs.get(node) ?? now) > summaryOverdueMs;
   }
 
   /** Broadcasts this node's summary again, for tabs that may have missed it. */
@@ -262,6 +272,7 @@ export class TraceExchange {
 
   /** Discards the trace data of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
+    this.#summaryReceivedAtMs.delete(node);
     this.#traces.forget(node);
     this.#reader.forget(node);
     this.faultCounts.forget(node);

@@ -2,7 +2,7 @@ import { encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { controlPlaneVersion } from '../control-plane/messages.js';
-import { findNextHop } from './next-hop.js';
+import { findRoute } from '../tabs/find-route.js';
 import { TraceFetcher } from './trace-follower.js';
 import { maxResponsesPerTraceRequest } from './trace-messages.js';
 import { initialTraceCursor, TraceStore } from './trace-store.js';
@@ -37,7 +37,7 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
       followed: () => followed,
       nextHopTo: (node) => {
         const source = node === id ? idOf(1) : node;
-        return source === id ? null : findNextHop(source, new Set(linksOf(id)), linksOf);
+        return source === id ? null : (findRoute(source, new Set(linksOf(id)), linksOf)?.[0] ?? null);
       },
       isKnown: (node) => node.length === 26,
       pollDelayMs: () => pollDelayMs,

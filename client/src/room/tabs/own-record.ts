@@ -1,0 +1,145 @@
+import { type NodeId, nextCounterValue } from '@quorate/shared/core';
+import type { LinkInfo, Scheduler } from '../../net/index.js';
+import { type ProjectorField, pickProjectorFields, type Roster, type TabRecord } from './roster.js';
+
+/** Changes to this tab's status record within this many real ms are broadcast together. */
+const recordBatchMs = 150;
+/**
+ * How long changes to this tab's status are batched before being broadcast, in real ms per tab in the room.
+ * Larger rooms wait longer, because every change is sent to every tab.
+ */
+const recordBatchMsPerTab = 25;
+
+export type RecordChange = Partial<
+  Pick<TabRecord, 'left' | 'nodeState' | 'answered' | 'answerCount' | ProjectorField>
+>;
+
+export type OwnRecordDependencies = {
+  readonly self: NodeId;
+  readonly name: string;
+  /** This tab's public key, or null if the page only observes. */
+  readonly publicKey: Uint8Array<ArrayBuffer> | null;
+  readonly browser: string;
+  readonly isExtra?: boolean;
+  readonly scheduler: Scheduler;
+  /** Returns true if the page is not visible. */
+  readonly isHidden: () => boolean;
+  readonly peers: ReadonlySet<NodeId>;
+  readonly links: () => ReadonlyMap<NodeId, LinkInfo>;
+  /**
+   * Returns whether this tab can take part in a run. It cannot if it is only an observer or has joined the
+   * wrong room.
+   */
+  readonly canTakePart: () => boolean;
+  /** Returns the number of present tabs, including this one. */
+  readonly tabCount: () => number;
+  readonly isLargeRoom: () => boolean;
+  readonly onWrite: () => void;
+  /** Called to broadcast this tab's record to the room. */
+  readonly onPublish: (own: TabRecord) => void;
+};
+
+/** Maintains this tab's own record in the roster, and decides when to broadcast it. */
+export class OwnRecord {
+  readonly #context: OwnRecordDependencies;
+  readonly #roster: Roster;
+  /** The changes that `writeLazily` has left for the next write. */
+  #deferred: RecordChange | null = null;
+  #isUnpublished = false;
+  #cancelTimer: (() => void) | null = null;
+
+  constructor(context: OwnRecordDependencies, roster: Roster) {
+    this.#context = context;
+    this.#roster = roster;
+  }
+
+  /** Updates the record and schedules a broadcast of it. */
+  write(given: RecordChange, stampAbove = 0): void {
+    const { self, name, publicKey, browser, scheduler, peers, canTakePart } = this.#context;
+    const change = { ...this.#deferred, ...given };
+    this.#deferred = null;
+    const before = this.#roster.get(self);
+    const indirectLinks = this.#indirectLinks();
+    const answerCount = change.answerCount ?? before?.answerCount;
+    this.#roster.merge({
+      id: self,
+      publicKey,
+      name,
+      joinedMs: before?.joinedMs ?? scheduler.dateMs(),
+      stamp: Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove)),
+      watching: !canTakePart(),
+      hidden: this.#context.isHidden(),
+      left: change.left ?? before?.left ?? false,
+      nodeState: change.nodeState ?? (publicKey === null ? 'idle' : (before?.nodeState ?? 'idle')),
+      browser,
+      ...(this.#context.isExtra === true ? { extra: true } : {}),
+      answered: change.answered ?? before?.answered ?? 0,
+      ...(answerCount === undefined ? {} : { answerCount }),
+      ...pickProjectorFields({ ...before, ...change }),
+      links: [...peers].sort(),
+      ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
+    });
+    this.#isUnpublished = true;
+    this.#context.onWrite();
+    this.#schedule();
+  }
+
+  /**
+   * Writes a change that many tabs make at once, or a change of links. In a large room, the change waits for
+   * the next write, and the links are written only if they still differ after the batching delay.
+   */
+  writeLazily(change: Pick<RecordChange, 'nodeState' | 'answered'> = {}): void {
+    if (!this.#context.isLargeRoom()) return this.write(change);
+    this.#deferred = { ...this.#deferred, ...change };
+    this.#context.onWrite();
+    this.#schedule();
+  }
+
+  /**
+   * Updates the record if a link has switched between a direct connection, TURN and the server relay, or if the
+   * room is no longer large and changes were deferred.
+   */
+  refresh(): void {
+    if (this.#havePathsChanged() || (this.#deferred !== null && !this.#context.isLargeRoom()))
+      this.writeLazily();
+  }
+
+  /** Broadcasts the record immediately. */
+  publish(): void {
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
+    this.#isUnpublished = false;
+    const own = this.#roster.get(this.#context.self);
+    if (own !== undefined) this.#context.onPublish(own);
+  }
+
+  #schedule(): void {
+    const { scheduler, tabCount } = this.#context;
+    this.#cancelTimer ??= scheduler.after(Math.max(recordBatchMs, recordBatchMsPerTab * tabCount()), () => {
+      if (this.#deferred !== null && this.#isOutdated()) this.write({});
+      this.#cancelTimer = null;
+      if (this.#isUnpublished) this.publish();
+    });
+  }
+
+  #isOutdated(): boolean {
+    const { self, peers, canTakePart } = this.#context;
+    const own = this.#roster.get(self);
+    return (
+      own?.links.join() !== [...peers].sort().join() ||
+      own.watching === canTakePart() ||
+      this.#havePathsChanged()
+    );
+  }
+
+  #havePathsChanged(): boolean {
+    const written = this.#roster.get(this.#context.self)?.indirectLinks ?? [];
+    return JSON.stringify(written) !== JSON.stringify(this.#indirectLinks());
+  }
+
+  #indirectLinks(): NonNullable<TabRecord['indirectLinks']> {
+    return [...this.#context.links()].flatMap(([to, { state: by }]) =>
+      by === 'turn' || by === 'relayed' ? [{ to, by }] : [],
+    );
+  }
+}

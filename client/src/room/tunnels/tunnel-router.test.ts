@@ -1,0 +1,53 @@
+import { expect, test, vi } from 'vitest';
+import { TunnelRouter } from './tunnel-router.js';
+
+const packet = new Uint8Array(16 * 1024);
+
+/** Creates a router whose neighbours `a` and `b` are both linked to `z`. */
+function createRouter() {
+  const [send, refuse] = [vi.fn(), vi.fn()];
+  const router = new TunnelRouter({
+    self: 'self',
+    scheduler: { now: () => 0 },
+    controlPlane: { send, refuse },
+    neighbours: () => new Set(['a', 'b']),
+    linksOf: (node) => (node === 'z' ? ['a', 'asleep', 'b'] : []),
+    isPresent: () => true,
+    onPacket: () => undefined,
+  });
+  const receive = (from: string, ...route: string[]) =>
+    router.receive(from, { type: 'tunnel', route, packet });
+  return { router, receive, send, refuse };
+}
+
+test('a forwarder repairs a route whose next tab does not respond, without going back', () => {
+  const { receive, send } = createRouter();
+  receive('a', 'a', 'self', 'asleep', 'z');
+  expect(send.mock.calls).toMatchObject([['b', { route: ['a', 'self', 'b', 'z'] }]]);
+});
+
+test('a source tries each route in turn, and then starts again', () => {
+  const { router, send } = createRouter();
+  for (let i = 0; i < 3; i++) {
+    router.send('z', packet);
+    router.reroute('z');
+  }
+  expect(send.mock.calls.map(([to]) => to)).toEqual(['a', 'b', 'a']);
+});
+
+test('a packet is refused unless its route includes the link on which it arrived', () => {
+  const { receive, send, refuse } = createRouter();
+  receive('a', 'z', 'self', 'b');
+  receive('a', 'self', 'b');
+  receive('a', 'a', 'b');
+  receive('a');
+  expect([send.mock.calls.length, refuse.mock.calls.length]).toEqual([0, 4]);
+});
+
+test('a neighbour that floods packets does not use up the limit of another', () => {
+  const { receive, send } = createRouter();
+  for (let i = 0; i < 600; i++) receive('a', 'a', 'self', 'b');
+  expect(send).toHaveBeenCalledTimes(512);
+  receive('b', 'b', 'self', 'a');
+  expect(send).toHaveBeenCalledTimes(513);
+});

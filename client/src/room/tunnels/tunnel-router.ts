@@ -1,0 +1,113 @@
+import { evictOldest, type NodeId } from '@quorate/shared/core';
+import { PeerRateLimiter, type Scheduler } from '../../net/index.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
+import { findRoute } from '../tabs/find-route.js';
+import { maxTabs } from '../tabs/roster.js';
+
+/** Rate limits on one neighbour's packets. They allow a full room to open all its tunnels at once. */
+const packetLimits = {
+  maxMessages: 8_000,
+  maxBytes: 8 * 1024 * 1024,
+  messagesPerSecond: 4_000,
+  bytesPerSecond: 2 * 1024 * 1024,
+} as const;
+
+type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
+
+export type TunnelRouterDependencies = {
+  readonly self: NodeId;
+  readonly scheduler: Pick<Scheduler, 'now'>;
+  readonly controlPlane: Pick<ControlPlane, 'send' | 'refuse'>;
+  /** Returns the linked tabs that are responding. */
+  readonly neighbours: () => ReadonlySet<NodeId>;
+  /** Returns the links that a tab reports having. */
+  readonly linksOf: (node: NodeId) => readonly NodeId[];
+  readonly isPresent: (node: NodeId) => boolean;
+  /** Called for a packet that is addressed to this tab. `from` is not authenticated. */
+  readonly onPacket: (from: NodeId, packet: Uint8Array) => void;
+};
+
+/**
+ * Carries packets between unlinked tabs by source routing, as in DSR (RFC 4728). Each packet lists its whole
+ * route, so forwarders keep no state. Any packet may be lost.
+ */
+export class TunnelRouter {
+  readonly #context: TunnelRouterDependencies;
+  readonly #budgets = new PeerRateLimiter(packetLimits);
+  /** The current route to each peer, which starts with this tab. */
+  readonly #routes = new Map<NodeId, NodeId[]>();
+  /** The forwarders on the routes that have failed, by destination. */
+  readonly #suspects = new Map<NodeId, ReadonlySet<NodeId>>();
+
+  constructor(context: TunnelRouterDependencies) {
+    this.#context = context;
+  }
+
+  send(to: NodeId, packet: Uint8Array<ArrayBuffer>): void {
+    if (!this.#context.isPresent(to)) return;
+    const known = this.#routes.get(to);
+    const route = known !== undefined && this.#canSendTo(known[1]) ? known : this.#chooseRoute(to);
+    if (route === null) return;
+    this.#setRoute(to, route);
+    this.#forward(route, packet);
+  }
+
+  /** Makes the next packet to a peer avoid the forwarders of the current route. */
+  reroute(to: NodeId): void {
+    const forwarders = this.#routes.get(to)?.slice(1, -1).filter(this.#context.isPresent) ?? [];
+    this.#routes.delete(to);
+    this.#suspects.set(to, new Set([...(this.#suspects.get(to) ?? []), ...forwarders].slice(-maxTabs)));
+    evictOldest(this.#suspects, maxTabs);
+  }
+
+  /** Delivers or forwards a packet from a neighbour. */
+  receive(from: NodeId, { route, packet }: RoutedPacket): void {
+    const { self, scheduler, controlPlane, isPresent, onPacket } = this.#context;
+    const refuse = (code: string, message: string): void =>
+      controlPlane.refuse(from, { plane: 'control', code, message });
+    const [source, destination, at] = [route[0], route.at(-1), route.indexOf(self)];
+    if (source === undefined || destination === undefined || route[at - 1] !== from)
+      return refuse('malformed', 'the route does not include this link');
+    if (!this.#budgets.tryConsume(from, scheduler.now(), packet.length))
+      return refuse('too-often', 'too many tunnel packets from one tab');
+    if (destination === self) {
+      if (!isPresent(source)) return;
+      this.#setRoute(source, route.toReversed());
+      return onPacket(source, packet);
+    }
+    // The source's copy of the links is a few seconds old, and does not show which tabs are asleep.
+    const repaired = this.#canSendTo(route[at + 1])
+      ? route
+      : this.#extend(route.slice(0, at + 1), destination);
+    if (repaired !== null) this.#forward(repaired, packet);
+  }
+
+  #chooseRoute(to: NodeId): NodeId[] | null {
+    const start = [this.#context.self];
+    const route = this.#extend(start, to, this.#suspects.get(to));
+    return route === null && this.#suspects.delete(to) ? this.#extend(start, to) : route;
+  }
+
+  /** Completes a route that ends at this tab. Returns null if there is no way to the destination. */
+  #extend(start: readonly NodeId[], to: NodeId, suspects: Iterable<NodeId> = []): NodeId[] | null {
+    const { neighbours, linksOf } = this.#context;
+    const rest = findRoute(to, neighbours(), linksOf, new Set([...start, ...suspects]));
+    return rest === null || start.length + rest.length > maxRouteLength ? null : [...start, ...rest];
+  }
+
+  #canSendTo(node: NodeId | undefined): boolean {
+    return node !== undefined && this.#context.neighbours().has(node);
+  }
+
+  #setRoute(to: NodeId, route: NodeId[]): void {
+    this.#routes.set(to, route);
+    evictOldest(this.#routes, maxTabs);
+  }
+
+  #forward(route: NodeId[], packet: RoutedPacket['packet']): void {
+    const { self, controlPlane } = this.#context;
+    const next = route[route.indexOf(self) + 1];
+    if (next !== undefined) controlPlane.send(next, { type: 'tunnel', route, packet });
+  }
+}

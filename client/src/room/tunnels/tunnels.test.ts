@@ -1,0 +1,158 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
+import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
+import { ControlPlane } from '../control-plane/control-plane.js';
+import { type ControlMessage, encodeControlMessage } from '../control-plane/messages.js';
+import { TunnelRouter } from './tunnel-router.js';
+
+type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
+
+afterEach(() => vi.restoreAllMocks());
+
+const areLinked = (one: VirtualTab, other: VirtualTab): boolean => one.mesh.links().has(other.id);
+const submit = (sim: SimulatedRoom, tab: VirtualTab) => sim.waitFor(tab.quorate.broadcast(tab.name));
+
+/** Starts a run in a room that is not a full mesh. The host is a voter, and `client` has no link to it. */
+async function startRoom(protocol = 'raft', voterCount = 1) {
+  const sim = createSimulatedRoom(10, 1, { maxFullMeshTabs: 3, isFast: true });
+  const { host } = sim;
+  sim.advance(20_000);
+  await sim.waitFor(host.quorate.pace.set(1 / 4));
+  await sim.waitFor(
+    host.quorate.start({ protocol, voters: sim.tabs.slice(0, voterCount).map(({ id }) => id) }),
+  );
+  sim.advanceUntil(() => sim.tabs.every(({ quorate }) => quorate.status().leader !== null));
+  const client =
+    sim.tabs.slice(voterCount).find((tab) => !areLinked(tab, host)) ?? expect.fail('all are linked');
+  const requests = sim.tabs.map(({ mesh }) => {
+    const linked = new Set(mesh.links().keys());
+    return { linked, calls: vi.spyOn(mesh, 'want').mock.calls };
+  });
+  /** Counts the requests for new links since the run started, other than the overlay's own. */
+  const countNewLinks = (): number =>
+    requests.flatMap(({ linked, calls }) =>
+      calls.filter(([peer, owner]) => !linked.has(peer) && !owner.startsWith('room')),
+    ).length;
+  return { sim, host, client, countNewLinks };
+}
+
+/** Replaces each tunnel packet that arrives from a forwarder with the packets that `change` returns. */
+function interfere(change: (message: RoutedPacket, forwarder: string) => readonly RoutedPacket[]): void {
+  const { receive } = TunnelRouter.prototype;
+  vi.spyOn(TunnelRouter.prototype, 'receive').mockImplementation(function (
+    this: TunnelRouter,
+    from,
+    message,
+  ) {
+    for (const each of from === message.route[0] ? [message] : change(message, from))
+      receive.call(this, from, each);
+  });
+}
+
+test.each(['raft', 'pbft'])('the whole class submits to %s at once without a new link', async (protocol) => {
+  const { sim, countNewLinks } = await startRoom(protocol, 4);
+  const results = await sim.waitFor(
+    Promise.all(sim.tabs.map(({ quorate, name }) => quorate.broadcast(name))),
+  );
+  expect(results).toHaveLength(sim.tabs.length);
+  expect(countNewLinks()).toBe(0);
+});
+
+test('a poll needs no new link and no broadcast from a student, and every tab learns the count', async () => {
+  const { sim, host, client, countNewLinks } = await startRoom();
+  const students = sim.tabs.slice(1);
+  const broadcasts = vi.spyOn(ControlPlane.prototype, 'broadcast').mock.calls;
+  await sim.waitFor(host.quorate.polls.open({ topic: 'lesson', about: ['step'], choices: ['a', 'b'] }));
+  sim.advanceUntil(() => students.every(({ quorate }) => quorate.room().poll !== null));
+  await sim.waitFor(Promise.all(students.map(({ quorate }) => quorate.polls.answer(1))));
+  sim.advanceUntil(() => client.quorate.room().poll?.answered === students.length);
+  expect(host.quorate.room().poll?.counts?.last).toEqual([0, students.length]);
+  expect(countNewLinks()).toBe(0);
+  expect(broadcasts.filter(([sent]) => sent.type === 'tab' && sent.tab.id !== host.id)).toEqual([]);
+});
+
+test('a tunnel moves to another route when its forwarder drops packets', async () => {
+  const { sim, client, countNewLinks } = await startRoom();
+  await submit(sim, client);
+  let attacker: string | undefined;
+  interfere((message, forwarder) => {
+    attacker ??= forwarder;
+    return forwarder === attacker ? [] : [message];
+  });
+  await submit(sim, client);
+  expect(attacker).toBeDefined();
+  expect(countNewLinks()).toBe(0);
+});
+
+test('forwarders cannot read or change a request, and a link replaces a tunnel that all of them corrupt', async () => {
+  const { sim, host, client } = await startRoom();
+  await submit(sim, client);
+  const forwarded: string[] = [];
+  interfere(({ packet, ...message }) => {
+    forwarded.push(new TextDecoder().decode(packet));
+    return [{ ...message, packet: packet.map((byte, i) => (i === packet.length - 20 ? byte ^ 1 : byte)) }];
+  });
+  const { commitIndex } = host.quorate.status();
+  await sim.waitFor(client.quorate.broadcast('bulgogi'));
+  expect(areLinked(client, host)).toBe(true);
+  sim.advanceUntil(() => host.quorate.status().commitIndex > commitIndex);
+  expect(forwarded).not.toEqual([]);
+  expect(forwarded.join()).not.toContain('bulgogi');
+});
+
+test('a poll answer arrives although no tab forwards packets', async () => {
+  const { sim, host, client } = await startRoom();
+  interfere(() => []);
+  await sim.waitFor(host.quorate.polls.open({ topic: 'lesson', about: ['step'], choices: ['a', 'b'] }));
+  sim.advanceUntil(() => client.quorate.room().poll !== null);
+  await sim.waitFor(client.quorate.polls.answer(1));
+  expect(host.quorate.room().poll?.counts?.last).toEqual([0, 1]);
+});
+
+test('a forged record of a crashed voter does not disconnect a client, but a real crash does', async () => {
+  const { sim, host, client } = await startRoom();
+  await submit(sim, client);
+  const setPeerUp = vi.spyOn(
+    client.room.nodeHandle?.settings ?? expect.fail('there is no node'),
+    'setPeerUp',
+  );
+  const forged = createTabRecord(host.id, {
+    publicKey: null,
+    nodeState: 'crashed',
+    stamp: sim.clock.dateMs(),
+  });
+  const frame = encodeControlMessage({ type: 'sync', document: null, tabs: [forged], wantsReply: false });
+  sim.tabs.find((tab) => areLinked(tab, client))?.mesh.send(client.id, 'control', frame);
+  sim.advanceUntil(() => !client.room.isUp(host.id));
+  expect(setPeerUp).not.toHaveBeenCalledWith(host.id, false);
+  await sim.waitFor(host.quorate.crash());
+  sim.advanceUntil(() => setPeerUp.mock.calls.some(([peer, isUp]) => peer === host.id && !isUp));
+});
+
+test('a client does not request a link to a voter that sleeps or reloads', async () => {
+  const { sim, host, client } = await startRoom();
+  await submit(sim, client);
+  const want = vi.spyOn(client.mesh, 'want');
+  host.freeze();
+  sim.clock.after(25_000, () => host.thaw());
+  await submit(sim, client);
+  host.close();
+  host.open();
+  await submit(sim, client);
+  expect(want).not.toHaveBeenCalledWith(host.id, 'tunnel');
+});
+
+test('a partition and a pause hold back a request in a tunnel', async () => {
+  const { sim, host, client } = await startRoom();
+  await submit(sim, client);
+  await sim.waitFor(host.quorate.faults.add({ kind: 'cut', from: client.id, to: host.id }));
+  sim.advanceUntil(() => client.room.run?.faults.length === 1);
+  const result = client.quorate.broadcast('pizza');
+  await expect(sim.waitFor(result, 3_000)).rejects.toThrow('did not settle');
+  await sim.waitFor(host.quorate.pause());
+  await sim.waitFor(host.quorate.faults.clear());
+  await expect(sim.waitFor(result, 3_000)).rejects.toThrow('did not settle');
+  await sim.waitFor(host.quorate.resume());
+  await sim.waitFor(result);
+});

@@ -1,0 +1,247 @@
+import { evictOldest, type NodeId } from '@quorate/shared/core';
+import { isWorkingLinkState } from '../../api/link-path.js';
+import {
+  type FrameLane,
+  type Mesh,
+  PeerProtocolViolation,
+  type Scheduler,
+  type SendOutcome,
+  type SingleTransportMesh,
+  type TunnelMeshFactory,
+} from '../../net/index.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import {
+  type ControlMessage,
+  decodeControlMessage,
+  encodeControlMessage,
+} from '../control-plane/messages.js';
+import { canUseTunnel } from '../control-plane/remote-command.js';
+import { maxTabs, type TabRecord } from '../tabs/roster.js';
+import { TunnelRouter, type TunnelRouterDependencies } from './tunnel-router.js';
+
+/** Pings are rare, because a voter has a tunnel to every client. Retries are quick, because each tries a new route. */
+const timing = { setUpTimeoutMs: 4_000, maxBackoffMs: 1_500, pingIntervalMs: 30_000 } as const;
+/** A wanted tunnel counts one failure for each such interval that it is down, in real ms. */
+const checkIntervalMs = 1_500;
+/** A tunnel is opened again after this many acknowledgement timeouts in a row, since its peer may have reloaded. */
+const maxTimeouts = 4;
+/** Number of failures after which a tab also requests a link to the peer. */
+const maxFailures = 10;
+/**
+ * The weight of a failure while the peer seems to be asleep. It is low, or the whole class would link to a voter
+ * when it wakes up. It is not zero, because a forwarder can make a tab seem asleep.
+ */
+const asleepFailureWeight = 0.05;
+/** A peer's failures are forgotten after this long without another, in real ms. */
+const failureMemoryMs = 60_000;
+const tunnelOwner = 'tunnel';
+
+export type TunnelsDependencies = Pick<TunnelRouterDependencies, 'self' | 'linksOf' | 'isPresent'> & {
+  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
+  readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
+  readonly createTunnelMesh: TunnelMeshFactory;
+  readonly controlPlane: Pick<ControlPlane, 'peers' | 'send' | 'refuse'>;
+  readonly isLargeRoom: () => boolean;
+  readonly seemsAsleep: (node: NodeId) => boolean;
+  readonly ownRecord: () => TabRecord | undefined;
+  /** Called when a peer's tunnel or record may have changed. */
+  readonly onChange: (peer: NodeId) => void;
+  readonly onMessage: (from: NodeId, message: ControlMessage) => void;
+  readonly onDataFrame: (from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean) => void;
+};
+
+/**
+ * Connects this tab to tabs that the whole class needs to reach, without giving those a link each. A tunnel is an
+ * authenticated, encrypted connection whose packets other tabs forward. If it keeps failing, a link replaces it.
+ */
+export class Tunnels {
+  readonly router: TunnelRouter;
+  readonly #context: TunnelsDependencies;
+  /** The components that want a tunnel, by peer. */
+  readonly #owners = new Map<NodeId, Set<string>>();
+  /** The record that each peer has sent through its open tunnel. */
+  readonly #records = new Map<NodeId, TabRecord>();
+  readonly #failures = new Map<NodeId, { readonly count: number; readonly atMs: number }>();
+  #state: 'unused' | 'started' | 'closed' = 'unused';
+  /** The mesh whose links are the tunnels. Null until its code has loaded. */
+  #tunnelMesh: SingleTransportMesh | null = null;
+  #deliver: TunnelRouterDependencies['onPacket'] | null = null;
+  /** The linked tabs that are responding, or null if a link has changed since they were listed. */
+  #neighbours: ReadonlySet<NodeId> | null = null;
+  #announcedState = '';
+
+  constructor(context: TunnelsDependencies) {
+    this.#context = context;
+    this.router = new TunnelRouter({
+      ...context,
+      neighbours: () => this.#listNeighbours(),
+      onPacket: (from, packet) => {
+        this.start();
+        this.#deliver?.(from, packet);
+      },
+    });
+    context.mesh.on({
+      onChange: () => {
+        this.#neighbours = null;
+      },
+    });
+  }
+
+  /** Prepares to open and accept tunnels. Further calls do nothing. */
+  start(): void {
+    if (this.#state !== 'unused') return;
+    this.#state = 'started';
+    const { self, createTunnelMesh } = this.#context;
+    const packets: Parameters<TunnelMeshFactory>[0]['packets'] = {
+      self,
+      send: (to, packet) => this.router.send(to, packet),
+      onPacket: (handler) => {
+        this.#deliver = handler;
+      },
+      onReconnect: () => undefined,
+      reportTimeout: (peer, count) => {
+        this.#recordFailure(peer);
+        if (count >= maxTimeouts) this.#tunnelMesh?.drop(peer, 'lost');
+      },
+    };
+    createTunnelMesh({ packets, timing }, (mesh) => this.#attach(mesh));
+    this.#scheduleCheck();
+  }
+
+  close(): void {
+    this.#state = 'closed';
+    this.#tunnelMesh?.close();
+  }
+
+  /** Requests a connection to a peer. It is a link if the room is small or there already is one, and otherwise a tunnel. */
+  want(peer: NodeId, owner: string): void {
+    const { mesh, controlPlane, isLargeRoom } = this.#context;
+    if (!isLargeRoom() || controlPlane.peers.has(peer)) return mesh.want(peer, owner);
+    this.start();
+    this.#owners.set(peer, (this.#owners.get(peer) ?? new Set<string>()).add(owner));
+    this.#tunnelMesh?.want(peer, tunnelOwner);
+  }
+
+  release(peer: NodeId, owner: string): void {
+    const { mesh } = this.#context;
+    mesh.release(peer, owner);
+    const owners = this.#owners.get(peer);
+    if (owners?.delete(owner) !== true || owners.size > 0) return;
+    this.#owners.delete(peer);
+    mesh.release(peer, tunnelOwner);
+    this.#tunnelMesh?.release(peer, tunnelOwner);
+  }
+
+  /** The peers with an open tunnel, and their records. Unlike gossiped records, these cannot be forged. */
+  get peers(): ReadonlyMap<NodeId, TabRecord> {
+    return this.#records;
+  }
+
+  /** Returns true if a tunnel to the peer is wanted and can be expected to open. */
+  isOpening(peer: NodeId): boolean {
+    const isDown = this.#owners.has(peer) && !this.#records.has(peer);
+    return isDown && this.#context.isPresent(peer) && this.#countFailures(peer) < maxFailures;
+  }
+
+  /** Sends a message over the link to a tab or, if there is none and the message is allowed in one, its tunnel. */
+  send(to: NodeId, message: ControlMessage): SendOutcome {
+    const { controlPlane } = this.#context;
+    if (controlPlane.peers.has(to)) return controlPlane.send(to, message);
+    return isTunnelCommand(message)
+      ? this.sendFrame(to, 'control', encodeControlMessage(message))
+      : 'no-link';
+  }
+
+  sendFrame(to: NodeId, lane: FrameLane, frame: Uint8Array): SendOutcome {
+    return this.#tunnelMesh?.send(to, lane, frame) ?? 'no-link';
+  }
+
+  /** Sends this tab's record through all tunnels if its node has crashed or restarted since the last call. */
+  announce({ nodeState, watching }: TabRecord): void {
+    const state = `${nodeState === 'crashed'} ${watching}`;
+    if (state === this.#announcedState) return;
+    this.#announcedState = state;
+    for (const peer of this.#tunnelMesh?.links().keys() ?? []) this.#sendOwnRecord(peer);
+  }
+
+  #attach(mesh: SingleTransportMesh): void {
+    if (this.#state === 'closed') return mesh.close();
+    const { onChange, onDataFrame } = this.#context;
+    this.#tunnelMesh = mesh;
+    mesh.on({
+      onUp: (peer) => this.#sendOwnRecord(peer),
+      onDown: (peer, reason) => {
+        this.#records.delete(peer);
+        if (reason !== 'released') this.#recordFailure(peer);
+        onChange(peer);
+      },
+      onFrame: (peer, lane, frame) =>
+        lane === 'control' ? this.#receive(peer, frame) : onDataFrame(peer, frame, lane === 'bulk'),
+    });
+    for (const peer of this.#owners.keys()) mesh.want(peer, tunnelOwner);
+  }
+
+  #sendOwnRecord(peer: NodeId): void {
+    const own = this.#context.ownRecord();
+    if (own === undefined) return;
+    const tab = { ...own, links: [], indirectLinks: [], projectorPanel: null };
+    this.sendFrame(peer, 'control', encodeControlMessage({ type: 'tab', tab }));
+  }
+
+  #receive(from: NodeId, frame: Uint8Array): void {
+    const reject = (reason: string): void =>
+      void this.#tunnelMesh?.handleViolation(from, new PeerProtocolViolation('malformed', reason));
+    let message: ControlMessage;
+    try {
+      message = decodeControlMessage(frame);
+    } catch (error) {
+      return reject(String(error));
+    }
+    if (isTunnelCommand(message)) return this.#context.onMessage(from, message);
+    if (message.type !== 'tab' || message.tab.id !== from) return reject('not allowed in a tunnel');
+    this.#records.set(from, message.tab);
+    this.#context.onChange(from);
+  }
+
+  #listNeighbours(): ReadonlySet<NodeId> {
+    this.#neighbours ??= new Set(
+      [...this.#context.mesh.links()].flatMap(([peer, { state }]) => (isWorkingLinkState(state) ? peer : [])),
+    );
+    return this.#neighbours;
+  }
+
+  #countFailures(peer: NodeId): number {
+    const last = this.#failures.get(peer);
+    return last !== undefined && this.#context.scheduler.now() - last.atMs < failureMemoryMs ? last.count : 0;
+  }
+
+  #recordFailure(peer: NodeId): void {
+    const { scheduler, seemsAsleep, isPresent } = this.#context;
+    this.router.reroute(peer);
+    if (!isPresent(peer)) return void this.#failures.delete(peer);
+    const count = this.#countFailures(peer) + (seemsAsleep(peer) ? asleepFailureWeight : 1);
+    this.#failures.set(peer, { count, atMs: scheduler.now() });
+    evictOldest(this.#failures, maxTabs);
+  }
+
+  /** Periodically closes the tunnels to absent tabs, and requests links in place of those that keep failing. */
+  #scheduleCheck(): void {
+    const { scheduler, mesh, isPresent, onChange } = this.#context;
+    scheduler.after(checkIntervalMs, () => {
+      if (this.#state === 'closed') return;
+      for (const peer of [...this.#records.keys()])
+        if (!isPresent(peer)) this.#tunnelMesh?.drop(peer, 'lost');
+      for (const peer of [...this.#owners.keys()]) {
+        if (!this.#records.has(peer)) this.#recordFailure(peer);
+        if (this.#countFailures(peer) >= maxFailures) mesh.want(peer, tunnelOwner);
+        else mesh.release(peer, tunnelOwner);
+        if (!this.#records.has(peer)) onChange(peer);
+      }
+      this.#scheduleCheck();
+    });
+  }
+}
+
+function isTunnelCommand(message: ControlMessage): boolean {
+  return message.type === 'commandReply' || (message.type === 'command' && canUseTunnel(message.command));
+}
