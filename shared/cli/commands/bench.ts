@@ -3,6 +3,7 @@ import { assignmentsCommand } from '../bench/assignments.js';
 import { detectorCommand } from '../bench/detector.js';
 import { figure16Command } from '../bench/figure-16.js';
 import { gossipCommand } from '../bench/gossip.js';
+import { hallCommand } from '../bench/hall.js';
 
 export const benchCommand = new Command('bench')
   .summary('run a benchmark in virtual time')
@@ -12,4 +13,5 @@ export const benchCommand = new Command('bench')
   .addCommand(assignmentsCommand)
   .addCommand(detectorCommand)
   .addCommand(gossipCommand)
+  .addCommand(hallCommand)
   .addCommand(figure16Command);

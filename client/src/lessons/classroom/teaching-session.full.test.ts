@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { teachWithPolls } from '../../../testing/lessons/lecture-hall.js';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { measureTraffic } from '../../../testing/simulated-room/traffic-meter.js';
 import { type CourseEntry, course, findLesson } from '../curriculum.js';
 import { type ClassLesson, getCurrentTask, isLastStep, resolveClassLesson } from './class-lesson.js';
 
@@ -123,9 +125,12 @@ describe('in a room that is not a full mesh', () => {
 
 describe('in a class of forty', () => {
   it.each(['best-effort', 'failure-detection', 'leader-election'])(
-    '%s reaches its conclusion',
+    '%s reaches its conclusion with at most 32 links per tab',
     async (id) => {
-      await teachToEnd(createSimulatedRoom(40, 1, { isFast: true }), getEntry(id));
+      const sim = createSimulatedRoom(40, 1, { isFast: true });
+      const trafficOf = measureTraffic(sim);
+      await teachToEnd(sim, getEntry(id));
+      expect(Math.max(...sim.tabs.map((tab) => trafficOf(tab.id).links))).toBeLessThanOrEqual(32);
     },
   );
 
@@ -135,4 +140,13 @@ describe('in a class of forty', () => {
       conclusion: { reached: 39, treeReached: 39 },
     });
   });
+});
+
+it('a class of thirty in which every link is relayed completes a lesson with a poll', async () => {
+  const sim = createSimulatedRoom(30, 1, { isFast: true, isRelayed: true });
+  await teachWithPolls(sim, 'leader-election');
+  const states = new Set(
+    sim.tabs.flatMap(({ mesh }) => [...mesh.links().values()].map(({ state }) => state)),
+  );
+  expect([states.has('relayed'), states.has('direct')]).toEqual([true, false]);
 });
