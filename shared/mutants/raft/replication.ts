@@ -57,8 +57,8 @@ export const replicationMutants: readonly Mutant[] = [
     edits: [
       {
         file: follower,
-        find: 'sendWhenDurable(step, from, { ...response, term: state.currentTerm }, write);',
-        replace: 'sendWhenDurable(step, from, { ...response, term: state.currentTerm });',
+        find: 'sendWhenDurable(step, from, response, write);',
+        replace: 'sendWhenDurable(step, from, response);',
       },
     ],
     nodes: 3,

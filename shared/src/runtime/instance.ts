@@ -246,7 +246,8 @@ export class Instance {
   }
 
   private step({ body, frame = null, snapshot = null }: QueuedEvent): void {
-    const event: AnyEvent = { ...body, now: this.context.localClock.nowMs() };
+    // `now` comes first because adding a field after a leading spread is slow (see docs/benchmarks.md).
+    const event: AnyEvent = { now: this.context.localClock.nowMs(), ...body };
     this.inputRecorder?.record(this.state, event, frame);
     if (event.type === 'clockJumped') this.store.sessionExpiry.reset();
     const effects = this.process.step(this.state, event);

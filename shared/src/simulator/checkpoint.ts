@@ -37,7 +37,8 @@ export class Checkpoint {
   /** Returns every object to its saved state. Checkpoints can be restored repeatedly and in any order. */
   restore(): void {
     for (const copy of this.copies) {
-      if (!isSameList(readContents(copy.object), copy.contents)) writeContents(copy);
+      if (isUnchanged(copy)) continue;
+      writeContents(copy);
       latestCopies.set(copy.object, copy);
     }
   }
@@ -52,12 +53,11 @@ function needsSaving(value: unknown): value is object {
 }
 
 function copyOf(object: object): ShallowCopy {
-  const contents = readContents(object);
   const latest = latestCopies.get(object);
   if (latest === undefined) assertReadable(object);
-  else if (isSameList(latest.contents, contents)) return latest;
+  else if (isUnchanged(latest)) return latest;
   // Slicing drops the array's spare capacity.
-  const copy = { object, contents: contents.slice() };
+  const copy = { object, contents: readContents(object).slice() };
   latestCopies.set(object, copy);
   return copy;
 }
@@ -93,6 +93,19 @@ function writeFields(object: object, contents: readonly unknown[]): void {
     const field = { value: contents[i + 1], writable: true, enumerable: true, configurable: true };
     Object.defineProperty(object, String(contents[i]), field);
   }
+}
+
+function isUnchanged({ object, contents }: ShallowCopy): boolean {
+  if (Array.isArray(object) || object instanceof Set || object instanceof Map)
+    return isSameList(readContents(object), contents);
+  // Most objects are unchanged records, so compare them in place.
+  const fields = object as { readonly [key: string]: unknown };
+  let at = 0;
+  for (const key in fields) {
+    if (key !== contents[at] || !Object.is(fields[key], contents[at + 1])) return false;
+    at += 2;
+  }
+  return at === contents.length;
 }
 
 function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {

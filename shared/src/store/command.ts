@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { isWellFormed, type NodeId, utf8Length } from '../core/index.js';
+import { createWholeNumberSchema, isWellFormed, type NodeId, utf8Length } from '../core/index.js';
 import { computeEncodedLength, decodeValue, encodeValue, WireError } from '../wire/index.js';
 
 /** A JSON value, as stored at a path. */
@@ -280,9 +280,15 @@ const CommandSchema = v.variant(
   'op is one of get, put, delete, cas, list, sync, create, watch',
 );
 
+/** The schema of each `op`. `CommandSchema` would build an error for every option before the matching one. */
+const schemasByOp = new Map<unknown, v.GenericSchema<unknown, Command>>(
+  CommandSchema.options.map((schema) => [schema.entries.op.literal, schema]),
+);
+
 /** Validates a command in the same way on every replica. Throws a `CommandError` if it is invalid. */
 export function checkCommand(given: unknown): Command {
-  const result = v.safeParse(CommandSchema, given, { abortEarly: true });
+  const name = typeof given === 'object' && given !== null && 'op' in given ? given.op : null;
+  const result = v.safeParse(schemasByOp.get(name) ?? CommandSchema, given, { abortEarly: true });
   if (result.success) return result.output;
   const [issue] = result.issues;
   const where = v.getDotPath(issue);
@@ -335,7 +341,7 @@ export function encodeCommandRejection(why: string): Uint8Array {
 const JsonSchema = v.custom<Json>((given) => isJson(given));
 const ok = v.literal(true);
 const path = v.string();
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const whole = createWholeNumberSchema();
 const OwnerSchema = v.strictObject({ session: whole, client: v.string(), sessionMs: whole });
 const ResultSchema = v.union([
   v.strictObject({

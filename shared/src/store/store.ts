@@ -164,7 +164,7 @@ class TreeStore implements Store {
    */
   private updateDigest(command: Uint8Array, answer: Uint8Array): void {
     const hash = sha256.create().update(this.historyDigest).update(command).update(answer);
-    this.historyDigest = hash.digest().subarray(0, storeDigestLengthBytes);
+    this.historyDigest = hash.digest().slice(0, storeDigestLengthBytes);
   }
 
   private answer(index: Index, bytes: Uint8Array): Uint8Array {

@@ -85,16 +85,16 @@ export class KeyValueTree {
     const size = this.count + (version === 1 ? 1 : 0);
     const allBytes = this.totalBytes - (at?.bytes ?? 0) + bytes;
     if (size > storeLimits.maxEntries || allBytes > storeLimits.maxBytes) return null;
-    this.set(path, entry, bytes);
+    this.set(at ?? this.findOrCreate(path), entry, bytes);
     return version;
   }
 
   /** Inserts an entry from a snapshot, keeping its version and owner. */
   restore(path: string, entry: KeyValueEntry): void {
-    this.set(path, entry, bytesOf(path, entry));
+    this.set(this.findOrCreate(path), entry, bytesOf(path, entry));
   }
 
-  private set(path: string, entry: KeyValueEntry, bytes: number): void {
+  private findOrCreate(path: string): TreeNode {
     let at = this.root;
     for (const segment of segmentsOf(path)) {
       let child = at.children.get(segment);
@@ -104,6 +104,10 @@ export class KeyValueTree {
       }
       at = child;
     }
+    return at;
+  }
+
+  private set(at: TreeNode, entry: KeyValueEntry, bytes: number): void {
     if (at.entry === null) this.count += 1;
     this.totalBytes += bytes - at.bytes;
     at.entry = entry;
@@ -148,7 +152,13 @@ export class KeyValueTree {
 
   private find(path: string): TreeNode | undefined {
     let at: TreeNode | undefined = this.root;
-    for (const segment of segmentsOf(path)) at = at?.children.get(segment);
+    // Every command looks up its path several times, and `split` is slow.
+    for (let start = 1; start < path.length && at !== undefined; ) {
+      const slash = path.indexOf('/', start);
+      const end = slash === -1 ? path.length : slash;
+      at = at.children.get(path.slice(start, end));
+      start = end + 1;
+    }
     return at;
   }
 }

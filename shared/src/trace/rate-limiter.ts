@@ -49,12 +49,12 @@ export class TraceRateLimiter {
 
   /**
    * Consumes the tokens for one event, or returns false if there are too few. Calls `sizeOf` only if an event
-   * token is available.
+   * token is available and bytes are limited.
    */
   tryConsume(sizeOf: () => number, nowMs: number): boolean {
     this.refill(nowMs);
     if (this.events < 1) return false;
-    const bytes = sizeOf();
+    const bytes = this.bytes === Number.POSITIVE_INFINITY ? 0 : sizeOf();
     if (this.bytes < bytes) return false;
     this.events -= 1;
     this.bytes -= bytes;

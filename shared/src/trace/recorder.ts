@@ -224,8 +224,7 @@ export class TraceRecorder {
       counters.reports += 1;
       this.pendingReports += 1;
     }
-    this.buffer.push({
-      ...body,
+    const envelope = {
       node: this.options.node,
       incarnation: this.options.incarnation,
       seq: this.counters.seq,
@@ -236,7 +235,9 @@ export class TraceRecorder {
       clock: this.counters.clock,
       atMs,
       wallMs: this.options.wallMs(),
-    });
+    };
+    // Adding fields after a leading spread is slow (see docs/benchmarks.md).
+    this.buffer.push(Object.assign({}, body, envelope));
   }
 }
 

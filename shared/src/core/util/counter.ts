@@ -6,8 +6,19 @@ import * as v from 'valibot';
  */
 export const maxCounter = 2 ** 48;
 
+/**
+ * Creates a schema for the safe integers from 0 to `max`. Most fields of a message are such integers, and one
+ * predicate is faster than a pipe of four checks.
+ */
+export function createWholeNumberSchema(max = Number.MAX_SAFE_INTEGER): v.GenericSchema<number> {
+  return v.custom<number>(
+    (given) => typeof given === 'number' && Number.isSafeInteger(given) && given >= 0 && given <= max,
+    `expected a whole number from 0 to ${max}`,
+  );
+}
+
 /** Validates a counter received from a peer: an integer from 0 to `maxCounter`. */
-export const CounterSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxCounter));
+export const CounterSchema = createWholeNumberSchema(maxCounter);
 
 /**
  * Returns one more than the highest known value. It saturates at `maxCounter`, so that peers still accept the

@@ -19,8 +19,11 @@ export function summarizeMultiPaxosState(state: MultiPaxosState): Observation {
   const { log, role, accepted, voters } = state;
   // Integer keys are enumerated in ascending order.
   const open = Object.entries(accepted).slice(0, maxShownSequenceNumbers);
+  const status = getLeadershipStatus(state);
   return {
-    ...getLeadershipStatus(state),
+    role: status.role,
+    epoch: status.epoch,
+    leader: status.leader,
     firstIndex: log.offset + 1,
     lastIndex: lastIndex(log),
     commitIndex: state.commitIndex,

@@ -32,8 +32,11 @@ export function getLeadershipStatus(state: PbftState): LeadershipStatus {
 /** Returns the summary of a replica's state that the UI displays. */
 export function summarizePbftState(state: PbftState): Observation {
   const { isActive, stable, executed, group, waiting } = state;
+  const status = getLeadershipStatus(state);
   return {
-    ...getLeadershipStatus(state),
+    role: status.role,
+    epoch: status.epoch,
+    leader: status.leader,
     // The displayed log covers the entries whose view is known. All of them have been passed to the store.
     firstIndex: state.epochs[0]?.[0] ?? state.submittedIndex + 1,
     lastIndex: state.submittedIndex,

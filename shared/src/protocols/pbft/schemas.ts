@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import {
   clientInstanceName,
   createMessageParser,
+  createWholeNumberSchema,
   type InstanceName,
   InvalidMessageError,
   maxCounter,
@@ -25,12 +26,12 @@ const maxOperationBytes = 257 * 1024;
 /** Maximum size of a signature. Real signatures have 64 bytes. */
 const maxSignatureBytes = 128;
 
-const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxCounter));
+const nonNegativeInteger = createWholeNumberSchema(maxCounter);
 /**
  * Schema of a client's request number. It allows any non-negative safe integer, because the upper bits hold
  * the client's restart count.
  */
-const requestNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const requestNumber = createWholeNumberSchema();
 const nodeId = ReceivedNodeIdSchema;
 const positive = v.pipe(nonNegativeInteger, v.minValue(1));
 const bytes = v.instance(Uint8Array);

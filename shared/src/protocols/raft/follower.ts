@@ -97,8 +97,9 @@ export function onAppendEntries(step: RaftStepContext, from: NodeId, message: Ap
   // New entries are acknowledged once they are durable. Existing entries are acknowledged only up to the
   // current durable index.
   const matchIndex = write > 0 ? matched : Math.min(matched, state.durability.durableIndex);
-  const response = { type: 'appendEntriesResponse', success: true, matchIndex, round } as const;
-  sendWhenDurable(step, from, { ...response, term: state.currentTerm }, write);
+  const term = state.currentTerm;
+  const response = { type: 'appendEntriesResponse', success: true, matchIndex, round, term } as const;
+  sendWhenDurable(step, from, response, write);
 }
 
 type Conflict = Pick<AppendEntriesRejected, 'conflictTerm' | 'conflictIndex'>;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { createMessageParser, type Epoch, type Index } from '../../core/index.js';
+import { createMessageParser, createWholeNumberSchema, type Epoch, type Index } from '../../core/index.js';
 import {
   type ClientMessage,
   clientMessageSchemas,
@@ -128,7 +128,7 @@ export type ServerMessage =
 export type RaftMessage = ServerMessage | ClientMessage;
 
 const maxEntries = 4_096;
-const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeInt = createWholeNumberSchema();
 
 export const configurationSchema = v.strictObject({
   voters: votersSchema,

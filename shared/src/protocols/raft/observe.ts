@@ -10,8 +10,11 @@ export function getLeadershipStatus({ role, currentTerm, leader }: RaftState): L
 /** Summarises a Raft server's state for display. */
 export function summarizeRaftState(state: RaftState): Observation {
   const { role, log, configuration } = state;
+  const status = getLeadershipStatus(state);
   return {
-    ...getLeadershipStatus(state),
+    role: status.role,
+    epoch: status.epoch,
+    leader: status.leader,
     firstIndex: log.offset + 1,
     lastIndex: lastIndex(log),
     commitIndex: state.commitIndex,

@@ -19,8 +19,11 @@ function roleOf(role: ZabState['role']): string {
 /** Summarises a ZAB server's state for display. */
 export function summarizeZabState(state: ZabState): Observation {
   const { history, epochs, role } = state;
+  const status = getLeadershipStatus(state);
   return {
-    ...getLeadershipStatus(state),
+    role: status.role,
+    epoch: status.epoch,
+    leader: status.leader,
     firstIndex: history.offset + 1,
     lastIndex: lastIndex(history),
     commitIndex: state.commitIndex,

@@ -73,6 +73,10 @@ export class Inbox<Item> {
       bytes: this.limits.bytes - this.bytes - bytes,
     };
     if (lengthOf(queue) + 1 > left.messages || queue.bytes + bytes > left.bytes) return false;
+    if (lengthOf(queue) === 0 && delayMs === 0 && check === undefined && !this.clock.paused) {
+      this.receiver.deliver(from, item);
+      return true;
+    }
     this.peers.set(from, queue);
     queue.dueMs = this.getDueMs(from, delayMs);
     queue.lastSequence += 1;

@@ -97,7 +97,7 @@ export class InputRecorder {
   private event(input: ProcessEvent<unknown> | FramedInput): ProcessEvent<unknown> {
     if (input.type !== 'frame') return input;
     const { now, from, frame } = input;
-    return { type: 'deliver', from, message: this.decode(frame), now };
+    return { now, type: 'deliver', from, message: this.decode(frame) };
   }
 }
 

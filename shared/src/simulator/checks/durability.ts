@@ -24,7 +24,7 @@ type PendingWrite = {
  * the pending writes, each of them complete.
  */
 export class DurabilityChecker {
-  private readonly disks = new Map<string, DiskModel>();
+  private readonly disks = new Map<NodeId, Map<string, DiskModel>>();
 
   /**
    * Checks one step of a protocol process. Returns a violation if its disk has lost data or holds data that
@@ -36,9 +36,12 @@ export class DurabilityChecker {
     event: ProcessEvent<unknown>,
     effects: readonly Effect<unknown>[],
   ): Violation | null {
-    const key = `${node} ${instance}`;
-    const disk = this.disks.get(key) ?? new DiskModel();
-    this.disks.set(key, disk);
+    const disks = this.disks.get(node) ?? new Map<string, DiskModel>();
+    let disk = disks.get(instance);
+    if (disk === undefined) {
+      disk = new DiskModel();
+      this.disks.set(node, disks.set(instance, disk));
+    }
     const reason = event.type === 'start' ? disk.restart(event.disk) : null;
     disk.onEvent(event);
     for (const effect of effects) disk.onEffect(effect);

@@ -48,8 +48,5 @@ function keyedHash(signer: NodeId, bytes: Uint8Array): Uint8Array {
     b = Math.imul((b ^ byte) + 0x6d2b79f5, 0xc2b2ae35);
     b ^= b >>> 15;
   }
-  const sealed = new Uint8Array(8);
-  new DataView(sealed.buffer).setUint32(0, a);
-  new DataView(sealed.buffer).setUint32(4, b);
-  return sealed;
+  return Uint8Array.of(a >>> 24, a >>> 16, a >>> 8, a, b >>> 24, b >>> 16, b >>> 8, b);
 }

@@ -222,7 +222,7 @@ export class StoreClients {
     const written =
       command.op === 'put' ? command.value : command.op === 'cas' ? [command.from, command.to] : null;
     const line = (type: HistoryLine['type'], value: HistoryLine['value']): void => {
-      this.log(node, `${type} of ${what}: ${JSON.stringify(value)}`);
+      if (this.cluster.transcript !== null) this.log(node, `${type} of ${what}: ${JSON.stringify(value)}`);
       this.lines.push({
         op,
         process: node.id,

@@ -57,6 +57,7 @@ export const leaderBasedClientProcess: Process<ClientState, ClientMessage, Leade
   create,
   step,
   observe,
+  leadershipStatus: ({ leader }) => ({ role: 'client', epoch: 0, leader }),
 };
 
 function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions>): ClientState {

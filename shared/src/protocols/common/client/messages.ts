@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import {
   type AdminAction,
+  createWholeNumberSchema,
   type Index,
   maxNodeIdLength,
   type NodeId,
@@ -128,7 +129,7 @@ export const maxMessageNodeIdLength = maxNodeIdLength;
 /** Maximum size in bytes of a command together with its session header, however the options are set. */
 export const maxCommandBytes = 257 * 1024;
 
-const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeInt = createWholeNumberSchema();
 const bytes = v.instance(Uint8Array);
 
 /** Validates a command with its session envelope, as it appears in requests and logs. */

@@ -54,7 +54,7 @@ function holdBack(step: GossipStepContext, stream: StreamReceiveState, message: 
 function deliverInOrder(step: GossipStepContext, stream: StreamReceiveState): void {
   const { store } = step.state;
   for (;;) {
-    const key = getMessageKey({ ...stream, sequence: stream.nextDelivery });
+    const key = getMessageKey({ sequence: stream.nextDelivery, ...stream });
     const held = Object.hasOwn(store.held, key) ? store.held[key] : undefined;
     if (held === undefined) break;
     delete store.held[key];
