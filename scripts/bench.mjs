@@ -5,7 +5,7 @@ import { runToolMain } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 /** Benchmarks that need no browser. They are subcommands of the command line in `shared/cli`. */
-const simulatedBenches = ['assignments', 'detector', 'gossip', 'hall', 'figure-16'];
+const simulatedBenches = ['assignments', 'detector', 'gossip', 'hall', 'figure-16', 'simulator'];
 
 await runToolMain(async () => {
   requireSupportedNodeVersion();

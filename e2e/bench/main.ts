@@ -104,7 +104,7 @@ const program = new Command('npm run bench --')
   .description('Runs a benchmark. docs/benchmarks.md describes what each one measures.')
   .addHelpText(
     'after',
-    '\nThe commands detector, gossip, hall and figure-16 run in virtual time, and have their own --help.',
+    '\nThe commands assignments, detector, gossip, hall, figure-16 and simulator need no browser, and have their own --help.',
   );
 
 try {

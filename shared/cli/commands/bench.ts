@@ -4,6 +4,7 @@ import { detectorCommand } from '../bench/detector.js';
 import { figure16Command } from '../bench/figure-16.js';
 import { gossipCommand } from '../bench/gossip.js';
 import { hallCommand } from '../bench/hall.js';
+import { simulatorCommand } from '../bench/simulator.js';
 
 export const benchCommand = new Command('bench')
   .summary('run a benchmark in virtual time')
@@ -14,4 +15,5 @@ export const benchCommand = new Command('bench')
   .addCommand(detectorCommand)
   .addCommand(gossipCommand)
   .addCommand(hallCommand)
-  .addCommand(figure16Command);
+  .addCommand(figure16Command)
+  .addCommand(simulatorCommand);
