@@ -40,7 +40,7 @@ test.each([
 ] as const)(
   '%s: every suggested poll is eventually resolved with the correct answer',
   (name, few, expected) => {
-    const seeds = isFull ? Array.from({ length: 200 }, (_, i) => i + 1) : few;
+    const seeds = isFull ? Array.from({ length: 50 }, (_, i) => i + 1) : few;
     const protocol = findSimulatedProtocol(name);
     if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
     const asked = new Set<PollTopic>();

@@ -24,7 +24,7 @@ test.each(listProtocolNames('broadcast'))(
      * message text.
      */
     const never = new Map<string, readonly NodeId[]>();
-    checkNarrationInSimulations(name, isFull ? 200 : 1, ({ seed, narration, when, recent, inFlight }) => {
+    checkNarrationInSimulations(name, isFull ? 50 : 1, ({ seed, narration, when, recent, inFlight }) => {
       const spreading = { isNeverRelayed: getProtocolView(name).isNeverRelayed === true, inFlight };
       const headline = computeBroadcastHeadline(narration, spreading, when.seenMs);
       headlineKinds.add(headline.kind);

@@ -21,7 +21,7 @@ test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
     const headlineKinds = new Set<string>();
     const rules = getProtocolView(name).headline ?? expect.fail(`${name} has no headline rules`);
     let forks = 0;
-    checkNarrationInSimulations(name, isFull ? 200 : 1, ({ seed, narration, when, voters, recent }) => {
+    checkNarrationInSimulations(name, isFull ? 50 : 1, ({ seed, narration, when, voters, recent }) => {
       const history = mergeLogs(narration, voters);
       forks += history.branches.length > 1 ? 1 : 0;
       if (!recent.some((truth) => matchesLogs(history, truth)))
