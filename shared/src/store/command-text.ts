@@ -28,8 +28,13 @@ export function formatValueText(value: Json): string {
     : JSON.stringify(value);
 }
 
+/** Matches the start of any JSON text. */
+const jsonStart = /^\s*(?:[-\d"[{]|true|false|null)/;
+
 /** Parses a typed value as JSON, or returns it as a string if it is not valid JSON. */
 export function parseValueText(text: string): Json {
+  // Most values are plain words, for which creating a `SyntaxError` would be slow.
+  if (!jsonStart.test(text)) return text;
   try {
     return JSON.parse(text) as Json;
   } catch (error) {

@@ -225,16 +225,19 @@ export function isJson(value: unknown, depthLeft = 32): value is Json {
   );
 }
 
+function isWithinValueLimit(given: Json): boolean {
+  // A UTF-16 code unit takes at most three bytes, so a short string need not be encoded.
+  if (typeof given === 'string' && given.length <= storeLimits.maxValueBytes / 4) return true;
+  return computeEncodedLength(given) <= storeLimits.maxValueBytes;
+}
+
 const value = (name: string) =>
   v.pipe(
     v.custom<Json>(
       (given) => isJson(given),
       `${name} is JSON: null, true, false, a number, text, a list or an object`,
     ),
-    v.check(
-      (given) => computeEncodedLength(given) <= storeLimits.maxValueBytes,
-      `${name} is too large: at most ${storeLimits.maxValueBytes} bytes`,
-    ),
+    v.check(isWithinValueLimit, `${name} is too large: at most ${storeLimits.maxValueBytes} bytes`),
   );
 
 const { min: minSessionMs, max: maxSessionMs } = storeLimits.sessionMs;
@@ -344,6 +347,7 @@ const path = v.string();
 const whole = createWholeNumberSchema();
 const OwnerSchema = v.strictObject({ session: whole, client: v.string(), sessionMs: whole });
 const ResultSchema = v.union([
+  v.strictObject({ ok, op: v.picklist(['put', 'cas', 'create']), path, version: whole, index: whole }),
   v.strictObject({
     ok,
     op: op('get'),
@@ -352,7 +356,6 @@ const ResultSchema = v.union([
     version: whole,
     owner: v.exactOptional(OwnerSchema),
   }),
-  v.strictObject({ ok, op: v.picklist(['put', 'cas', 'create']), path, version: whole, index: whole }),
   v.strictObject({ ok, op: op('delete'), path, existed: v.boolean(), index: whole }),
   v.strictObject({ ok, op: op('list'), path, paths: v.array(v.string()) }),
   v.strictObject({ ok, op: op('sync'), path }),

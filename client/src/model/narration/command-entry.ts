@@ -21,7 +21,7 @@ export type CommandLogEntry = SubmittedCommand & {
 
 /** Returns whether two entries come from the same client request, which happens when a client retries. */
 export function isSameRequest(a: SubmittedCommand, b: SubmittedCommand): boolean {
-  return a.author === b.author && a.request === b.request;
+  return a.request === b.request && a.author === b.author;
 }
 
 const putPattern = /^put \/(\S*[^/\s]) (.+)$/s;

@@ -70,9 +70,7 @@ function findRetry(
   entry: CommandLogEntry,
   when: EventTime,
 ): TimelineEvent | null {
-  const others = [...committed.values(), ...uncommitted.values()].filter((each) =>
-    isSameRequest(each, entry),
-  );
+  const others = [...findSameRequests(committed, entry), ...findSameRequests(uncommitted, entry)];
   const other = others.at(-1);
   if (other === undefined || !others.every((each) => isRetry?.(each, entry))) return null;
   // A tab that joins late may receive the report of the retry before that of the first attempt.
@@ -128,30 +126,39 @@ export function detectOverwrites(
  * commit can be reported in either order.
  */
 export function detectCommits(narration: Narration, when: EventTime): Narration {
-  let next = narration;
-  for (const [place, entry] of narration.uncommitted) {
-    if (getCommittedEntry(next, entry.index) !== undefined || !isCommittedEntry(narration, entry)) continue;
-    const uncommitted = new Map(next.uncommitted);
+  const isUndecided = (known: Narration, { index }: CommandLogEntry): boolean =>
+    getCommittedEntry(known, index) === undefined;
+  const found = [...narration.uncommitted].filter(
+    ([, entry]) => isUndecided(narration, entry) && isCommittedEntry(narration, entry),
+  );
+  if (found.length === 0) return narration;
+  // Copy the maps once, because a busy cluster commits many entries between two reports.
+  const uncommitted = new Map(narration.uncommitted);
+  const committed = new Map(narration.committed);
+  const duplicates = new Map(narration.duplicates);
+  let next: Narration = { ...narration, uncommitted, committed, duplicates };
+  for (const [place, entry] of found) {
+    if (!isUndecided(next, entry)) continue;
     uncommitted.delete(place);
     // A retried request is executed only once.
-    const original = [...next.committed.values()].find((other) => isSameRequest(other, entry));
-    if (original !== undefined) {
-      const duplicates = new Map(next.duplicates).set(entry.index, entry);
-      evictOldest(duplicates, maxCommitted);
-      next = withTimelineEvent(
-        { ...next, uncommitted, duplicates },
-        isReportedAsRetry(next, entry) ? { ...when, kind: 'deduplicated', entry, original } : null,
-      );
-      continue;
-    }
-    const committed = new Map(next.committed).set(entry.index, entry);
-    evictOldest(committed, maxCommitted);
-    next = withTimelineEvent(
-      { ...next, uncommitted, committed },
-      { ...when, kind: 'committed', entry, count: 1 },
-    );
+    const [original] = findSameRequests(committed, entry);
+    const target = original === undefined ? committed : duplicates;
+    evictOldest(target.set(entry.index, entry), maxCommitted);
+    if (original === undefined)
+      next = withTimelineEvent(next, { ...when, kind: 'committed', entry, count: 1 });
+    else if (isReportedAsRetry(next, entry))
+      next = withTimelineEvent(next, { ...when, kind: 'deduplicated', entry, original });
   }
   return next;
+}
+
+function findSameRequests(
+  entries: ReadonlyMap<unknown, CommandLogEntry>,
+  entry: CommandLogEntry,
+): CommandLogEntry[] {
+  const found: CommandLogEntry[] = [];
+  for (const other of entries.values()) if (isSameRequest(other, entry)) found.push(other);
+  return found;
 }
 
 /** Returns whether some node stores the entry at or below its commit index. */

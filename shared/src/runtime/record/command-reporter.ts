@@ -13,6 +13,11 @@ import { truncateText } from '../../wire/index.js';
  * reported again when committed.
  */
 const maxRemembered = 4 * maxLogEntriesPerEvent;
+/**
+ * If more entries than this arrive between two flushes, only the newest is traced. Nobody can read them at that
+ * rate, and the `state` and `applied` events still cover the whole range.
+ */
+const maxReadableEntries = 128;
 
 /**
  * Writes the display text of new log entries to the trace. Entries are decoded only when the trace is
@@ -20,10 +25,13 @@ const maxRemembered = 4 * maxLogEntriesPerEvent;
  */
 export class CommandReporter {
   private waiting: WrittenEntry[] = [];
+  private addedSinceFlush = 0;
   private readonly emitted = new Set<string>();
 
   add(entries: readonly WrittenEntry[]): void {
-    this.waiting = [...this.waiting, ...entries].slice(-maxLogEntriesPerEvent);
+    this.addedSinceFlush += entries.length;
+    const kept = this.addedSinceFlush > maxReadableEntries ? 1 : maxLogEntriesPerEvent;
+    this.waiting = [...this.waiting, ...entries].slice(-kept);
   }
 
   /**
@@ -34,6 +42,7 @@ export class CommandReporter {
     const waiting = this.waiting;
     if (waiting.length === 0) return null;
     this.waiting = [];
+    this.addedSinceFlush = 0;
     const fresh = waiting.filter(({ index, epoch }) => this.isNew(`${index}/${epoch}`));
     const entries = fresh.flatMap(({ index, epoch, command }) => {
       const written = typeof command === 'string' ? null : describeEntry(command);

@@ -62,10 +62,11 @@ function BranchSegments(props: PanelProps & Pick<LogBranch, 'segments'> & { read
 /** Draws a part of the log, with each entry below its index. */
 function Segments({ run, segments }: PanelProps & { readonly segments: readonly LogSegment[] }) {
   const { merged, contents, contentDescriptions } = logText.value;
-  const texts = segments.flatMap((segment) => (segment.kind === 'command' ? segment.entry.text : []));
+  const shown = segments.slice(-maxSegments);
+  const texts = shown.flatMap((segment) => (segment.kind === 'command' ? segment.entry.text : []));
   return (
     <ol class="log-segments">
-      {segments.slice(-maxSegments).map((segment, place) => {
+      {shown.map((segment, place) => {
         const [first, count] =
           segment.kind === 'command' ? [segment.entry.index, 1] : [segment.first, segment.count];
         // Lay out the newest segment first, from the end of the line, so that older ones wrap onto a hidden
