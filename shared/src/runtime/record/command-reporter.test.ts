@@ -42,4 +42,15 @@ describe('CommandReporter', () => {
     reporter.add(many.map((index) => ({ index, epoch: 1, command: put(`${index}`) })));
     expect(reporter.takeEvent()?.entries.map(([index]) => index)).toEqual(many.slice(-maxLogEntriesPerEvent));
   });
+
+  it('traces one entry per batch while the rate is too high to read, and all entries afterwards', () => {
+    const reporter = new CommandReporter();
+    const trace = (first: number, last: number) => {
+      for (let index = first; index <= last; index++)
+        reporter.add([{ index, epoch: 1, command: put('tea') }]);
+      return reporter.takeEvent()?.entries.map(([index]) => index);
+    };
+    expect(trace(1, 500)).toEqual([500]);
+    expect(trace(501, 503)).toEqual([501, 502, 503]);
+  });
 });

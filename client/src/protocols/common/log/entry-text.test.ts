@@ -57,7 +57,7 @@ function listContents(observation: Observation): readonly string[] {
 }
 
 test('identifies no-ops, sessions, configurations, commands and a retried command in a Raft log', () => {
-  expect(listContents(leader)).toEqual(['no-op', 'session', 'pizza', 'no-op', 'pizza', 'config', 'internal']);
+  expect(listContents(leader)).toEqual(['no-op', 'session', 'pizza', 'no-op', 'pizza', 'config', 'other']);
 });
 
 test('shows the uncommitted command that a stale leader holds at a committed index', () => {

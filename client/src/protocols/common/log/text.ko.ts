@@ -51,12 +51,12 @@ export const log: typeof logText.value = {
     restartedWhy: '디스크에서 로그를 복구하고, 놓친 엔트리는 다른 노드에서 받습니다.',
     offline: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 오프라인이 되었습니다.`,
   },
-  contents: { 'no-op': 'no-op', session: '세션', configuration: '구성', internal: '내부', duplicate: '중복' },
+  contents: { 'no-op': 'no-op', session: '세션', configuration: '구성', internal: '기타', duplicate: '중복' },
   contentDescriptions: {
     'no-op': '명령이 없는 엔트리입니다. 새 리더가 이전 엔트리를 커밋하거나 빈자리를 채울 때 씁니다.',
     session: '클라이언트의 세션을 엽니다. 세션은 중복된 명령을 걸러 냅니다.',
     configuration: '클러스터 구성, 즉 투표 노드 목록을 바꿉니다.',
-    internal: '워치, 락, 세션 갱신 같은 그 밖의 엔트리입니다.',
+    internal: '워치, 락, 세션 갱신이거나, 너무 빨리 들어와서 표시하지 않은 명령입니다.',
     duplicate: '이미 로그에 있는 명령의 재시도입니다. 다시 실행하지 않습니다.',
   },
   merged: {

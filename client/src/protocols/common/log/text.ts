@@ -63,14 +63,14 @@ export const logText = defineText('log', {
     'no-op': 'no-op',
     session: 'session',
     configuration: 'config',
-    internal: 'internal',
+    internal: 'other',
     duplicate: 'duplicate',
   },
   contentDescriptions: {
     'no-op': 'An entry without a command. A new leader uses it to commit earlier entries or to fill a gap.',
     session: 'Opens a client’s session, which detects duplicates of its commands.',
     configuration: 'Changes the cluster’s configuration: which nodes are voters.',
-    internal: 'Another kind of entry, such as a watch, a lock or the renewal of a session.',
+    internal: 'Watches, locks, session renewals, or commands that arrived too fast to show.',
     duplicate: 'A retry of a command that is already in the log. It is not executed again.',
   },
   merged: {
