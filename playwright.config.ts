@@ -14,6 +14,8 @@ if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
  */
 const onePage =
   /\/(?:cluster-view|determinism|disk|editor|editor-sandbox|errors-and-reflow|lesson-layout|lobby|my-node|narration|offline-page|projector|redaction|screens|top-bar|views)\.spec\.ts$/;
+/** Room tests that mostly wait. The full suite runs them beside the page tests, which provide CPU load. */
+const mostlyWaiting = full ? [/\/(?:browser-api-failures|garbage|lessons|staging)\.spec\.ts$/] : [];
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
@@ -26,8 +28,15 @@ export default defineConfig({
     {
       name: 'room',
       workers: 1,
-      testIgnore: [...noTests, onePage, screenshots],
+      testIgnore: [...noTests, onePage, ...mostlyWaiting, screenshots],
       outputDir: './test-results/room',
+    },
+    {
+      name: 'busy',
+      workers: 1,
+      testMatch: mostlyWaiting,
+      testIgnore: noTests,
+      outputDir: './test-results/busy',
     },
     { name: 'page', testMatch: onePage, testIgnore: noTests, outputDir: './test-results/page' },
     // `npm test` omits this project, because the pictures depend on the browser's version and the system's fonts.

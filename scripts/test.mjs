@@ -66,12 +66,12 @@ const stages = {
     await bundleClient();
     if (!full) return runProjects(['room', 'page'], full);
     // The largest rooms need the whole machine.
-    return sumTestCounts([await runProjects(['page'], full), await runProjects(['room'], full)]);
+    return sumTestCounts([await runProjects(['busy', 'page'], full), await runProjects(['room'], full)]);
   },
 };
 
 /**
- * Runs browser tests with two workers, of which the `room` project uses at most one.
+ * Runs browser tests with two workers, of which at most one runs rooms of several tabs.
  * @param {readonly string[]} projects names from playwright.config.ts
  * @param {boolean} full
  */
