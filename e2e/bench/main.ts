@@ -20,11 +20,14 @@ import { formatRenderingReport, measureRendering } from './rendering.js';
 import type { BenchReport } from './report-parts.js';
 import { benchmarkSeek } from './seek.js';
 import { benchmarkServerCluster } from './server-cluster/report.js';
+import { benchmarkTargets } from './targets/targets.js';
 import { formatTelemetryReport } from './telemetry/report.js';
 import { measureTelemetryOverhead } from './telemetry/telemetry.js';
 
 function runBenchmark(options: BenchOptions): Promise<BenchReport> {
   switch (options.what) {
+    case 'targets':
+      return benchmarkTargets(options);
     case 'raft':
       return inBrowser(async (context, server) =>
         report(await benchmarkRaft(context, server, options), formatRaftReport, (figures) =>

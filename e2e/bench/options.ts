@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 
 /** The options that every benchmark has. `size` holds the sample counts and durations. */
 type Options<Name> = { readonly what: Name; readonly json: boolean; readonly size: BenchSampleSizes };
@@ -20,7 +20,15 @@ export type ProtocolComparisonOptions = Options<'protocols'> & {
   readonly secure: boolean;
 };
 
+const targetGroups = ['peers', 'pbft', 'idle', 'submit', 'phone', 'projector', 'lesson'] as const;
+export type TargetGroup = (typeof targetGroups)[number];
+export type TargetOptions = Options<'targets'> & {
+  readonly only: readonly TargetGroup[];
+  readonly runs: number;
+};
+
 export type BenchOptions =
+  | TargetOptions
   | RaftOptions
   | CpuCostOptions
   | SystemComparisonOptions
@@ -93,6 +101,11 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
   const addClustered = (what: BenchOptions['what'], description: string): Command =>
     addSampled(what, description).option('--tabs <n>', 'number of nodes', integerFrom(3, 9), 5);
 
+  addSampled('targets', 'Prints the table of performance targets. The group peers needs etcd and ZooKeeper.')
+    .addOption(
+      new Option('--only <groups...>', 'the rows to measure').choices(targetGroups).default(targetGroups),
+    )
+    .option('--runs <n>', 'number of alternating runs', integerFrom(1, 100), 5);
   addClustered('raft', 'Measures the commit latency, throughput and failover time of Raft.');
   addSampled(
     'protocols',

@@ -139,6 +139,23 @@ export function measureDurableBaseline(
   });
 }
 
+/** Measures the latency in ms of PBFT's messages and disk writes on four tabs, without the protocol. */
+export function measureThreePhaseBaseline(
+  context: BrowserContext,
+  { warmUp, roundTrips }: BenchSampleSizes,
+): Promise<readonly number[]> {
+  return withBareWebRtcMesh(context, 4, async (call, peers, pages) => {
+    await pages[0]?.bringToFront();
+    for (const page of pages) {
+      const callReplica = createHarnessCaller<QuorumLatencyHarness>(page);
+      await callReplica('flushes', warmUp, frameBytes);
+      await callReplica('becomeReplica', frameBytes);
+    }
+    const job = { peers, kind: frameKinds.prePrepare, answers: 2, inFlight: 1, frameBytes };
+    return (await call('rounds', { ...job, rounds: warmUp + roundTrips })).tookMs.slice(warmUp);
+  });
+}
+
 async function measureFrom(
   call: HarnessCaller<QuorumLatencyHarness>,
   peers: readonly string[],

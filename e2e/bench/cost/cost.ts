@@ -9,7 +9,7 @@ import type { CpuCostOptions } from '../options.js';
 import { frameBytes, withBareWebRtcMesh } from '../quorum.js';
 import { log } from '../report-parts.js';
 import { readCpuCoreTimes } from '../telemetry/telemetry.js';
-import { type CpuTime, findPageThreads, type PageThreads, startCpuMeter } from './threads.js';
+import { type CpuTime, findPageThreads, meanTotalMs, type PageThreads, startCpuMeter } from './threads.js';
 
 /** The CPU cost of the tabs in one condition, such as idle or under load. */
 export type CpuCostResult = {
@@ -24,6 +24,8 @@ export type CpuCostResult = {
 type Opener = Pick<Browser, 'newPage'>;
 
 const commandsPerSecond = 100;
+/** Raft's default heartbeat interval. */
+const heartbeatMs = 50;
 /** Number of message round trips in the baseline measurement without a protocol. They take a few seconds. */
 const bareExchanges = 1_000;
 /** Time to wait before measuring, so that a page can finish its initial rendering and JIT compilation. */
@@ -52,12 +54,34 @@ export async function measureCpuCost(
   }
 }
 
+/** Returns the CPU ms per second of a hidden idle Raft follower, and of a bare page that answers the same heartbeats. */
+export async function measureIdleCpu(
+  url: string,
+  forMs: number,
+): Promise<{ readonly voterMs: number; readonly bareMs: number }> {
+  const tabs = 5;
+  const browser = await launchBrowserWithBackgroundTabs(browserOptions());
+  try {
+    const [idle] = await measureRoom(browser, url, tabs, forMs);
+    const bare = await withBareWebRtcMesh(browser, tabs, async (call, peers, pages) => {
+      await pages[0]?.bringToFront();
+      const job = { peers, kind: frameKinds.echo, inFlight: 1, frameBytes, answers: peers.length };
+      await call('rounds', { ...job, rounds: bareExchanges });
+      const heartbeats = { ...job, rounds: Math.round(forMs / heartbeatMs), intervalMs: heartbeatMs };
+      return costOf(await findPageThreads(pages), () => call('rounds', heartbeats));
+    });
+    return { voterMs: meanTotalMs(idle.tabs.slice(1)), bareMs: meanTotalMs(bare.tabs.slice(1)) };
+  } finally {
+    await browser.close();
+  }
+}
+
 async function measureRoom(
   opener: Opener,
   url: string,
   tabs: number,
   forMs: number,
-): Promise<readonly CpuCostResult[]> {
+): Promise<readonly [idle: CpuCostResult, loaded: CpuCostResult]> {
   const leader = await openPageInRoom(opener, `${url}/?host=1&name=leader`);
   const code = await leader.evaluate(() => window.quorate.room().code);
   const pages = [leader];
@@ -78,7 +102,7 @@ async function measureRoom(
   const figures = [
     await measure('idle', () => sleep(forMs)),
     await measure(`${commandsPerSecond} commands/s`, () => putAtFixedRate(leader, commandsPerSecond, forMs)),
-  ];
+  ] as const;
   await Promise.all(pages.map((page) => page.close()));
   return figures;
 }

@@ -1,7 +1,7 @@
 import type { MachineInfo } from '../browser.js';
 import { alignColumns, formatMachine, formatPercent } from '../report-parts.js';
 import type { CpuCostResult } from './cost.js';
-import type { CpuTime } from './threads.js';
+import { type CpuTime, meanTotalMs } from './threads.js';
 
 /**
  * Formats the CPU cost report as plain text, with two lines per measured condition. The last condition is the
@@ -42,6 +42,3 @@ function cells(tabs: readonly CpuTime[], bare: readonly CpuTime[]): readonly str
     (all / meanTotalMs(bare)).toFixed(2),
   ];
 }
-
-const meanTotalMs = (tabs: readonly CpuTime[]): number =>
-  tabs.reduce((sum, { main, workers, others }) => sum + main + workers + others, 0) / tabs.length;

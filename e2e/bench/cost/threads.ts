@@ -61,3 +61,8 @@ function readCpuTime({ processId, workerIds }: PageThreads): CpuTime {
   const [user = 0, system = 0] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 14).map(Number);
   return { main, workers, others: (user + system) * tickMs - main - workers };
 }
+
+/** Returns the mean CPU time of the tabs, over all their threads. */
+export function meanTotalMs(tabs: readonly CpuTime[]): number {
+  return tabs.reduce((sum, { main, workers, others }) => sum + main + workers + others, 0) / tabs.length;
+}

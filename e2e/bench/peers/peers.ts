@@ -9,9 +9,9 @@ import { describeMachine } from '../browser.js';
 import { Cluster } from '../cluster.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
 import type { BenchSampleSizes, SystemComparisonOptions } from '../options.js';
-import { type DurableBaselineResult, measureDurableBaseline } from '../quorum.js';
+import { type DurableBaselineResult, measureDurableBaseline, measureThreePhaseBaseline } from '../quorum.js';
 import { log } from '../report-parts.js';
-import { summariseSamples } from '../statistics.js';
+import { median, summariseSamples } from '../statistics.js';
 import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
 import { ChildProcesses, findProgram } from './processes.js';
@@ -20,12 +20,13 @@ import { type ComparedSystem, measureSystemWrites, type WriteBenchmarkResult } f
 import { startZookeeper } from './zookeeper.js';
 
 /**
- * The Quorate protocols to compare with etcd and ZooKeeper, and their options. The timeouts are long, so that
+ * The Quorate protocols to measure, and their options. The timeouts are long, so that
  * a slow machine is not mistaken for a failed leader.
  */
 const ours = {
   raft: { name: 'Raft', options: generousRaftTimeouts },
   zab: { name: 'ZAB', options: { tickMs: 250, syncLimit: 20, initLimit: 100 } },
+  pbft: { name: 'PBFT', options: { viewTimeoutMs: 10_000 } },
 } as const satisfies { readonly [protocol: string]: { readonly name: string; readonly options: Json } };
 
 /**
@@ -36,7 +37,7 @@ const ours = {
 export async function compareWithOtherSystems({
   tabs,
   size,
-}: SystemComparisonOptions): Promise<SystemComparison> {
+}: Pick<SystemComparisonOptions, 'tabs' | 'size'>): Promise<SystemComparison> {
   const etcd = findProgram('etcd', '/usr/bin', 'etcd-server');
   const java = findProgram('java', '/usr/bin', 'default-jre-headless');
   const classes = ['zookeeper.jar', 'slf4j-simple.jar'].map((jar) =>
@@ -74,6 +75,21 @@ export async function compareWithOtherSystems({
     return { machine, tabs, size: size.name, bare: logResult(pooled(before, after)), pairs };
   } finally {
     await server.stop();
+    processes.end();
+  }
+}
+
+/** Returns the median latencies of PBFT on four tabs, and of its messages and disk writes alone. */
+export async function comparePbftWithBareLoop(
+  url: string,
+  size: BenchSampleSizes,
+): Promise<{ readonly pbftMs: number; readonly bareMs: number }> {
+  const processes = new ChildProcesses(path.join(repositoryRoot, 'e2e', 'dist'));
+  try {
+    const context = await startChromium(processes);
+    const { latency } = await measureQuorate(context, url, 'pbft', 4, size);
+    return { pbftMs: latency.p50, bareMs: median(await measureThreePhaseBaseline(context, size)) };
+  } finally {
     processes.end();
   }
 }

@@ -7,10 +7,11 @@ import {
   type RoundTripJob,
   type RoundTripJobResult,
 } from './protocol.js';
+import { ThreePhaseReplica } from './three-phases.js';
 
 /*
  * The bare replication loop: sends a frame to every peer and waits for a number of responses. It has no
- * protocol, and only `store` frames are written to disk. As in the node worker, outgoing frames of one turn
+ * protocol, and only `store` and three-phase frames are written to disk. As in the node worker, outgoing frames of one turn
  * are posted to the page together, and incoming ones arrive individually.
  */
 const scope = globalThis as unknown as {
@@ -59,8 +60,14 @@ class Rounds {
     this.#open.delete(serial);
     const nowMs = performance.now();
     this.#tookMs.push(nowMs - round.beganMs);
-    if (this.#tookMs.length < this.#job.rounds) return this.#begin();
+    if (this.#tookMs.length < this.#job.rounds) return this.#beginWhenDue();
     scope.postMessage({ type: 'done', result: { tookMs: this.#tookMs, allMs: nowMs - this.#beganMs } });
+  }
+
+  #beginWhenDue(): void {
+    const { intervalMs } = this.#job;
+    if (intervalMs === undefined) this.#begin();
+    else setTimeout(() => this.#begin(), this.#beganMs + this.#begun * intervalMs - performance.now());
   }
 
   #begin(): void {
@@ -69,6 +76,8 @@ class Rounds {
     this.#begun += 1;
     const serial = this.#begun;
     this.#open.set(serial, { beganMs: performance.now(), answers: 0 });
+    // Frames that are already queued must not wait for the next disk write.
+    if (kind === frameKinds.prePrepare) return queueMicrotask(() => replica?.propose(serial));
     for (const peer of peers) send(peer, frameOf(kind, serial, frameBytes));
     if (kind !== frameKinds.store) return;
     // The microtask that sends the frames was queued first, so the peers write concurrently with this node.
@@ -121,8 +130,26 @@ async function flushes(count: number, bytes: number): Promise<RoundTripJobResult
 }
 
 let rounds: Rounds | null = null;
+let replica: ThreePhaseReplica | null = null;
+
+function createReplica(peers: readonly string[], frameBytes: number): ThreePhaseReplica {
+  return new ThreePhaseReplica({
+    broadcast: (kind, serial) => {
+      for (const peer of peers) send(peer, frameOf(kind, serial, frameBytes));
+    },
+    writeToDisk: () => store(new Uint8Array(frameBytes)),
+    reply: (primary, serial) =>
+      primary === null
+        ? rounds?.answered(serial)
+        : send(primary, frameOf(frameKinds.answer, serial, frameBytes)),
+  });
+}
 
 scope.onmessage = ({ data }) => {
+  if (data.type === 'replica') {
+    replica = createReplica(data.peers, data.frameBytes);
+    return;
+  }
   if (data.type === 'job') {
     rounds = new Rounds(data.job);
     return;
@@ -142,5 +169,6 @@ scope.onmessage = ({ data }) => {
   else if (kind === frameKinds.store) {
     store(frame);
     send(from, frameOf(frameKinds.answer, serial, frameHeaderBytes));
-  } else rounds?.answered(serial);
+  } else if (kind === frameKinds.answer) rounds?.answered(serial);
+  else replica?.receive(from, kind, serial);
 };

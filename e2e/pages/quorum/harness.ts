@@ -79,6 +79,13 @@ const harness = {
   },
   /** Measures round trips between this tab's worker and its peers' workers, as specified by `job`. */
   rounds: (job: RoundTripJob): Promise<RoundTripJobResult> => runInWorker({ type: 'job', job }),
+  /** Makes the worker one of the four replicas of a single `prePrepare` job. */
+  becomeReplica: (frameBytes: number): void =>
+    worker.postMessage({
+      type: 'replica',
+      peers: [...mesh.links().keys()],
+      frameBytes,
+    } satisfies MessageToEchoWorker),
   /** Opens the worker's file, then appends and flushes `count` records of `bytes` each. */
   flushes: (count: number, bytes: number): Promise<RoundTripJobResult> =>
     runInWorker({ type: 'flushes', count, bytes }),

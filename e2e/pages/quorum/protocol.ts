@@ -4,8 +4,17 @@
  * - `acknowledge`: the peer returns only the header
  * - `answer`: a response
  * - `store`: the peer writes the frame to disk, then returns the header
+ * - `prePrepare`, `prepare` and `commit`: see `ThreePhaseReplica`
  */
-export const frameKinds = { echo: 1, acknowledge: 2, answer: 3, store: 4 } as const;
+export const frameKinds = {
+  echo: 1,
+  acknowledge: 2,
+  answer: 3,
+  store: 4,
+  prePrepare: 5,
+  prepare: 6,
+  commit: 7,
+} as const;
 export const frameHeaderBytes = 5;
 
 export type OutgoingFrame = { readonly to: string; readonly frame: Uint8Array };
@@ -15,9 +24,11 @@ export type OutgoingFrame = { readonly to: string; readonly frame: Uint8Array };
  */
 export type RoundTripJob = {
   readonly peers: readonly string[];
-  readonly kind: Exclude<(typeof frameKinds)[keyof typeof frameKinds], typeof frameKinds.answer>;
+  readonly kind: (typeof frameKinds)['echo' | 'acknowledge' | 'store' | 'prePrepare'];
   readonly rounds: number;
   readonly inFlight: number;
+  /** If set, the rounds start at this interval instead of back to back. */
+  readonly intervalMs?: number;
   readonly frameBytes: number;
   /**
    * Number of responses needed to complete one round trip. If the frames are written to disk (kind `store`),
@@ -35,6 +46,7 @@ export type RoundTripJobResult = { readonly tookMs: readonly number[]; readonly 
  */
 export type MessageToEchoWorker =
   | { readonly type: 'frame'; readonly from: string; readonly frame: Uint8Array }
+  | { readonly type: 'replica'; readonly peers: readonly string[]; readonly frameBytes: number }
   | { readonly type: 'job'; readonly job: RoundTripJob }
   | { readonly type: 'flushes'; readonly count: number; readonly bytes: number };
 

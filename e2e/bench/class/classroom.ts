@@ -1,0 +1,81 @@
+import type { Browser, Page } from 'puppeteer-core';
+import { launchBrowserWithBackgroundTabs, openPageInRoom } from '../../support/background.js';
+import { browserOptions } from '../browser.js';
+import { log } from '../report-parts.js';
+
+/** A room of real tabs, of which only the teacher's is visible. */
+export type Classroom = {
+  readonly browser: Browser;
+  readonly joinUrl: string;
+  readonly teacher: Page;
+  readonly students: readonly Page[];
+};
+
+/** Hidden pages get no animation frames, so they poll with a timer. */
+export const waitOptions = { polling: 250, timeout: 170_000 } as const;
+const nextButton = '.lesson-buttons > .button.main:enabled';
+
+/** Opens a room of `tabs` tabs in a new browser, and closes the browser after `measure`. */
+export async function withClassroom<Result>(
+  url: string,
+  tabs: number,
+  measure: (classroom: Classroom) => Promise<Result>,
+): Promise<Result> {
+  const browser = await launchBrowserWithBackgroundTabs(browserOptions());
+  try {
+    const teacher = await openPageInRoom(browser, `${url}/?host=1&name=Prof`);
+    await teacher.setViewport({ width: 1366, height: 768 });
+    await teacher.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+    const joinUrl = `${url}/?room=${await teacher.evaluate(() => window.quorate.room().code)}`;
+    const students: Page[] = [];
+    for (let i = 1; i < tabs; i++)
+      students.push(await openPageInRoom(browser, `${joinUrl}&name=Student${i}`));
+    await teacher.bringToFront();
+    for (const page of [teacher, ...students])
+      await page.waitForFunction(
+        (count) => window.quorate.room().tabs.filter(({ presence }) => presence === 'here').length === count,
+        waitOptions,
+        tabs,
+      );
+    log(`${tabs} tabs have joined`);
+    return await measure({ browser, joinUrl, teacher, students });
+  } finally {
+    await browser.close();
+  }
+}
+
+async function press(page: Page, selector: string): Promise<void> {
+  const button = await page.waitForSelector(selector, waitOptions);
+  await button?.evaluate((element) => element.closest('button')?.click());
+}
+
+/**
+ * Teaches the lesson on leader election with the teacher's buttons. `answerPoll` is called whenever a poll is
+ * open. Throws if the lesson is interrupted, has no poll, or does not reach every tab.
+ */
+export async function teachLesson(
+  { teacher, students }: Classroom,
+  answerPoll: () => Promise<void>,
+): Promise<void> {
+  await press(teacher, 'button::-p-text(Teach a lesson)');
+  await press(teacher, '.teach-units ::-p-text(Leader election)');
+  let hasPolled = false;
+  for (;;) {
+    await teacher.waitForSelector(nextButton, waitOptions);
+    const { lesson, poll, version } = await teacher.evaluate(() => window.quorate.room());
+    const step = lesson?.scenes.at(-1)?.step;
+    if (lesson?.status !== 'waiting') throw new Error(`The lesson is ${lesson?.status} after step ${step}.`);
+    const waitForVersion = (page: Page, least: number) =>
+      page.waitForFunction((wanted) => window.quorate.room().version >= wanted, waitOptions, least);
+    await Promise.all(students.map((page) => waitForVersion(page, version)));
+    log(`step ${step}`);
+    if ((await teacher.$('.lesson-progress > :not(.reached)')) === null) break;
+    if (poll?.phase === 'open') {
+      await answerPoll();
+      hasPolled = true;
+    }
+    await press(teacher, nextButton);
+    await waitForVersion(teacher, version + 1);
+  }
+  if (!hasPolled) throw new Error('The lesson had no poll.');
+}

@@ -1,0 +1,107 @@
+import { startServer } from '../../support/server.js';
+import { getItemOrThrow } from '../../support/tabs.js';
+import { measureLesson, measureSubmissions } from '../class/class.js';
+import { measureProjectorFrameRate, measureTaps } from '../class/slow-devices.js';
+import { measureIdleCpu } from '../cost/cost.js';
+import type { BenchSampleSizes, TargetGroup, TargetOptions } from '../options.js';
+import { comparePbftWithBareLoop, compareWithOtherSystems } from '../peers/peers.js';
+import { type BenchReport, log } from '../report-parts.js';
+import { formatTargets, type TargetSample } from './report.js';
+
+type Measure = (url: string, size: BenchSampleSizes) => Promise<readonly TargetSample[]>;
+
+const groups: { readonly [group in TargetGroup]: Measure } = {
+  peers: async (_url, size) => {
+    const { bare, pairs } = await compareWithOtherSystems({ tabs: 5, size });
+    const { ours: raft, peer: etcd } = getItemOrThrow(pairs, 0);
+    const { ours: zab, peer: zookeeper } = getItemOrThrow(pairs, 1);
+    return [
+      {
+        name: 'Raft writes per second / etcd',
+        value: raft.perSecond,
+        reference: etcd.perSecond,
+        atLeast: 1.5,
+      },
+      {
+        name: 'ZAB writes per second / ZooKeeper',
+        value: zab.perSecond,
+        reference: zookeeper.perSecond,
+        atLeast: 1.5,
+      },
+      {
+        name: 'Raft median latency / bare loop (ms)',
+        value: raft.latency.p50,
+        reference: bare.latency.p50,
+        atMost: 1.25,
+      },
+      {
+        name: 'Raft 95th percentile / bare loop (ms)',
+        value: raft.latency.p95,
+        reference: bare.latency.p95,
+        atMost: 2,
+      },
+    ];
+  },
+  pbft: async (url, size) => {
+    const { pbftMs, bareMs } = await comparePbftWithBareLoop(url, size);
+    return [
+      {
+        name: 'PBFT median latency / three-phase bare loop (ms)',
+        value: pbftMs,
+        reference: bareMs,
+        atMost: 1.5,
+      },
+    ];
+  },
+  idle: async (url, { costMs }) => {
+    const { voterMs, bareMs } = await measureIdleCpu(url, costMs);
+    return [
+      {
+        name: 'CPU of a hidden idle voter / bare heartbeats (ms per second)',
+        value: voterMs,
+        reference: bareMs,
+        atMost: 1.5,
+      },
+    ];
+  },
+  submit: async (url) => {
+    const { allMs, aloneMs } = await measureSubmissions(url, 30);
+    return [{ name: '30 tabs submit at once / one tab (ms)', value: allMs, reference: aloneMs, atMost: 2 }];
+  },
+  phone: async (url) => {
+    const value = Math.max(...(await measureTaps(url)));
+    return [{ name: 'Slowest tap on a throttled phone / 100 ms', value, reference: 100, atMost: 1 }];
+  },
+  projector: async (url) => {
+    const value = Math.round(await measureProjectorFrameRate(url));
+    return [{ name: 'Frames per second of a throttled projector / 60', value, reference: 60, atLeast: 1 }];
+  },
+  lesson: async (url) => {
+    const tabs = 60;
+    // This throws unless every tab completes the lesson.
+    const { lessonMs, pollMs } = await measureLesson(url, tabs);
+    log(`the lesson took ${Math.round(lessonMs)} ms, and its poll ${Math.round(pollMs)} ms`);
+    return [
+      { name: 'Real tabs that complete a lesson with a poll / 60', value: tabs, reference: 60, atLeast: 1 },
+    ];
+  },
+};
+
+/** Measures each performance target and its reference alternately, and reports the median ratios. */
+export async function benchmarkTargets({ only, runs, size }: TargetOptions): Promise<BenchReport> {
+  const server = await startServer();
+  const samples: TargetSample[] = [];
+  try {
+    for (const group of only)
+      for (let run = 1; run <= runs; run++) {
+        log(`${group}, run ${run} of ${runs}`);
+        for (const sample of await groups[group](server.url, size)) {
+          log(`${sample.name}: ${sample.value.toFixed(1)} / ${sample.reference.toFixed(1)}`);
+          samples.push(sample);
+        }
+      }
+  } finally {
+    await server.stop();
+  }
+  return { text: formatTargets(samples), json: JSON.stringify(samples, null, 2) };
+}
