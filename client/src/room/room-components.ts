@@ -213,7 +213,8 @@ export class RoomComponents {
       isPresent: (node) => this.links.isPresent(node),
       isLargeRoom: () => this.links.isLargeRoom,
       seemsAsleep: (node) => this.run?.servers.includes(node) === true && this.trace.isSummaryOverdue(node),
-      ownRecord: () => this.presence.roster.get(this.self),
+      isVerified: (node) => this.presence.roster.get(node) !== undefined && this.presence.isVerified(node),
+      recordOf: (node) => this.presence.roster.get(node),
       onChange: (peer) => {
         const record = this.tunnels.peers.get(peer);
         if (record !== undefined && this.isKnown(peer)) this.addPublicKey(record);

@@ -109,7 +109,7 @@ export class TabPresenceTracker {
    * observe.
    */
   recordsToStore(): TabRecord[] {
-    return this.roster.list().filter(({ id, watching }) => !watching && this.#isVerified(id));
+    return this.roster.list().filter(({ id, watching }) => !watching && this.isVerified(id));
   }
 
   /**
@@ -122,7 +122,7 @@ export class TabPresenceTracker {
     this.#removedBefore = removed;
     if (!hasNew) return;
     for (const { id } of this.roster.list())
-      if (!this.#isVerified(id) && !this.#context.isPresent(id)) this.roster.forget(id);
+      if (!this.isVerified(id) && !this.#context.isPresent(id)) this.roster.forget(id);
   }
 
   /**
@@ -141,7 +141,7 @@ export class TabPresenceTracker {
   /**
    * Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it.
    */
-  #isVerified(id: NodeId): boolean {
+  isVerified(id: NodeId): boolean {
     const version = this.#context.version();
     return (
       this.#verified.has(id) ||
@@ -160,9 +160,9 @@ export class TabPresenceTracker {
     const { isConfirmed, isPresent } = this.#context;
     if (this.roster.get(tab.id) === undefined && this.roster.size >= maxTabs) {
       // Invented records must not displace real ones, even those of closed tabs.
-      if (!this.#isVerified(tab.id))
-        return this.roster.merge(tab, (id) => isPresent(id) || this.#isVerified(id));
-      const unverified = this.roster.list().findLast(({ id }) => !this.#isVerified(id));
+      if (!this.isVerified(tab.id))
+        return this.roster.merge(tab, (id) => isPresent(id) || this.isVerified(id));
+      const unverified = this.roster.list().findLast(({ id }) => !this.isVerified(id));
       if (unverified !== undefined) this.roster.forget(unverified.id);
     }
     const isNewer = this.roster.merge(tab, isConfirmed);

@@ -14,6 +14,8 @@ import { SpareLinkSelector } from './spare-links.js';
 const lingerLimit = { fromTabs: 20, links: 2 } as const;
 /** How long to wait for an on-demand link to come up, in real ms. */
 const linkTimeoutMs = 10_000;
+/** The same for a tunnel. It includes the time after which a link replaces a failing tunnel. */
+const tunnelTimeoutMs = 25_000;
 
 /** The link problems caused by networks that isolate devices or block UDP. */
 const unreachableProblems: ReadonlySet<LinkInfo['problem']> = new Set([
@@ -239,7 +241,8 @@ export class RoomLinks {
       done(error);
     };
     waiting.set(go, { allowsTunnel });
-    const cancel = this.#context.scheduler.after(linkTimeoutMs, () =>
+    const timeoutMs = allowsTunnel && this.isLargeRoom ? tunnelTimeoutMs : linkTimeoutMs;
+    const cancel = this.#context.scheduler.after(timeoutMs, () =>
       go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
     );
   }

@@ -4,8 +4,8 @@ import { TunnelRouter } from './tunnel-router.js';
 const packet = new Uint8Array(16 * 1024);
 
 /** Creates a router whose neighbours `a` and `b` are both linked to `z`. */
-function createRouter() {
-  const [send, refuse] = [vi.fn(), vi.fn()];
+function createRouter(isLargeRoom = true) {
+  const [send, refuse, onPacket] = [vi.fn(), vi.fn(), vi.fn()];
   const router = new TunnelRouter({
     self: 'self',
     scheduler: { now: () => 0 },
@@ -13,11 +13,13 @@ function createRouter() {
     neighbours: () => new Set(['a', 'b']),
     linksOf: (node) => (node === 'z' ? ['a', 'asleep', 'b'] : []),
     isPresent: () => true,
-    onPacket: () => undefined,
+    isVerified: (node) => node !== 'invented',
+    isLargeRoom: () => isLargeRoom,
+    onPacket,
   });
   const receive = (from: string, ...route: string[]) =>
     router.receive(from, { type: 'tunnel', route, packet });
-  return { router, receive, send, refuse };
+  return { router, receive, send, refuse, onPacket };
 }
 
 test('a forwarder repairs a route whose next tab does not respond, without going back', () => {
@@ -45,9 +47,25 @@ test('a packet is refused unless its route includes the link on which it arrived
 });
 
 test('a neighbour that floods packets does not use up the limit of another', () => {
-  const { receive, send } = createRouter();
-  for (let i = 0; i < 600; i++) receive('a', 'a', 'self', 'b');
-  expect(send).toHaveBeenCalledTimes(512);
-  receive('b', 'b', 'self', 'a');
-  expect(send).toHaveBeenCalledTimes(513);
+  const { receive, onPacket } = createRouter();
+  for (let i = 0; i < 600; i++) receive('a', 'a', 'self');
+  expect(onPacket).toHaveBeenCalledTimes(512);
+  receive('b', 'b', 'self');
+  expect(onPacket).toHaveBeenCalledTimes(513);
+});
+
+test.each([
+  ['large', 256],
+  ['small', 0],
+])('in a %s room, a flood through many neighbours puts %i packets on one link', (size, count) => {
+  const { receive, send } = createRouter(size === 'large');
+  for (let i = 0; i < 900; i++) receive(`x${i % 9}`, 'attacker', `x${i % 9}`, 'self', 'b');
+  expect(send).toHaveBeenCalledTimes(count);
+});
+
+test('a tab that only another tab reports as present cannot open a tunnel', () => {
+  const { receive, onPacket } = createRouter();
+  receive('a', 'invented', 'a', 'self');
+  receive('a', 'z', 'a', 'self');
+  expect(onPacket.mock.calls.map(([from]) => from)).toEqual(['z']);
 });

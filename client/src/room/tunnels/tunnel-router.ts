@@ -12,6 +12,16 @@ const packetLimits = {
   messagesPerSecond: 4_000,
   bytesPerSecond: 2 * 1024 * 1024,
 } as const;
+/**
+ * Rate limits on the packets forwarded to one neighbour. They are half of what it accepts, so that a flood over many
+ * routes neither fills the link nor gets this tab blamed.
+ */
+const forwardingLimits = {
+  maxMessages: 4_000,
+  maxBytes: 4 * 1024 * 1024,
+  messagesPerSecond: 2_000,
+  bytesPerSecond: 1024 * 1024,
+} as const;
 
 type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
 
@@ -24,6 +34,9 @@ export type TunnelRouterDependencies = {
   /** Returns the links that a tab reports having. */
   readonly linksOf: (node: NodeId) => readonly NodeId[];
   readonly isPresent: (node: NodeId) => boolean;
+  /** Returns whether a tab is listed in the room and cannot have been invented by another tab. */
+  readonly isVerified: (node: NodeId) => boolean;
+  readonly isLargeRoom: () => boolean;
   /** Called for a packet that is addressed to this tab. `from` is not authenticated. */
   readonly onPacket: (from: NodeId, packet: Uint8Array) => void;
 };
@@ -35,6 +48,7 @@ export type TunnelRouterDependencies = {
 export class TunnelRouter {
   readonly #context: TunnelRouterDependencies;
   readonly #budgets = new PeerRateLimiter(packetLimits);
+  readonly #forwardingBudgets = new PeerRateLimiter(forwardingLimits);
   /** The current route to each peer, which starts with this tab. */
   readonly #routes = new Map<NodeId, NodeId[]>();
   /** The forwarders on the routes that have failed, by destination. */
@@ -63,7 +77,7 @@ export class TunnelRouter {
 
   /** Delivers or forwards a packet from a neighbour. */
   receive(from: NodeId, { route, packet }: RoutedPacket): void {
-    const { self, scheduler, controlPlane, isPresent, onPacket } = this.#context;
+    const { self, scheduler, controlPlane, isPresent, isVerified, isLargeRoom, onPacket } = this.#context;
     const refuse = (code: string, message: string): void =>
       controlPlane.refuse(from, { plane: 'control', code, message });
     const [source, destination, at] = [route[0], route.at(-1), route.indexOf(self)];
@@ -72,15 +86,19 @@ export class TunnelRouter {
     if (!this.#budgets.tryConsume(from, scheduler.now(), packet.length))
       return refuse('too-often', 'too many tunnel packets from one tab');
     if (destination === self) {
-      if (!isPresent(source)) return;
+      if (!isPresent(source) || !isVerified(source)) return;
       this.#setRoute(source, route.toReversed());
       return onPacket(source, packet);
     }
+    if (!isLargeRoom()) return;
     // The source's copy of the links is a few seconds old, and does not show which tabs are asleep.
     const repaired = this.#canSendTo(route[at + 1])
       ? route
       : this.#extend(route.slice(0, at + 1), destination);
-    if (repaired !== null) this.#forward(repaired, packet);
+    const next = repaired?.[at + 1];
+    if (repaired === null || next === undefined) return;
+    if (this.#forwardingBudgets.tryConsume(next, scheduler.now(), packet.length))
+      this.#forward(repaired, packet);
   }
 
   #chooseRoute(to: NodeId): NodeId[] | null {

@@ -156,3 +156,13 @@ test('a partition and a pause hold back a request in a tunnel', async () => {
   await sim.waitFor(host.quorate.resume());
   await sim.waitFor(result);
 });
+
+test('a client soon replaces its tunnel to a crashed voter whose page has reloaded', async () => {
+  const { sim, host, client } = await startRoom();
+  await submit(sim, client);
+  await sim.waitFor(host.quorate.crash());
+  sim.advance(1_000);
+  host.close();
+  host.open();
+  await sim.waitFor(client.quorate.broadcast('pizza'), 20_000);
+});

@@ -36,14 +36,17 @@ const asleepFailureWeight = 0.05;
 const failureMemoryMs = 60_000;
 const tunnelOwner = 'tunnel';
 
-export type TunnelsDependencies = Pick<TunnelRouterDependencies, 'self' | 'linksOf' | 'isPresent'> & {
+export type TunnelsDependencies = Pick<
+  TunnelRouterDependencies,
+  'self' | 'linksOf' | 'isPresent' | 'isVerified' | 'isLargeRoom'
+> & {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
   readonly createTunnelMesh: TunnelMeshFactory;
   readonly controlPlane: Pick<ControlPlane, 'peers' | 'send' | 'refuse'>;
-  readonly isLargeRoom: () => boolean;
   readonly seemsAsleep: (node: NodeId) => boolean;
-  readonly ownRecord: () => TabRecord | undefined;
+  /** Returns a tab's record from the roster. */
+  readonly recordOf: (node: NodeId) => TabRecord | undefined;
   /** Called when a peer's tunnel or record may have changed. */
   readonly onChange: (peer: NodeId) => void;
   readonly onMessage: (from: NodeId, message: ControlMessage) => void;
@@ -182,7 +185,7 @@ export class Tunnels {
   }
 
   #sendOwnRecord(peer: NodeId): void {
-    const own = this.#context.ownRecord();
+    const own = this.#context.recordOf(this.#context.self);
     if (own === undefined) return;
     const tab = { ...own, links: [], indirectLinks: [], projectorPanel: null };
     this.sendFrame(peer, 'control', encodeControlMessage({ type: 'tab', tab }));
@@ -226,13 +229,17 @@ export class Tunnels {
 
   /** Periodically closes the tunnels to absent tabs, and requests links in place of those that keep failing. */
   #scheduleCheck(): void {
-    const { scheduler, mesh, isPresent, onChange } = this.#context;
+    const { scheduler, mesh, isPresent, recordOf, onChange } = this.#context;
     scheduler.after(checkIntervalMs, () => {
       if (this.#state === 'closed') return;
       for (const peer of [...this.#records.keys()])
         if (!isPresent(peer)) this.#tunnelMesh?.drop(peer, 'lost');
       for (const peer of [...this.#owners.keys()]) {
-        if (!this.#records.has(peer)) this.#recordFailure(peer);
+        const record = this.#records.get(peer);
+        if (record === undefined) this.#recordFailure(peer);
+        // Nothing else is sent to a crashed node, so a tunnel that ended with a reload would go unnoticed.
+        else if (record.nodeState === 'crashed' && recordOf(peer)?.nodeState !== 'crashed')
+          this.#sendOwnRecord(peer);
         if (this.#countFailures(peer) >= maxFailures) mesh.want(peer, tunnelOwner);
         else mesh.release(peer, tunnelOwner);
         if (!this.#records.has(peer)) onChange(peer);
