@@ -1,6 +1,6 @@
 import type { Page } from 'puppeteer-core';
 import { getItemOrThrow } from '../../support/tabs.js';
-import { type Classroom, teachLesson, waitOptions, withClassroom } from './classroom.js';
+import { answerFromAll, teachLesson, waitOptions, withClassroom } from './classroom.js';
 
 const voterCount = 5;
 
@@ -24,15 +24,6 @@ export function measureLesson(
     );
     return { lessonMs, pollMs };
   });
-}
-
-async function answerFromAll({ teacher, students }: Classroom): Promise<void> {
-  await Promise.all(students.map((page) => page.evaluate(() => window.quorate.polls.answer(0))));
-  await teacher.waitForFunction(
-    (count) => window.quorate.room().poll?.answered === count,
-    waitOptions,
-    students.length,
-  );
 }
 
 /** Measures a command to Raft at 1/20 speed: first from one client alone, and then from every tab at once. */

@@ -79,3 +79,13 @@ export async function teachLesson(
   }
   if (!hasPolled) throw new Error('The lesson had no poll.');
 }
+
+/** Makes all students answer the open poll at once, and waits until the teacher has every answer. */
+export async function answerFromAll({ teacher, students }: Classroom): Promise<void> {
+  await Promise.all(students.map((page) => page.evaluate(() => window.quorate.polls.answer(0))));
+  await teacher.waitForFunction(
+    (count) => window.quorate.room().poll?.answered === count,
+    waitOptions,
+    students.length,
+  );
+}

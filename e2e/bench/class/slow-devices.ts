@@ -1,8 +1,9 @@
 import type { Page, Viewport } from 'puppeteer-core';
 import { openPageInRoom } from '../../support/background.js';
 import { sleep } from '../detector/room.js';
-import { type Classroom, teachLesson, waitOptions, withClassroom } from './classroom.js';
+import { answerFromAll, type Classroom, teachLesson, waitOptions, withClassroom } from './classroom.js';
 
+/** The class is small, because its tabs compete with the measured one for this machine's cores. */
 const tabs = 6;
 const cpuSlowdown = 4;
 const thinkTimeMs = 1_000;
@@ -64,7 +65,7 @@ export function measureProjectorFrameRate(url: string): Promise<number> {
       requestAnimationFrame(count);
       return times;
     });
-    await teachLesson(classroom, () => Promise.resolve());
+    await teachLesson(classroom, () => answerFromAll(classroom));
     const times = await frames.jsonValue();
     return (1_000 * (times.length - 1)) / (Math.max(...times) - Math.min(...times));
   });

@@ -73,7 +73,7 @@ const groups: { readonly [group in TargetGroup]: Measure } = {
     return [{ name: 'Slowest tap on a throttled phone / 100 ms', value, reference: 100, atMost: 1 }];
   },
   projector: async (url) => {
-    const value = Math.round(await measureProjectorFrameRate(url));
+    const value = await measureProjectorFrameRate(url);
     return [{ name: 'Frames per second of a throttled projector / 60', value, reference: 60, atLeast: 1 }];
   },
   lesson: async (url) => {
