@@ -1,3 +1,4 @@
+import { encodeTraceEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import type { TraceChunk } from '../../node/index.js';
 import { initialTraceCursor, TraceStore } from './trace-store.js';
@@ -47,4 +48,23 @@ test('at its size limits, the store drops old non-essential events and evicts th
   const after = traces.after('n', initialTraceCursor);
   expect(numbers(after).at(-1)).toBe('1.60');
   expect(after.reduce((sum, { essential }) => sum + essential.length, 0)).toBeLessThanOrEqual(8 * megabyte);
+});
+
+test('the store forgets old chunks that have no essential events, and does not accept them again', () => {
+  const traces = new TraceStore();
+  const heartbeats = (number: number) => ({
+    ...chunk(1, number, 0, 32 * 1024),
+    essential: encodeTraceEvents([]),
+  });
+  for (let i = 1; i <= 1_000; i += 1) traces.add('n', i % 400 === 1 ? chunk(1, i, 100) : heartbeats(i));
+  for (let i = 1; i <= 1_000; i += 1) expect(traces.add('n', heartbeats(i))).toBe(false);
+  expect(traces.after('n', initialTraceCursor).map(({ number }) => number)).toEqual([
+    1, 401, 801, 998, 999, 1_000,
+  ]);
+});
+
+test('a flood of empty chunks counts towards the size limit', () => {
+  const traces = new TraceStore();
+  for (let i = 1; i <= 100_000; i += 1) traces.add('n', chunk(1, i, 0, 0));
+  expect(traces.after('n', initialTraceCursor).length).toBeLessThan(50_000);
 });

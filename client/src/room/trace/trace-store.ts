@@ -17,6 +17,10 @@ const maxNodes = 256;
  * a few thousand events, and bounds how much a tab that joins late has to decode.
  */
 const maxDetailBytes = 64 * 1024;
+/** Approximate memory that a chunk's objects use in addition to its bytes. */
+const chunkOverheadBytes = 256;
+/** An encoded list of events that is no longer than this is empty. */
+const maxEmptyListBytes = 8;
 
 /**
  * A read position in a node's trace. It identifies the last chunk read, by the node's incarnation and the
@@ -39,16 +43,17 @@ class NodeTrace {
     return last === undefined ? initialTraceCursor : [last.incarnation, last.number];
   }
 
-  /** Inserts a chunk in order. Returns false if it is a duplicate. */
+  /** Inserts a chunk in order. Returns false if it is a duplicate, or is old and has no essential events. */
   add(given: TraceChunk, maxBytes: number): boolean {
     const at = this.#indexAfter(given);
     const before = this.#chunks[at - 1];
     if (before?.incarnation === given.incarnation && before.number === given.number) return false;
     const isOld = at < this.#firstDetailedIndex;
+    if (isOld && !hasEssentialEvents(given)) return false;
     const chunk = isOld ? withoutDetail(given) : given;
     if (isOld) this.#firstDetailedIndex += 1;
     this.#chunks.splice(at, 0, chunk);
-    this.#essentialBytes += chunk.essential.length;
+    this.#essentialBytes += chunk.essential.length + chunkOverheadBytes;
     this.#detailBytes += chunk.detail?.length ?? 0;
     while (this.#detailBytes > maxDetailBytes && this.#firstDetailedIndex < this.#chunks.length - 1)
       this.#dropDetail();
@@ -74,20 +79,30 @@ class NodeTrace {
     if (chunk === undefined) return;
     this.#detailBytes -= chunk.detail?.length ?? 0;
     this.#chunks[this.#firstDetailedIndex] = withoutDetail(chunk);
-    this.#firstDetailedIndex += 1;
+    // Most chunks are now empty. The newest such chunk stays, so that `add` recognises earlier ones as old.
+    const previous = this.#chunks[this.#firstDetailedIndex - 1];
+    if (previous === undefined || hasEssentialEvents(previous)) this.#firstDetailedIndex += 1;
+    else {
+      this.#chunks.splice(this.#firstDetailedIndex - 1, 1);
+      this.#essentialBytes -= previous.essential.length + chunkOverheadBytes;
+    }
   }
 
   #cut(maxBytes: number): void {
     let gone = 0;
     for (const { essential, detail } of this.#chunks) {
       if (this.#essentialBytes <= maxBytes) break;
-      this.#essentialBytes -= essential.length;
+      this.#essentialBytes -= essential.length + chunkOverheadBytes;
       this.#detailBytes -= detail?.length ?? 0;
       gone += 1;
     }
     this.#chunks.splice(0, gone);
     this.#firstDetailedIndex = Math.max(0, this.#firstDetailedIndex - gone);
   }
+}
+
+function hasEssentialEvents({ essential }: TraceChunk): boolean {
+  return essential.length > maxEmptyListBytes;
 }
 
 /**
@@ -102,7 +117,7 @@ function withoutDetail(chunk: TraceChunk): TraceChunk {
 export class TraceStore {
   readonly #traces = new Map<NodeId, NodeTrace>();
 
-  /** Stores a chunk of a node's trace. Returns false if it is a duplicate. */
+  /** Stores a chunk of a node's trace. Returns false if it adds nothing. */
   add(node: NodeId, chunk: TraceChunk): boolean {
     const trace = this.#traces.get(node) ?? new NodeTrace();
     // Reinsert the entry so that the least recently active node is evicted first.
