@@ -525,3 +525,17 @@ test('shows a replica with a conflicting batch as divergent until it installs a 
   expect([...(faster.batches.get('a')?.keys() ?? [])]).toEqual([7, 16, 40]);
   expect(findFirstDivergence(faster.batches, nodes)).toEqual(divergence);
 });
+
+test('a page that opens during a pause shows the time that each timer has left, however late each trace arrives', () => {
+  const timers = { election: { setAtMs: 0, dueAtMs: 300 } };
+  const traceOf = (node: string) => [
+    event(node, { type: 'pace', timeScale: 0.1, paused: false }),
+    event(node, { type: 'state', observation, timers }),
+    event(node, { type: 'pace', timeScale: 0.1, paused: true }, { atMs: 100, wallMs: 2_000 }),
+  ];
+  const { nodes, clock } = feed(feed(emptyViewState('r1'), traceOf('a'), 60_000), traceOf('b'), 62_000);
+  const nowMs = localToClusterTime(clock, 63_000);
+  expect([...nodes.values()].map((node) => (node.timers['election']?.dueMs ?? 0) - nowMs)).toEqual([
+    200, 200,
+  ]);
+});

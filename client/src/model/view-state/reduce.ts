@@ -6,7 +6,7 @@ import {
   type SequenceNumberProgress,
   serverInstanceName,
 } from '@quorate/shared/core';
-import type { RunningTimer, TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/shared/trace';
 import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
 import { isBackgroundProcess } from './auxiliary.js';
@@ -31,8 +31,8 @@ import {
   type NodeView,
   type TrafficRate,
   type ViewState,
-  type ViewTimer,
 } from './state.js';
+import { alignPausedTimers, convertTimers } from './timers.js';
 import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
 
 /**
@@ -160,10 +160,12 @@ class ViewStateDraft {
 
   finish(): ViewState {
     const state = this.#state;
+    const clusterMs = localToClusterTime(state.clock, this.#nowMs);
+    const nodes = this.#nodes ?? state.nodes;
     return {
       ...state,
-      ...this.#flights.finish(this.#nowMs, localToClusterTime(state.clock, this.#nowMs), state.clock.paused),
-      nodes: this.#nodes ?? state.nodes,
+      ...this.#flights.finish(this.#nowMs, clusterMs, state.clock.paused),
+      nodes: state.clock.paused ? alignPausedTimers(nodes, clusterMs) : nodes,
       traffic: countTraffic(state.traffic, this.#sent, this.#nowMs),
       tallies: this.#tallies ?? state.tallies,
     };
@@ -214,21 +216,18 @@ class ViewStateDraft {
         if (event.observation !== null && event.instance === serverInstanceName) {
           const { observation, digest } = event;
           this.#takeBatches(event.node, observation);
-          this.#observe(event, atMs, {
-            observation,
-            digest,
-            timers: toViewTimers(event.timers, event.atMs, atMs),
-          });
+          this.#observe(event, atMs, { observation, digest });
         }
         return;
       case 'state':
         if (event.instance !== serverInstanceName) return;
         this.#logStateChange(event, atMs);
         this.#takeBatches(event.node, event.observation);
-        this.#observe(event, atMs, {
-          observation: event.observation,
-          timers: toViewTimers(event.timers, event.atMs, atMs),
-        });
+        this.#observe(event, atMs, { observation: event.observation });
+        return;
+      case 'pace':
+        if (this.#node(event.node) !== undefined)
+          this.#change(event, (node) => ({ ...node, pausedAtMs: event.paused ? event.atMs : undefined }));
         return;
       case 'role':
         if (event.instance === serverInstanceName) this.#takeRole(event, atMs);
@@ -330,12 +329,17 @@ class ViewStateDraft {
     }));
   }
 
-  #observe(event: TraceEvent, atMs: number, change: Partial<NodeView>): void {
+  #observe(
+    event: Extract<TraceEvent, { type: 'state' | 'keyframe' }>,
+    atMs: number,
+    change: Partial<NodeView>,
+  ): void {
     this.#change(event, (node) => {
       const epoch = change.observation?.epoch ?? 0;
       return {
         ...node,
         ...change,
+        ...convertTimers(node, event, atMs),
         nodeState: 'running',
         incarnation: event.incarnation,
         sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
@@ -367,24 +371,6 @@ class ViewStateDraft {
 export function newNodeView(id: NodeId, incarnation: number): NodeView {
   const unknown = { observation: null, digest: null, timers: {}, epochs: [], leases: noLeases };
   return { id, incarnation, nodeState: 'running', sinceMs: 0, ...unknown };
-}
-
-/**
- * Converts a node's timers to the view's clock. The event that reported them has the time `nodeMs` at the
- * node and `viewMs` in the view.
- */
-function toViewTimers(
-  timers: { readonly [timer: string]: RunningTimer },
-  nodeMs: number,
-  viewMs: number,
-): { readonly [timer: string]: ViewTimer } {
-  const shift = viewMs - nodeMs;
-  return Object.fromEntries(
-    Object.entries(timers).map(([name, timer]) => [
-      name,
-      { setMs: timer.setAtMs + shift, dueMs: timer.dueAtMs + shift },
-    ]),
-  );
 }
 
 function withSpan(spans: readonly EpochSpan[], atMs: number, epoch: number | null): readonly EpochSpan[] {

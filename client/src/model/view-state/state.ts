@@ -29,6 +29,10 @@ export type NodeView = {
   readonly observation: Observation | null;
   readonly digest: string | null;
   readonly timers: { readonly [timer: string]: ViewTimer };
+  /** The view's time minus the node's own cluster time, with which `timers` were converted. */
+  readonly timerShiftMs?: number;
+  /** The node's own cluster time while it is paused. */
+  readonly pausedAtMs?: number | undefined;
   readonly epochs: readonly EpochSpan[];
   readonly leases: LeaseSpans;
 };
