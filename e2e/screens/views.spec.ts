@@ -403,10 +403,10 @@ test('each arrow key press moves the speed slider to the next preset speed @full
   const slider = page.getByRole('slider', { name: 'Speed' });
   await slider.focus();
   for (const words of ['40× slower', '80× slower', '160× slower', '320× slower', '1,000× slower']) {
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowLeft');
     await expect(slider).toHaveAttribute('aria-valuetext', words);
   }
-  await page.keyboard.press('Home');
+  await page.keyboard.press('End');
   await expect(slider).toHaveAttribute('aria-valuetext', 'real time');
   await expect.poll(() => page.evaluate(() => window.quorate.status().pace)).toBe(1);
 });

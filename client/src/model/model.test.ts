@@ -195,9 +195,9 @@ describe('voter selection', () => {
 });
 
 describe('speed slider', () => {
-  it('steps through the preset speeds from real time to 1/1000', () => {
-    expect(sliderPositionToSpeed(0)).toBe(1);
-    expect(slowdownFactor(sliderPositionToSpeed(speedSteps.length - 1))).toBe(1000);
+  it('steps through the preset speeds from 1/1000 to real time', () => {
+    expect(sliderPositionToSpeed(speedSteps.length - 1)).toBe(1);
+    expect(slowdownFactor(sliderPositionToSpeed(0))).toBe(1000);
     for (const pace of speedSteps) expect(sliderPositionToSpeed(speedToSliderPosition(pace))).toBe(pace);
   });
 

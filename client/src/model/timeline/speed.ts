@@ -1,5 +1,5 @@
-/** The speeds that the slider offers, from real time to a thousand times slower. */
-export const speedSteps: readonly number[] = [1, 2, 5, 10, 20, 40, 80, 160, 320, 1000].map(
+/** The speeds that the slider offers, from a thousand times slower to real time. */
+export const speedSteps: readonly number[] = [1000, 320, 160, 80, 40, 20, 10, 5, 2, 1].map(
   (times) => 1 / times,
 );
 
