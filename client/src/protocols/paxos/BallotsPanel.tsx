@@ -153,8 +153,8 @@ function Value(props: PanelProps & { readonly value: ReportedPaxosValue; readonl
   const { text, by } = props.value;
   return (
     <span class="clip" title={ballotsText.value.of(redact(text), run.nameOf(by))}>
-      {props.isDivergent === true && <span class="divergence-mark">≠ </span>}
       <run.UserText text={text} />
+      {props.isDivergent === true && <span class="divergence-mark"> ≠</span>}
     </span>
   );
 }

@@ -336,8 +336,8 @@ function Slot(
       data-phase={phase}
     >
       <span class="slot-head">
-        {mark}
         <span class="slot-label clip">{label}</span>
+        {mark}
         {phase === 'executed' && <span class="tick">✓</span>}
         {phase === 'tentative' && <span class="tick">≈</span>}
       </span>

@@ -279,7 +279,7 @@ function Entry(props: RowProps & HeldEntry & { readonly isDivergent: boolean }) 
   const shortEpoch = observation.accepted === undefined ? epoch : text.ballot(cell.epoch);
   const labels = (
     <>
-      <span class="entry-content">{isDivergent ? `≠ ${content}` : content}</span>
+      <span class="entry-content">{isDivergent ? `${content} ≠` : content}</span>
       <span class="entry-id">{entries.formatId?.(observation, index) ?? shortEpoch}</span>
     </>
   );
