@@ -24,6 +24,7 @@ const isolated = [
   'client/src/**/{features,group-choice}.test.ts',
   // These tests measure retained memory.
   'shared/fuzz/**/*.test.ts',
+  'client/src/app/test/long-class.full.test.ts',
   // These tests use real sockets or processes, whose events could arrive during a later file.
   'client/src/net/browser/**/*.test.ts',
   'signaling-server/src/**/*.test.ts',

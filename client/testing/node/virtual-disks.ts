@@ -52,6 +52,10 @@ export class VirtualDisks {
     this.#newest.delete(node);
   }
 
+  contentsOf(node: NodeId): DurableDiskAreas | undefined {
+    return this.#newest.get(node)?.areas;
+  }
+
   #writeError(node: NodeId, opening: DiskLease): DiskError | null {
     const newest = this.#newest.get(node);
     if (newest === opening) return null;

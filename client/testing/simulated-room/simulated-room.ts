@@ -70,6 +70,10 @@ export class SimulatedRoom {
     this.tabs[0]?.createRoomDocument();
   }
 
+  get disks(): VirtualDisks {
+    return this.#world.disks;
+  }
+
   get host(): VirtualTab {
     return this.tab(0);
   }
