@@ -248,3 +248,29 @@ test('source that hangs the compiler stops only its own node @full', async ({ br
   });
   expect(await host.errorCodeOf("quorate.propose({ type: 'ping', to: 'n1' })")).toBe('ok');
 });
+
+test('students vote by default, and one without a draft is led to the editor while the others carry on @full', async ({
+  browser,
+  server,
+}) => {
+  const source = readExample('election.ts');
+  const { tabs, host, ids } = await openClass(browser, server.url, 'election', ['', source, source, '']);
+  const student = getItemOrThrow(tabs, 3);
+  await student.page.evaluate(() => localStorage.removeItem('quorate.draft.election/election'));
+  await student.page.setViewportSize({ width: 390, height: 844 });
+  await host.page.getByRole('combobox', { name: /protocol/i }).selectOption('custom');
+  await host.page.getByRole('combobox', { name: 'Assignment' }).selectOption('election');
+  await host.page.getByRole('button', { name: 'Start Custom protocol' }).click();
+  const slowly = { timeout: 120_000 };
+  await expect(student.page.getByRole('heading', { name: 'No code to run' })).toBeVisible(slowly);
+  await expect(student.page.getByRole('button', { name: /^Restart/ })).toHaveCount(1);
+  await expect(student.page.getByRole('link', { name: 'Edit code' })).toHaveAttribute(
+    'href',
+    /assignment=election/,
+  );
+  expect((await host.status()).voters.toSorted()).toEqual(ids.slice(1).sort());
+  await expect(host.page.getByRole('heading', { name: /is the leader/ })).toBeVisible(slowly);
+  await saveDraft(student, 'election', source);
+  await student.page.getByRole('button', { name: 'Restart my node' }).click();
+  await expect(host.page.getByText('3 of 3 nodes are running.')).toBeVisible(slowly);
+});

@@ -88,13 +88,13 @@ it('does not blame a node whose disk a peer has filled', async () => {
   const { receive, dataOf } = await startNode('raft');
   const entries = Array(100).fill({ term: 1, command: { type: 'get', id: '', key: 'x'.repeat(190) } });
   for (let i = 0; i < 11; i++) receive(appendEntries(100 * i, entries));
-  expect(dataOf('program-failed')[0]?.['explanation.en']).toMatch(/^The cause may be a peer.*node\.durable/);
+  expect(dataOf('program-failed')[0]?.['explanation.en']).toMatch(/node\.durable.*The cause may be a peer/);
   expect(dataOf('rule-violated')).toEqual([]);
 });
 
 it('does not suspect a peer that has sent nothing', async () => {
   const { dataOf } = await startNode('ping', 'export default { onStart: () => missing };');
-  expect(dataOf('program-failed')[0]?.['explanation.en']).toMatch(/^n1 threw/);
+  expect(dataOf('program-failed')[0]?.['explanation.en']).toMatch(/^n1 threw(?!.*peer)/);
 });
 
 it('refuses a request to ping an unknown node', async () => {

@@ -128,8 +128,8 @@ export class ProgramNode {
       describeProblem((language) => {
         const text = assignmentsText[language].harness;
         const { title, explanation } = describe(text);
-        const caveat = this.hasReceivedFromOtherCode ? `${text.possiblePeerFault} ` : '';
-        return { title, explanation: caveat + explanation, line };
+        const caveat = this.hasReceivedFromOtherCode ? ` ${text.possiblePeerFault}` : '';
+        return { title, explanation: explanation + caveat, line };
       }),
     );
   }

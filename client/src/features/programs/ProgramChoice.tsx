@@ -44,7 +44,9 @@ export function ProgramChoice() {
           </option>
         ))}
       </select>
-      <p role="status">{source === null ? text.runsOwn : text.runsOffer(roster.nameOf(author.value))}</p>
+      <p role="status">
+        {source === null ? `${text.runsOwn} ${text.needsDraft}` : text.runsOffer(roster.nameOf(author.value))}
+      </p>
       {offers.length === 0 && source === null ? (
         <p class="hint">{text.noOffers}</p>
       ) : (

@@ -7,6 +7,7 @@ import { formatEditorUrl } from '../../ui/platform/page-urls.js';
 import { OfferDialog, offerDialogName, openOfferDialog } from './OfferDialog.js';
 import { ProgramChoice, ReviewDialog, reviewDialogName } from './ProgramChoice.js';
 import { RequestForm } from './RequestForm.js';
+import { RunningCode } from './RunningCode.js';
 import { programsText } from './text.js';
 
 /** Runs users' programs: offering code, choosing the code for a run, and sending an assignment's requests. */
@@ -24,6 +25,8 @@ export const programs: Feature = {
     menuItems: () => <ActionButton action={openOfferDialog} />,
     dialog: (_, { name }) =>
       name === offerDialogName ? <OfferDialog /> : name === reviewDialogName && <ReviewDialog />,
+    aboveCommandInput: ({ room, cluster }) =>
+      room !== null && isRunActive(cluster) && getProtocolKind(cluster) === 'custom' && <RunningCode />,
     commandInput: ({ cluster }) =>
       getProtocolKind(cluster) === 'custom' && <RequestForm key={cluster.status.value.run} />,
   },

@@ -58,6 +58,15 @@ export function suggestVoters(tabs: readonly NodeInfo[], protocol: string): read
   return pool.slice(0, count < fewest ? 1 : count).map((tab) => tab.id);
 }
 
+/** Suggests voters for the students' own code. The host, who rarely has a draft, votes only if students are too few. */
+export function suggestStudentVoters(tabs: readonly NodeInfo[], protocol: string): readonly string[] {
+  const students = suggestVoters(
+    tabs.filter(({ host }) => !host),
+    protocol,
+  );
+  return students.length >= getMinVoterCount(protocol) ? students : suggestVoters(tabs, protocol);
+}
+
 /**
  * Returns an equally large set of voters for the next run, rotating through the tabs in order of joining so
  * that every tab gets a turn. Returns null if every tab already votes.

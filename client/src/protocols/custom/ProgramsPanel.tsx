@@ -7,12 +7,13 @@ import { describeProblem, getProgramId } from './problem.js';
 import { customText } from './text.js';
 import './programs-panel.css';
 
-/** Describes the error that has stopped a node's program. Returns null if there is none. */
+/** Describes the error that has stopped a node's program or, given that `code`, the rule that it broke. Returns null if there is none. */
 export function describeFailure(
   { state, quorum, nameOf }: NarratedRun,
   node: NodeId,
+  code: 'program-failed' | 'rule-violated' = 'program-failed',
 ): ExplainedSentence | null {
-  const note = state.narration.notes.findLast((each) => each.node === node);
+  const note = state.narration.notes.findLast((each) => each.node === node && each.code === code);
   return note === undefined ? null : describeProblem(note.data, quorum.voters.map(nameOf));
 }
 
@@ -55,6 +56,8 @@ export function ProgramsPanel({ run }: PanelProps) {
 
 export function OwnProgramState(props: OwnStateProps) {
   const { stateTitle } = props.run.text;
+  // The role card shows the error.
+  if (describeFailure(props.run, props.node) !== null) return null;
   return (
     <section class="panel" aria-label={stateTitle}>
       <header>
@@ -77,12 +80,13 @@ function ProgramState({
   readonly isBrief?: boolean;
 }) {
   const failure = describeFailure(run, node);
-  if (failure !== null)
-    return (
-      <p class="error">
-        <Sentence text={run.isProjector ? failure.text : failure.why} />
-      </p>
-    );
+  const problem = failure ?? describeFailure(run, node, 'rule-violated');
+  const error = problem && (
+    <p class="error">
+      <Sentence text={run.isProjector ? problem.text : problem.why} />
+    </p>
+  );
+  if (failure !== null || (error !== null && run.isProjector)) return error;
   const { outputs = '', ...fields } = observation?.detail ?? {};
   const isRunning = run.state.nodes.get(node)?.nodeState === 'running';
   const shown = Object.entries(fields)
@@ -91,6 +95,7 @@ function ProgramState({
   const output = String(outputs).split('\n').at(-1);
   return (
     <>
+      {error}
       {output ? (
         <p class="program-output">{redact(output)}</p>
       ) : (

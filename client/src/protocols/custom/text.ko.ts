@@ -14,9 +14,9 @@ export const custom: typeof customText.value = {
   named: (name, id) => `${name}(${id})`,
   atLine: (explanation, line) => `${explanation} (${line}행)`,
   running: (up, all) => `노드 ${all}개 중 ${up}개가 실행 중입니다.`,
-  runningWhy: '노드를 선택하면 상태와 메시지, 타이머를 볼 수 있습니다.',
   ownId: (id) => `내 노드는 ${id}입니다`,
-  notVoter: '코드는 투표 노드에서만 실행됩니다. 이 탭은 참관 중입니다.',
+  watching: '참관 중입니다',
+  notVoter: '코드는 투표 노드에서만 실행됩니다.',
   conflictTitle: '안전성(safety)이 위반되었습니다.',
   conflict: '노드들의 출력이 서로 충돌합니다.',
   causes: {

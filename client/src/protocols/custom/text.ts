@@ -13,9 +13,9 @@ export const customText = defineText('custom', {
   named: (name: string, id: string) => `${name} (${id})`,
   atLine: (explanation: string, line: number) => `${explanation} (line ${line})`,
   running: (up: number, all: number) => `${up} of ${all} nodes are running.`,
-  runningWhy: 'Select a node to see its state, messages and timers.',
   ownId: (id: string) => `Your node is ${id}`,
-  notVoter: 'Only voters run the code. This tab is watching.',
+  watching: 'You are watching',
+  notVoter: 'Only voters run the code.',
   conflictTitle: 'Safety violated.',
   conflict: 'The nodes have produced conflicting outputs.',
   causes: {

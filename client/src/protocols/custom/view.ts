@@ -21,13 +21,12 @@ const trace: TraceRules = {
     'note:output': onlyRepeats,
     'note:log': onlyRepeats,
   },
-  // The narration's notes are the errors of the nodes that have not restarted since.
+  // The narration's notes are each node's latest error or broken rule since it started.
   narrate: (narration, event, when) => {
-    if (event.type === 'started')
-      return { ...narration, notes: narration.notes.filter(({ node }) => node !== event.node) };
-    return event.type === 'note' && event.code === 'program-failed'
-      ? withNote(narration, event, when)
-      : narration;
+    const isProblem = event.type === 'note' && ['program-failed', 'rule-violated'].includes(event.code);
+    if (!isProblem && event.type !== 'started') return narration;
+    const cleared = { ...narration, notes: narration.notes.filter(({ node }) => node !== event.node) };
+    return event.type === 'note' ? withNote(cleared, event, when) : cleared;
   },
 };
 
@@ -59,14 +58,17 @@ export const customView: ProtocolView = {
 function describeRun(run: NarratedRun): ExplainedSentence {
   const text = customText.value;
   const { narration } = run.state;
-  const failure = describeFailure(run, narration.notes.at(-1)?.node ?? '');
+  const note = narration.notes.findLast(({ code }) => code === 'program-failed');
+  const progress = narration.events.findLast(({ kind }) => kind === 'elected' || kind === 'restarted');
+  const isLatest = note !== undefined && (progress === undefined || note.seenMs >= progress.seenMs);
+  const failure = isLatest ? describeFailure(run, note.node) : null;
   if (failure !== null) return failure;
   const up = [...narration.members.values()].filter(({ isUp }) => isUp).length;
   const running = text.running(up, run.quorum.voters.length);
   const [leader] = findLeaders(narration);
-  if (leader === undefined) return { text: running, why: text.runningWhy };
+  if (leader === undefined) return { text: running, why: '' };
   return {
     text: run.text.wording.elected(markUpNodeName(run.nameOf(leader))),
-    why: `${running} ${text.runningWhy}`,
+    why: running,
   };
 }

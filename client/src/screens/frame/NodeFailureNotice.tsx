@@ -18,11 +18,13 @@ const joinAsNewNode: Action = {
 
 /** Shows why this tab's node stopped by itself, and how to recover. */
 export function NodeFailureNotice() {
-  const { room, connection } = useStores();
+  const { room, connection, navigation } = useStores();
   const failure = connection?.nodeFailure?.value ?? null;
   if (failure === null) return null;
   const text = nodeFailureText.value;
   const { isDiskUnreadable, reason } = failure;
+  // That screen explains a program's error in the user's language, and has its own restart button.
+  if (reason.startsWith('its program failed') && navigation.view.value === 'my-node') return null;
   return (
     <section class="prompt">
       <div role="alert">

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { isRunActive } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
-import { rotateVoters, suggestVoters } from '../../model/membership/voters.js';
+import { rotateVoters, suggestStudentVoters, suggestVoters } from '../../model/membership/voters.js';
 import type { Stores } from '../../stores/index.js';
 import { features } from '../feature.js';
 import { getChosenProtocol } from './protocol-choice.js';
@@ -25,8 +25,10 @@ export type VoterChoice = {
 export function getVoterChoice(stores: Stores<'cluster' | 'room' | 'roster'>): VoterChoice {
   const { cluster, room, roster } = stores;
   const present = getEligibleVoterTabs(roster.tabs).map((tab) => tab.id);
+  const protocol = getChosenProtocol(room);
   const picked =
-    chosen.value?.filter((id) => present.includes(id)) ?? suggestVoters(roster.tabs, getChosenProtocol(room));
+    chosen.value?.filter((id) => present.includes(id)) ??
+    (room !== null && protocol === 'custom' ? suggestStudentVoters : suggestVoters)(roster.tabs, protocol);
   const divided = features.value
     .map(({ lobbyVoters }) => lobbyVoters?.(stores) ?? null)
     .find((each) => each !== null);

@@ -2,6 +2,7 @@ import { findLeader, majority, type Observation } from '@quorate/shared/core';
 import { getProtocolKind, isRunActive, needsQuorum } from '../../cluster/cluster.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
+import { describeFailure } from '../../protocols/custom/ProgramsPanel.js';
 import { customText } from '../../protocols/custom/text.js';
 import type { RoleCardText } from '../../protocols/protocol-text.js';
 import { type Stores, useCluster, useStores } from '../../stores/index.js';
@@ -42,7 +43,11 @@ export function RoleCard(props: { readonly member: ClusterMember | undefined }) 
           </p>
         )}
       </div>
-      {part !== '' && <p class="muted">{part}</p>}
+      {part !== '' && (
+        <p class="muted">
+          <Sentence text={part} />
+        </p>
+      )}
       {next !== '' && (
         <p>
           <Sentence text={next} />
@@ -70,14 +75,17 @@ function roleTextOf(
   if (!isRunActive(cluster))
     return only(text.nothing, '', text.nothingText(markUpNodeName(getHostName(room))));
   // A crashed node has no role, although the run continues without it.
-  if (roster.self?.nodeState === 'crashed') return only(text.crashed, text.crashedText);
+  if (roster.self?.nodeState === 'crashed') {
+    const failure = describeFailure(getNarratedRun(stores), roster.self.id);
+    return failure === null ? only(text.crashed, text.crashedText) : only(failure.text, failure.why);
+  }
   if (getGroups(room).length > 0 && getOwnGroup(room) === undefined)
     return only(text.outside, text.outsideText);
   const observation = member?.node?.observation ?? null;
   const { roleCard } = getRunText(cluster);
   if (getProtocolKind(cluster) === 'custom')
     return member === undefined
-      ? only(commonText.value.watcher, customText.value.notVoter)
+      ? only(customText.value.watching, customText.value.notVoter)
       : only(customText.value.ownId(member.remark ?? ''), '', member.role);
   // A protocol without a leader or votes has no roles to describe.
   if (roleCard === undefined) return only(text.member, text.memberText);

@@ -24,7 +24,9 @@ function createLeaderPartition(
       const nodes = stores.roster.nodes.value;
       const minority = [leader, ...without(nodes, leader).slice(0, countFollowers(nodes.length))];
       // Each version of the room's settings includes the previous one, so no node is partitioned while running.
-      await stage.control((control, run) => control.pause(run, 'commands'));
+      // A user's program may not accept commands.
+      if (getProtocolKind(stores.cluster) !== 'custom')
+        await stage.control((control, run) => control.pause(run, 'commands'));
       await stage.setFaults(
         createPartitionFaults(minority, without(nodes, ...minority), stores.roster.clients),
       );

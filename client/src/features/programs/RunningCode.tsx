@@ -1,0 +1,32 @@
+import { customManifest } from '@quorate/shared/protocols/custom';
+import { readLatestDraft } from '../../browser/drafts.js';
+import { useStores } from '../../stores/index.js';
+import { programsText } from './text.js';
+import { useAssignments } from './use-assignments.js';
+import './programs.css';
+
+/** Names the assignment of a room's run. If this tab runs its own draft, it also links to the editor. */
+export function RunningCode() {
+  const { cluster, roster } = useStores();
+  const text = programsText.value;
+  const { options, voters } = cluster.status.value;
+  const { assignment, source } = customManifest.parseOptions(options);
+  const title = useAssignments().find(({ id }) => id === assignment)?.title;
+  const runsOwnDraft = source === null && voters.some((id) => id === roster.self?.id);
+  const query = new URLSearchParams({ assignment, starter: readLatestDraft(assignment)?.starter ?? '' });
+  return (
+    <div class="running-code">
+      <p>
+        <strong>{title}</strong>
+        <span class="muted">
+          {source !== null ? text.runsSame : runsOwnDraft ? text.restartToLoad : text.runsOwn}
+        </span>
+      </p>
+      {runsOwnDraft && (
+        <a class="button" href={`editor/?${query}`} target="_blank" rel="noopener">
+          {text.edit}
+        </a>
+      )}
+    </div>
+  );
+}
