@@ -32,7 +32,6 @@ test('in the last third of a 90-minute class, a tab grows by under 2 MB in memor
   await teachUntil(30, 'three-phases', 'pbft');
   const before = await teachUntil(60, 'leader-election', 'raft');
   const after = await teachUntil(90, 'leader-election', 'raft');
-  console.log(before, after);
   // The events that invariant checks need are kept, up to a limit that one class does not reach.
   expect(after.heapPerTab - before.heapPerTab).toBeLessThan(2_000 * kilobyte);
   expect(after.disk - before.disk).toBeLessThan(4 * kilobyte);
