@@ -57,6 +57,7 @@ export class DataPlane {
   readonly #context: DataPlaneDependencies;
   /** The ids of the breakpoints that this tab's node has hit and that the document does not show as hit yet. */
   readonly #unrecordedHits = new Set<string>();
+  #appliedVersion = Number.POSITIVE_INFINITY;
 
   constructor(context: DataPlaneDependencies) {
     const { mesh, controlPlane, tunnels, recordOf, document, self, createNode } = context;
@@ -108,6 +109,10 @@ export class DataPlane {
     if (this.nodeHandle === null) return;
     this.nodeHandle.settings.setAdministrators(listNodesWithControlPermission(version));
     this.#configureNode();
+    // A skipped version may have resumed the run. A lesson then waits for this node to report the new pause.
+    if (run?.paused === true && document.version > this.#appliedVersion + 1)
+      this.nodeHandle.requestKeyframe();
+    this.#appliedVersion = document.version;
     presence.own.writeLazily(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
   }
 
