@@ -11,3 +11,12 @@ it('follows a teacher to their latest step, with the same trace as a replay', as
   expect(following.scenes.value).toEqual(replayed.scenes.value);
   expect(following.cluster.trace()).toEqual(replayed.cluster.trace());
 });
+
+it('a page that renders between two steps does not start following twice', async () => {
+  const session = new LessonSession(entry);
+  const calls = [session.follow(3, false)];
+  // Preact renders in a microtask, and runs the pending effects first.
+  session.scenes.subscribe(() => queueMicrotask(() => void calls.push(session.follow(3, false))));
+  for (const call of calls) await call;
+  expect(session.scenes.value.map(({ step }) => step)).toEqual(['missing', 'crash', 'predict']);
+});

@@ -37,6 +37,8 @@ export class LessonSession {
   readonly #runner: LessonRunner;
   /** The arguments of the latest call to `follow`. */
   #followed = { step: 0, playsNext: false };
+  /** Whether a call to `follow` is in progress. Unlike `isRunning`, it stays true between two steps. */
+  #isFollowing = false;
 
   constructor(entry: CourseEntry) {
     const { lesson } = entry;
@@ -70,13 +72,18 @@ export class LessonSession {
     const runner = this.#runner;
     this.#followed = { step, playsNext };
     this.#clock.isAnimated &&= runner.scenes.length >= step;
-    if (this.isRunning.peek()) return;
-    while (
-      !runner.isFinished &&
-      runner.scenes.length < this.#followed.step + Number(this.#followed.playsNext)
-    ) {
-      this.#clock.isAnimated = runner.scenes.length >= this.#followed.step;
-      await this.#advance();
+    if (this.#isFollowing) return;
+    this.#isFollowing = true;
+    try {
+      while (
+        !runner.isFinished &&
+        runner.scenes.length < this.#followed.step + Number(this.#followed.playsNext)
+      ) {
+        this.#clock.isAnimated = runner.scenes.length >= this.#followed.step;
+        await this.#advance();
+      }
+    } finally {
+      this.#isFollowing = false;
     }
   }
 
