@@ -35,6 +35,8 @@ export type NodeInfo = {
   readonly presence: 'here' | 'crashed' | 'left';
   /** The state of the tab's node: not in a run, running, or crashed with the Crash button. */
   readonly nodeState: 'idle' | 'running' | 'crashed';
+  /** The ids of the tabs to which this tab reports a link. Absent outside a room. */
+  readonly links?: readonly string[];
   /** The tab's links that go through a TURN server or the relay. */
   readonly indirectLinks?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
   /** Absent if the node does not run in a browser tab of its own. */

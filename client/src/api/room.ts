@@ -16,8 +16,6 @@ export type TabInfo = NodeInfo & {
   readonly hidden: boolean;
   readonly browser: string;
   readonly roundTripMs: number | null;
-  /** The ids of the tabs to which the tab described here has a link. Absent until it has reported them. */
-  readonly links?: readonly string[];
 };
 
 /**

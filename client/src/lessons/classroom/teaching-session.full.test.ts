@@ -39,8 +39,12 @@ describe.each(course)('$id', (entry) => {
     expect(session.disturbedNodes).toEqual([]);
   });
 
-  it('reaches its conclusion in a room that is not a full mesh', async () => {
-    await teachToEnd(createSimulatedRoom(14, 1, { isFast: true }), entry);
+  it('reaches its conclusion in a room that is not a full mesh, where a new link takes seconds', async () => {
+    const sim = createSimulatedRoom(14, 1, { isFast: true });
+    // Let the links from before the room became large close.
+    sim.advance(15_000);
+    sim.relay.delayMs = () => 1_000;
+    await teachToEnd(sim, entry);
   });
 });
 

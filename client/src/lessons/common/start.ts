@@ -31,8 +31,22 @@ export async function startRun<Count extends number>(
   await stage.setSpeed(speed);
   await stage.until(() => listAvailableTabs(stage.cluster).length >= count);
   const voters = takeNodes(count, rankTabs(listAvailableTabs(stage.cluster), previous));
+  if (!areLinked(stage.cluster, voters)) {
+    // In a large room, voters link to each other only once a run starts, so its first messages are lost.
+    // The links outlast that run by a few seconds.
+    await stage.start({ protocol, voters, options });
+    await stage.until(() => areLinked(stage.cluster, voters));
+    await stage.stop();
+  }
   await stage.start({ protocol, voters, options });
   return voters;
+}
+
+/** Returns whether the available ones among these nodes all have links to each other. */
+function areLinked(cluster: Cluster, nodes: readonly NodeId[]): boolean {
+  const tabs = listAvailableTabs(cluster).filter(({ id }) => nodes.includes(id));
+  const reportsLink = (from: NodeInfo, to: NodeInfo): boolean => from.links?.includes(to.id) ?? true;
+  return tabs.every((a) => tabs.every((b) => a === b || reportsLink(a, b) || reportsLink(b, a)));
 }
 
 /** Returns the tabs that can take part in a new run. */
