@@ -13,7 +13,7 @@ export type Classroom = {
 
 /** Hidden pages get no animation frames, so they poll with a timer. */
 export const waitOptions = { polling: 250, timeout: 170_000 } as const;
-const nextButton = '.lesson-buttons > .button.main:enabled';
+const nextButton = '.lesson-buttons > .button.main:not([aria-disabled=true])';
 
 /** Opens a room of `tabs` tabs in a new browser, and closes the browser after `measure`. */
 export async function withClassroom<Result>(
