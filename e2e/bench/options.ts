@@ -22,7 +22,7 @@ export type ProtocolComparisonOptions = Options<'protocols'> & {
 
 const targetGroups = ['peers', 'pbft', 'idle', 'submit', 'phone', 'projector', 'lesson'] as const;
 export type TargetGroup = (typeof targetGroups)[number];
-export type TargetOptions = Options<'targets'> & {
+export type TargetOptions = ClusterOptions<'targets'> & {
   readonly only: readonly TargetGroup[];
   readonly runs: number;
 };
@@ -105,6 +105,7 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
     .addOption(
       new Option('--only <groups...>', 'the rows to measure').choices(targetGroups).default(targetGroups),
     )
+    .option('--tabs <n>', 'number of tabs in the group lesson', integerFrom(6, 256), 60)
     .option('--runs <n>', 'number of alternating runs', integerFrom(1, 100), 5);
   addClustered('raft', 'Measures the commit latency, throughput and failover time of Raft.');
   addSampled(

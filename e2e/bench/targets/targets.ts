@@ -3,15 +3,15 @@ import { getItemOrThrow } from '../../support/tabs.js';
 import { measureLesson, measureSubmissions } from '../class/class.js';
 import { measureProjectorFrameRate, measureTaps } from '../class/slow-devices.js';
 import { measureIdleCpu } from '../cost/cost.js';
-import type { BenchSampleSizes, TargetGroup, TargetOptions } from '../options.js';
+import type { TargetGroup, TargetOptions } from '../options.js';
 import { comparePbftWithBareLoop, compareWithOtherSystems } from '../peers/peers.js';
 import { type BenchReport, log } from '../report-parts.js';
 import { formatTargets, type TargetSample } from './report.js';
 
-type Measure = (url: string, size: BenchSampleSizes) => Promise<readonly TargetSample[]>;
+type Measure = (url: string, options: TargetOptions) => Promise<readonly TargetSample[]>;
 
 const groups: { readonly [group in TargetGroup]: Measure } = {
-  peers: async (_url, size) => {
+  peers: async (_url, { size }) => {
     const { bare, pairs } = await compareWithOtherSystems({ tabs: 5, size });
     const { ours: raft, peer: etcd } = getItemOrThrow(pairs, 0);
     const { ours: zab, peer: zookeeper } = getItemOrThrow(pairs, 1);
@@ -42,7 +42,7 @@ const groups: { readonly [group in TargetGroup]: Measure } = {
       },
     ];
   },
-  pbft: async (url, size) => {
+  pbft: async (url, { size }) => {
     const { pbftMs, bareMs } = await comparePbftWithBareLoop(url, size);
     return [
       {
@@ -53,8 +53,8 @@ const groups: { readonly [group in TargetGroup]: Measure } = {
       },
     ];
   },
-  idle: async (url, { costMs }) => {
-    const { voterMs, bareMs } = await measureIdleCpu(url, costMs);
+  idle: async (url, { size }) => {
+    const { voterMs, bareMs } = await measureIdleCpu(url, size.costMs);
     return [
       {
         name: 'CPU of a hidden idle voter / bare heartbeats (ms per second)',
@@ -76,8 +76,7 @@ const groups: { readonly [group in TargetGroup]: Measure } = {
     const value = await measureProjectorFrameRate(url);
     return [{ name: 'Frames per second of a throttled projector / 60', value, reference: 60, atLeast: 1 }];
   },
-  lesson: async (url) => {
-    const tabs = 60;
+  lesson: async (url, { tabs }) => {
     // This throws unless every tab completes the lesson.
     const { lessonMs, pollMs } = await measureLesson(url, tabs);
     log(`the lesson took ${Math.round(lessonMs)} ms, and its poll ${Math.round(pollMs)} ms`);
@@ -88,14 +87,15 @@ const groups: { readonly [group in TargetGroup]: Measure } = {
 };
 
 /** Measures each performance target and its reference alternately, and reports the median ratios. */
-export async function benchmarkTargets({ only, runs, size }: TargetOptions): Promise<BenchReport> {
+export async function benchmarkTargets(options: TargetOptions): Promise<BenchReport> {
+  const { only, runs } = options;
   const server = await startServer();
   const samples: TargetSample[] = [];
   try {
     for (const group of only)
       for (let run = 1; run <= runs; run++) {
         log(`${group}, run ${run} of ${runs}`);
-        for (const sample of await groups[group](server.url, size)) {
+        for (const sample of await groups[group](server.url, options)) {
           log(`${sample.name}: ${sample.value.toFixed(1)} / ${sample.reference.toFixed(1)}`);
           samples.push(sample);
         }
