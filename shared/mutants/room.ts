@@ -213,7 +213,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/tabs/room-links',
-        find: 'const cancel = this.#context.scheduler.after(linkTimeoutMs,',
+        find: 'const cancel = this.#context.scheduler.after(timeoutMs,',
         replace: 'const cancel = this.#context.scheduler.after(Number.MAX_SAFE_INTEGER,',
       },
     ],
