@@ -91,9 +91,13 @@ test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops
     await expect.poll(async () => voters.includes((await tab.status()).leader ?? '')).toBe(true);
 
   await waitForEnoughLinks(tabs);
+  // On a busy machine, a new link may be relayed at first.
+  const [one, other] = [getItemOrThrow(voting, 1), getItemOrThrow(voting, 2)];
+  const readLink = async () => (await one.tabInfo(await other.id()))?.link;
+  await expect.poll(readLink, { timeout: 60_000 }).toBe('direct');
   await server.stop();
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
-  await loseLink(getItemOrThrow(voting, 1), getItemOrThrow(voting, 2));
+  await loseLink(one, other);
 
   const { leader } = await getHostTab(tabs).status();
   const follower = getItemOrThrow(voting, voters.lastIndexOf(voters.findLast((id) => id !== leader) ?? ''));

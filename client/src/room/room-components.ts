@@ -212,6 +212,7 @@ export class RoomComponents {
       linksOf: (node) => this.presence.roster.get(node)?.links.filter((id) => !this.isRemoved(id)) ?? [],
       isPresent: (node) => this.links.isPresent(node),
       isLargeRoom: () => this.links.isLargeRoom,
+      isPartial: () => this.links.isPartial,
       seemsAsleep: (node) => this.run?.servers.includes(node) === true && this.trace.isSummaryOverdue(node),
       isVerified: (node) => this.presence.roster.get(node) !== undefined && this.presence.isVerified(node),
       recordOf: (node) => this.presence.roster.get(node),

@@ -15,6 +15,7 @@ function createRouter(isLargeRoom = true) {
     isPresent: () => true,
     isVerified: (node) => node !== 'invented',
     isLargeRoom: () => isLargeRoom,
+    isPartial: () => false,
     onPacket,
   });
   const receive = (from: string, ...route: string[]) =>

@@ -37,6 +37,8 @@ export type TunnelRouterDependencies = {
   /** Returns whether a tab is listed in the room and cannot have been invented by another tab. */
   readonly isVerified: (node: NodeId) => boolean;
   readonly isLargeRoom: () => boolean;
+  /** Returns whether some tab has no link to this one, as in a room that was large until recently. */
+  readonly isPartial: () => boolean;
   /** Called for a packet that is addressed to this tab. `from` is not authenticated. */
   readonly onPacket: (from: NodeId, packet: Uint8Array) => void;
 };
@@ -90,7 +92,7 @@ export class TunnelRouter {
       this.#setRoute(source, route.toReversed());
       return onPacket(source, packet);
     }
-    if (!isLargeRoom()) return;
+    if (!isLargeRoom() && !this.#context.isPartial()) return;
     // The source's copy of the links is a few seconds old, and does not show which tabs are asleep.
     const repaired = this.#canSendTo(route[at + 1])
       ? route

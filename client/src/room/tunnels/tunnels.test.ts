@@ -166,3 +166,15 @@ test('a client soon replaces its tunnel to a crashed voter whose page has reload
   host.open();
   await sim.waitFor(client.quorate.broadcast('pizza'), 20_000);
 });
+
+test('clients keep reaching the voters when the room shrinks below the size that needs tunnels', async () => {
+  const sim = createSimulatedRoom(13, 1, { isFast: true });
+  sim.advance(20_000);
+  await sim.waitFor(sim.host.quorate.start({ protocol: 'raft', voters: [sim.host.id] }));
+  sim.advanceUntil(() => sim.tabs.every(({ quorate }) => quorate.status().leader !== null));
+  await sim.waitFor(Promise.all(sim.tabs.map(({ quorate }) => quorate.broadcast('pizza'))));
+  for (const tab of sim.tabs.slice(10)) tab.close();
+  sim.advance(2_000);
+  const requests = sim.tabs.slice(0, 10).map(({ quorate }) => quorate.broadcast('tea'));
+  expect(await sim.waitFor(Promise.all(requests), 3_000)).toHaveLength(10);
+});

@@ -38,7 +38,7 @@ const tunnelOwner = 'tunnel';
 
 export type TunnelsDependencies = Pick<
   TunnelRouterDependencies,
-  'self' | 'linksOf' | 'isPresent' | 'isVerified' | 'isLargeRoom'
+  'self' | 'linksOf' | 'isPresent' | 'isVerified' | 'isLargeRoom' | 'isPartial'
 > & {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
