@@ -1,5 +1,6 @@
 import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
-import { expect, it } from 'vitest';
+import { Namespace } from 'socket.io';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import {
   fetchIceServers,
   openRoom,
@@ -14,11 +15,31 @@ const polling = '/socket.io/?EIO=4&transport=polling';
 
 it('closes a connection that sends the socket.io handshake more than once', async () => {
   const server = await startServer();
+  const created = vi.spyOn(Namespace.prototype, '_add');
+  onTestFinished(() => created.mockRestore());
   const { sid } = JSON.parse((await (await fetch(server.url + polling)).text()).slice(1));
   const body = Array(1000).fill(`40{"version":${signalingVersion}}`).join('\x1e');
   await fetch(`${server.url}${polling}&sid=${sid}`, { method: 'POST', body });
   await retryUntilPasses(async () => expect(await readMetric(server, 'quorate_connections')).toBe(0));
   expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0);
+  expect(created.mock.calls.length).toBeLessThanOrEqual(2);
+  for (const namespace of created.mock.contexts)
+    expect(namespace).toHaveProperty('_preConnectSockets.size', 0);
+});
+
+it('charges a repeated join for every member that it notifies', async () => {
+  const server = await startServer({ limits: { maxMessagePoints: 20, messageWindowMs: 600_000 } });
+  const { code, tabs } = await openRoom(server, 'eve', 'ann', 'ben', 'jun', 'lea');
+  for (let i = 0; i < 4; i++) expect(await tabs[0].join(code)).toMatchObject({ ok: true });
+  expect(await tabs[0].join(code)).toMatchObject({ error: { code: 'rate-limited' } });
+});
+
+it('charges a signal by its size', async () => {
+  const server = await startServer({ limits: { maxMessagePoints: 15, messageWindowMs: 600_000 } });
+  const [eve, ann] = (await openRoom(server, 'eve', 'ann')).tabs;
+  const signal = { to: ann.nodeId, generation: 1, data: 'x'.repeat(40_000) };
+  expect(await eve.request('signal', signal)).toEqual({ ok: true });
+  expect(await eve.request('signal', signal)).toMatchObject({ error: { code: 'rate-limited' } });
 });
 
 it.each(['j=0', '%6a=0', 'j'])(

@@ -12,8 +12,8 @@ export function parseOrigin(text: string): string | undefined {
  * Returns the reason to reject a page's origin, or undefined if the origin is allowed.
  *
  * CORS does not apply to WebSockets, so without this check any website could use the server. Requests without
- * an Origin header are allowed, because they come from non-browser clients, which could forge the header
- * anyway.
+ * an Origin header are allowed, because a same-origin GET has none. Another site can send such a request, but
+ * cannot read the session id in the response.
  */
 export function checkOrigin(
   origin: string | undefined,

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { signalingVersion } from '@quorate/shared/wire';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { SignalingServer } from './server.js';
-import { openTab, readMetric, retryUntilPasses, startServer, testNodeId } from './testing/tabs.js';
+import { openRoom, openTab, readMetric, retryUntilPasses, startServer, testNodeId } from './testing/tabs.js';
 
 const hello = `40{"version":${signalingVersion}}`;
 const polling = '/socket.io/?EIO=4&transport=polling';
@@ -65,10 +65,55 @@ it.each([
 it("closes a connection that sends engine.io's WebSocket upgrade probe more than once", async () => {
   const server = await startServer();
   const { socket } = await openWebSocket(server, `&sid=${await pollingSessionId(server)}`);
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
   socket.send('2probe');
   socket.send('2probe');
   await once(socket, 'close');
+  expect(vi.getTimerCount()).toBe(0);
   expect(await violations(server)).toBe(1);
+});
+
+it('closes a connection that splits one message into a hundred fragments', async () => {
+  const { socket } = await openSession(await startServer());
+  for (let i = 0; i < 100; i++) socket.send('4', { fin: false });
+  const [code] = await once(socket, 'close');
+  expect(code).toBe(1008);
+});
+
+/** Joins a room as Eve by long polling, and returns the path of the session. */
+async function joinByPolling(server: SignalingServer, code: string): Promise<string> {
+  const path = `${polling}&sid=${await pollingSessionId(server)}`;
+  const join = `42${JSON.stringify(['join', { code, name: 'eve', nodeId: testNodeId('eve') }])}`;
+  for (const body of [hello, join]) await fetch(server.url + path, { method: 'POST', body });
+  return path;
+}
+
+it('limits the messages that are queued behind a request to leave', async () => {
+  const server = await startServer();
+  const path = await joinByPolling(server, (await openRoom(server, 'ann')).code);
+  const body = ['42["leave",{}]', ...Array(100).fill('42["ping",{}]')].join('\x1e');
+  await fetch(server.url + path, { method: 'POST', body });
+  expect(await readMetric(server, 'quorate_refusals_total{reason="flood"}')).toBe(1);
+});
+
+it('counts a long-polling response as queued until the client has read it', async () => {
+  const limits = { maxQueuedBytes: 1e9, maxQueuedBytesPerSender: 1e9, maxTotalQueuedBytes: 1e9 };
+  const server = await startServer({ limits });
+  const { code, tabs } = await openRoom(server, 'ann');
+  const path = await joinByPolling(server, code);
+  // 12 MB, which is more than the kernel buffers.
+  const signal = { to: testNodeId('eve'), generation: 1, data: 'x'.repeat(40_000) };
+  await Promise.all(Array.from({ length: 300 }, () => tabs[0].request('signal', signal)));
+  const tcp = connect(server.port, '127.0.0.1');
+  onTestFinished(() => void tcp.destroy());
+  tcp.write(`GET ${path} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
+  await once(tcp, 'readable');
+  expect(await readMetric(server, 'quorate_queued_bytes')).toBeGreaterThan(12e6);
+  tcp.resume();
+  await retryUntilPasses(async () =>
+    expect(await readMetric(server, 'quorate_queued_bytes')).toBeLessThan(1e6),
+  );
 });
 
 it('does not queue pongs for a client that does not read', async () => {

@@ -67,11 +67,7 @@ export function createSocketServer(
     const { address } = identifyCaller(connection.request);
     rejectUnsupportedPackets(connection, () => refusals.record(address, malformedPacketReason));
   });
-  const hasSocket = new WeakSet<object>();
   io.use((socket, next) => {
-    // The limits apply per connection, but socket.io allows any number of sockets on one connection.
-    if (hasSocket.has(socket.conn)) return void socket.conn.close(true);
-    hasSocket.add(socket.conn);
     const refusal =
       checkProtocolVersion(socket.handshake.auth) ??
       checkConnectionLimit(io.engine.clientsCount, limits.maxConnections);

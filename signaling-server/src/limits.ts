@@ -9,7 +9,10 @@ export type ServerLimits = {
    * How long an empty room is kept, so that its last member can reload the page without losing the room code.
    */
   readonly emptyRoomGraceMs: number;
-  /** Rate limit of one connection, in points per window. A message costs 1 point, or 11 if it is refused. */
+  /**
+   * Rate limit of one connection, in points per window. A message costs 1 point, or 11 if it is refused. Large
+   * signals cost more, and a join costs 1 more for each other member of the room.
+   */
   readonly maxMessagePoints: number;
   readonly messageWindowMs: number;
   /**
@@ -88,6 +91,9 @@ export const rateLimitDisconnectFactor = 5;
  * throttled about ten times sooner.
  */
 export const refusalPenaltyPoints = 10;
+
+/** A signal costs one extra rate-limit point for this many characters. A real offer or answer is shorter. */
+export const signalLengthPerPoint = 4096;
 
 /** Maximum number of unanswered messages on a connection that has not joined a room. */
 export const maxPendingMessages = 32;

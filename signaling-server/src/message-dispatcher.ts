@@ -21,6 +21,7 @@ import {
   rateLimitDisconnectFactor,
   refusalPenaltyPoints,
   type ServerLimits,
+  signalLengthPerPoint,
 } from './limits.js';
 import type { MessageRouter } from './message-router.js';
 import type { RequestSource } from './proxy.js';
@@ -131,13 +132,17 @@ export class MessageDispatcher {
     let queue = Promise.resolve();
     let waiting = 0;
     let waitingSignalsLength = 0;
+    let waitingLeaves = 0;
     const fail = (error: unknown) =>
       this.log.error({ err: error, socket: socket.id }, 'could not reply to a message');
     // This middleware never calls `next`. socket.io would otherwise emit the event on the socket itself, where a name
     // chosen by the client, such as "error", reaches listeners that are meant for local events.
     socket.use(([event, ...args]: readonly unknown[]) => {
       if (event === 'relay' && isPacket(args)) return this.#forward(client, ...args);
-      const { run, signalLength = 0 } = this.#validate(String(event), args[0]);
+      const name = String(event);
+      const task = this.#validate(name, args[0]);
+      const { signalLength = 0 } = task;
+      const isLeave = name === 'leave';
       const last = args.at(-1);
       const acknowledge = typeof last === 'function' ? (last as Acknowledge) : undefined;
       waiting += 1;
@@ -145,15 +150,17 @@ export class MessageDispatcher {
       // A join can be delayed, and the messages queued behind it are not rate-limited yet, so the queue is
       // bounded.
       if (
-        !client.membership &&
+        (!client.membership || waitingLeaves > 0) &&
         (waiting > maxPendingMessages || waitingSignalsLength > maxPendingSignalLength)
       )
         return this.#disconnectFlooder(client);
+      if (isLeave) waitingLeaves += 1;
       queue = queue
-        .then(() => this.#serve(client, run, acknowledge))
+        .then(() => this.#serve(client, task, acknowledge))
         .catch(fail)
         .finally(() => {
           waiting -= 1;
+          if (isLeave) waitingLeaves -= 1;
           waitingSignalsLength -= signalLength;
         });
     });
@@ -194,12 +201,15 @@ export class MessageDispatcher {
 
   async #serve(
     client: ConnectedClient,
-    run: Task['run'],
+    { run, signalLength = 0 }: Task,
     acknowledge: Acknowledge | undefined,
   ): Promise<void> {
     const { socket } = client;
     if (!socket.connected) return;
-    const exceeded = await this.#messages.consume(socket.id, 1);
+    const exceeded = await this.#messages.consume(
+      socket.id,
+      1 + Math.floor(signalLength / signalLengthPerPoint),
+    );
     const answer = exceeded ? createRateLimitRefusal(exceeded.retryAfterMs) : await this.#handle(client, run);
     if (!answer.ok) {
       const { code, message } = answer.error;
@@ -208,6 +218,8 @@ export class MessageDispatcher {
     }
     if (acknowledge) acknowledge(answer);
     else if (!answer.ok) socket.emit('refused', answer.error);
+    // A join notifies every other member.
+    if ('members' in answer) await this.#messages.penalise(socket.id, answer.members.length - 1);
     if (exceeded && exceeded.pointsUsed > rateLimitDisconnectFactor * this.limits.maxMessagePoints)
       this.#disconnectFlooder(client);
   }

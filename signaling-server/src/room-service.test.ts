@@ -296,6 +296,14 @@ describe('limits', () => {
     expect(tabs[0].refused).toEqual([]);
   });
 
+  it('reserves a place in a full room for the member that opened it', async () => {
+    const server = await startServer({ limits: { maxMembers: 2 } });
+    const { code, tabs } = await openRoom(server, 'ann', 'ben');
+    await tabs[0].request('leave', {});
+    expect(await (await openTab(server, 'eve')).join(code)).toEqual(refusal('room-full'));
+    expect(await tabs[0].join(code)).toMatchObject({ ok: true });
+  });
+
   it('rejects new rooms at the room limit', async () => {
     const server = await startServer({ limits: { maxRooms: 1 } });
     await openRoom(server, 'ann');

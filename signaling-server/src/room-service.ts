@@ -92,7 +92,7 @@ export class RoomService {
     const memberships = this.rooms.find(code)?.memberships;
     const existing = memberships?.get(member.nodeId);
     if (!memberships?.size && this.rooms.isFull) return tooManyRooms;
-    if (memberships && !existing && memberships.size >= this.limits.maxMembers)
+    if (!this.rooms.hasCapacityFor(code, member.nodeId))
       return createRefusal('room-full', `The room is full (${this.limits.maxMembers} members).`);
     const isProven = verifyMembershipProof(member.nodeId, proof, client.socket.id);
     if (existing?.claim.isProven && !isProven && existing.location !== client)

@@ -102,7 +102,12 @@ export function normaliseRoomCode(typed: string): string {
     .replace(/[\s_\-\u2010-\u2015]+/g, '-');
 }
 
-export const MemberSchema = fields({ nodeId: NodeIdSchema, name: DisplayNameSchema, watch: flag() });
+export const MemberSchema = fields({
+  nodeId: NodeIdSchema,
+  // The server's Unicode tables may be older than the browser's. One name must not invalidate the whole list.
+  name: v.fallback(DisplayNameSchema, '?'),
+  watch: flag(),
+});
 
 const iceUrl = v.pipe(
   text(),

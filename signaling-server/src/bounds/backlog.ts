@@ -1,3 +1,4 @@
+import { ServerResponse } from 'node:http';
 import type { Socket } from 'socket.io';
 import type { ServerLimits } from '../limits.js';
 
@@ -38,6 +39,7 @@ export class SendBacklog {
     let sender = '';
     const bySender = new Map<string, number>();
     let unflushed: (readonly [from: string, bytes: number])[] = [];
+    const unfinishedPolls = new Set<ServerResponse>();
     const add = (from: string, bytes: number) => {
       // The `close` handler has already subtracted this connection's bytes.
       if (connection.readyState === 'closed') return;
@@ -58,14 +60,21 @@ export class SendBacklog {
     connection.on('flush', () => {
       const flushed = unflushed;
       unflushed = [];
-      // The connection's own `drain` event fires too early: when the transport receives the packets, not when
-      // it has written them.
-      connection.transport.once('drain', () => {
+      const release = () => {
         for (const [from, bytes] of flushed) add(from, -bytes);
+      };
+      // The connection's own `drain` event fires before the packets are written, and so does a polling transport's.
+      const response: unknown = Reflect.get(connection.transport, 'res');
+      if (!(response instanceof ServerResponse)) return void connection.transport.once('drain', release);
+      unfinishedPolls.add(response);
+      response.once('close', () => {
+        unfinishedPolls.delete(response);
+        release();
       });
     });
     connection.once('close', () => {
       this.#bytes -= queuedBytes;
+      for (const response of unfinishedPolls) if (response.writableLength > 0) response.destroy();
     });
     return {
       // The per-connection limit shrinks as the total grows. Clients that read promptly have almost nothing

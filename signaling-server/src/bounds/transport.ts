@@ -9,7 +9,8 @@ import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
  */
 export class BoundedWebSocketServer extends WebSocketServer {
   constructor(options: ServerOptions) {
-    super({ ...options, autoPong: false });
+    // Each fragment of an incomplete message retains a whole read buffer, however little of it is payload.
+    super({ ...options, autoPong: false, maxFragments: 16, maxBufferedChunks: 1024 });
   }
 
   override handleUpgrade(
@@ -52,21 +53,27 @@ function isSupported(data: unknown): boolean {
 
 /**
  * Closes an engine.io connection and calls `onViolation` if the connection uses a feature that could exhaust
- * the server's resources. These are extra namespaces, multiple attachments and repeated upgrade probes. The
- * real client uses none of them.
+ * the server's resources. These are extra namespaces, multiple attachments, and repeated handshakes or upgrade
+ * probes. The real client uses none of them.
  */
 export function rejectUnsupportedPackets(connection: Socket['conn'], onViolation: () => void): void {
   const reject = () => {
+    if (connection.readyState === 'closed') return;
     onViolation();
     connection.close(true);
   };
+  let handshakes = 0;
   // engine.io emits `packet` before socket.io decodes the data.
   connection.on('packet', ({ type, data }: { readonly type: string; readonly data?: unknown }) => {
-    if (type === 'message' && !isSupported(data)) reject();
+    if (type !== 'message') return;
+    // The limits apply per connection, but socket.io creates another socket for every CONNECT packet.
+    if (typeof data === 'string' && data.startsWith('0')) handshakes += 1;
+    if (handshakes > 1 || !isSupported(data)) reject();
   });
   const probed = new WeakSet<object>();
   connection.on('upgrading', (transport: object) => {
-    if (probed.has(transport)) reject();
+    // engine.io starts an interval after this event, which only a later close would clear.
+    if (probed.has(transport)) queueMicrotask(reject);
     probed.add(transport);
   });
 }

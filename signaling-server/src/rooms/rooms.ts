@@ -41,6 +41,14 @@ export class RoomRegistry {
     return this.#rooms.get(code);
   }
 
+  /** Returns whether a room can admit a node. The first member's place is reserved, so that the host can reload. */
+  hasCapacityFor(code: string, nodeId: string): boolean {
+    const room = this.#rooms.get(code);
+    if (room === undefined || room.memberships.has(nodeId)) return true;
+    const reserved = nodeId === room.firstMember || room.memberships.has(room.firstMember) ? 0 : 1;
+    return room.memberships.size + reserved < this.limits.maxMembers;
+  }
+
   unusedCode(): string {
     return generateUnusedRoomCode((code) => this.#rooms.has(code));
   }
@@ -68,7 +76,7 @@ export class RoomRegistry {
    * local client that the join replaces, and creates the room if necessary.
    */
   applyClaim(claim: ReplicatedJoinRecord, location: Membership['location']): Room {
-    const room = this.#rooms.get(claim.code) ?? this.#create(claim.code);
+    const room = this.#rooms.get(claim.code) ?? this.#create(claim.code, claim.member.nodeId);
     const { nodeId } = claim.member;
     const existing = room.memberships.get(nodeId);
     room.latestClaimTime = Math.max(room.latestClaimTime, claim.takenAt);
@@ -132,11 +140,17 @@ export class RoomRegistry {
     return [...this.#rooms.values()].flatMap(({ memberships }) => [...memberships.values()]);
   }
 
-  #create(code: string): Room {
+  #create(code: string, firstMember: string): Room {
     const [longestEmpty] = this.#empty.keys();
     if (longestEmpty !== undefined && this.#rooms.size >= this.limits.maxRooms)
       this.#deleteRoom(longestEmpty);
-    const room: Room = { code, memberships: new Map(), relayRate: new RateMeter(), latestClaimTime: 0 };
+    const room: Room = {
+      code,
+      firstMember,
+      memberships: new Map(),
+      relayRate: new RateMeter(),
+      latestClaimTime: 0,
+    };
     this.#rooms.set(code, room);
     return room;
   }

@@ -48,6 +48,8 @@ export type Membership = {
 
 export type Room = {
   readonly code: string;
+  /** The node id of the first member that this server saw, which is normally the host. */
+  readonly firstMember: string;
   readonly memberships: Map<string, Membership>;
   readonly relayRate: RateMeter;
   /** The latest timestamp of any join that this server has seen for this room. */
