@@ -4,7 +4,6 @@ import { ProjectorPanes } from '../../screens/projector/ProjectorView.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
-import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { PollDiagram } from './PollDiagram.js';
@@ -12,10 +11,8 @@ import { dismissedPoll, getPoll } from './poll-state.js';
 import type { PollText } from './poll-text.js';
 import { explainPollResult, getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
+import { usePollAnswer } from './use-poll-answer.js';
 import './polls.css';
-
-/** How long a student's poll answer may stay unconfirmed before the page says that it is delayed, in ms. */
-const delayNoticeMs = 1_000;
 
 /** The full-screen page that students and projector views see during a poll. */
 export function PollPage() {
@@ -53,12 +50,9 @@ function Step({ question, texts }: Props) {
 type Props = { readonly question: PollInfo; readonly texts: PollText };
 
 function OpenPoll({ question, texts }: Props) {
-  const { room, roster, commands } = useStores();
+  const { roster } = useStores();
   const text = pollsText.value;
-  const { pending } = question;
-  const chosen = pending ?? question.ownAnswer;
-  const isDelayed = useSustainedCondition(pending !== null, delayNoticeMs);
-  const answer = (choice: number): void => commands.act(() => requireRoom(room).api.polls.answer(choice));
+  const { chosen, isPending, isDelayed, answer } = usePollAnswer(question);
   return (
     <main class="poll-page">
       <p class="poll-before">
@@ -75,7 +69,7 @@ function OpenPoll({ question, texts }: Props) {
             <button type="button" aria-pressed={chosen === i} onClick={() => answer(i)}>
               <span class="letter">{letter}</span>
               <span>{node !== null && roster.tab(node)?.self === true ? text.you(choice) : choice}</span>
-              <span>{chosen === i ? (pending === null ? '✓' : '…') : ''}</span>
+              <span>{chosen === i ? (isPending ? '…' : '✓') : ''}</span>
             </button>
           </li>
         ))}

@@ -1,9 +1,8 @@
 import type { PollInfo } from '../../api/types.js';
 import { getChoiceLetter } from '../../features/polls/poll-text.js';
 import { pollsText } from '../../features/polls/text.js';
+import { usePollAnswer } from '../../features/polls/use-poll-answer.js';
 import { useStores } from '../../stores/index.js';
-import { requireRoom } from '../../stores/room.js';
-import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { Sentence } from '../../ui/Sentence.js';
 import type { StepText } from '../lesson.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../player/StepView.js';
@@ -12,23 +11,18 @@ import { type ClassLesson, isPollOpen } from './class-lesson.js';
 import { scrollIntoView } from './scroll-into-view.js';
 import './classroom.css';
 
-/** How long an answer may stay unconfirmed before the page says that it is delayed, in ms. */
-const delayNoticeMs = 1_000;
-
 type Props = { readonly lesson: ClassLesson };
 
 /** Shows the current step's question once its poll has been opened, and the teacher the split during a discussion. */
 export function LessonPoll({ lesson }: Props) {
   const stores = useStores();
-  const { room, commands, navigation } = stores;
+  const { navigation } = stores;
   const text = pollsText.value;
   const { entry, scene, poll } = lesson;
   const getText = useStepText(entry.lesson);
   const canAnswer = isPollOpen(lesson) && !navigation.isProjector && !isTeaching(stores, lesson);
-  const isDelayed = useSustainedCondition(poll !== null && poll.pending !== null, delayNoticeMs);
+  const { chosen, isDelayed, answer } = usePollAnswer(poll);
   if (scene === undefined || poll === null) return null;
-  const answer = (choice: string): void =>
-    commands.act(() => requireRoom(room).api.polls.answer(poll.choices.indexOf(choice)));
   const status = [
     canAnswer ? isDelayed && text.stillSending : text.answered(poll.answered, poll.participants),
     poll.phase === 'discuss' ? text.discussNow : canAnswer && text.canChange,
@@ -40,8 +34,8 @@ export function LessonPoll({ lesson }: Props) {
       ) : (
         <StepQuestion
           text={getText(scene)}
-          chosen={poll.choices[poll.pending ?? poll.ownAnswer ?? -1]}
-          onChoose={canAnswer ? answer : null}
+          chosen={poll.choices[chosen ?? -1]}
+          onChoose={canAnswer ? (choice) => answer(poll.choices.indexOf(choice)) : null}
         />
       )}
       <p class={poll.phase === 'discuss' ? '' : 'muted'}>{status.filter(Boolean).join(' · ')}</p>
