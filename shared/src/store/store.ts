@@ -81,6 +81,10 @@ export function createStore(claimsToExpire = 1): Store {
 }
 
 const noAnswer = new Uint8Array(0);
+// All stores share one hasher, because allocating its buffers takes longer than hashing an entry.
+const emptyHasher = sha256.create();
+const hasher = sha256.create();
+const hashOutput = new Uint8Array(sha256.outputLen);
 
 class TreeStore implements Store {
   private readonly claimsToExpire: number;
@@ -163,8 +167,13 @@ class TreeStore implements Store {
    * hashes also reveals a node that answered differently.
    */
   private updateDigest(command: Uint8Array, answer: Uint8Array): void {
-    const hash = sha256.create().update(this.historyDigest).update(command).update(answer);
-    this.historyDigest = hash.digest().slice(0, storeDigestLengthBytes);
+    emptyHasher
+      ._cloneInto(hasher)
+      .update(this.historyDigest)
+      .update(command)
+      .update(answer)
+      .digestInto(hashOutput);
+    this.historyDigest = hashOutput.slice(0, storeDigestLengthBytes);
   }
 
   private answer(index: Index, bytes: Uint8Array): Uint8Array {

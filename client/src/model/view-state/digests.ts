@@ -97,10 +97,12 @@ export function findFirstDivergence(
   digests: NodeDigests,
   nodes: readonly NodeId[],
 ): { readonly position: number; readonly nodes: readonly NodeId[] } | null {
-  const positions = new Set(nodes.flatMap((node) => [...(digests.get(node)?.keys() ?? [])]));
-  for (const position of [...positions].sort((a, b) => a - b)) {
-    const divergent = findDivergentNodes(digests, nodes, position);
-    if (divergent.size > 0) return { position, nodes: [...divergent] };
-  }
-  return null;
+  const seen = new Map<number, string>();
+  let first = Number.POSITIVE_INFINITY;
+  for (const node of nodes)
+    digests.get(node)?.forEach((digest, position) => {
+      if ((seen.get(position) ?? digest) === digest) seen.set(position, digest);
+      else first = Math.min(first, position);
+    });
+  return seen.has(first) ? { position: first, nodes: [...findDivergentNodes(digests, nodes, first)] } : null;
 }

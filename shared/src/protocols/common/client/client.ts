@@ -200,6 +200,7 @@ function quotaOf({ action, operation }: Pick<PendingClientRequest, 'action' | 'o
  * such as renewals, are not counted.
  */
 function isFull({ requests, options }: ClientState, quota: Quota): boolean {
+  if (requests.length < options.clientRequestsMax) return false;
   const counted = requests.filter((each) => each.request !== null && quotaOf(each) === quota);
   return counted.length >= options.clientRequestsMax;
 }
