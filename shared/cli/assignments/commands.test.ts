@@ -56,13 +56,13 @@ describe('the grade command', () => {
   it('confines each hostile submission to its own row', () => {
     const hostile = Object.entries(hostilePrograms).slice(0, isFull ? undefined : 1);
     for (const [name, { source }] of hostile) write(`class/${name}.js`, source);
-    write('class/=1+1.js', String.raw`throw new Error('"\r\n"forged.js",2,2')`);
+    write('class/=1;=1.js', String.raw`throw new Error('"\r\n"forged.js",2,2')`);
     write('class/지수.ts', readExample('ping.ts'));
     symlinkSync('지수.ts', path.join(folder, 'class/link.ts'));
     expect(cli('grade ping class').status).toBe(0);
     const rows = readGrades();
     expect(rows.pop()).toBe('"지수.ts",2,2,"pass","pass","",""');
-    expect(rows[0]).toMatch(/^"'=1\+1.js"/);
+    expect(rows[0]).toMatch(/^"'=1;'=1.js"/);
     expect(rows.map((row) => row.split(',')[1])).toEqual(Array(hostile.length + 2).fill('0'));
     expect(rows.join()).not.toContain('The tests stopped');
   });

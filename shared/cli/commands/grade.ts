@@ -127,11 +127,14 @@ async function gradeFile(
   return grade;
 }
 
-/** Formats a row as in RFC 4180. Text that a spreadsheet would run as a formula gets a leading apostrophe. */
+/**
+ * Formats a row as in RFC 4180. Text that a spreadsheet would run as a formula gets a leading apostrophe, also after
+ * a semicolon, which separates cells in some locales.
+ */
 function formatCsvRow(cells: readonly (string | number)[]): string {
   const quote = (text: string) =>
     `"${sanitise(text)
-      .replace(/^\s*[=+@-]/, "'$&")
+      .replace(/(^|;)([\s"]*[=+@-])/g, "$1'$2")
       .replaceAll('"', '""')}"`;
   return `${cells.map((cell) => (typeof cell === 'number' ? cell : quote(cell))).join(',')}\r\n`;
 }

@@ -16,6 +16,7 @@ import {
   type Effect,
   emptyLogObservation,
   type LeadershipStatus,
+  mayAdoptPeerCounter,
   type NodeId,
   type Observation,
   type ProcessEvent,
@@ -59,6 +60,8 @@ const requestTimeoutMs = 10_000;
 const maxHeldEffects = 20_000;
 /** The longest delay that a browser's timer supports. */
 const maxDelayMs = 0x7fff_ffff;
+/** The message fields from which a program adopts a term or ballot. */
+const epochFields = ['term', 'ballot', 'promised'];
 const maxShownFields = 24;
 const maxShownNameLength = 64;
 const maxShownOutputs = 3;
@@ -79,6 +82,7 @@ export class ProgramNode {
   private held: { readonly after: WriteId; readonly effect: CustomEffect }[] = [];
   private lastWrite: WriteId = 0;
   private lastDurable: WriteId = 0;
+  private readonly receivedEpochs = { highest: 0, rejectedJumps: 0 };
   private hasReceivedFromOtherCode = false;
   private nowMs = 0;
   private outputs: readonly string[] = [];
@@ -188,7 +192,19 @@ export class ProgramNode {
       // The program could store or relay another program's extra fields until it exceeds a limit.
       message = omitExtraFields(this.assignment.formats.messages, message);
     }
-    return this.callHandler(from, { kind: 'message', from, message });
+    return this.admitEpoch(message) ? this.callHandler(from, { kind: 'message', from, message }) : [];
+  }
+
+  /** Returns false if a message's term or ballot is so far ahead that adopting it could exhaust the counter. */
+  private admitEpoch(message: Record<string, unknown>): boolean {
+    const received = Math.max(
+      0,
+      ...epochFields.map((name) => message[name]).filter((value) => typeof value === 'number'),
+    );
+    const { highest } = this.receivedEpochs;
+    if (!mayAdoptPeerCounter(this.receivedEpochs, received, highest)) return false;
+    this.receivedEpochs.highest = Math.max(highest, received);
+    return true;
   }
 
   private request(request: RequestId, operation: Uint8Array): CustomEffect[] {

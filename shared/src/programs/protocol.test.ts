@@ -168,6 +168,17 @@ it.each([
   expect(problems.filter(({ node }) => node === first)).toEqual([]);
 });
 
+it('elects a leader after a peer has sent the highest accepted term', async () => {
+  const source = `${readExample('election.ts').replace('export default', 'const reference =')}
+    ${define(`...reference,
+      onStart: (node) => node.id === 'n4' ? node.setTimer('election', 50) : reference.onStart(node),
+      onTimer: (node, name) => node.id === 'n4' ? node.broadcast({ type: 'RequestVote', term: 2 ** 52 }) : reference.onTimer(node, name),
+      onMessage: (node, from, message) => node.id !== 'n4' && reference.onMessage(node, from, message)`)}`;
+  const { history } = await start('election', source);
+  history.advance(3_000);
+  expect(history.trace.all).toContainEqual(expect.objectContaining({ type: 'role', role: 'leader' }));
+});
+
 describe('a failing program', () => {
   const ping = "{ type: 'Ping', id: '' }";
   const answer =

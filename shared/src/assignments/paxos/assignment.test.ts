@@ -47,6 +47,11 @@ testAssignment('paxos', {
       test: 'one-proposer',
       report: /belongs to n1/,
     },
+    'a huge ballot that every node uses': {
+      edits: [[/return Math.ceil.*/, 'return 2 ** 51;']],
+      test: 'one-proposer',
+      report: /belongs to n/,
+    },
     'half of the nodes as a majority': {
       edits: [['size >', 'size >=']],
       test: 'one-proposer',

@@ -5,8 +5,8 @@ import type { NodeRules, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { getMajority, getOwner, type PaxosMessage, type PaxosStep, type Proposal } from './formats.js';
 
-/** Above this, a correct proposer's arithmetic may be inexact. Only a faulty peer causes such ballots. */
-const maxExactBallot = 2 ** 50;
+/** Above this, a correct proposer's arithmetic may be inexact. Live nodes reject such ballots. */
+const maxExactBallot = 2 ** 52;
 const maxRememberedBallots = 200;
 
 /**
