@@ -125,6 +125,10 @@ export class NodeHandle {
     return this.#worker !== null;
   }
 
+  get incarnation(): number {
+    return this.#incarnation;
+  }
+
   /** Why the worker stopped by itself. Null while it runs, and after a deliberate crash. */
   get failure(): NodeFailure | null {
     return this.#failure;

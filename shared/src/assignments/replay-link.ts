@@ -31,7 +31,7 @@ export function encodeReplayFragment(replay: Replay): string {
 export function decodeReplayFragment(fragment: string): Replay | null {
   try {
     const bytes = base64urlnopad.decode(fragment.slice(replayFragmentPrefix.length));
-    return v.parse(replaySchema, decodeValue(inflate(bytes, maxDecodedBytes)));
+    return v.parse(replaySchema, decodeValue(inflate(bytes, maxDecodedBytes)), { abortEarly: true });
   } catch {
     return null;
   }

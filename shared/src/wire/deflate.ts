@@ -52,6 +52,12 @@ export function wrapUncompressed(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return marked;
 }
 
+/** Returns the most bytes that `inflate` can return for this input, without decompressing it. */
+export function readInflatedLength(bytes: Uint8Array): number {
+  if (bytes[0] !== deflated || bytes.length <= lengthBytes) return bytes.length;
+  return new DataView(bytes.buffer, bytes.byteOffset).getUint32(1);
+}
+
 /**
  * Decompresses the output of `deflate`. Throws a `WireError` if the input is malformed or the result exceeds
  * `maxBytes`.
@@ -62,7 +68,7 @@ export function inflate(bytes: Uint8Array, maxBytes: number, dictionary = emptyD
     return bytes.subarray(1);
   }
   if (bytes[0] !== deflated || bytes.length <= 1 + lengthBytes) throw notDeflated();
-  const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(1);
+  const length = readInflatedLength(bytes);
   if (length > maxBytes) throw tooLong(maxBytes);
   // The extra byte detects a header that understates the length.
   const inflated = new Uint8Array(length + 1);

@@ -56,9 +56,14 @@ export const traceCompressionDictionary = encodeValue(
   typicalEvents.map((body) => ({ ...body, ...envelope })),
 );
 
+/** Bounds the decoding work that a peer can cause per byte that it sends. Real traces shrink about eightfold. */
+const maxCompressionRatio = 64;
+
 /** Encodes and compresses a node's trace events. */
 export function encodeTraceEvents(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
-  return deflate(encodeValue(events), traceCompressionDictionary);
+  const encoded = encodeValue(events);
+  const compressed = deflate(encoded, traceCompressionDictionary);
+  return encoded.length > maxCompressionRatio * compressed.length ? wrapUncompressed(encoded) : compressed;
 }
 
 /**
@@ -74,7 +79,8 @@ export function encodeTraceEventsUncompressed(events: readonly TraceEvent[]): Ui
  * list or exceeds `maxBytes`.
  */
 export function decodeTraceEvents(bytes: Uint8Array, maxBytes: number): readonly unknown[] {
-  const events = decodeValue(inflate(bytes, maxBytes, traceCompressionDictionary));
+  const limit = Math.min(maxBytes, maxCompressionRatio * bytes.length);
+  const events = decodeValue(inflate(bytes, limit, traceCompressionDictionary));
   if (Array.isArray(events)) return events;
   throw new WireError('malformed', 'the trace events are not a list');
 }

@@ -1,4 +1,4 @@
-export { deflate, inflate } from './deflate.js';
+export { deflate, inflate, readInflatedLength } from './deflate.js';
 export {
   decodeTraceEvents,
   encodeTraceEvents,

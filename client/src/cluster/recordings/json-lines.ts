@@ -118,7 +118,7 @@ function readHeader(line: string): Omit<RecordedRun, 'events'> {
 function parseEntry(line: string, run: RunId, at: number): RecordingEntry | null {
   const value = parse(line);
   if (value === undefined) throw badLine(at, 'it is not JSON');
-  const presence = v.safeParse(PresenceSchema, value);
+  const presence = v.safeParse(PresenceSchema, value, { abortEarly: true });
   if (presence.success) return presence.output;
   const read = parseTraceEvent(value);
   if (read.kind === 'bad') throw badLine(at, read.why);

@@ -48,7 +48,7 @@ export function encodeSavedRun({ setup, branch }: SavedRun): string {
 
 /** Decodes the output of `encodeSavedRun`. Returns null if the text is not a valid run. */
 export function decodeSavedRun(encoded: string): SavedRun | null {
-  const read = v.safeParse(SavedRunSchema, decodePayload(encoded));
+  const read = v.safeParse(SavedRunSchema, decodePayload(encoded), { abortEarly: true });
   if (!read.success) return null;
   const { setup, actions, nowMs } = read.output;
   return { setup, branch: { actions, nowMs } };

@@ -56,7 +56,7 @@ export function encodeSignedHandshakeData({
 /** Decodes the data that a peer signed in the handshake. Returns null if the bytes are malformed. */
 export function decodeSignedHandshakeData(encoded: Uint8Array): SignedHandshakeData | null {
   if (!equalBytes(encoded.subarray(0, TAG.length), TAG)) return null;
-  const result = v.safeParse(StatementSchema, tryDecode(encoded.subarray(TAG.length)));
+  const result = v.safeParse(StatementSchema, tryDecode(encoded.subarray(TAG.length)), { abortEarly: true });
   if (!result.success) return null;
   const [, room, signer, verifier] = result.output;
   return { room, signer: partyOf(signer), verifier: partyOf(verifier) };

@@ -51,7 +51,7 @@ export function decodeTransportSwitchMessage(
   if (frame.length > MAX_MARKER_BYTES)
     return new PeerProtocolViolation('oversized', `a marker of ${frame.length} bytes is too large`);
   try {
-    return v.parse(schema, decodeValue(frame.subarray(2)));
+    return v.parse(schema, decodeValue(frame.subarray(2)), { abortEarly: true });
   } catch (error) {
     return new PeerProtocolViolation('malformed', `cannot decode marker: ${String(error)}`);
   }

@@ -14,7 +14,7 @@ export const MESH_FRAME_TAG = 0xc1;
  * Maximum size of a frame that forwards signaling between tabs. Larger frames are rejected without being
  * decoded. An SDP description is at most 32 KiB.
  */
-const MAX_FORWARDING_FRAME_BYTES = 40 * 1024;
+export const MAX_FORWARDING_FRAME_BYTES = 40 * 1024;
 /**
  * Maximum number of links that a forwarded message may cross. An overlay of 100 tabs with six links each has
  * a diameter of four or five.

@@ -321,3 +321,21 @@ function createForwarders(links: Record<string, string[]>) {
   }
   return nodes;
 }
+
+it('does not forward a signal that exceeds the size limit once it is encoded again', () => {
+  // An array of 4,608 float32 values, which become float64.
+  const floats = [0xdc, 0x12, 0, ...Array(0x1200).fill([0xca, 0x3f, 0, 0, 0]).flat()];
+  const sent: Uint8Array[] = [];
+  const forwarder = new SignalForwarder({
+    self: 'b',
+    session: 'b',
+    now: () => 0,
+    neighbours: () => ['a', 'c'],
+    send: (_, frame) => sent.push(frame),
+    onSignal: () => expect.fail(),
+  });
+  const pass = { kind: 'pass', id: '1', from: 'a', to: 'c', hops: 0, generation: 1, data: null } as const;
+  const frame = Uint8Array.from([...encodeForwardingMessage(pass).subarray(0, -1), ...floats]);
+  expect(forwarder.receive('a', frame)).toBeNull();
+  expect(sent).toHaveLength(0);
+});

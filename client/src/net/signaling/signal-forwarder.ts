@@ -5,6 +5,7 @@ import {
   decodeForwardingMessage,
   encodeForwardingMessage,
   type ForwardingMessage,
+  MAX_FORWARDING_FRAME_BYTES,
   MAX_FORWARDING_HOPS,
 } from './forwarding-messages.js';
 import { RoutingTable } from './routes.js';
@@ -242,6 +243,8 @@ export class SignalForwarder {
   }
 
   #send(neighbour: string, message: ForwardingMessage): void {
-    this.#context.send(neighbour, encodeForwardingMessage(message));
+    const frame = encodeForwardingMessage(message);
+    // Encoding can enlarge another tab's signal, and the neighbour would blame this tab for it.
+    if (frame.length <= MAX_FORWARDING_FRAME_BYTES) this.#context.send(neighbour, frame);
   }
 }

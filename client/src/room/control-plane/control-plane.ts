@@ -22,6 +22,8 @@ import type { GossipOverlayRoomServices, RoomGossipOverlay } from './room-overla
  */
 const traceFrameTag = 0;
 const dataFrameTag = 1;
+/** Only a removed tab's digests are answered, so its larger frames are not decoded. */
+const maxRemovedPeerFrameBytes = 1_024;
 
 export type ControlPlaneListener = {
   /**
@@ -151,6 +153,7 @@ export class ControlPlane {
   }
 
   #decode(peer: NodeId, encoded: Uint8Array): void {
+    if (encoded.length > maxRemovedPeerFrameBytes && this.#options.isRemoved(peer)) return;
     const read = readFrame(encoded);
     if ('error' in read) this.refuse(peer, refusalOf(read.error));
     else if ('refusal' in read) this.#onRefusal(peer, read.refusal);

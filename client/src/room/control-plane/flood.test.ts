@@ -1,7 +1,8 @@
+import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { DocumentChange } from '../document/changes.js';
-import { encodeControlMessage } from './messages.js';
+import { controlPlaneVersion, encodeControlMessage } from './messages.js';
 
 /**
  * Starts a run with a malicious student, `eve`, who is not a voter. Calling `flood(count)` makes her tab send
@@ -48,4 +49,34 @@ test('the host rate-limits a student’s requests to change the settings of the 
   flood({ kind: 'endByzantine', run, node: eve.id, strategies: ['silent'] }, 200);
   sim.advance(500);
   expect(host.quorate.room().version - version).toBe(32);
+});
+
+test('a request that would make the room document invalid does not block later changes', async () => {
+  const { sim, host, eve, flood } = await startRoom();
+  const run = host.room.run ?? expect.fail();
+  await sim.waitFor(host.quorate.stop());
+  await sim.waitFor(host.quorate.setStudentPermissions('everything'));
+  const runs = [host, eve].map(({ id }) => ({
+    ...run,
+    id: id.slice(0, 8),
+    group: 999,
+    voters: [id],
+    servers: [id],
+  }));
+  flood({ kind: 'split', runs }, 1);
+  sim.advance(500);
+  await sim.waitFor(host.quorate.members.remove(eve.id));
+  expect(host.room.document?.removed).toEqual([eve.id]);
+});
+
+test('broadcasts are rate-limited by their size after decompression', async () => {
+  const { sim, host, eve } = await startRoom();
+  const serials: number[] = [];
+  host.room.onFlash((_node, serial) => serials.push(serial));
+  const flash = { type: 'flash', node: eve.id, serial: 1, padding: new Uint8Array(1_000_000) };
+  const payload = deflate(encodeValue([controlPlaneVersion, flash]), traceCompressionDictionary);
+  for (let i = 0; i < 20; i++)
+    eve.mesh.send(host.id, 'control', encodeControlMessage({ type: 'broadcast', payload }));
+  sim.advance(500);
+  expect(serials).toHaveLength(8);
 });

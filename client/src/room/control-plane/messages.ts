@@ -178,7 +178,7 @@ export function parseControlMessage(value: unknown): ControlMessage {
       `wrong version: this tab uses version ${controlPlaneVersion}; reload the older tab`,
     );
   }
-  const result = v.safeParse(ControlMessageSchema, value[1]);
+  const result = v.safeParse(ControlMessageSchema, value[1], { abortEarly: true });
   if (result.success) return result.output;
   const [issue] = result.issues;
   throw new ControlMessageError('malformed', `${v.getDotPath(issue) ?? 'message'}: ${issue.message}`);

@@ -4,7 +4,7 @@ import {
   type PlumtreeGossipMessage,
   parseGossipMessage,
 } from '@quorate/shared/protocols/gossip';
-import { deflate, inflate, traceCompressionDictionary } from '@quorate/shared/wire';
+import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/shared/wire';
 import { PeerRateLimiter } from '../../net/index.js';
 import {
   ControlMessageError,
@@ -19,7 +19,7 @@ const maxInflatedBytes = 1024 * 1024;
 
 /**
  * Rate limits on the broadcasts that one neighbour may forward. They allow for the burst of a few hundred per
- * second when forty tabs join at once.
+ * second when forty tabs join at once. Bytes are counted after decompression.
  */
 const budgetLimits = {
   maxMessages: 2_000,
@@ -110,7 +110,8 @@ export class RoomBroadcaster {
   }
 
   #read(from: NodeId, payload: Uint8Array): RoomBroadcast {
-    if (!this.#budgets.tryConsume(from, this.#context.scheduler.now(), payload.length))
+    const bytes = Math.max(payload.length, Math.min(maxInflatedBytes, readInflatedLength(payload)));
+    if (!this.#budgets.tryConsume(from, this.#context.scheduler.now(), bytes))
       throw new ControlMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
     const update = decodeControlMessage(inflate(payload, maxInflatedBytes, traceCompressionDictionary));
     if (isRoomBroadcast(update)) return update;

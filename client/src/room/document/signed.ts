@@ -216,8 +216,19 @@ function signDocument(
   signer.sign(concatBytes(documentTag, body), (signature) => {
     if (signature === null) return done(null);
     const signed = { charter, charterSignature, body, key: signer.publicKey, signature: signature.slice() };
-    done(decodeDocumentVersion(signed, document.code));
+    done(decodeOwnVersion(signed, document.code));
   });
+}
+
+/** Returns null if a requested change has made the document invalid. Throwing would block all later changes. */
+function decodeOwnVersion(signed: SignedDocument, code: string): RoomDocumentVersion | null {
+  try {
+    return decodeDocumentVersion(signed, code);
+  } catch (error) {
+    if (!(error instanceof InvalidDocumentVersionError)) throw error;
+    console.warn(`The changed room document is invalid: ${error.message}`);
+    return null;
+  }
 }
 
 function parsePart<Schema extends v.GenericSchema>(
@@ -225,7 +236,7 @@ function parsePart<Schema extends v.GenericSchema>(
   bytes: Uint8Array,
   what: string,
 ): v.InferOutput<Schema> {
-  const result = v.safeParse(schema, decodePart(bytes, what));
+  const result = v.safeParse(schema, decodePart(bytes, what), { abortEarly: true });
   if (result.success) return result.output;
   const [issue] = result.issues;
   throw new InvalidDocumentVersionError(

@@ -149,8 +149,8 @@ export class PollAnswers {
       return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
     if (!this.#context.isParticipant(from))
       return done(new QuorateError('watching', 'An observer cannot answer.'));
-    this.#put(from, answer.choice);
-    done(null);
+    const isRecorded = this.#put(from, answer.choice);
+    done(isRecorded ? null : new QuorateError('busy', `A poll accepts at most ${maxTabs} answers.`));
   }
 
   /**
@@ -192,14 +192,16 @@ export class PollAnswers {
 
   /**
    * Records a poll answer without waiting for the disk write. Waiting would let one tab that keeps changing
-   * its answer delay all the others.
+   * its answer delay all the others. Returns false if the poll is full.
    */
-  #put(node: NodeId, choice: number): void {
+  #put(node: NodeId, choice: number): boolean {
     const stored = this.#current() ?? this.#empty();
     const before = stored.choices.find((answer) => answer.node === node);
-    if (before?.choice === choice || (before === undefined && stored.choices.length >= maxTabs)) return;
+    if (before?.choice === choice) return true;
+    if (before === undefined && stored.choices.length >= maxTabs) return false;
     const choices = [...stored.choices.filter((answer) => answer.node !== node), { node, choice }];
     this.#save({ ...stored, choices }, reportSaveError);
+    return true;
   }
 
   #save(stored: StoredPollAnswers, done: DoneCallback): void {

@@ -117,3 +117,25 @@ test('a forged member list entry for an indirectly connected tab is corrected by
   sim.advance(12_000);
   expect(seenBy(target, victim)?.name).toBe(victim.name);
 });
+
+test('a tab can join after another has announced many fake tabs with long lists of links', () => {
+  const { sim, host, ada, eve } = roomOfThree();
+  ada.close();
+  ada.clearStorage();
+  const links = Array.from({ length: maxTabs }, (_, i) => `${i}`.padEnd(64, 'a'));
+  const indirectLinks = links.map((to) => ({ to, by: 'relayed' as const }));
+  for (const id of links.slice(0, 130)) {
+    const tabs = [record(id, { links, indirectLinks })];
+    eve.mesh.send(
+      host.id,
+      'control',
+      encodeControlMessage({ type: 'sync', document: null, tabs, wantsReply: false }),
+    );
+    sim.advance(5);
+  }
+  eve.close();
+  expect(idsAt(host)).toHaveLength(133);
+  ada.open();
+  sim.advance(5_000);
+  expect(ada.room.document?.host).toBe(host.id);
+});

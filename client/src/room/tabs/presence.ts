@@ -34,6 +34,19 @@ export type PresenceDependencies = OwnRecordDependencies & {
   readonly sendToOwner: (tab: TabRecord) => void;
 };
 
+/** A correct tab rarely has more links than this, even in a large room. */
+const maxUnverifiedLinks = 32;
+
+/** Bounds a record that may be invented, so that a roster full of them still fits in one message. */
+function abridge({ links, indirectLinks, ...tab }: TabRecord): TabRecord {
+  return {
+    ...tab,
+    ...pickProjectorFields(undefined),
+    links: links.slice(0, maxUnverifiedLinks),
+    ...(indirectLinks && { indirectLinks: indirectLinks.slice(0, maxUnverifiedLinks) }),
+  };
+}
+
 /** Tracks the room's tabs and their state, and maintains this tab's own record. */
 export class TabPresenceTracker {
   readonly roster: Roster;
@@ -187,6 +200,7 @@ export class TabPresenceTracker {
       if (tab.stamp > current.stamp) this.#context.sendToOwner(tab);
       return false;
     }
+    if (!this.isVerified(tab.id)) return this.#merge(abridge(tab));
     // Any tab can forward a forged record, so accept projector settings only from the tab itself.
     if (tab.id !== self)
       return this.#merge({ ...tab, ...pickProjectorFields(tab.id === from ? tab : current) });

@@ -226,3 +226,16 @@ test('does not treat a removed tab as present even if the server and other tabs 
   expect(links.isPresent(id(1))).toBe(false);
   expect(links.isPresent(id(0))).toBe(true);
 });
+
+test('invented links cannot make the room appear to have thousands of tabs', () => {
+  const { links, linked, reportedLinks } = roomLinks();
+  linked.add(id('eve'));
+  reportedLinks.set(id('eve'), others(100));
+  for (const node of others(100))
+    reportedLinks.set(
+      node,
+      others(100).map((other) => node + other),
+    );
+  links.update();
+  expect(links.tabCount).toBeLessThan(500);
+});

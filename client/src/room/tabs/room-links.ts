@@ -5,6 +5,7 @@ import type { LinkInfo, Mesh, Scheduler } from '../../net/index.js';
 import type { DoneCallback } from '../tools/done.js';
 import { LinkRequestSet } from './link-request-set.js';
 import type { RoomTopology } from './overlay-links.js';
+import { maxTabs } from './roster.js';
 import { SpareLinkSelector } from './spare-links.js';
 
 /**
@@ -263,6 +264,8 @@ export class RoomLinks {
     const { self, isRemoved } = this.#context;
     const present = new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)));
     for (const node of present) {
+      // Reported links can be invented, and timers grow with the number of tabs.
+      if (present.size > maxTabs) break;
       // Skip this tab's own record, which is older than its actual links.
       if (node !== self)
         for (const next of linksOf(node)) if (!present.has(next) && !isRemoved(next)) present.add(next);

@@ -31,7 +31,13 @@ const ProjectorPanelSchema = v.object({
 export const TabRecordSchema = v.object({
   id: NodeIdSchema,
   /** The Ed25519 public key from which the tab's id is derived. Null for an observer. */
-  publicKey: v.nullable(v.pipe(v.instance(Uint8Array), v.length(32))),
+  publicKey: v.nullable(
+    v.pipe(
+      v.instance(Uint8Array),
+      v.length(32),
+      v.transform((key) => key.slice()),
+    ),
+  ),
   name: DisplayNameSchema,
   /** When the tab first joined, in ms since the Unix epoch. */
   joinedMs: CounterSchema,

@@ -72,7 +72,7 @@ export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | '
   /** Returns whether a tab belongs to this room and was not removed. */
   readonly isKnown: (node: NodeId) => boolean;
   /** Returns this tab's node, or null if the page only observes. */
-  readonly nodeHandle: () => Pick<NodeHandle, 'settings' | 'requestKeyframe'> | null;
+  readonly nodeHandle: () => Pick<NodeHandle, 'incarnation' | 'settings' | 'requestKeyframe'> | null;
 };
 
 /**
@@ -118,6 +118,7 @@ export class TraceExchange {
           : (findRoute(source, controlPlane.peers, context.linksOf)?.[0] ?? null);
       },
       traces: this.#traces,
+      incarnation: () => context.nodeHandle()?.incarnation ?? 0,
       followed: () => this.#followed(),
       pollDelayMs: () => {
         if (this.#effectiveScope === 'nothing' || this.#effectiveScope === 'own')

@@ -27,6 +27,7 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
     const followed = new Set<string>();
     const follower = new TraceFetcher({
       self: id,
+      incarnation: (): number => incarnation,
       traces,
       scheduler: clock,
       send: (to, frame) => {
@@ -229,4 +230,19 @@ test('a tab rate-limits its responses to a neighbour that floods it with trace r
   clock.advance(1_000);
   tab(1).follower.receive(idOf(2), request);
   expect(answers()).toBe(401);
+});
+
+test('a backup tab cannot return chunks from a future incarnation of the tab that it backs up', () => {
+  const { clock, tab, has } = room([[1, 2]]);
+  for (const incarnation of [1, 1e9])
+    tab(1).traces.add(idOf(2), {
+      incarnation,
+      number: 1,
+      wallMs: 1,
+      essential: new Uint8Array(9),
+      detail: null,
+    });
+  tab(2).follower.follow();
+  clock.advance(1_000);
+  expect(has(2, 2)).toBe(1);
 });

@@ -26,6 +26,8 @@ const responseLimits = { maxMessages: 400, messagesPerSecond: 200 } as const;
 
 export type TraceFetcherDependencies = {
   readonly self: NodeId;
+  /** Returns the current incarnation number of this tab's node. */
+  readonly incarnation: () => number;
   readonly traces: TraceStore;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly send: (to: NodeId, frame: Uint8Array) => boolean;
@@ -73,11 +75,6 @@ export class TraceFetcher {
    */
   #hasOwnHistory = false;
   #historyCursor: TraceCursor = initialTraceCursor;
-  /**
-   * The incarnation number in the first trace chunk that this node wrote since the page loaded, or null
-   * before that chunk.
-   */
-  #firstIncarnation: number | null = null;
   #hasAsked = false;
   readonly #asking: Throttle;
 
@@ -116,9 +113,7 @@ export class TraceFetcher {
 
   /** Sends this node's new chunk to its subscribers. */
   notifyOwnChunk(): void {
-    const { self, traces } = this.#context;
-    this.#firstIncarnation ??= traces.newest(self)[0];
-    this.#notifySubscribers(self);
+    this.#notifySubscribers(this.#context.self);
   }
 
   #notifySubscribers(node: NodeId): void {
@@ -186,16 +181,19 @@ export class TraceFetcher {
     const request = this.#requests.get(from);
     if (request !== undefined) request.credit -= 1;
     if (request?.credit === 0) this.#requests.delete(from);
-    const [self, firstIncarnation] = [this.#context.self, this.#firstIncarnation ?? Number.POSITIVE_INFINITY];
+    const [self, incarnation] = [this.#context.self, this.#context.incarnation()];
     for (const { node, chunk } of sent) {
       if (node !== self) continue;
       // A chunk from this page has come back, so all earlier history has been received.
-      if (chunk.incarnation >= firstIncarnation) this.#hasOwnHistory = true;
+      if (chunk.incarnation >= incarnation) this.#hasOwnHistory = true;
       else this.#historyCursor = [chunk.incarnation, chunk.number];
     }
-    // Ignore chunks that were not requested from this peer.
+    // Ignore chunks that were not requested from this peer, and those that only this tab's node can write.
     const update = sent.filter(
-      ({ node, chunk }) => request?.nodes.has(node) === true && traces.add(node, chunk),
+      ({ node, chunk }) =>
+        request?.nodes.has(node) === true &&
+        (node !== self || chunk.incarnation < incarnation) &&
+        traces.add(node, chunk),
     );
     for (const each of update) this.#rewindSubscribers(each);
     for (const node of new Set(update.map((each) => each.node))) this.#notifySubscribers(node);

@@ -71,7 +71,7 @@ export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): Trac
   for (const [node, cursor] of after) {
     for (const { incarnation, number, wallMs: writtenMs, essential, detail } of traces.after(node, cursor)) {
       if (bytes > responseBytes || chunks.length >= maxChunks) break;
-      bytes += essential.length + (detail?.length ?? 0);
+      bytes += sizeOf({ essential, detail });
       chunks.push([node, incarnation, number, writtenMs, essential, detail]);
       upTo.set(node, [incarnation, number]);
     }
@@ -80,10 +80,14 @@ export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): Trac
   return { frame: encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]), upTo };
 }
 
+function sizeOf({ essential, detail }: Pick<TraceChunk, 'essential' | 'detail'>): number {
+  return essential.length + (detail?.length ?? 0);
+}
+
 /** Decodes and validates a trace frame. Returns an error if it is invalid. */
 export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
   try {
-    const [, message] = v.parse(FrameSchema, decodeValue(frame));
+    const [, message] = v.parse(FrameSchema, decodeValue(frame), { abortEarly: true });
     if (message.type === 'follow')
       return {
         type: 'follow',
@@ -92,8 +96,17 @@ export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
       };
     const chunks = message.chunks.map(([node, incarnation, number, writtenMs, essential, detail]) => ({
       node,
-      chunk: { incarnation, number, wallMs: writtenMs, essential, detail },
+      // A view would keep the whole frame in memory.
+      chunk: {
+        incarnation,
+        number,
+        wallMs: writtenMs,
+        essential: essential.slice(),
+        detail: detail?.slice() ?? null,
+      },
     }));
+    const bytesBeforeLast = chunks.slice(0, -1).reduce((sum, { chunk }) => sum + sizeOf(chunk), 0);
+    if (bytesBeforeLast > responseBytes) return new WireError('oversized', 'the trace response is too large');
     return { type: 'chunks', chunks };
   } catch (error) {
     if (error instanceof v.ValiError || error instanceof WireError) return error;

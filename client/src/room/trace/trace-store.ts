@@ -105,12 +105,8 @@ function hasEssentialEvents({ essential }: TraceChunk): boolean {
   return essential.length > maxEmptyListBytes;
 }
 
-/**
- * Returns a trace chunk without its non-essential events (`detail`). The remaining bytes are copied, because
- * a view into a received frame would keep the whole frame in memory.
- */
 function withoutDetail(chunk: TraceChunk): TraceChunk {
-  return { ...chunk, essential: chunk.essential.slice(), detail: null };
+  return { ...chunk, detail: null };
 }
 
 /** Stores encoded trace chunks for this tab's node and for the nodes that it follows. */

@@ -1,0 +1,50 @@
+import {
+  decodeTraceEvents,
+  deflate,
+  encodeValue,
+  MemberJoinedSchema,
+  traceCompressionDictionary,
+} from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { expect, test, vi } from 'vitest';
+import { createTabRecord } from '../../testing/room/fixtures.js';
+import { controlPlaneVersion, decodeControlMessage, parseControlMessage } from './control-plane/messages.js';
+import { readTraceMessage } from './trace/trace-messages.js';
+
+const id = 'a'.repeat(26);
+const encodePadded = (message: object) =>
+  encodeValue([controlPlaneVersion, { ...message, padding: 'x'.repeat(1_000) }]);
+const createChunk = (bytes: number) => [id, 1, 1, 0, new Uint8Array(bytes), null];
+
+test('stops validating a control message at its first invalid item', () => {
+  const read = vi.fn();
+  const tabs = Array(100).fill(Object.defineProperty({}, 'id', { get: read }));
+  expect(() => parseControlMessage([controlPlaneVersion, { type: 'hello', document: null, tabs }])).toThrow(
+    'tabs.0.id',
+  );
+  expect(read).toHaveBeenCalledOnce();
+});
+
+test('copies the bytes that outlive a received frame', () => {
+  const tab = createTabRecord(id, { publicKey: new Uint8Array(32) });
+  expect(decodeControlMessage(encodePadded({ type: 'tab', tab }))).toHaveProperty(
+    'tab.publicKey.buffer.byteLength',
+    32,
+  );
+  const response = readTraceMessage(encodePadded({ type: 'chunks', chunks: [createChunk(9)] }));
+  expect(response).toHaveProperty('chunks.0.chunk.essential.buffer.byteLength', 9);
+});
+
+test('rejects a trace response that continues after it has reached its size limit', () => {
+  const chunks = Array(20).fill(createChunk(4_000));
+  expect(readTraceMessage(encodePadded({ type: 'chunks', chunks }))).toMatchObject({ code: 'oversized' });
+});
+
+test('rejects trace events that expand a hundredfold', () => {
+  const bomb = deflate(encodeValue(Array(60_000).fill({})), traceCompressionDictionary);
+  expect(() => decodeTraceEvents(bomb, 1e6)).toThrow('when inflated');
+});
+
+test('accepts a member whose name is invalid in this browser', () => {
+  expect(v.parse(MemberJoinedSchema, { nodeId: id, name: '\u0301', watch: false }).name).toBe('?');
+});
