@@ -3,6 +3,7 @@ import type { BrowserContext } from '@playwright/test';
 import { Command } from 'commander';
 import { type RunningServer, startServer } from '../support/server.js';
 import { createProfile, describeMachine } from './browser.js';
+import { benchmarkSoak } from './class/soak.js';
 import { measureCpuCost } from './cost/cost.js';
 import { formatCostReport } from './cost/report.js';
 import { benchmarkDetector } from './detector/detector.js';
@@ -74,6 +75,8 @@ function runBenchmark(options: BenchOptions): Promise<BenchReport> {
       return inBrowser(benchmarkSeek);
     case 'playground':
       return inBrowser((context) => benchmarkPlayground(context, options));
+    case 'soak':
+      return benchmarkSoak(options.minutes);
     case 'relay':
       return benchmarkRelay();
     case 'server-cluster':

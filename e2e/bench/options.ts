@@ -37,6 +37,7 @@ export type BenchOptions =
   | PlaygroundOptions
   | ProtocolComparisonOptions
   | (ClusterOptions<'server-cluster'> & { readonly rooms: number; readonly minutes: number })
+  | (Options<'soak'> & { readonly minutes: number })
   | Options<'home' | 'relay' | 'seek' | 'detector-live'>;
 
 export type BenchSampleSizes = {
@@ -137,6 +138,12 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
   add('relay', "Compares commits through the server's relay with commits over direct links.");
   add('home', "Measures how soon the home page's cluster moves, on a connection of 10 Mbit/s.");
   add('seek', 'Measures seeking to earlier times in a run of ten minutes.');
+  add('soak', 'Samples the memory and disk use of five tabs under a steady load.').option(
+    '--minutes <n>',
+    'duration of the run',
+    integerFrom(1, 600),
+    20,
+  );
   add('playground', 'Measures going back, branching and reloading in the playground.')
     .option('--minutes <n>', 'duration of the run, in virtual time', integerFrom(1, 600), 10)
     .option('--samples <n>', 'number of earlier times', integerFrom(1, 1_000), 10);
