@@ -92,3 +92,14 @@ test('during a lesson, the teacher can project another panel until the next step
   }
   await expect(await openPanelSelect(page)).toBeDisabled();
 });
+
+test('a projector follows the language that is selected in another tab @full', async ({ page, context }) => {
+  await open(page, 'tabs=5&fixture=leader-elected');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  await page.keyboard.press('w');
+  await page.locator('html.projected').waitFor();
+  const laptop = await context.newPage();
+  await open(laptop, 'tabs=1');
+  await laptop.evaluate(() => localStorage.setItem('quorate.language', 'ko'));
+  await expect(page.locator('.projector')).toContainText('리더');
+});

@@ -17,7 +17,7 @@ import { errorsText, noticesText } from '../stores/text.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
 import { formatDateTime } from '../ui/text/format-time.js';
-import { language } from '../ui/text/language.js';
+import { followStoredLanguage, language } from '../ui/text/language.js';
 import { loadRunScreens } from './load-run-screens.js';
 
 /** A page that replaces the top bar and the screens. `name` becomes the document's `data-screen` attribute. */
@@ -53,6 +53,8 @@ export function Root({ getActions, customPage, home }: RootProps) {
   const isProjector = navigation.isProjector && isRoom;
   useEffect(() => {
     document.documentElement.classList.toggle('projected', isProjector);
+    // A projector has no language button.
+    return isProjector ? followStoredLanguage() : undefined;
   }, [isProjector]);
   return (
     <>

@@ -90,6 +90,15 @@ export function restoreLanguage(): Promise<void> {
   return applyLanguage(languageCodes.find((code) => code === preferred) ?? 'en');
 }
 
+/** Applies the language that the user selects in other tabs of this browser. Returns an unsubscribe function. */
+export function followStoredLanguage(): () => void {
+  const onStorage = ({ key }: StorageEvent): void => {
+    if (key === storageKey) void restoreLanguage();
+  };
+  addEventListener('storage', onStorage);
+  return () => removeEventListener('storage', onStorage);
+}
+
 /** Limits the page to the translations that joining a room needs, until `completeTranslations` is called. */
 export function deferTranslations(): void {
   isDeferred = true;
