@@ -71,6 +71,7 @@ test('after the leader crashes, the cluster pauses for a poll in which students 
   const { page: first } = getItemOrThrow(students, 0);
   await press(first, /^B/);
   await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
+  await first.waitForFunction(() => window.quorate.room().poll?.ownAnswer === 1);
   await press(page, 'Resume and reveal');
 
   // Two remaining nodes can split the vote repeatedly, which takes a long time in slow motion.

@@ -104,9 +104,10 @@ export class RoomBroadcaster {
 
   #receiveGossip(from: NodeId, message: PlumtreeGossipMessage): void {
     if (this.overlay.has(message)) return this.overlay.receive(from, message);
-    const { payload } = message.message;
+    // The overlay stores the payload, and a view would keep the whole frame in memory.
+    const payload = message.message.payload.slice();
     this.#decoded.set(payload, this.#read(from, payload));
-    this.overlay.receive(from, message);
+    this.overlay.receive(from, { ...message, message: { ...message.message, payload } });
   }
 
   #read(from: NodeId, payload: Uint8Array): RoomBroadcast {

@@ -231,7 +231,9 @@ export class RoomDocumentReplica {
     const { document, coHosts } = next;
     signNextDocumentVersion(signer, base, document, coHosts, (version) => {
       if (version === null)
-        return done(new QuorateError('internal', 'The browser could not sign. Reload this tab.'));
+        return done(
+          new QuorateError('internal', 'The change could not be signed. If this continues, reload this tab.'),
+        );
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
       if (version.signed.body.length > (by === self ? maxDocumentBytes : maxDocumentBytesForStudents))
         return done(new QuorateError('too-large', 'The room document would be too large.'));

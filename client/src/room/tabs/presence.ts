@@ -35,13 +35,12 @@ export type PresenceDependencies = OwnRecordDependencies & {
 };
 
 /** A correct tab rarely has more links than this, even in a large room. */
-const maxUnverifiedLinks = 32;
+const maxUnverifiedLinks = 64;
 
-/** Bounds a record that may be invented, so that a roster full of them still fits in one message. */
-function abridge({ links, indirectLinks, ...tab }: TabRecord): TabRecord {
+/** Bounds a record that may be forged, so that a roster full of them still fits in one message. */
+function truncateLinks({ links, indirectLinks, ...tab }: TabRecord): TabRecord {
   return {
     ...tab,
-    ...pickProjectorFields(undefined),
     links: links.slice(0, maxUnverifiedLinks),
     ...(indirectLinks && { indirectLinks: indirectLinks.slice(0, maxUnverifiedLinks) }),
   };
@@ -200,10 +199,10 @@ export class TabPresenceTracker {
       if (tab.stamp > current.stamp) this.#context.sendToOwner(tab);
       return false;
     }
-    if (!this.isVerified(tab.id)) return this.#merge(abridge(tab));
     // Any tab can forward a forged record, so accept projector settings only from the tab itself.
+    const settings = pickProjectorFields(tab.id === from && this.isVerified(from) ? tab : current);
     if (tab.id !== self)
-      return this.#merge({ ...tab, ...pickProjectorFields(tab.id === from ? tab : current) });
+      return this.#merge({ ...(peers.has(tab.id) ? tab : truncateLinks(tab)), ...settings });
     const own = this.roster.get(self);
     // This tab's own record comes back in every anti-entropy exchange. React only to a stamp that it did not
     // publish.

@@ -145,7 +145,8 @@ export class RoomLinks {
 
   /** The number of present tabs, including this one. */
   get tabCount(): number {
-    return this.#present.size + 1;
+    // Reported links can be invented, and timers grow with this number.
+    return Math.min(maxTabs, this.#present.size + 1);
   }
 
   /** True if the room is too large for a full mesh. */
@@ -264,8 +265,6 @@ export class RoomLinks {
     const { self, isRemoved } = this.#context;
     const present = new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)));
     for (const node of present) {
-      // Reported links can be invented, and timers grow with the number of tabs.
-      if (present.size > maxTabs) break;
       // Skip this tab's own record, which is older than its actual links.
       if (node !== self)
         for (const next of linksOf(node)) if (!present.has(next) && !isRemoved(next)) present.add(next);
