@@ -1,4 +1,4 @@
-import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -29,18 +29,28 @@ const gzip: Plugin = {
 
 const licenses = 'licenses.md';
 
-/**
- * Appends the fonts' licences. Vite lists only the licences of scripts, and the fonts are imported from
- * stylesheets.
- */
-const fontLicenses: Plugin = {
-  name: 'font-licenses',
+const readPackageFile = (file: string) => readFileSync(createRequire(import.meta.url).resolve(file), 'utf8');
+
+export const ownLicense = readFileSync(path.join(import.meta.dirname, '../LICENSE'), 'utf8');
+
+/** Vite lists only the licences of scripts, and the fonts are imported from stylesheets. */
+export const fontLicenses = ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono']
+  .map((name) => `\n## ${name} (OFL-1.1)\n\n${readPackageFile(`${name}/LICENSE`)}`)
+  .join('');
+
+/** Adds the fonts to Vite's list, and the terms for packages that declare the MIT licence but have no licence file. */
+const completeLicenses: Plugin = {
+  name: 'complete-licenses',
   writeBundle: ({ dir = 'dist' }, bundle) => {
     if (!(licenses in bundle)) return;
-    for (const name of ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono']) {
-      const text = readFileSync(createRequire(import.meta.url).resolve(`${name}/LICENSE`), 'utf8');
-      appendFileSync(path.join(dir, licenses), `\n## ${name} (OFL-1.1)\n\n${text}`);
-    }
+    const file = path.join(dir, licenses);
+    const terms = ownLicense.slice(ownLicense.indexOf('Permission'));
+    const list = readFileSync(file, 'utf8') + fontLicenses;
+    const completed = list.replaceAll(/^## (\S+) .*\(MIT\)\n+(?=## )/gm, (heading, name) => {
+      const { author } = JSON.parse(readPackageFile(`${name}/package.json`));
+      return `${heading}Author: ${author.name ?? author}\nThis package declares the MIT licence, whose standard terms follow.\n\n${terms}\n`;
+    });
+    writeFileSync(file, completed);
   },
 };
 
@@ -92,7 +102,7 @@ export default defineConfig({
   base: './',
   plugins: [
     gzip,
-    fontLicenses,
+    completeLicenses,
     nodeWorkerPlugin('node-worker', 'main.ts'),
     nodeWorkerPlugin('node-program', 'program.ts'),
     singleWasmCopy,

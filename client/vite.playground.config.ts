@@ -2,7 +2,7 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
-import page from './vite.config.js';
+import page, { fontLicenses, ownLicense } from './vite.config.js';
 
 /**
  * Builds the playground and the editor separately from the main page. With `--mode file` it produces a single
@@ -12,6 +12,8 @@ export default defineConfig(({ mode }) => ({
   ...page,
   publicDir: false,
   plugins: [
+    // This must precede the plugin that compresses the file.
+    mode === 'file' && embeddedLicenses,
     ...(page.plugins ?? []),
     ...(mode === 'file' ? [viteSingleFile(), withoutIcon] : [workerLicenses]),
   ],
@@ -48,6 +50,21 @@ const workerLicenses: Plugin = {
       const text = readFileSync(path.join(import.meta.dirname, '../node_modules', name, 'LICENSE'), 'utf8');
       appendFileSync(path.join(dir, licenses), `\n## ${name}\n\n${text}`);
     }
+  },
+};
+
+/**
+ * Appends the licences to the offline file, which is passed on without any other file. It has the same packages as the
+ * playground and the editor, which are built first.
+ */
+const embeddedLicenses: Plugin = {
+  name: 'embedded-licenses',
+  writeBundle: ({ dir = 'dist/file' }) => {
+    const text = `${ownLicense}\n${readFileSync(path.join(dir, '..', licenses), 'utf8')}${fontLicenses}`;
+    appendFileSync(
+      path.join(dir, 'playground/index.html'),
+      `<!--\n${text.replaceAll(/--!?>/g, '-- >')}\n-->\n`,
+    );
   },
 };
 
