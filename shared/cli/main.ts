@@ -1,27 +1,3 @@
-import { Command } from 'commander';
-import { benchCommand } from './commands/bench.js';
-import { costCommand } from './commands/cost.js';
-import { fuzzCommand } from './commands/fuzz.js';
-import { gradeCommand } from './commands/grade.js';
-import { mutantsCommand } from './commands/mutants.js';
-import { newCommand } from './commands/new.js';
-import { roomsCommand } from './commands/rooms.js';
-import { scenarioCommand } from './commands/scenario.js';
-import { simCommand } from './commands/sim.js';
-import { swarmCommand } from './commands/swarm.js';
-import { testCommand } from './commands/test.js';
+import { program } from './program.js';
 
-await new Command('npm run cli --')
-  .description("Tests and grades protocols, and runs Quorate's simulators, fuzzers and benchmarks.")
-  .addCommand(newCommand)
-  .addCommand(testCommand)
-  .addCommand(gradeCommand)
-  .addCommand(simCommand)
-  .addCommand(swarmCommand)
-  .addCommand(roomsCommand)
-  .addCommand(mutantsCommand)
-  .addCommand(fuzzCommand)
-  .addCommand(scenarioCommand)
-  .addCommand(costCommand)
-  .addCommand(benchCommand)
-  .parseAsync();
+await program.parseAsync();

@@ -1,7 +1,7 @@
 import { appendFileSync, lstatSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import type { TestResult } from '../../src/assignments/index.js';
 import { createIntegerOptionParser } from '../arguments.js';
 import { type Job, type JobEvent, runJob } from '../assignments/job.js';
@@ -46,11 +46,10 @@ export const gradeCommand = new Command('grade')
     createIntegerOptionParser(1, 86_400),
     180,
   )
-  .option(
-    '--workers <count>',
-    'how many submissions to test at once',
-    createIntegerOptionParser(1, 64),
-    Math.min(4, availableParallelism()),
+  .addOption(
+    new Option('--workers <count>', 'how many submissions to test at once')
+      .argParser(createIntegerOptionParser(1, 64))
+      .default(Math.min(4, availableParallelism()), 'one per core, at most 4'),
   )
   .addOption(languageOption)
   .action(reportingErrors(gradeFolder));

@@ -35,7 +35,11 @@ export const mutantsCommand = new Command('mutants')
       .default(defaultTask.protocol),
   )
   .option('--only <names>', 'comma-separated list of mutants to run')
-  .option('--workers <n>', 'number of threads', createIntegerOptionParser(1, 256), availableParallelism())
+  .addOption(
+    new Option('--workers <n>', 'number of threads')
+      .argParser(createIntegerOptionParser(1, 256))
+      .default(availableParallelism(), 'one per core'),
+  )
   .option('--record', 'save the seeds that detect the mutants, to try them first next time', false)
   .option('--no-baseline', 'skip the run of the original protocol, which takes most of the time')
   .option(

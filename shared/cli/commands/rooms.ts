@@ -35,7 +35,11 @@ export const roomsCommand = new Command('rooms')
   .option('--from <seed>', 'the first seed', createIntegerOptionParser(1, maxSeed), 1)
   .option('--tabs <n>', 'tabs per room (default: three to six, depending on the seed)', parseCount)
   .option('--steps <n>', 'number of random actions before all faults are cleared', parseCount, 40)
-  .option('--workers <n>', 'number of threads', createIntegerOptionParser(1, 256), availableParallelism())
+  .addOption(
+    new Option('--workers <n>', 'number of threads')
+      .argParser(createIntegerOptionParser(1, 256))
+      .default(availableParallelism(), 'one per core'),
+  )
   .option('--transcript', 'print a line-by-line transcript', false)
   .option('--record', 'save the seeds that detect the mutants, to try them first next time', false)
   .addOption(
