@@ -46,13 +46,29 @@ export function deleteBuildInfoIfOutputMissing(expected, present) {
 }
 
 /**
- * Bundles the client into client/dist, unless a complete bundle of these sources is already there.
+ * Bundles the client into client/dist, unless a complete bundle of these sources is already there. Resolves to
+ * the paths of its files.
  * @param {{ readonly keepPrevious?: boolean }} [options] see `updateBundle`
  */
 export async function bundleClient({ keepPrevious = true } = {}) {
   const sources = ['client', 'shared/src', 'shared/examples', 'shared/package.json', 'package-lock.json'];
   const sourceHash = hashFiles(sources.map((source) => path.join(repositoryRoot, source)));
-  await updateBundle(path.join(repositoryRoot, 'client'), sourceHash, runVite, keepPrevious);
+  return updateBundle(path.join(repositoryRoot, 'client'), sourceHash, runVite, keepPrevious);
+}
+
+/**
+ * Builds the documentation into client/dist/docs, unless it is up to date, and resolves to the paths of its files. Call
+ * `bundleClient` first, because the documentation lists the bundle's licences.
+ */
+export async function buildDocumentation() {
+  await compileTypeScript('shared', 'signaling-server');
+  const rootFiles = readdirSync(repositoryRoot).filter((name) => /\.(?:md|json)$|^LICENSE$/.test(name));
+  const sources = [...rootFiles, 'docs', 'client', 'shared', 'signaling-server', 'scripts/site'];
+  const sourceHash = hashFiles(sources.map((source) => path.join(repositoryRoot, source)));
+  // A static import would fail before the dependencies have been installed.
+  /** @param {string} outDir */
+  const build = async (outDir) => (await import('./site/documentation.mjs')).writeDocumentation(outDir);
+  return updateBundle(path.join(repositoryRoot, 'client'), sourceHash, build, false, 'docs');
 }
 
 /** @param {string} outDir */
@@ -76,20 +92,22 @@ async function runVite(outDir) {
 
 /**
  * Brings `folder`/dist up to date while a server may be serving it. The build goes to a staging directory, so a failed
- * or interrupted build changes nothing.
+ * or interrupted build changes nothing. Resolves to the relative paths of the current build's files.
  * @param {string} folder
  * @param {string} sourceHash identifies the sources
  * @param {(outDir: string) => Promise<void>} build
  * @param {boolean} keepPrevious whether to keep the files of the previous build, which open tabs may still request
+ * @param {'bundle' | 'docs'} [part] `docs` updates only dist/docs, and `bundle` everything else
  */
-export async function updateBundle(folder, sourceHash, build, keepPrevious) {
-  const dist = path.join(folder, 'dist');
-  const recordFile = path.join(folder, '.cache', 'bundle.json');
+export async function updateBundle(folder, sourceHash, build, keepPrevious, part = 'bundle') {
+  const dist = path.join(folder, part === 'docs' ? 'dist/docs' : 'dist');
+  const listOwnFiles = () => listFiles(dist).filter((file) => !file.startsWith(`docs${path.sep}`));
+  const recordFile = path.join(folder, '.cache', `${part}.json`);
   /** @param {readonly string[]} files */
   const hashOutput = (files) => hashFiles(files.map((file) => path.join(dist, file)));
   /** @type {{ sourceHash: string, outputHash: string, files: string[] } | undefined} */
   const previous = readJsonIfValid(recordFile);
-  const previousFiles = previous?.files ?? listFiles(dist);
+  const previousFiles = previous?.files ?? listOwnFiles();
   let files = previousFiles;
   if (previous?.sourceHash !== sourceHash || previous.outputHash !== hashOutput(previous.files)) {
     mkdirSync(path.dirname(recordFile), { recursive: true });
@@ -105,9 +123,10 @@ export async function updateBundle(folder, sourceHash, build, keepPrevious) {
       removeStaging();
     }
     writeRecord(recordFile, { sourceHash, outputHash: hashOutput(files), files });
-  } else if (keepPrevious) return;
+  } else if (keepPrevious) return files;
   const kept = new Set(keepPrevious ? [...files, ...previousFiles] : files);
-  for (const file of listFiles(dist)) if (!kept.has(file)) rmSync(path.join(dist, file), { force: true });
+  for (const file of listOwnFiles()) if (!kept.has(file)) rmSync(path.join(dist, file), { force: true });
+  return files;
 }
 
 /**

@@ -81,6 +81,19 @@ describe('updating the bundle', () => {
     expect(served()).toEqual(['b.js', 'index.html']);
   });
 
+  it('updates the documentation and the app without deleting each other', async () => {
+    await update('a');
+    await updateBundle(
+      folder,
+      'a',
+      async (outDir) => writeFileSync(path.join(outDir, 'guide.html'), ''),
+      false,
+      'docs',
+    );
+    expect(await update('a', false)).toBe(0);
+    expect(readdirSync(path.join(folder, 'dist/docs'))).toEqual(['guide.html']);
+  });
+
   it('leaves the served files alone when a build fails', async () => {
     await update('a');
     const failing = async (/** @type {string} */ outDir) => {

@@ -1,8 +1,17 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { marked } from 'marked';
 import { expect, it } from 'vitest';
 import { repositoryRoot } from './process.mjs';
+import {
+  findTranslation,
+  footerFiles,
+  getAnchor,
+  getLanguage,
+  protocolGuides,
+  sidebarFiles,
+} from './site/contents.mjs';
 
 const all = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
   cwd: repositoryRoot,
@@ -22,12 +31,7 @@ function read(file) {
  * @param {string} file
  */
 function anchorsOf(file) {
-  return [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
+  return [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => getAnchor(heading));
 }
 
 /**
@@ -79,4 +83,59 @@ it('every file and folder mentioned in the documentation exists', () => {
       .map((name) => `${file}: ${name}`),
   );
   expect(missing).toEqual([]);
+});
+
+it('the site lists every page in docs and every protocol guide', () => {
+  const pages = files.filter((file) => /^docs\/(?!ko\/)|^shared\/src\/protocols\/[^/]+\/README/.test(file));
+  const listed = [...sidebarFiles, ...footerFiles];
+  expect(pages.filter((file) => !listed.includes(file))).toEqual([]);
+  expect(listed.filter((file) => !files.includes(file))).toEqual([]);
+});
+
+it('no page contains HTML, which the site rejects, or bold text that Markdown does not recognise', () => {
+  /** @type {string[]} */
+  const problems = [];
+  for (const file of files)
+    void marked.walkTokens(marked.lexer(read(file)), (token) => {
+      const isHtml = token.type === 'html' && !token.raw.startsWith('<!-- generated: ');
+      // This happens if a Korean particle follows bold text that ends in punctuation.
+      const hasAsterisks = token.type === 'text' && token.tokens === undefined && token.raw.includes('**');
+      if (isHtml || hasAsterisks) problems.push(`${file}: ${token.raw}`);
+    });
+  expect(problems).toEqual([]);
+});
+
+it('every name that a protocol guide attributes to a file is in that file', () => {
+  const mentions = protocolGuides.flatMap((guide) =>
+    [...read(guide).matchAll(/`([\w./-]+\.ts)`: ((?:`\w+`(?:, )?)+)/g)].flatMap(([, file = '', names = '']) =>
+      (names.match(/\w+/g) ?? []).map((name) => ({ file: path.join(guide, '..', file), name })),
+    ),
+  );
+  expect(mentions.length).toBeGreaterThan(50);
+  expect(mentions.filter(({ file, name }) => !new RegExp(`\\b${name}\\b`).test(read(file)))).toEqual([]);
+});
+
+const koreanGuides = files.filter((file) => getLanguage(file) === 'ko');
+const englishGuides = koreanGuides.flatMap((file) => findTranslation(file, 'en') ?? []);
+
+it('each Korean guide has the same sections, steps and table rows as its English version', () => {
+  /** @param {string} file */
+  const getStructure = (file) => read(file).match(/^(?:#+|\d+\.|-|\|) /gm);
+  expect(koreanGuides.map(getStructure)).toEqual(englishGuides.map(getStructure));
+});
+
+it('every label that the guides quote in bold is in the text of the screens', () => {
+  const screenText = all
+    .filter((file) => /^client\/src\/.*\btext(?:\.ko)?\.ts$/.test(file))
+    .map(read)
+    .join('');
+  const labels = [...koreanGuides, ...englishGuides, 'docs/learning.md'].flatMap((file) =>
+    [...read(file).matchAll(/\*\*([^*]+)\*\*/g)].map(([, label = '']) => label),
+  );
+  // Components add the symbols, and fill in numbers and example names.
+  const inserted = /[→↗⋯…:]|\d+(?: tabs)?|Raft|Jun|hello/;
+  expect(labels.length).toBeGreaterThan(100);
+  expect(
+    labels.filter((label) => label.split(inserted).some((part) => !screenText.includes(part.trim()))),
+  ).toEqual([]);
 });

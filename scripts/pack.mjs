@@ -1,6 +1,7 @@
-// The prepack step: builds the client, and bundles the server into one file that needs only Node.
+// The prepack step: builds the client and the documentation, and bundles the server into one file that needs only Node.
 import path from 'node:path';
-import { bundleClient } from './build.mjs';
+import process from 'node:process';
+import { buildDocumentation, bundleClient } from './build.mjs';
 import { repositoryRoot, runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
@@ -26,5 +27,7 @@ await runToolMain(async () => {
   requireSupportedNodeVersion();
   await ensureDependencies();
   await bundleClient({ keepPrevious: false });
+  // `npm test` sets this variable to save time.
+  if (process.env['QUORATE_SKIP_DOCS'] !== '1') await buildDocumentation();
   await bundleServer();
 });

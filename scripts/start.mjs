@@ -1,9 +1,10 @@
 // npm start: installs and builds whatever is needed, then starts the server.
+import { spawn } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
 import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { requireFreePort } from './port.mjs';
-import { repositoryRoot, runToolMain } from './process.mjs';
+import { logToStderr, repositoryRoot, runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 await runToolMain(async () => {
@@ -20,4 +21,18 @@ await runToolMain(async () => {
     path.join(repositoryRoot, 'client', 'dist'),
     ...args,
   ]);
+  // The server sets an exit code if it could not start.
+  if (!process.exitCode) buildDocumentationInBackground();
 });
+
+/**
+ * Builds the documentation in another process, so that a class neither waits for it nor depends on it. `runProgram` is
+ * unsuitable, because its signal handlers would cut the server's shutdown short.
+ */
+function buildDocumentationInBackground() {
+  const script = path.join(repositoryRoot, 'scripts/site/main.mjs');
+  const child = spawn(process.execPath, [script, '--docs-only'], { stdio: 'ignore' });
+  const warn = () => logToStderr('The documentation could not be built. Run npm run docs to see why.');
+  child.on('error', warn).on('exit', (code) => code === 1 && warn());
+  process.once('exit', () => child.kill());
+}

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { bundleClient, compileTypeScript } from './build.mjs';
+import { buildDocumentation, bundleClient, compileTypeScript } from './build.mjs';
 import {
   formatTestCounts,
   getCountsFromExitCode,
@@ -65,6 +65,7 @@ const stages = {
     await compileTypeScript('shared', 'signaling-server');
     await bundleClient();
     if (!full) return runProjects(['room', 'page'], full);
+    await buildDocumentation();
     // The largest rooms need the whole machine.
     return sumTestCounts([await runProjects(['busy', 'page'], full), await runProjects(['room'], full)]);
   },

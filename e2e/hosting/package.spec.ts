@@ -10,6 +10,7 @@ import { repositoryRoot } from '../support/root.js';
 import { openRoom } from '../support/tabs.js';
 
 const run = promisify(execFile);
+const isFull = process.env['QUORATE_FULL'] === '1';
 
 /**
  * Command prefix that runs a command in a network namespace without interfaces. If namespaces are
@@ -67,6 +68,7 @@ test('the npm package is self-contained and starts with npx in an empty folder w
     await mkdir(cleanNpmOptions(folder).cwd);
     const packed = await run('npm', ['pack', '--silent', '--pack-destination', folder], {
       cwd: repositoryRoot,
+      env: { ...process.env, QUORATE_SKIP_DOCS: isFull ? '0' : '1' },
     });
     const tarball = `../${packed.stdout.trim()}`;
     await withNpx(folder, [...offlinePrefix, 'npx', tarball, '--port', '0'], (printed) => {
@@ -79,6 +81,8 @@ test('the npm package is self-contained and starts with npx in an empty folder w
     const read = (file: string) => readFile(path.join(modules, 'quorate', file), 'utf8');
     expect(await read('signaling-server/dist/bundle/licenses.md')).toMatch(/## socket\.io - [^#]+Copyright/);
     expect(await read('client/dist/licenses.md')).toMatch(/## preact - [\s\S]+SIL OPEN FONT LICENSE/);
+    expect(await read('client/dist/file/playground/index.html')).toContain('SIL OPEN FONT LICENSE');
+    if (isFull) expect(await read('client/dist/docs/reference/notices.html')).toContain('Fabrice Bellard');
 
     await withNpx(folder, ['npx', tarball, '--port', '0'], async (printed) => {
       const [url = '', port = ''] = /http:\/\/localhost:(\d+)/.exec(printed) ?? [];

@@ -20,7 +20,7 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
 // Inline styles are allowed because scripts set the `style` attribute. COOP and COEP are omitted: Quorate
 // does not need them, and they would prevent teachers from embedding the page.
-const securityHeaders = {
+export const securityHeaders = {
   'Content-Security-Policy': [
     "default-src 'self'",
     // `blob:` lets a page start its worker from memory while the server is down. The hash allows the inline
@@ -60,6 +60,12 @@ async function serveClient(
   const hint =
     'The built client was not found. Pass its directory with --static. In a source checkout, npm start builds it.';
   if (path === '/') sendText(response, 404, hint);
+  else if (path.startsWith('/docs/'))
+    sendText(
+      response,
+      404,
+      'Not found. If you have just run npm start, the documentation is still being built: reload in a moment.',
+    );
   else handleUnknownPath(request, response);
 }
 

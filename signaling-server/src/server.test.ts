@@ -109,6 +109,13 @@ it('explains how to build the client if it is missing', async () => {
   expect(await response.text()).toContain('npm start');
 });
 
+it('explains that the documentation is not built yet, instead of redirecting to the home page', async () => {
+  const server = await startServer({ staticDir: await builtClient() });
+  const response = await fetch(`${server.url}/docs/`);
+  expect(response.status).toBe(404);
+  expect(await response.text()).toContain('still being built');
+});
+
 it('sends the security headers, but not COOP or COEP, with every response', async () => {
   const server = await startServer({ staticDir: await builtClient() });
   for (const where of ['/', '/healthz', '/assets/app-1a2b.js', '/assets/gone.js']) {

@@ -94,6 +94,7 @@ export interface FaultsApi {
    * affected.
    */
   set(faults: readonly Fault[], run?: string): Promise<readonly string[]>;
+  /** Adds a fault and resolves to its id. */
   add(fault: Fault, run?: string): Promise<string>;
   /** Removes the fault with this id, whichever run it belongs to. */
   remove(id: string): Promise<void>;
@@ -181,6 +182,7 @@ export type ChosenValue = { readonly value: Json; readonly by: string };
 
 /** Sends requests to the cluster through one node, and returns their results. */
 export interface ClientApi {
+  /** Returns the state of the run that this tab displays. */
   status(): ClusterStatus;
   /** Submits a command to the cluster that this tab belongs to, even if the tab is displaying another one. */
   submit(command: Command): Promise<CommandResult>;
@@ -235,6 +237,7 @@ export interface RunControlApi {
   readonly byzantine: ByzantineApi;
   /** Crashes a node, by default this tab's. The host and co-hosts can crash any node. */
   crash(node?: string): Promise<void>;
+  /** Restarts a crashed node from its disk, by default this tab's. */
   restart(node?: string): Promise<void>;
   /**
    * Shows everyone in the room that a node is Byzantine, until the run ends. Allowed for the host, co-hosts
@@ -253,6 +256,7 @@ export interface RunControlApi {
   readonly pace: { set(pace: number, run?: string): Promise<void> };
   /** Pauses a run. Every screen displays `reason` as the cause of the pause. */
   pause(run?: string, reason?: PauseReason): Promise<void>;
+  /** Resumes a paused run. */
   resume(run?: string): Promise<void>;
   /**
    * Advances a paused run by one step, such as delivering a message or firing a timer, and resolves once it
@@ -267,7 +271,9 @@ export interface RunControlApi {
  * `QuorateError`.
  */
 export interface QuorateApi extends ClientApi, RunControlApi {
+  /** Returns the id of this tab's node. */
   nodeId(): string;
+  /** Returns the room's code, tabs, permissions and connection state. */
   room(): RoomInfo;
   /**
    * Makes another tab's node submit a command, and resolves once that node has the result. The result appears

@@ -20,31 +20,40 @@ export function HomePage({ demo, contents }: Props) {
   const stores = useStores();
   const text = homeText.value;
   const hostName = loadHostName();
+  // `npm run site` marks its pages, which have no signaling server.
+  const isStaticSite = document.documentElement.hasAttribute('data-static-site');
   return (
     <main class="home landing">
       <div class="landing-entry">
         <h1>{text.title}</h1>
         <p class="landing-intro">{text.intro}</p>
         <div class="buttons">
-          <Button
-            kind="main"
-            title={text.hostAs(hostName)}
-            onClick={() => enterRoom(stores, { host: hostName })}
-          >
-            {text.hostButton}
-          </Button>
-          <a class="button" href="playground/">
+          {isStaticSite ? (
+            <a class="button" href={text.urls.hosting}>
+              {text.hostButton}
+            </a>
+          ) : (
+            <Button
+              kind="main"
+              title={text.hostAs(hostName)}
+              onClick={() => enterRoom(stores, { host: hostName })}
+            >
+              {text.hostButton}
+            </Button>
+          )}
+          <a class={isStaticSite ? 'button main' : 'button'} href="playground/">
             {text.learnAlone}
           </a>
         </div>
-        <RejoinButtons />
-        <JoinForm />
+        {!isStaticSite && <RejoinButtons />}
+        {isStaticSite ? <p class="muted">{text.staticSite}</p> : <JoinForm />}
       </div>
       <div class="panel landing-demo">{demo}</div>
       <p class="landing-links">
         <span>{text.forTeachers}</span>
-        <a href="check/?host=1">{text.check}</a>
+        {!isStaticSite && <a href="check/?host=1">{text.check}</a>}
         <a href="playground/?grade">{text.grade}</a>
+        <a href={text.urls.docs}>{text.docs}</a>
       </p>
       <div class="landing-contents">{contents}</div>
     </main>

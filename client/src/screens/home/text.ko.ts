@@ -22,6 +22,10 @@ export const home: typeof homeText.value = {
   forTeachers: '선생님용:',
   check: '네트워크 점검',
   grade: '제출된 답 확인',
+  docs: '문서',
+  urls: { docs: 'docs/ko/', hosting: 'docs/ko/#수업-열기' },
+  staticSite:
+    '이 사이트는 브라우저 안에서만 실행됩니다. 함께 하는 수업은 선생님의 노트북에서 열리니, 수업의 QR 코드로 들어가세요.',
   about: 'Quorate 알아보기',
   notLoaded: '이 부분을 불러오지 못했습니다. 새로고침해 보세요.',
   working: '잠시만요…',

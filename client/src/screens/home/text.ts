@@ -22,6 +22,10 @@ export const homeText = defineText('home', {
   forTeachers: 'For teachers:',
   check: 'Check the network',
   grade: 'Check students’ answers',
+  docs: 'Documentation',
+  urls: { docs: 'docs/', hosting: 'docs/#host-a-class' },
+  staticSite:
+    'Everything on this site runs in your browser. A live class runs from the teacher’s laptop: to join one, scan its QR code.',
   about: 'What is Quorate?',
   notLoaded: 'This part of the page did not load. Reload to try again.',
   working: 'One moment…',

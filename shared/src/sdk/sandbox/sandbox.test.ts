@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { hostilePrograms } from '../../../testing/hostile-programs.js';
 import { loadEngine } from '../../../testing/programs.js';
@@ -34,6 +35,17 @@ describe('a sandbox', () => {
     expect(sandbox.start(options, 0).actions).toEqual(
       options.peers.map((to) => ({ kind: 'send', to, message: { type: 'A' }, line: 3 })),
     );
+  });
+
+  it('runs the first protocol in docs/sdk.md', async () => {
+    const guide = readFileSync(new URL('../../../../docs/sdk.md', import.meta.url), 'utf8');
+    const sandbox = await load(/```js\s(.*?)```/s.exec(guide)?.[1] ?? '');
+    const message = { type: 'Hello' };
+    expect(sandbox.start(options, 0)).toMatchObject({
+      durable: '{"starts":1}',
+      actions: options.peers.map((to) => ({ to, message })),
+    });
+    expect(sandbox.handle({ kind: 'message', from: 'n2', message }, 1).actions).toEqual([]);
   });
 
   it('keeps only durable state across a restart', async () => {

@@ -1,6 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
 import { topBarText } from '../../../screens/frame/text.js';
+import { homeText } from '../../../screens/home/text.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { isOfflineFile, standalonePageUrl } from '../../../ui/platform/page-urls.js';
@@ -38,6 +39,7 @@ export function EditorPage({ workspace }: Props) {
           <a href={`${standalonePageUrl}?`}>{text.lessons}</a>
           {!isNarrow && <a href={`${standalonePageUrl}?tabs`}>{text.playground}</a>}
           {!isNarrow && <strong aria-current="page">{topBarText.value.writeProtocol}</strong>}
+          {!isNarrow && !isOfflineFile && <a href="../docs/sdk.html">{homeText.value.docs}</a>}
         </nav>
         <div class="preferences">
           <LanguageAndThemeButtons />

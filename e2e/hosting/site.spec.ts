@@ -1,0 +1,123 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import process from 'node:process';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, type Page } from '@playwright/test';
+import { readExample } from '../../shared/testing/programs.js';
+import { type HarnessServer, serveFolder } from '../support/harness.js';
+import { test } from '../support/live.js';
+import { repositoryRoot } from '../support/root.js';
+import { runCode } from '../support/screens/editor.js';
+
+const dist = path.join(repositoryRoot, 'dist');
+let folder: string;
+let web: HarnessServer;
+let site: string;
+
+test.beforeAll(async () => {
+  folder = mkdtempSync(path.join(tmpdir(), 'quorate-site-'));
+  web = await serveFolder(folder);
+  site = `${web.url}classes/quorate/`;
+  execFileSync(process.execPath, ['scripts/site/main.mjs'], { cwd: repositoryRoot });
+  cpSync(dist, path.join(folder, 'classes/quorate'), { recursive: true });
+});
+
+test.afterAll(async () => {
+  await web.close();
+  rmSync(folder, { recursive: true });
+});
+
+/** Collects failed requests, requests outside `base` and violations of the Content-Security-Policy. */
+function collectProblems(page: Page, base: string): readonly string[] {
+  const problems: string[] = [];
+  page.on('request', (request) => {
+    if (request.url().startsWith('http') && !request.url().startsWith(base)) problems.push(request.url());
+  });
+  page.on('response', (response) => {
+    // The home page always looks for a signaling server.
+    if (response.status() >= 400 && response.url() !== `${base}config.json`) problems.push(response.url());
+  });
+  page.on('console', (message) => {
+    if (/Content.Security.Policy/.test(message.text())) problems.push(message.text());
+  });
+  return problems;
+}
+
+test('every link and anchor in the built documentation exists @full', () => {
+  const pages = new Map(
+    readdirSync(path.join(dist, 'docs'), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.html'))
+      .map((name) => path.join(dist, 'docs', name))
+      .map((file) => [file, readFileSync(file, 'utf8')]),
+  );
+  const broken = [...pages].flatMap(([file, html]) =>
+    [...html.matchAll(/ (?:href|src)="(?!https?:)([^"]*)"/g)].flatMap(([, link = '']) => {
+      const url = new URL(link, pathToFileURL(file));
+      const target = fileURLToPath(url);
+      const id = decodeURIComponent(url.hash.slice(1));
+      const exists = id === '' ? existsSync(target) : pages.get(target)?.includes(` id="${id}"`);
+      return exists ? [] : [`${file}: ${link}`];
+    }),
+  );
+  expect(pages.size).toBeGreaterThan(30);
+  expect(broken).toEqual([]);
+});
+
+test('the static site runs lessons and the editor under a sub-path, and explains how to host a class @full', async ({
+  page,
+}) => {
+  const problems = collectProblems(page, site);
+  await page.goto(site);
+  await page.locator('.disc').first().waitFor();
+  await expect(page.getByLabel('Room code or link')).toBeHidden();
+  await page.getByRole('link', { name: 'Host a class' }).click();
+  await expect(page.locator(':target')).toHaveText('Host a class');
+  await page.getByRole('link', { name: 'Take a lesson' }).click();
+  await page.locator('.disc').first().waitFor();
+  await page.goBack();
+  await page.getByRole('link', { name: 'Write a protocol' }).click();
+  await runCode(page, readExample('ping.ts'));
+  await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
+  expect(problems).toEqual([]);
+});
+
+test('the static site blocks inline scripts without help from its web server @full', async ({ page }) => {
+  for (const name of ['', 'playground/', 'editor/', 'docs/']) {
+    await page.goto(site + name);
+    const hasRun = await page.evaluate(() => {
+      document.head.append(Object.assign(document.createElement('script'), { text: 'window.injected = 1' }));
+      return 'injected' in window;
+    });
+    expect(hasRun, name).toBe(false);
+  }
+});
+
+test('the server serves accessible documentation that can be searched in both languages @full', async ({
+  page,
+  server,
+}) => {
+  const problems = collectProblems(page, `${server.url}/`);
+  await page.goto(server.url);
+  await page.getByRole('link', { name: 'Documentation' }).click();
+  for (const [query, heading] of [
+    ['settimer', 'setTimer'],
+    ['펜싱', '락과 펜싱 토큰'],
+  ] as const) {
+    await page.waitForLoadState();
+    await page.keyboard.press('/');
+    await page.getByRole('textbox').fill(query);
+    await expect(page.getByRole('dialog').getByRole('link').first()).toContainText(heading);
+    await page.keyboard.press('Enter');
+    await expect(page.locator(':target')).toHaveText(heading);
+  }
+  await page.setViewportSize({ width: 320, height: 640 });
+  await page.getByRole('button', { name: '목차' }).click();
+  await page.getByRole('link', { name: '수업 안내서' }).click();
+  await page.waitForURL(/ko\/lessons/);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  expect(problems).toEqual([]);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});

@@ -1,0 +1,101 @@
+// The structure of the documentation. Files are named by their path in the repository, with forward slashes.
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { repositoryRoot } from '../process.mjs';
+
+/** @typedef {'en' | 'ko'} Language */
+
+/** @param {readonly string[]} names */
+const inDocs = (...names) => names.map((name) => `docs/${name}.md`);
+
+export const homePage = 'docs/README.md';
+
+export const protocolGuides = [
+  ...['raft', 'paxos', 'multi-paxos', 'zab', 'pbft', 'best-effort', 'reliable', 'gossip'].map(
+    (name) => `shared/src/protocols/${name}/README.md`,
+  ),
+  'shared/src/detector/README.md',
+];
+
+/** The groups of the sidebar, by reader. A page's title is its first heading. */
+export const sidebar = [
+  { en: 'Teach', ko: '가르치기', files: [homePage, ...inDocs('lessons', 'experiments')] },
+  {
+    en: 'Learn',
+    ko: '공부하기 (영어)',
+    files: [...inDocs('learning', 'glossary'), ...protocolGuides, ...inDocs('costs', 'evidence')],
+  },
+  { en: 'Write a protocol', ko: '프로토콜 작성 (영어)', files: inDocs('sdk', 'reference/sdk') },
+  {
+    en: 'Host',
+    ko: '운영하기 (영어)',
+    files: [...inDocs('hosting', 'static-site'), 'SECURITY.md', 'docs/trust.md'],
+  },
+  {
+    en: 'Reference',
+    ko: '레퍼런스 (영어)',
+    files: inDocs('reference/options', 'reference/cli', 'api', 'reference/api', 'scenarios'),
+  },
+  {
+    en: 'Contribute',
+    ko: '기여하기 (영어)',
+    files: [
+      'docs/architecture.md',
+      'CONTRIBUTING.md',
+      ...inDocs('testing', 'benchmarks', 'dependencies', 'roadmap'),
+    ],
+  },
+];
+
+export const sidebarFiles = sidebar.flatMap(({ files }) => files);
+export const footerFiles = ['CHANGELOG.md', 'docs/reference/notices.md'];
+
+/** @param {string} file */
+export const fileExists = (file) => existsSync(path.join(repositoryRoot, file));
+
+/** @param {string} file */
+export const readSource = (file) =>
+  readFileSync(path.join(repositoryRoot, file), 'utf8').replaceAll('\r\n', '\n');
+
+/**
+ * @param {string} file
+ * @returns {Language}
+ */
+export const getLanguage = (file) => (file.startsWith('docs/ko/') ? 'ko' : 'en');
+
+/**
+ * Returns the version of a page in the given language, or undefined if there is none.
+ * @param {string} file
+ * @param {Language} language
+ */
+export function findTranslation(file, language) {
+  const translation = file.replace(/^docs\/(?:ko\/)?/, language === 'ko' ? 'docs/ko/' : 'docs/');
+  return getLanguage(translation) === language && fileExists(translation) ? translation : undefined;
+}
+
+/**
+ * Returns the path of a file's page or picture within the built documentation.
+ * @param {string} file
+ */
+export function getOutputPath(file) {
+  const name = file.replace(/^(?:docs|shared\/src)\//, '').toLowerCase();
+  if (name.endsWith('.png')) return name;
+  return `${(file.includes('/') ? name.replace(/readme\.md$/, 'index') : name).replace(/\.md$/, '')}.html`;
+}
+
+/**
+ * Returns the relative URL from a file's page to the root of the documentation. All URLs are relative, so that one
+ * build works under any path.
+ * @param {string} file
+ */
+export const getRootUrl = (file) => '../'.repeat(getOutputPath(file).split('/').length - 1);
+
+/**
+ * Returns the anchor that GitHub generates for a heading, so that the same links work in both places.
+ * @param {string} heading
+ */
+export const getAnchor = (heading) =>
+  heading
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
+    .replaceAll(' ', '-');
