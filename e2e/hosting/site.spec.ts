@@ -102,15 +102,15 @@ test('the server serves accessible documentation that can be searched in both la
   const problems = collectProblems(page, `${server.url}/`);
   await page.goto(server.url);
   await page.getByRole('link', { name: 'Documentation' }).click();
+  await page.waitForURL(/\/docs\/$/);
   for (const [query, heading] of [
     ['settimer', 'setTimer'],
     ['펜싱', '락과 펜싱 토큰'],
   ] as const) {
-    await page.waitForLoadState();
     await page.keyboard.press('/');
     await page.getByRole('textbox').fill(query);
     await expect(page.getByRole('dialog').getByRole('link').first()).toContainText(heading);
-    await page.keyboard.press('Enter');
+    await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
     await expect(page.locator(':target')).toHaveText(heading);
   }
   await page.setViewportSize({ width: 320, height: 640 });
