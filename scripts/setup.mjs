@@ -189,11 +189,14 @@ async function findPlaywrightChromium() {
   if (existsSync(downloaded) && (await isRunnable(downloaded))) return downloaded;
   logToStderr("no Chromium installed: downloading Playwright's");
   const env = { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '10000' };
-  await runPackageCommand('playwright', 'playwright', ['install', '--no-shell', 'chromium'], {
+  const args = ['install', '--no-shell', 'chromium'];
+  // A failed download prints a stack trace for every attempt, although another source may still work.
+  const code = await runPackageCommand('playwright', 'playwright', args, {
     env,
-    output: 'stderr',
+    output: 'none',
     timeLimitMs: 180_000,
   });
+  if (code !== 0) logToStderr(`the download failed; to see why, run: npx playwright ${args.join(' ')}`);
   return existsSync(downloaded) && (await isRunnable(downloaded)) ? downloaded : undefined;
 }
 
@@ -201,9 +204,14 @@ async function installDebianChromium() {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
   logToStderr("installing Debian's chromium");
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
-  const options = { env, output: /** @type {const} */ ('stderr'), timeLimitMs: 300_000 };
+  const options = { env, output: /** @type {const} */ ('none'), timeLimitMs: 300_000 };
   await runProgram('apt-get', ['update', '-qq'], options);
-  await runProgram('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'chromium'], options);
+  const code = await runProgram(
+    'apt-get',
+    ['install', '-y', '-qq', '--no-install-recommends', 'chromium'],
+    options,
+  );
+  if (code !== 0) logToStderr('the installation failed; to see why, run: apt-get install chromium');
   return findInstalledChromium();
 }
 
