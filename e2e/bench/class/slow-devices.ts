@@ -1,6 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page, Viewport } from 'puppeteer-core';
 import { openPageInRoom } from '../../support/background.js';
-import { sleep } from '../detector/room.js';
 import { answerFromAll, type Classroom, teachLesson, waitOptions, withClassroom } from './classroom.js';
 
 /** The class is small, because its tabs compete with the measured one for this machine's cores. */

@@ -1,10 +1,11 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { majority } from '@quorate/shared/core';
 import type { Browser, Page } from 'puppeteer-core';
 import { frameKinds } from '../../pages/quorum/protocol.js';
 import { launchBrowserWithBackgroundTabs, openPageInRoom } from '../../support/background.js';
 import { browserOptions } from '../browser.js';
 import { putAtFixedRate } from '../commits.js';
-import { sleep, waitUntil } from '../detector/room.js';
+import { waitUntil } from '../detector/room.js';
 import type { CpuCostOptions } from '../options.js';
 import { frameBytes, withBareWebRtcMesh } from '../quorum.js';
 import { log } from '../report-parts.js';

@@ -1,6 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { findLastReceivedMs } from './fixed-timeout.js';
 import { type DetectorObservation, findFirstObservation, readObservations } from './observations.js';
-import { type BenchRoom, type BenchTab, sleep, waitUntil } from './room.js';
+import { type BenchRoom, type BenchTab, waitUntil } from './room.js';
 
 /**
  * How a tab fails. `closed`: it closes normally and notifies its peers. `killed`: its process crashes.

@@ -1,6 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { nowMs } from './failures.js';
 import { type DetectorObservation, readObservations } from './observations.js';
-import { type BenchRoom, sleep } from './room.js';
+import type { BenchRoom } from './room.js';
 
 /**
  * Interval at which each tab's trace is read. It must be short, because a trace keeps only the last few

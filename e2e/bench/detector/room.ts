@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrowserContext, Page } from '@playwright/test';
 import type { Page as BackgroundPage, Browser } from 'puppeteer-core';
 import {
@@ -182,8 +183,4 @@ export async function waitUntil(condition: () => Promise<boolean>, what: string)
     if (performance.now() > endMs) throw new Error(`Timed out waiting until ${what}.`);
     await sleep(pollIntervalMs);
   }
-}
-
-export function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }
