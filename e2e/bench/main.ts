@@ -107,7 +107,7 @@ function report<Figures>(
 }
 
 const program = new Command('npm run bench --')
-  .description('Runs a benchmark. docs/benchmarks.md describes what each one measures.')
+  .description('Runs a benchmark. docs/benchmarks.md has definitions and results.')
   .addHelpText(
     'after',
     '\nThe commands assignments, detector, gossip, hall, figure-16 and simulator need no browser, and have their own --help.',

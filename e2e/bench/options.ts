@@ -25,6 +25,7 @@ export type TargetGroup = (typeof targetGroups)[number];
 export type TargetOptions = ClusterOptions<'targets'> & {
   readonly only: readonly TargetGroup[];
   readonly runs: number;
+  readonly save: boolean;
 };
 
 export type BenchOptions =
@@ -107,6 +108,7 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
       new Option('--only <groups...>', 'the rows to measure').choices(targetGroups).default(targetGroups),
     )
     .option('--tabs <n>', 'number of tabs in the group lesson', integerFrom(6, 256), 60)
+    .option('--save', 'save the results in docs/results.json', false)
     .option('--runs <n>', 'number of alternating runs', integerFrom(1, 100), 5);
   addClustered('raft', 'Measures the commit latency, throughput and failover time of Raft.');
   addSampled(

@@ -1,8 +1,10 @@
+import { formatResults } from '../testing/results.js';
+
 export type TableRow = readonly (string | number)[];
 
-/** Formats a Markdown table, which can be pasted into the documentation. */
+/** Formats a Markdown table. */
 export function formatMarkdownTable(columns: readonly string[], rows: readonly TableRow[]): string {
-  return [columns, columns.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+  return formatResults([columns, ...rows]);
 }
 
 /** Overwrites the progress line, if stderr is a terminal. An empty text clears the line. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { formatTargets } from './report.js';
+import { formatResults } from '../../../shared/testing/results.js';
+import { tabulateTargets } from './report.js';
 
 test('compares the median of the ratios, and not the ratio of the medians, with each target', () => {
   const runs = [
@@ -11,8 +12,8 @@ test('compares the median of the ratios, and not the ratio of the medians, with 
     { ...run, name: 'latency', atMost: 1 },
     { ...run, name: 'throughput', atLeast: 1 },
   ]);
-  expect(formatTargets(samples).split('\n').slice(2)).toEqual([
-    '| latency | 6 / 3 | 0.50 | 3 | at most 1 | met |',
-    '| throughput | 6 / 3 | 0.50 | 3 | at least 1 | **missed** |',
+  expect(formatResults(tabulateTargets(samples, 'full')).split('\n').slice(2)).toEqual([
+    '| latency | 6 / 3 | 0.50 | 3 (full) | at most 1 | met |',
+    '| throughput | 6 / 3 | 0.50 | 3 (full) | at least 1 | **missed** |',
   ]);
 });

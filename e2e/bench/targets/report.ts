@@ -1,3 +1,4 @@
+import type { ResultTable } from '../../../shared/testing/results.js';
 import { median } from '../statistics.js';
 
 /** One run's result and reference, with the target for their ratio. */
@@ -6,8 +7,8 @@ export type TargetSample = { readonly name: string; readonly value: number; read
   | { readonly atMost: number }
 );
 
-/** Formats a Markdown table with one row per name. The ratio is the median of each run's own ratio. */
-export function formatTargets(samples: readonly TargetSample[]): string {
+/** Returns a table with one row per name. The ratio is the median of each run's own ratio. */
+export function tabulateTargets(samples: readonly TargetSample[], size: string): ResultTable {
   const header = ['Measurement', 'Medians', 'Ratio', 'Runs', 'Target', 'Status'];
   const targets = new Map(samples.map((sample) => [sample.name, sample]));
   const rows = [...targets].map(([name, target]) => {
@@ -20,7 +21,14 @@ export function formatTargets(samples: readonly TargetSample[]): string {
       'atLeast' in target
         ? [`at least ${target.atLeast}`, ratio >= target.atLeast]
         : [`at most ${target.atMost}`, ratio <= target.atMost];
-    return [name, medians.join(' / '), ratio.toFixed(2), runs.length, limit, isMet ? 'met' : '**missed**'];
+    return [
+      name,
+      medians.join(' / '),
+      ratio.toFixed(2),
+      `${runs.length} (${size})`,
+      limit,
+      isMet ? 'met' : '**missed**',
+    ];
   });
-  return [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+  return [header, ...rows];
 }

@@ -1,3 +1,4 @@
+import { formatResults, readResults, saveResults } from '../../../shared/testing/results.js';
 import { startServer } from '../../support/server.js';
 import { getItemOrThrow } from '../../support/tabs.js';
 import { measureLesson, measureSubmissions } from '../class/class.js';
@@ -6,7 +7,7 @@ import { measureIdleCpu } from '../cost/cost.js';
 import type { TargetGroup, TargetOptions } from '../options.js';
 import { comparePbftWithBareLoop, compareWithOtherSystems } from '../peers/peers.js';
 import { type BenchReport, log } from '../report-parts.js';
-import { formatTargets, type TargetSample } from './report.js';
+import { type TargetSample, tabulateTargets } from './report.js';
 
 type Measure = (url: string, options: TargetOptions) => Promise<readonly TargetSample[]>;
 
@@ -103,5 +104,11 @@ export async function benchmarkTargets(options: TargetOptions): Promise<BenchRep
   } finally {
     await server.stop();
   }
-  return { text: formatTargets(samples), json: JSON.stringify(samples, null, 2) };
+  const table = tabulateTargets(samples, options.size.name);
+  if (options.save) {
+    // Rows that were not measured keep their saved results.
+    const rows = new Map([...(readResults()['targets'] ?? []), ...table].map((row) => [row[0], row]));
+    saveResults({ targets: [...rows.values()] });
+  }
+  return { text: formatResults(table), json: JSON.stringify(samples, null, 2) };
 }

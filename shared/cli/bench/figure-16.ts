@@ -30,7 +30,7 @@ export const figure16Command = new Command('figure-16')
   .summary('measure how long Raft has no leader after a crash')
   .description(
     'Measures in virtual time how long a five-server Raft cluster has no leader after a crash, for several ' +
-      'election timeout ranges. This reproduces Figure 16 of the Raft paper; see docs/benchmarks.md.',
+      'election timeout ranges. This reproduces Figure 16 of the Raft paper.',
   )
   .option('--trials <n>', 'number of leader crashes per range', createIntegerOptionParser(10, 100_000), 1_000)
   .action(runBenchmark);

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { Command } from 'commander';
 import { maxSeed } from '../../src/simulator/index.js';
 import { signalingLimits } from '../../src/wire/index.js';
+import { type ResultTable, saveResults } from '../../testing/results.js';
 import { createIntegerListParser, createIntegerOptionParser } from '../arguments.js';
 import { bundleForNode } from '../bundle.js';
 import { formatMarkdownTable, showProgress } from '../output.js';
@@ -12,6 +13,7 @@ type Options = {
   readonly lesson: string;
   readonly seed: number;
   readonly json: boolean;
+  readonly save: boolean;
   readonly svg?: string;
 };
 
@@ -36,10 +38,11 @@ export const hallCommand = new Command('hall')
   .option('--lesson <id>', 'the lesson to teach', 'leader-election')
   .option('--seed <n>', 'the seed', createIntegerOptionParser(1, maxSeed), 1)
   .option('--json', 'print the results as JSON', false)
+  .option('--save', 'save the results in docs/results.json', false)
   .option('--svg <file>', 'also write a plot of cost against class size')
   .action(runBenchmark);
 
-async function runBenchmark({ tabs, lesson, seed, json, svg }: Options): Promise<void> {
+async function runBenchmark({ tabs, lesson, seed, json, save, svg }: Options): Promise<void> {
   const { moduleUrl, remove } = await bundleForNode(entry);
   const workload: Workload = await import(moduleUrl);
   const rows: HallRow[] = [];
@@ -53,4 +56,16 @@ async function runBenchmark({ tabs, lesson, seed, json, svg }: Options): Promise
   const cells = rows.map((row) => columns.map((column) => row[column]));
   console.log(json ? JSON.stringify({ lesson, seed, rows }, null, 2) : formatMarkdownTable(columns, cells));
   if (svg !== undefined) writeFileSync(svg, plotHall(rows));
+  if (save) saveResults({ hall: tabulateLesson(rows) });
+}
+
+/** Returns the traffic during the lesson, with a row for each role and a column for each class size. */
+function tabulateLesson(rows: readonly HallRow[]): ResultTable {
+  const cellsByRole = new Map<string, string[]>();
+  for (const { role, links, messages, bytes } of rows.filter(({ phase }) => phase === 'Lesson with a poll')) {
+    const counts = [links, messages, bytes / 1_000].map((count) => Math.round(count).toLocaleString('en-US'));
+    cellsByRole.set(role, [...(cellsByRole.get(role) ?? [role]), counts.join(' / ')]);
+  }
+  const sizes = new Set(rows.map(({ tabs }) => `${tabs} tabs`));
+  return [['Links, messages and KB during the lesson', ...sizes], ...cellsByRole.values()];
 }

@@ -4,7 +4,8 @@ import {
   measureCommandCostUnderLoad,
   measureSingleCommandCost,
 } from '../../src/simulator/index.js';
-import { formatMarkdownTable, type TableRow } from '../output.js';
+import { formatResults, saveResults } from '../../testing/results.js';
+import type { TableRow } from '../output.js';
 
 const columns = [
   'protocol',
@@ -26,9 +27,14 @@ export const costCommand = new Command('cost')
     'Simulates sequential and then concurrent commands under every consensus protocol, and counts the cost of each ' +
       'command across all nodes. See docs/costs.md for the meaning of the columns.',
   )
-  .action(() => {
-    console.log(formatMarkdownTable(columns, measureSequentialCommands()));
-    console.log(`\n${formatMarkdownTable(loadColumns, measureConcurrentCommands())}`);
+  .option('--save', 'save the results in docs/results.json', false)
+  .action(({ save }: { readonly save: boolean }) => {
+    const tables = {
+      sequentialCosts: [columns, ...measureSequentialCommands()],
+      concurrentCosts: [loadColumns, ...measureConcurrentCommands()],
+    };
+    console.log(Object.values(tables).map(formatResults).join('\n\n'));
+    if (save) saveResults(tables);
   });
 
 function measureSequentialCommands(): TableRow[] {

@@ -1,15 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { readResults } from '../../../testing/results.js';
 import { listMeasuredProtocols, measureSingleCommandCost } from './cost.js';
-
-/** The documentation page, with one row per protocol and size as printed by `npm run cost`. */
-const page = readFileSync(new URL('../../../../docs/costs.md', import.meta.url), 'utf8');
 
 describe.each(listMeasuredProtocols())(
   'the cost of a command under $name',
   ({ name: protocol, messagesPerCommand, delays }) => {
     test.each([4, 5])(
-      "matches the message counts and delays given in the protocol's paper and in docs/costs.md, with %i nodes",
+      "matches the message counts and delays given in the protocol's paper and in docs/results.json, with %i nodes",
       (nodes) => {
         const atLeader = measureSingleCommandCost(protocol, nodes, 'leader');
         const elsewhere = measureSingleCommandCost(protocol, nodes, 'other');
@@ -27,7 +24,7 @@ describe.each(listMeasuredProtocols())(
           messagesAfter,
           writes,
         ];
-        expect(page).toContain(`\n| ${row.join(' | ')} |\n`);
+        expect(readResults()['sequentialCosts']).toContainEqual(row);
       },
     );
   },
