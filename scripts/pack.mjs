@@ -1,26 +1,48 @@
-// The prepack step: builds the client and the documentation, and bundles the server into one file that needs only Node.
+// The prepack step: builds the client and the documentation, and bundles the `quorate` command so that it needs only Node.
+import { cpSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
 import process from 'node:process';
 import { buildDocumentation, bundleClient } from './build.mjs';
 import { repositoryRoot, runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-async function bundleServer() {
+const engine = '@jitl/quickjs-wasmfile-release-sync/wasm';
+// The same depth as dist/src/main.js, so that both find the client by the same relative path.
+const outDir = path.join(repositoryRoot, 'signaling-server/dist/bundle');
+
+/**
+ * Makes the bundle read the sandbox's engine and the starter code from the package, which has no node_modules.
+ * @type {import('vite').Plugin}
+ */
+const packagedFiles = {
+  name: 'packaged-files',
+  transform: {
+    filter: { id: /shared\/testing\/programs\.ts$/ },
+    handler: (code) => code.replace(engine, './engine.wasm').replace('@quorate/shared/', '../../../shared/'),
+  },
+};
+
+async function bundleCommand() {
   const { build, defaultServerConditions } = await import('vite');
   await build({
     configFile: false,
     logLevel: 'warn',
     root: repositoryRoot,
     ssr: { noExternal: true, resolve: { conditions: ['source', ...defaultServerConditions] } },
+    plugins: [packagedFiles],
     build: {
-      ssr: path.join(repositoryRoot, 'signaling-server/src/main.ts'),
+      ssr: true,
       target: 'node20',
-      // The same depth as dist/src/main.js, so that both find the client by the same relative path.
-      outDir: path.join(repositoryRoot, 'signaling-server/dist/bundle'),
+      outDir,
       license: { fileName: 'licenses.md' },
-      rolldownOptions: { output: { entryFileNames: 'quorate.js', codeSplitting: false } },
+      rolldownOptions: {
+        input: ['scripts/quorate.mjs', 'shared/cli/assignments/worker.ts'],
+        output: { chunkFileNames: '[name]-[hash].js' },
+      },
     },
   });
+  cpSync(createRequire(import.meta.url).resolve(engine), path.join(outDir, 'engine.wasm'));
 }
 
 await runToolMain(async () => {
@@ -29,5 +51,5 @@ await runToolMain(async () => {
   await bundleClient({ keepPrevious: false });
   // `npm test` sets this variable to save time.
   if (process.env['QUORATE_SKIP_DOCS'] !== '1') await buildDocumentation();
-  await bundleServer();
+  await bundleCommand();
 });

@@ -1,11 +1,12 @@
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
+import { readExample } from '../../shared/testing/programs.js';
 import { repositoryRoot } from '../support/root.js';
 import { openRoom } from '../support/tabs.js';
 
@@ -60,7 +61,18 @@ function cleanNpmOptions(folder: string) {
   return { cwd: path.join(folder, 'empty'), env: { ...Object.fromEntries(own), ...npm } };
 }
 
-test('the npm package is self-contained and starts with npx in an empty folder while offline', async ({
+async function expectAssignmentCommandsToWork(folder: string, tarball: string): Promise<void> {
+  const options = cleanNpmOptions(folder);
+  const quorate = async (...args: string[]) => (await run('npx', [tarball, ...args], options)).stdout;
+  expect(await quorate('new', 'ping', 'starter.js')).toContain(`npx ${tarball} test ping starter.js`);
+  await writeFile(path.join(options.cwd, 'solved.ts'), readExample('ping.ts'));
+  expect(await quorate('test', 'ping', 'solved.ts', '--runs', '1')).toContain('All tests passed.');
+  await quorate('grade', 'ping', '.', '--runs', '1');
+  const grades = await readFile(path.join(options.cwd, 'grades.csv'), 'utf8');
+  expect(grades).toMatch(/solved\.ts.*pass.*\s+.*starter\.js.*fail/);
+}
+
+test('the npm package serves, tests and grades with npx in an empty folder while offline', async ({
   context,
 }) => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-package-'));
@@ -83,6 +95,8 @@ test('the npm package is self-contained and starts with npx in an empty folder w
     expect(await read('client/dist/licenses.md')).toMatch(/## preact - [\s\S]+SIL OPEN FONT LICENSE/);
     expect(await read('client/dist/file/playground/index.html')).toContain('SIL OPEN FONT LICENSE');
     if (isFull) expect(await read('client/dist/docs/reference/notices.html')).toContain('Fabrice Bellard');
+
+    await expectAssignmentCommandsToWork(folder, tarball);
 
     await withNpx(folder, ['npx', tarball, '--port', '0'], async (printed) => {
       const [url = '', port = ''] = /http:\/\/localhost:(\d+)/.exec(printed) ?? [];

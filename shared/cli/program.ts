@@ -1,22 +1,16 @@
-import { Command } from 'commander';
+import { createAssignmentProgram } from './assignment-program.js';
 import { benchCommand } from './commands/bench.js';
 import { costCommand } from './commands/cost.js';
 import { fuzzCommand } from './commands/fuzz.js';
-import { gradeCommand } from './commands/grade.js';
 import { mutantsCommand } from './commands/mutants.js';
-import { newCommand } from './commands/new.js';
 import { roomsCommand } from './commands/rooms.js';
 import { scenarioCommand } from './commands/scenario.js';
 import { simCommand } from './commands/sim.js';
 import { swarmCommand } from './commands/swarm.js';
-import { testCommand } from './commands/test.js';
 
 /** The command line. Its reference in the documentation is generated from this definition. */
-export const program = new Command('npm run cli --')
+export const program = createAssignmentProgram('npm run cli --')
   .description("Tests and grades protocols, and runs Quorate's simulators, fuzzers and benchmarks.")
-  .addCommand(newCommand)
-  .addCommand(testCommand)
-  .addCommand(gradeCommand)
   .addCommand(simCommand)
   .addCommand(swarmCommand)
   .addCommand(roomsCommand)

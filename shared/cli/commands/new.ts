@@ -21,7 +21,12 @@ export const newCommand = new Command('new')
   .addOption(languageOption)
   .action(reportingErrors(createStarter));
 
-async function createStarter(id: string, file: string | undefined, options: Options): Promise<void> {
+async function createStarter(
+  id: string,
+  file: string | undefined,
+  options: Options,
+  { parent }: Command,
+): Promise<void> {
   const { title, summary, statement, formats, starters } = await loadAssignment(id, options.language);
   const starterIds = starters.map((starter) => starter.id);
   const starter = starters[options.starter === undefined ? 0 : starterIds.indexOf(options.starter)];
@@ -37,5 +42,5 @@ async function createStarter(id: string, file: string | undefined, options: Opti
     if (list.length > 0) console.log([`\n${heading}:`, ...list.map(describeFormat)].join('\n  '));
   if (starters.length > 1) console.log(`\nChoices for --starter: ${starterIds.join(', ')}`);
   if (file !== undefined)
-    console.log(`\nCreated ${file}. Test it with: npm run cli -- test ${id} ${file} --watch`);
+    console.log(`\nCreated ${file}. Test it with: ${parent?.name()} test ${id} ${file} --watch`);
 }

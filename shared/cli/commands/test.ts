@@ -73,7 +73,7 @@ async function testFile(
     return [
       // The editor has only the built-in assignments. The link is long, so it comes before the explanation.
       ...(builtInIds.includes(assignment)
-        ? ['', 'Step through this run in the browser, after `npm start`:', link]
+        ? ['', 'Step through this run in the browser, while the server is running:', link]
         : []),
       '',
       ...formatFailedRun(failure, options.events, assignmentsText[options.language].harness),
