@@ -21,7 +21,7 @@ const layers = {
     ['scenario', 'assignments'],
     ['programs'],
   ],
-  'client/': [['src'], ['testing', 'docs']],
+  'client/': [['src'], ['testing']],
   'client/src/': [
     ['browser', 'api'],
     ['preferences.ts', 'monitor'],

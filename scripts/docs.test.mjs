@@ -1,17 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { marked } from 'marked';
 import { expect, it } from 'vitest';
 import { repositoryRoot } from './process.mjs';
-import {
-  findTranslation,
-  footerFiles,
-  getAnchor,
-  getLanguage,
-  protocolGuides,
-  sidebarFiles,
-} from './site/contents.mjs';
+import { findTranslation, getAnchor, getLanguage, protocolGuides, sidebarFiles } from './site/contents.mjs';
 
 const all = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
   cwd: repositoryRoot,
@@ -87,22 +79,13 @@ it('every file and folder mentioned in the documentation exists', () => {
 
 it('the site lists every page in docs and every protocol guide', () => {
   const pages = files.filter((file) => /^docs\/(?!ko\/)|^shared\/src\/protocols\/[^/]+\/README/.test(file));
-  const listed = [...sidebarFiles, ...footerFiles];
-  expect(pages.filter((file) => !listed.includes(file))).toEqual([]);
-  expect(listed.filter((file) => !files.includes(file))).toEqual([]);
+  expect(pages.filter((file) => !sidebarFiles.includes(file))).toEqual([]);
+  expect(sidebarFiles.filter((file) => !files.includes(file))).toEqual([]);
 });
 
-it('no page contains HTML, which the site rejects, or bold text that Markdown does not recognise', () => {
-  /** @type {string[]} */
-  const problems = [];
-  for (const file of files)
-    void marked.walkTokens(marked.lexer(read(file)), (token) => {
-      const isHtml = token.type === 'html' && !token.raw.startsWith('<!-- generated: ');
-      // This happens if a Korean particle follows bold text that ends in punctuation.
-      const hasAsterisks = token.type === 'text' && token.tokens === undefined && token.raw.includes('**');
-      if (isHtml || hasAsterisks) problems.push(`${file}: ${token.raw}`);
-    });
-  expect(problems).toEqual([]);
+it('no Korean particle follows bold text that ends in punctuation, which Markdown does not recognise', () => {
+  const bold = files.flatMap((file) => read(file).match(/\*\*[^*]+\*\*.?/g) ?? []);
+  expect(bold.filter((text) => /[\p{P}\p{S}]\*\*\p{Script=Hangul}$/u.test(text))).toEqual([]);
 });
 
 it('every name that a protocol guide attributes to a file is in that file', () => {

@@ -27,7 +27,7 @@ function directDependencies() {
   for (const user of users) {
     const { dependencies = {}, devDependencies = {} } = JSON.parse(read(`${user.folder}/package.json`));
     for (const name of Object.keys({ ...dependencies, ...devDependencies })) {
-      if (name.startsWith('@quorate/')) continue;
+      if (/^@(?:quorate|types)\//.test(name)) continue;
       packages.set(name, [...(packages.get(name) ?? []), user.name]);
     }
   }

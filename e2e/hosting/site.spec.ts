@@ -54,7 +54,7 @@ test('every link and anchor in the built documentation exists @full', () => {
       .map((file) => [file, readFileSync(file, 'utf8')]),
   );
   const broken = [...pages].flatMap(([file, html]) =>
-    [...html.matchAll(/ (?:href|src)="(?!https?:)([^"]*)"/g)].flatMap(([, link = '']) => {
+    [...html.matchAll(/ (?:href|src)="(?!https?:|data:)([^"]*)"/g)].flatMap(([, link = '']) => {
       const url = new URL(link, pathToFileURL(file));
       const target = fileURLToPath(url);
       const id = decodeURIComponent(url.hash.slice(1));
@@ -74,13 +74,19 @@ test('the static site runs lessons and the editor under a sub-path, and explains
   await page.locator('.disc').first().waitFor();
   await expect(page.getByLabel('Room code or link')).toBeHidden();
   await page.getByRole('link', { name: 'Host a class' }).click();
-  await expect(page.locator(':target')).toHaveText('Host a class');
+  await expect(page.locator(':target')).toContainText('Host a class');
   await page.getByRole('link', { name: 'Take a lesson' }).click();
   await page.locator('.disc').first().waitFor();
   await page.goBack();
-  await page.getByRole('link', { name: 'Write a protocol' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Write a protocol' }).click();
   await runCode(page, readExample('ping.ts'));
   await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
+  await page.goto(`${site}docs/protocols/raft/`);
+  await page.getByRole('link', { name: 'leader.ts' }).first().click();
+  await expect(page.locator('pre')).toContainText('function advanceCommit');
+  await page.goBack();
+  await page.getByRole('link', { name: 'Open the app' }).click();
+  await page.locator('.disc').first().waitFor();
   expect(problems).toEqual([]);
 });
 
@@ -103,19 +109,22 @@ test('the server serves accessible documentation that can be searched in both la
   await page.goto(server.url);
   await page.getByRole('link', { name: 'Documentation' }).click();
   await page.waitForURL(/\/docs\/$/);
-  for (const [query, heading] of [
-    ['settimer', 'setTimer'],
-    ['펜싱', '락과 펜싱 토큰'],
+  for (const [language, label, query, heading] of [
+    ['', 'Search', 'settimer', 'setTimer'],
+    ['ko/', '검색', '펜싱', '락과 펜싱 토큰'],
   ] as const) {
-    await page.keyboard.press('/');
-    await page.getByRole('textbox').fill(query);
-    await expect(page.getByRole('dialog').getByRole('link').first()).toContainText(heading);
-    await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
-    await expect(page.locator(':target')).toHaveText(heading);
+    await page.goto(`${server.url}/docs/${language}`);
+    // The button works once Vue has hydrated the page.
+    await page.waitForFunction(() => '__vue_app__' in (document.getElementById('app') ?? {}));
+    await page.getByRole('button', { name: label }).click();
+    await page.locator('input[type=search]').fill(query);
+    await expect(page.getByRole('option').first()).toContainText(heading);
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('main').getByRole('heading', { name: heading })).toBeInViewport();
   }
   await page.setViewportSize({ width: 320, height: 640 });
   await page.getByRole('button', { name: '목차' }).click();
-  await page.getByRole('link', { name: '수업 안내서' }).click();
+  await page.locator('.VPSidebar').getByRole('link', { name: '수업 안내서' }).click();
   await page.waitForURL(/ko\/lessons/);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   expect(problems).toEqual([]);

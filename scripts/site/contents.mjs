@@ -8,7 +8,7 @@ import { repositoryRoot } from '../process.mjs';
 /** @param {readonly string[]} names */
 const inDocs = (...names) => names.map((name) => `docs/${name}.md`);
 
-export const homePage = 'docs/README.md';
+const homePage = 'docs/README.md';
 
 export const protocolGuides = [
   ...['raft', 'paxos', 'multi-paxos', 'zab', 'pbft', 'best-effort', 'reliable', 'gossip'].map(
@@ -29,12 +29,19 @@ export const sidebar = [
   {
     en: 'Host',
     ko: '운영하기 (영어)',
-    files: [...inDocs('hosting', 'static-site'), 'SECURITY.md', 'docs/trust.md'],
+    files: [...inDocs('hosting', 'static-site'), 'SECURITY.md'],
   },
   {
     en: 'Reference',
     ko: '레퍼런스 (영어)',
-    files: inDocs('reference/options', 'reference/cli', 'api', 'reference/api', 'scenarios'),
+    files: inDocs(
+      'reference/options',
+      'reference/cli',
+      'api',
+      'reference/api',
+      'scenarios',
+      'reference/notices',
+    ),
   },
   {
     en: 'Contribute',
@@ -48,7 +55,6 @@ export const sidebar = [
 ];
 
 export const sidebarFiles = sidebar.flatMap(({ files }) => files);
-export const footerFiles = ['CHANGELOG.md', 'docs/reference/notices.md'];
 
 /** @param {string} file */
 export const fileExists = (file) => existsSync(path.join(repositoryRoot, file));
@@ -74,21 +80,16 @@ export function findTranslation(file, language) {
 }
 
 /**
- * Returns the path of a file's page or picture within the built documentation.
+ * Returns the path of a file within the site's sources. Anything but a page or a picture is served as plain text.
  * @param {string} file
  */
-export function getOutputPath(file) {
-  const name = file.replace(/^(?:docs|shared\/src)\//, '').toLowerCase();
-  if (name.endsWith('.png')) return name;
-  return `${(file.includes('/') ? name.replace(/readme\.md$/, 'index') : name).replace(/\.md$/, '')}.html`;
+export function getSitePath(file) {
+  const name = file
+    .replace(/\/README\.md$/, '/index.md')
+    .replace(/^(?:docs|shared\/src)\//, '')
+    .toLowerCase();
+  return /\.(?:md|png|svg)$/.test(name) ? name : `${name}.txt`;
 }
-
-/**
- * Returns the relative URL from a file's page to the root of the documentation. All URLs are relative, so that one
- * build works under any path.
- * @param {string} file
- */
-export const getRootUrl = (file) => '../'.repeat(getOutputPath(file).split('/').length - 1);
 
 /**
  * Returns the anchor that GitHub generates for a heading, so that the same links work in both places.

@@ -1,20 +1,12 @@
-// Writes the documentation site: its pages, search index, script and stylesheet.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+// Collects the documentation from all over the repository, and builds it with VitePress.
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import process from 'node:process';
 import { gzipSync } from 'node:zlib';
-import { build } from 'vite';
-import { repositoryRoot } from '../process.mjs';
-import { renderSourceFile } from './code.mjs';
-import {
-  findTranslation,
-  footerFiles,
-  getLanguage,
-  getOutputPath,
-  readSource,
-  sidebarFiles,
-} from './contents.mjs';
-import { renderLayout } from './layout.mjs';
-import { renderMarkdown } from './markdown.mjs';
+import { normalizePath } from 'vite';
+import { repositoryRoot, runPackageCommand, ToolError } from '../process.mjs';
+import { findTranslation, getSitePath, readSource, sidebarFiles } from './contents.mjs';
+import { rewriteLinks } from './markdown.mjs';
 import { generateReferences } from './references.mjs';
 
 /**
@@ -22,67 +14,52 @@ import { generateReferences } from './references.mjs';
  * @param {string} outDir
  */
 export async function writeDocumentation(outDir) {
-  const client = path.join(repositoryRoot, 'client');
-  await build({
-    root: client,
-    configFile: path.join(client, 'vite.docs.config.ts'),
-    logLevel: 'warn',
-    build: { outDir },
-  });
-  const bundles = [path.join(client, 'dist'), path.join(client, 'dist/editor'), outDir];
-  const references = await generateReferences(bundles.map((folder) => path.join(folder, 'licenses.md')));
-  /** @type {(name: string, content: string | Buffer) => void} */
-  const write = (name, content) => {
+  const root = `${outDir}-source`;
+  process.once('exit', () => rmSync(root, { recursive: true, force: true }));
+  await writeSources(root);
+  const args = ['build', root, '--outDir', outDir];
+  const code = await runPackageCommand('vitepress', 'vitepress', args, { output: 'stderr' });
+  if (code !== 0) throw new ToolError('the documentation could not be built: see above');
+  for (const name of readdirSync(outDir, { recursive: true, encoding: 'utf8' })) {
     const file = path.join(outDir, name);
-    mkdirSync(path.dirname(file), { recursive: true });
-    // `wx` fails if two sources have the same output path.
-    writeFileSync(file, content, { flag: 'wx' });
-    if (typeof content === 'string') writeFileSync(`${file}.gz`, gzipSync(content));
-  };
+    if (/\.(?:js|css|html)$/.test(name)) writeFileSync(`${file}.gz`, gzipSync(readFileSync(file)));
+  }
+}
 
-  const searchable = new Set(sidebarFiles.flatMap((file) => [file, findTranslation(file, 'ko') ?? file]));
-  const files = new Set([...searchable, ...footerFiles]);
-  /** @type {Map<string, import('./markdown.mjs').Page>} */
-  const pages = new Map();
+/**
+ * Writes a VitePress project with the sidebar's pages and every file that they link to.
+ * @param {string} root
+ */
+async function writeSources(root) {
+  /** @type {(name: string, content: string) => void} */
+  const write = (name, content) => {
+    mkdirSync(path.dirname(path.join(root, name)), { recursive: true });
+    // `wx` fails if two sources have the same path on the site.
+    writeFileSync(path.join(root, name), content, { flag: 'wx' });
+  };
+  const config = path.relative(path.join(root, '.vitepress'), path.join(import.meta.dirname, 'config.mjs'));
+  write('.vitepress/config.mjs', `export { default } from '${normalizePath(config)}';`);
+  write('public/icon.svg', readSource('client/public/icon.svg'));
+
+  const references = await generateReferences();
+  /** @type {(comment: string, name: string) => string} */
+  const getReference = (comment, name) => {
+    if (references[name] === undefined) throw new Error(`nothing generates ${comment}`);
+    return references[name];
+  };
+  const listed = sidebarFiles.flatMap((file) => [file, findTranslation(file, 'ko') ?? file]);
+  const files = new Set(listed);
   // The loop also visits the files that it adds.
   for (const file of files) {
-    if (file.endsWith('.png')) {
-      write(getOutputPath(file), readFileSync(path.join(repositoryRoot, file)));
-      continue;
-    }
-    const page = renderFile(file, references);
-    pages.set(file, page);
-    for (const linked of page.linkedFiles) files.add(linked);
+    const name = getSitePath(file);
+    if (name.endsWith('.md')) {
+      const source = readSource(file).replaceAll(/^<!-- generated: (\w+) -->$/gm, getReference);
+      const { markdown, linkedFiles } = rewriteLinks(file, source);
+      write(name, listed.includes(file) ? markdown : `---\nsearch: false\nnext: false\n---\n${markdown}`);
+      for (const linked of linkedFiles) files.add(linked);
+    } else if (name.endsWith('.txt')) {
+      // The byte order mark declares the encoding, which a static host may not do.
+      write(`public/${name}`, `\ufeff${readSource(file)}`);
+    } else cpSync(path.join(repositoryRoot, file), path.join(root, name));
   }
-  for (const page of pages.values()) write(getOutputPath(page.file), renderLayout(page, pages));
-  const entries = [...pages.values()].filter(({ file }) => searchable.has(file)).flatMap(listSearchEntries);
-  write('search-entries.js', `export default ${JSON.stringify(entries)};\n`);
-}
-
-/**
- * @param {string} file
- * @param {Record<string, string>} references
- */
-function renderFile(file, references) {
-  if (!file.endsWith('.md')) return renderSourceFile(file, readSource(file));
-  // `renderMarkdown` rejects a comment that has not been replaced.
-  const markdown = readSource(file).replaceAll(
-    /^<!-- generated: (\w+) -->$/gm,
-    (comment, name) => references[name] ?? comment,
-  );
-  return renderMarkdown(file, markdown);
-}
-
-/**
- * Returns a `SearchEntry` (client/docs/search.ts) for each section.
- * @param {import('./markdown.mjs').Page} page
- */
-function listSearchEntries({ file, title, sections }) {
-  return sections.map(({ anchor, heading, text }) => ({
-    url: `${getOutputPath(file)}#${anchor}`,
-    language: getLanguage(file),
-    title,
-    heading,
-    text: text.replaceAll(/\s+/g, ' ').trim(),
-  }));
 }

@@ -1,110 +1,43 @@
-// Renders a Markdown file of the repository as the body of a documentation page.
+// Converts links that work in the repository to links that work on the site.
 import path from 'node:path';
-import { Marked, Renderer } from 'marked';
-import { escapeHtml, highlight } from './code.mjs';
-import { fileExists, getAnchor, getOutputPath, getRootUrl, protocolGuides, readSource } from './contents.mjs';
-
-/**
- * @typedef {{ depth: number, anchor: string, heading: string, text: string }} Section
- * @typedef {{ file: string, title: string, html: string, sections: Section[], linkedFiles: string[] }} Page
- */
+import { fileExists, getSitePath, protocolGuides } from './contents.mjs';
 
 /** Markdown files link to the app at the default address of `npm start`. */
 const appUrl = 'http://localhost:3000/';
 
+/** Keeps VitePress's router from handling a link that leaves the documentation. */
+const leavesSite = '{target="_self"}';
+
 /**
+ * Returns a page's Markdown for VitePress, and the files that it links to. Throws if a link is broken.
  * @param {string} file
- * @param {string} markdown
- * @returns {Page}
+ * @param {string} source
  */
-export function renderMarkdown(file, markdown) {
+export function rewriteLinks(file, source) {
+  const root = `./${'../'.repeat(getSitePath(file).split('/').length - 1)}`;
   /** @type {string[]} */
   const linkedFiles = [];
-  /** @param {string} href */
-  const resolveLink = (href) => {
-    if (href.startsWith(appUrl)) return `${getRootUrl(file)}../${href.slice(appUrl.length)}`;
-    if (/^(?:https?:|#)/.test(href)) return href;
-    const [relative = ''] = href.split('#');
+  const linked = protocolGuides.includes(file) ? linkFileNames(file, source) : source;
+  // The first alternative skips code blocks.
+  const markdown = linked.replaceAll(/^(```|~~~~)[\s\S]*?^\1|\]\(([^)\s]+)\)/gm, (match, _fence, href) => {
+    if (href?.startsWith(appUrl)) return `](${root}../${href.slice(appUrl.length)})${leavesSite}`;
+    if (href === undefined || /^(?:https?:|#)/.test(href)) return match;
+    const [relative] = href.split('#');
     const target = path.posix.join(file, '..', relative);
     if (target.startsWith('..') || !fileExists(target)) throw new Error(`${file} has a broken link: ${href}`);
     linkedFiles.push(target);
-    return getRootUrl(file) + getOutputPath(target) + href.slice(relative.length);
-  };
-
-  const marked = new Marked();
-  const tokens = marked.lexer(markdown);
-  void marked.walkTokens(tokens, (token) => {
-    if (token.type === 'table' && protocolGuides.includes(file))
-      for (const cell of token['rows'].flat()) cell.tokens = linkToCode(file, cell.tokens);
-    if (token.type === 'link' || token.type === 'image') token['href'] = resolveLink(token['href']);
-    if (token.type === 'html') throw new Error(`${file} contains HTML: ${token.raw}`);
+    return `](${root}${getSitePath(target)}${href.slice(relative.length)})`;
   });
-
-  /** @type {Section[]} */
-  const sections = [];
-  const renderer = new PageRenderer();
-  const blocks = tokens.map((token) => {
-    if (token.type !== 'heading') {
-      const section = sections.at(-1);
-      if (section !== undefined) section.text += ` ${getPlainText(token)}`;
-      return marked.parser([token], { renderer });
-    }
-    const [depth, heading] = [token['depth'], getPlainText(token)];
-    const repeats = sections.filter((other) => getAnchor(other.heading) === getAnchor(heading)).length;
-    const anchor = getAnchor(heading) + (repeats === 0 ? '' : `-${repeats}`);
-    sections.push({ depth, anchor, heading, text: '' });
-    return `<h${depth} id="${anchor}"><a href="#${anchor}">${escapeHtml(heading)}</a></h${depth}>\n`;
-  });
-  return { file, title: sections[0]?.heading ?? file, html: blocks.join(''), sections, linkedFiles };
-}
-
-/** Highlights code, and lets keyboard users scroll wide blocks. */
-class PageRenderer extends Renderer {
-  /**
-   * @override
-   * @param {import('marked').Tokens.Code} token
-   */
-  code({ text, lang = '' }) {
-    return `<pre tabindex="0" data-language="${escapeHtml(lang)}"><code>${highlight(text, lang)}</code></pre>\n`;
-  }
-
-  /**
-   * @override
-   * @param {import('marked').Tokens.Table} token
-   */
-  table(token) {
-    return `<div class="docs-table" tabindex="0">${super.table(token)}</div>\n`;
-  }
+  return { markdown, linkedFiles };
 }
 
 /**
- * Links each file name in a table cell to that file, and the function names after it to their lines.
+ * Links the names of source files in a protocol guide to those files.
  * @param {string} guide
- * @param {import('marked').Token[]} tokens
+ * @param {string} source
  */
-function linkToCode(guide, tokens) {
-  let current = { name: '', lines: [''] };
-  return tokens.map((token) => {
-    if (token.type !== 'codespan') return token;
-    const text = getPlainText(token);
-    /** @param {string} href */
-    const linkTo = (href) => ({ type: 'link', raw: token.raw, href, text, tokens: [token] });
-    const file = path.posix.join(guide, '..', text);
-    if (text.endsWith('.ts') && fileExists(file)) {
-      current = { name: text, lines: readSource(file).split('\n') };
-      return linkTo(text);
-    }
-    const index = current.lines.findIndex((line) => /^(?:export )?function (\w+)/.exec(line)?.[1] === text);
-    return index === -1 ? token : linkTo(`${current.name}#L${index + 1}`);
-  });
-}
-
-/**
- * @param {import('marked').Tokens.Generic} token
- * @returns {string}
- */
-function getPlainText(token) {
-  const blocks = token.type === 'table' ? token['rows'].flat() : token['items'];
-  if (blocks !== undefined) return blocks.map(getPlainText).join(' · ');
-  return token.tokens?.map(getPlainText).join('') ?? token['text'] ?? ' ';
+function linkFileNames(guide, source) {
+  return source.replaceAll(/(?<!\[)`([\w./-]+\.ts)`/g, (code, name) =>
+    fileExists(path.posix.join(guide, '..', name)) ? `[${code}](${name})` : code,
+  );
 }

@@ -1,5 +1,4 @@
 // Generates the reference pages, as Markdown, from type declarations, command definitions and bundled licences.
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseSync } from 'vite';
@@ -17,14 +16,16 @@ const fence = (language, code) => `~~~~${language}\n${code}\n~~~~`;
 
 /**
  * Returns the Markdown that replaces each `<!-- generated: NAME -->` comment, by name.
- * @param {readonly string[]} licenseFiles the lists of licences that Vite has written
  * @returns {Promise<Record<string, string>>}
  */
-export async function generateReferences(licenseFiles) {
+export async function generateReferences() {
+  const { formatResults } = await importCompiled('shared/dist/testing/results.js');
+  const results = Object.entries(JSON.parse(readSource('docs/results.json')));
   const { program } = await importCompiled('shared/dist/cli/program.js');
   const { createCommandLineParser } = await importCompiled('signaling-server/dist/src/options.js');
   const apiFiles = ['types', 'polls', 'cluster', 'room', 'evidence', 'lessons'];
   return {
+    ...Object.fromEntries(results.map(([name, table]) => [name, formatResults(table)])),
     sdk: describeExports(
       [readSource('shared/src/sdk/api.ts')],
       ['defineProtocol', 'ProtocolDefinition', 'Node'],
@@ -35,7 +36,7 @@ export async function generateReferences(licenseFiles) {
     ),
     cli: describeSubcommands(program, 2),
     server: describeParameters(createCommandLineParser('')),
-    notices: mergeLicenses(licenseFiles.map((file) => readFileSync(file, 'utf8'))),
+    notices: mergeLicenses(['client/dist/licenses.md', 'client/dist/editor/licenses.md'].map(readSource)),
   };
 }
 

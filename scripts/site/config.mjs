@@ -1,0 +1,94 @@
+// The configuration of VitePress.
+import { createHash } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { findTranslation, getAnchor, getSitePath, readSource, sidebar } from './contents.mjs';
+
+/** These pages share an origin with the tabs' private keys, so they allow no inline scripts, even on a static host. */
+const policy =
+  "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none'";
+
+/** @param {import('./contents.mjs').Language} language */
+function createNavigation(language) {
+  /** @param {string} original */
+  const createItem = (original) => {
+    const file = findTranslation(original, language) ?? original;
+    const [, title = file] = /^# (.*)/.exec(readSource(file)) ?? [];
+    return { text: title.replaceAll('`', ''), link: `/${getSitePath(file).replace(/(?:index)?\.md$/, '')}` };
+  };
+  return {
+    nav: [{ text: language === 'ko' ? '앱 열기' : 'Open the app', link: '/../', target: '_self' }],
+    sidebar: sidebar.map((group) => ({ text: group[language], items: group.files.map(createItem) })),
+  };
+}
+
+const koreanLabels = {
+  outline: { label: '이 문서의 내용' },
+  docFooter: { prev: '이전', next: '다음' },
+  sidebarMenuLabel: '목차',
+  returnToTopLabel: '맨 위로',
+  skipToContentLabel: '본문으로 건너뛰기',
+  langMenuLabel: '언어 선택',
+  darkModeSwitchLabel: '화면 테마',
+  darkModeSwitchTitle: '어두운 화면으로 바꾸기',
+  lightModeSwitchTitle: '밝은 화면으로 바꾸기',
+};
+
+const koreanSearchLabels = {
+  button: { buttonText: '검색', buttonAriaLabel: '검색' },
+  modal: {
+    displayDetails: '자세히 보기',
+    resetButtonTitle: '검색어 지우기',
+    backButtonTitle: '닫기',
+    noResultsText: '검색 결과가 없습니다:',
+    footer: { selectText: '선택', navigateText: '이동', closeText: '닫기' },
+  },
+};
+
+/** @type {import('vitepress').UserConfig<import('vitepress').DefaultTheme.Config>} */
+export default {
+  title: 'Quorate',
+  description: 'Learn distributed consensus on a cluster of browser tabs',
+  // Relative URLs let one build work under any path.
+  base: './',
+  ignoreDeadLinks: 'localhostLinks',
+  head: [
+    ['meta', { name: 'referrer', content: 'no-referrer' }],
+    // A relative URL would break when the router moves to another folder.
+    [
+      'link',
+      { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(readSource('client/public/icon.svg'))}` },
+    ],
+    ['style', {}, 'body :lang(ko) { word-break: keep-all; text-autospace: no-autospace; }'],
+  ],
+  markdown: {
+    html: false,
+    linkify: false,
+    anchor: { slugify: getAnchor },
+    languageAlias: { scenario: 'ini' },
+    theme: { light: 'github-light-high-contrast', dark: 'github-dark-default' },
+  },
+  locales: {
+    root: { label: 'English', lang: 'en', themeConfig: createNavigation('en') },
+    ko: { label: '한국어', lang: 'ko', themeConfig: { ...createNavigation('ko'), ...koreanLabels } },
+  },
+  themeConfig: {
+    logo: '/icon.svg',
+    // Most pages have no translation, so the language menu leads to the quick start.
+    i18nRouting: false,
+    search: { provider: 'local', options: { locales: { ko: { translations: koreanSearchLabels } } } },
+  },
+  vite: { build: { license: { fileName: 'licenses.md' } } },
+  /** Declares the Content-Security-Policy, and moves VitePress's inline scripts to files so that it allows them. */
+  transformHtml(html, _file, { page, siteConfig }) {
+    const root = '../'.repeat(page.split('/').length - 1);
+    const tag = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
+    return html
+      .replace(/<meta charset[^>]*>/, `$&${tag}`)
+      .replaceAll(/<script( id="[\w-]+")?>(.*?)<\/script>/gs, (_script, id = '', code) => {
+        const name = `assets/inline.${createHash('sha256').update(code).digest('hex').slice(0, 8)}.js`;
+        writeFileSync(path.join(siteConfig.outDir, name), code);
+        return `<script${id} src="${root}${name}"></script>`;
+      });
+  },
+};
