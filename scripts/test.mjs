@@ -27,7 +27,7 @@ const help = `npm test [-- --only STAGE[,STAGE]] [--full]
 
 Stages, in this order:
   types   type check (tsc)
-  lint    Biome, and the import boundaries
+  lint    Biome, the import boundaries, and unused code (Knip)
   unit    unit tests (Vitest)
   e2e     end-to-end tests in a real browser (Playwright)
 
@@ -49,6 +49,7 @@ const stages = {
     const limit = { timeLimitMs: 2 * minute };
     const codes = await Promise.all([
       runPackageCommand('@biomejs/biome', 'biome', args, limit),
+      runPackageCommand('knip', 'knip', ['--no-progress'], limit),
       runProgram(process.execPath, ['scripts/boundaries.mjs'], limit),
     ]);
     return sumTestCounts(codes.map(getCountsFromExitCode));
