@@ -1,2 +1,1 @@
-export type { FuzzResult } from './outcome.js';
 export { fuzzTargetNames, runFuzzTarget } from './targets.js';

@@ -1,9 +1,7 @@
 export * from './byzantine.js';
 export {
   ByzantineAdversary,
-  type ByzantineAdversaryOptions,
   type DelayedMessage,
-  type InjectedMessage,
 } from './byzantine-adversary.js';
 export * from './faults.js';
 export {

@@ -1,5 +1,5 @@
-export type { Display, Node, ProtocolDefinition, Request, Tagged } from './api.js';
+export type { Node, ProtocolDefinition, Tagged } from './api.js';
 export { compileProgram } from './sandbox/compile.js';
 export { compileEngine, type Engine, type EngineInstance } from './sandbox/engine.js';
-export { Sandbox, type StartOptions } from './sandbox/sandbox.js';
+export { Sandbox } from './sandbox/sandbox.js';
 export * from './step.js';

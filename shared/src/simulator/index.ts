@@ -1,12 +1,10 @@
 export { Checkpoint } from './checkpoint.js';
 export { describeInvariant } from './checks/invariant-descriptions.js';
-export type { SimulationViolation } from './checks/invariant-monitor.js';
 export {
   createSimulatedIdentity,
   type SimulatedIdentity,
   verifySimulatedSignature,
 } from './cluster/crypto.js';
-export type { VirtualCluster } from './cluster/virtual-cluster.js';
 export { fixedTimeoutDetector } from './detector/fixed-timeout.js';
 export {
   type DetectorUnderTest,
@@ -18,17 +16,16 @@ export {
 export {
   createMemoryDisk,
   type DurableDiskAreas,
-  type MemoryDisk,
   type MemoryDiskOptions,
 } from './disk/memory-disk.js';
-export { formatScheduledFault, type InjectedFault, type ScheduledFault } from './faults/actions.js';
+export { formatScheduledFault } from './faults/actions.js';
 export { measureLeaderlessTime } from './faults/downtime.js';
 export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
 export { maxFaultPhaseMs } from './faults/schedule.js';
 export { type SimulationAction, simulationActionSchema } from './history/actions.js';
 export * from './history/history.js';
 export type { InteractiveCluster } from './history/interactive-cluster.js';
-export { type CommandCost, listMeasuredProtocols, measureSingleCommandCost } from './scripted/cost.js';
+export { listMeasuredProtocols, measureSingleCommandCost } from './scripted/cost.js';
 export { measureCommandCostUnderLoad } from './scripted/load-cost.js';
 export { ImpossibleStepError, type MessageFilter } from './scripted/message-router.js';
 export * from './scripted/scripted-cluster.js';
@@ -46,12 +43,7 @@ export {
   type SimulationTask,
 } from './seeds/seed-task.js';
 export { type ShrinkResult, shrinkFailingFaults } from './seeds/shrink.js';
-export {
-  describeTraceEventBody,
-  formatTraceEventLine,
-  formatTranscriptLine,
-  formatTranscriptMessage,
-} from './seeds/transcript.js';
+export { describeTraceEventBody } from './seeds/transcript.js';
 export { TranscriptLog } from './seeds/transcript-log.js';
 export { findSimulatedProtocol, listSimulatedProtocolNames } from './simulated.js';
 export type { SeedVerdict } from './workloads/workload-types.js';

@@ -1,6 +1,5 @@
 export { maxCachedAnswersPerSession, maxStoreSnapshotBytes } from './bounds.js';
 export {
-  type ChatMessage,
   type ChatValueCounts,
   encodeChatCommand,
   extractChatMessageFromEntry,
@@ -12,7 +11,6 @@ export {
   type CommandResult,
   decodeOperation,
   decodeResult,
-  type EphemeralOwner,
   encodeCommandRejection,
   isEncodedWatchCommand,
   isJson,
@@ -32,7 +30,6 @@ export {
   parseValueText,
 } from './command-text.js';
 export {
-  type CommandEnvelope,
   decodeAnswer,
   decodeLogCommand,
   encodeAnswer,
@@ -40,7 +37,6 @@ export {
   encodeOpenSession,
   isMessagePackArray,
   isResultDiscarded,
-  type LogCommand,
   mayClientSubmitCommand,
   type StoreAnswer,
   tryDecodeAnswer,
@@ -49,10 +45,9 @@ export { getQueueEntryPrefix, reservedQueuePaths } from './reserved-paths.js';
 export {
   encodeSessionExpiryClaim,
   isSessionExpiryClaim,
-  type SessionExpiryClaim,
   sessionRenewalOperation,
 } from './session-operations.js';
-export type { SessionUpdate, WatchEvent } from './session-resources.js';
+export type { SessionUpdate } from './session-resources.js';
 export { SnapshotError } from './snapshot.js';
 export { createStore, type Store } from './store.js';
 export { encodeOperation, isValidUserPath, parseCommand } from './submitted.js';

@@ -1,8 +1,6 @@
 export {
   looksLikeRecording,
   maxRecordingBytes,
-  maxRecordingLines,
-  type ParsedRecording,
   parseRecording,
   type RecordingParseProblem,
   serialiseRecording,

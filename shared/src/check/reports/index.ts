@@ -1,3 +1,2 @@
-export { maxStoredReports, type TraceEventRef } from './claims.js';
 export { TraceInvariantChecker } from './trace-checker.js';
 export type { InvariantVerdict, SafetyReport, TraceViolation } from './verdict.js';

@@ -41,8 +41,6 @@ export function parseOptions(given: unknown): BestEffortOptions {
   return options;
 }
 
-export const defaultOptions: BestEffortOptions = parseOptions({});
-
 /** Samples random options for one simulation, each from its full range. */
 export function sampleOptions(random: RandomState): BestEffortOptions {
   const sample = (name: keyof typeof optionSpecs): number =>

@@ -46,8 +46,6 @@ export function parseOptions(given: unknown): PaxosOptions {
   return parseNamedOptions('paxos', optionSpecs, given);
 }
 
-export const defaultOptions: PaxosOptions = parseOptions({});
-
 /**
  * Samples Paxos options for a simulation. The backoff is never 0, because duelling proposers might then never
  * finish.

@@ -84,5 +84,3 @@ export function parseOptions(given: unknown): ReliableBroadcastOptions {
   }
   return options;
 }
-
-export const defaultOptions: ReliableBroadcastOptions = parseOptions({});

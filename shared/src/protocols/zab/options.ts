@@ -73,5 +73,3 @@ export function parseOptions(given: unknown): ZabOptions {
   checkClientOptions(options);
   return options;
 }
-
-export const defaultOptions: ZabOptions = parseOptions({});
