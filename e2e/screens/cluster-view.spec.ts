@@ -124,6 +124,8 @@ test('a violated invariant is reported until the user dismisses it @full', async
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the leader\.$/);
   await chooseScenario(page, 'Slow the leader’s clock');
   await page.getByRole('button', { name: /^Poll: What does .* read/ }).click();
+  // The checker allows for clock errors, so it ignores a read within half a second of the write.
+  await page.evaluate(() => window.dev.sim.advance(1_000));
   await page.getByRole('button', { name: 'Resume and reveal' }).click();
   const alert = page.locator('.violation-alert');
   await expect(alert).toContainText('A stale read occurred.');
