@@ -156,14 +156,15 @@ it('rejoins a room that the tab was in before as soon as the server becomes avai
 });
 
 it('keeps trying to rejoin a room that the tab was in before when the server refuses temporarily', async () => {
-  const { url } = await startServer({ limits: { maxMembers: 1 } });
-  const ann = createTab(url);
-  const { code } = await ann.signaling.open('ann', idOf('ann'));
+  const { url } = await startServer({ limits: { maxMembers: 2 } });
+  const { code } = await createTab(url).signaling.open('ann', idOf('ann'));
+  const eve = createTab(url);
+  await eve.signaling.join({ code, name: 'eve', nodeId: idOf('eve') });
   const ben = createTab(url);
   const membership = { code, name: 'ben', nodeId: idOf('ben') };
   await expect(ben.signaling.join({ ...membership, known: true })).rejects.toEqual(refusal('room-full'));
-  await ann.signaling.leave();
-  await eventually(() => expect(names(ben.signaling)).toEqual(['ben']));
+  await eve.signaling.leave();
+  await eventually(() => expect(names(ben.signaling)).toEqual(['ann', 'ben']));
 });
 
 it.each([

@@ -109,9 +109,7 @@ describe('version verification', () => {
     expect(await isAccepted(own.signed)).toBe(true);
     expect(own.document.host).not.toBe(host.node);
     // The same charter is rejected if its document names the real host.
-    expect(() =>
-      runSigningSynchronously((done) => signFirstDocumentVersion(eve, first.document, done)),
-    ).toThrow(InvalidDocumentVersionError);
+    expect(await new Promise((done) => signFirstDocumentVersion(eve, first.document, done))).toBeNull();
   });
 
   test('accepts a version that ends the room only if the host signed it', async () => {
