@@ -33,3 +33,9 @@ describe('npm run rooms', () => {
     expect(status).toBe(1);
   });
 });
+
+it('loads the compiled browser benchmarks', () => {
+  const options = { cwd: repositoryRoot };
+  const { stdout, stderr } = spawnSync(process.execPath, ['scripts/bench.mjs', '--help'], options);
+  expect(String(stdout), String(stderr)).toContain('targets');
+});

@@ -1,3 +1,4 @@
+import { formatResults } from '@quorate/shared/testing/results';
 import type { CDPSession, Page } from 'puppeteer-core';
 import { startServer } from '../../support/server.js';
 import { generousRaftTimeouts, getItemOrThrow } from '../../support/tabs.js';
@@ -43,6 +44,5 @@ export async function benchmarkSoak(minutes: number): Promise<BenchReport> {
     }
   }).finally(() => server.stop());
   const columns = ['Minute', 'Visible page (MB)', 'Its worker', 'Hidden page', 'Its worker', 'Disk per tab'];
-  const lines = [columns, columns.map(() => '--:'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
-  return { text: lines.join('\n'), json: JSON.stringify({ columns, rows }) };
+  return { text: formatResults([columns, ...rows]), json: JSON.stringify({ columns, rows }) };
 }

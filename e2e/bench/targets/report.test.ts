@@ -1,5 +1,5 @@
+import { formatResults } from '@quorate/shared/testing/results';
 import { expect, test } from 'vitest';
-import { formatResults } from '../../../shared/testing/results.js';
 import { tabulateTargets } from './report.js';
 
 test('compares the median of the ratios, and not the ratio of the medians, with each target', () => {

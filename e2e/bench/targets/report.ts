@@ -1,4 +1,4 @@
-import type { ResultTable } from '../../../shared/testing/results.js';
+import type { ResultTable } from '@quorate/shared/testing/results';
 import { median } from '../statistics.js';
 
 /** One run's result and reference, with the target for their ratio. */

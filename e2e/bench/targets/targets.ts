@@ -1,4 +1,4 @@
-import { formatResults, readResults, saveResults } from '../../../shared/testing/results.js';
+import { formatResults, readResults, saveResults } from '@quorate/shared/testing/results';
 import { startServer } from '../../support/server.js';
 import { getItemOrThrow } from '../../support/tabs.js';
 import { measureLesson, measureSubmissions } from '../class/class.js';
