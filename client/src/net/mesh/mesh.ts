@@ -19,6 +19,7 @@ import type {
   SignalRoute,
   SingleTransportMesh,
 } from '../types.js';
+import { AttemptLimiter } from './attempt-limiter.js';
 import type { ConnectionFactory } from './connection.js';
 import type { MeshIdentityProvider } from './identity.js';
 import type { Link } from './link.js';
@@ -114,6 +115,7 @@ class PeerMesh implements SingleTransportMesh {
           this.#forwarder.send(to, generation, data, startsAttempt(data));
         else signal.send(to, generation, data);
       },
+      attemptLimiter: new AttemptLimiter(),
       writer: new MessageWriter(),
       events: {
         ...this.#events,

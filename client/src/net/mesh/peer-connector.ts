@@ -128,6 +128,10 @@ export class PeerConnector {
   onSignal(generation: number, signal: MeshSignalingMessage, route: SignalRoute): boolean {
     const forInitiator = signal.kind === 'request-offer' || signal.kind === 'answer';
     if (signal.kind !== 'candidate' && forInitiator !== this.#initiator) return false;
+    const mayOpen = signal.kind === 'offer' || signal.kind === 'request-offer';
+    const { attemptLimiter, scheduler } = this.#context;
+    if (mayOpen && !attemptLimiter.tryConsume(this.peer, route, this.#owners.size > 0, scheduler.now()))
+      return true;
     if (!this.#observeSession(signal.session)) return true;
     switch (signal.kind) {
       case 'offer':

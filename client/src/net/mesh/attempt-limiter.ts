@@ -1,0 +1,29 @@
+import type { SignalRoute } from '../types.js';
+import { PeerRateLimiter } from './peer-rate-limiter.js';
+
+/** A correct peer backs off, so it stays below this rate. */
+const LIMIT_PER_PEER = { maxMessages: 32, messagesPerSecond: 1 } as const;
+const LIMIT_PER_FORWARDER = { maxMessages: 48, messagesPerSecond: 1 } as const;
+/**
+ * An attacker can send its signals through every neighbour. An attempt that is not authenticated ends within 25 s,
+ * so these attempts take at most 146 places in the peer table.
+ */
+const LIMIT_FOR_ALL_FORWARDERS = { maxMessages: 96, messagesPerSecond: 2 } as const;
+
+/** Limits the rate at which other tabs' signals make this tab open connections. */
+export class AttemptLimiter {
+  readonly #peers = new PeerRateLimiter(LIMIT_PER_PEER);
+  readonly #forwarders = new PeerRateLimiter(LIMIT_PER_FORWARDER);
+  readonly #allForwarders = new PeerRateLimiter(LIMIT_FOR_ALL_FORWARDERS);
+
+  /** Returns false if the attempt exceeds a limit. `isWanted` is true if this tab has requested the link itself. */
+  tryConsume(peer: string, route: SignalRoute, isWanted: boolean, nowMs: number): boolean {
+    // A forwarder can invent any number of peers.
+    if (route.by === 'tab' && !isWanted) {
+      if (!this.#forwarders.tryConsume(route.tab, nowMs)) return false;
+      if (!this.#allForwarders.tryConsume('', nowMs)) return false;
+    }
+    // Forged signals must not use up the budget for the peer's own signals through the server.
+    return this.#peers.tryConsume(`${route.by} ${peer}`, nowMs);
+  }
+}
