@@ -1,5 +1,5 @@
 import { encodeTraceEvents } from '@quorate/shared/wire';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
@@ -32,4 +32,27 @@ test('a trace chunk that arrives out of order is read exactly once', () => {
     take(incarnation);
     expect(read).toBe(i + 1);
   }
+});
+
+test("a node's chunks are read exactly once even if its clock goes backwards", () => {
+  const traces = new TraceStore();
+  const onEvents = vi.fn();
+  const reader = new TraceReader({
+    traces,
+    scheduler: new VirtualClock(),
+    shown: () => new Set(['n']),
+    onEvents,
+    onInvalid: (_, reason) => expect.fail(reason),
+  });
+  for (let number = 1; number <= 8; number += 1)
+    traces.add('n', {
+      incarnation: 1,
+      number,
+      wallMs: -number,
+      essential: encodeTraceEvents([]),
+      detail: null,
+    });
+  reader.readNew();
+  reader.readNew();
+  expect(onEvents).toHaveBeenCalledTimes(8);
 });

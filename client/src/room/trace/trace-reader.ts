@@ -88,12 +88,15 @@ export class TraceReader {
 
   #readSome(): void {
     const { traces, shown } = this.#context;
-    const unread = [...shown()].flatMap((node) =>
-      traces
-        .after(node, this.#read.get(node) ?? initialTraceCursor)
-        .map((chunk): NodeTraceChunk => ({ node, chunk })),
-    );
-    unread.sort((a, b) => a.chunk.wallMs - b.chunk.wallMs);
+    const unread = [...shown()].flatMap((node) => {
+      // A node's chunks must stay in order even if its clock goes backwards, or its cursor would too.
+      let latestMs = Number.NEGATIVE_INFINITY;
+      return traces.after(node, this.#read.get(node) ?? initialTraceCursor).map((chunk) => {
+        latestMs = Math.max(latestMs, chunk.wallMs);
+        return { node, chunk, latestMs };
+      });
+    });
+    unread.sort((a, b) => a.latestMs - b.latestMs);
     for (const chunks of unread.slice(0, chunksPerTurn)) {
       this.#read.set(chunks.node, [chunks.chunk.incarnation, chunks.chunk.number]);
       this.#readChunk(chunks);
