@@ -3,7 +3,7 @@ import { decodeValue, encodeValue, NodeIdSchema, WireError } from '@quorate/shar
 import * as v from 'valibot';
 import type { TraceChunk } from '../../node/index.js';
 import { controlPlaneVersion } from '../control-plane/messages.js';
-import type { TraceCursor, TraceStore } from './trace-store.js';
+import { getChunkBytes, type TraceCursor, type TraceStore } from './trace-store.js';
 
 const maxNodes = 512;
 /**
@@ -68,20 +68,29 @@ export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): Trac
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;
-  for (const [node, cursor] of after) {
-    for (const { incarnation, number, wallMs: writtenMs, essential, detail } of traces.after(node, cursor)) {
-      if (bytes > responseBytes || chunks.length >= maxChunks) break;
-      bytes += sizeOf({ essential, detail });
-      chunks.push([node, incarnation, number, writtenMs, essential, detail]);
-      upTo.set(node, [incarnation, number]);
-    }
+  for (const { node, chunk } of interleaveChunks(traces, after)) {
+    if (bytes > responseBytes || chunks.length >= maxChunks) break;
+    bytes += getChunkBytes(chunk);
+    chunks.push([node, chunk.incarnation, chunk.number, chunk.wallMs, chunk.essential, chunk.detail]);
+    upTo.set(node, [chunk.incarnation, chunk.number]);
   }
   if (chunks.length === 0) return null;
   return { frame: encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]), upTo };
 }
 
-function sizeOf({ essential, detail }: Pick<TraceChunk, 'essential' | 'detail'>): number {
-  return essential.length + (detail?.length ?? 0);
+/** Orders the next chunks by fair queuing, so that one node's trace cannot fill every response. */
+function interleaveChunks(traces: TraceStore, after: TraceCursors): readonly NodeTraceChunk[] {
+  const queue: (NodeTraceChunk & { readonly endBytes: number })[] = [];
+  for (const [node, cursor] of after) {
+    let endBytes = 0;
+    for (const chunk of traces.after(node, cursor)) {
+      if (endBytes > responseBytes) break;
+      // A tiny chunk still takes one of a response's places.
+      endBytes += Math.max(getChunkBytes(chunk), responseBytes / maxChunks);
+      queue.push({ node, chunk, endBytes });
+    }
+  }
+  return queue.sort((a, b) => a.endBytes - b.endBytes);
 }
 
 /** Decodes and validates a trace frame. Returns an error if it is invalid. */
@@ -105,7 +114,7 @@ export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
         detail: detail?.slice() ?? null,
       },
     }));
-    const bytesBeforeLast = chunks.slice(0, -1).reduce((sum, { chunk }) => sum + sizeOf(chunk), 0);
+    const bytesBeforeLast = chunks.slice(0, -1).reduce((sum, { chunk }) => sum + getChunkBytes(chunk), 0);
     if (bytesBeforeLast > responseBytes) return new WireError('oversized', 'the trace response is too large');
     return { type: 'chunks', chunks };
   } catch (error) {

@@ -17,6 +17,8 @@ const maxNodes = 256;
  * a few thousand events, and bounds how much a tab that joins late has to decode.
  */
 const maxDetailBytes = 64 * 1024;
+/** Maximum size of a chunk. It leaves space in a link's frame of 4 MiB for the rest of a response. */
+const maxChunkBytes = 3 * 1024 * 1024;
 /** Approximate memory that a chunk's objects use in addition to its bytes. */
 const chunkOverheadBytes = 256;
 /** An encoded list of events that is no longer than this is empty. */
@@ -101,6 +103,10 @@ class NodeTrace {
   }
 }
 
+export function getChunkBytes({ essential, detail }: TraceChunk): number {
+  return essential.length + (detail?.length ?? 0);
+}
+
 function hasEssentialEvents({ essential }: TraceChunk): boolean {
   return essential.length > maxEmptyListBytes;
 }
@@ -113,8 +119,9 @@ function withoutDetail(chunk: TraceChunk): TraceChunk {
 export class TraceStore {
   readonly #traces = new Map<NodeId, NodeTrace>();
 
-  /** Stores a chunk of a node's trace. Returns false if it adds nothing. */
+  /** Stores a chunk of a node's trace. Returns false if it adds nothing or is too large to forward. */
   add(node: NodeId, chunk: TraceChunk): boolean {
+    if (getChunkBytes(chunk) > maxChunkBytes) return false;
     const trace = this.#traces.get(node) ?? new NodeTrace();
     // Reinsert the entry so that the least recently active node is evicted first.
     this.#traces.delete(node);
