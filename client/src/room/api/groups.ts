@@ -4,6 +4,7 @@ import { divideTabsIntoGroups, maxGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';
 import { requireProtocol } from '../../api/validation.js';
 import type { ObservedRuns } from '../../monitor/observed-runs.js';
+import { getRunMembership } from '../../monitor/run-membership.js';
 import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
 import { checkVoters } from './checks.js';
@@ -40,7 +41,7 @@ export class RoomGroupsApi implements GroupsApi {
           number: run.group,
           name: formatEnglishGroupName(run.group),
           protocol: run.protocol,
-          voters: seen?.membership(run.voters).voters ?? run.voters,
+          voters: getRunMembership(run, seen).voters,
           leader,
           epoch,
           lastIndex,

@@ -26,6 +26,7 @@ import type {
 } from '../../api/types.js';
 import { parsePace, requireProtocol, validateStepInput } from '../../api/validation.js';
 import { ObservedRuns } from '../../monitor/observed-runs.js';
+import { getRunMembership } from '../../monitor/run-membership.js';
 import type { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
@@ -201,7 +202,7 @@ export class Quorate implements QuorateApi {
 
   /** Changes the set of voters. Cancels the change if it stalls because a required tab has closed. */
   async #changeVoters(room: Room, run: RunEntry, voters: readonly string[]): Promise<void> {
-    const before = (this.#observed?.of(run.id)?.membership(run.voters) ?? run).voters;
+    const before = getRunMembership(run, this.#observed?.of(run.id) ?? null).voters;
     const newcomers = voters.filter((id) => !before.includes(id));
     const cancel = (): void => {
       // The original request reports whether it was cancelled or had progressed too far.

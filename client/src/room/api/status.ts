@@ -1,6 +1,7 @@
 import type { ClusterStatus } from '../../api/types.js';
 import { emptyObservedStatus } from '../../monitor/observed-run.js';
 import type { ObservedRuns } from '../../monitor/observed-runs.js';
+import { getRunMembership } from '../../monitor/run-membership.js';
 import { findNextMilestone } from '../document/breakpoints.js';
 import type { Room } from '../room.js';
 import { formatEnglishGroupName } from './groups.js';
@@ -12,8 +13,7 @@ export function readClusterStatus(room: Room | null, observed: ObservedRuns | nu
   // An observer has no node, and none for another group's run, so rely on the document there.
   const alive = !isOurs || (room?.nodeHandle?.alive ?? true);
   const seen = run === null ? null : (observed?.of(run.id) ?? null);
-  const initial = run?.voters ?? [];
-  const membership = seen?.membership(initial) ?? { voters: initial, incoming: [], learners: [] };
+  const membership = getRunMembership(run, seen);
   const base = {
     protocol: run?.protocol ?? null,
     options: run?.options ?? null,
