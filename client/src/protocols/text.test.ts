@@ -1,10 +1,13 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
+import { getMessageShape } from '../model/layout/diagram-style.js';
 import { logFamilyText } from './common/log/text.js';
+import { gossip as gossipKo } from './gossip/text.ko.js';
 import { pbftText } from './pbft/text.js';
 import { pbft as pbftKo } from './pbft/text.ko.js';
 import { raftText } from './raft/text.js';
 import { raft as raftKo } from './raft/text.ko.js';
+import { protocolViews } from './registry.js';
 import { zabText } from './zab/text.js';
 
 describe('protocol texts', () => {
@@ -47,5 +50,20 @@ describe('protocol texts', () => {
     const one = { lastIndex: 1, commitIndex: 1 } as Observation;
     expect(raftText.value.roleCard.summary(one)).toBe('1 entry, 1 committed');
     expect(zabText.value.roleCard.summary(one)).toBe('1 transaction, 1 committed');
+  });
+});
+
+describe.each(['__proto__', 'constructor'])('the string %s in a trace event', (key) => {
+  const views = Object.values(protocolViews);
+
+  it('does not match an inherited property in any sentence', () => {
+    const data = new Proxy({}, { get: () => key });
+    for (const { events } of [...views.map(({ text }) => text.value), raftKo, pbftKo, gossipKo])
+      for (const sentence of Object.values(events))
+        expect(sentence('Ada', data, (id) => id)).not.toMatch(/\[object|native code/);
+  });
+
+  it('is drawn like any other unknown message type', () => {
+    for (const { diagram } of views) expect(getMessageShape(diagram, key)).toBe('entries');
   });
 });

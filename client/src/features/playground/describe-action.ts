@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { affectsLink, anyNodeWildcard, type FaultWithId } from '@quorate/shared/faults';
 import type { SimulationAction } from '@quorate/shared/simulator';
 import { formatCommandForDisplay, formatValueText, tryDecodeOperation } from '@quorate/shared/store';
@@ -80,7 +81,7 @@ function describeStep(
   const message =
     messageKind === undefined
       ? text.message
-      : (getRunText(cluster).messageNames?.[messageKind] ?? messageKind.slice(0, maxLabelLength));
+      : (getOwn(getRunText(cluster).messageNames, messageKind) ?? messageKind.slice(0, maxLabelLength));
   return text[step.kind](message, roster.nameOf(from), roster.nameOf(node));
 }
 

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import type { PollInfo } from '../../api/types.js';
 import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { getRunProtocol } from '../../screens/run-protocol.js';
@@ -36,7 +37,7 @@ export async function closePollAndResume(
   // The host may have switched to another group, whose run cannot resolve this poll.
   if (run !== null && run !== getRunId(cluster)) showGroup(stores, run);
   await requireRoom(room).api.polls.close();
-  if (Object.hasOwn(followUpActions, topic)) followUpActions[topic]?.(stores, about);
+  getOwn(followUpActions, topic)?.(stores, about);
 }
 
 /**

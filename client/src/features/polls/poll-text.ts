@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import type { PollInfo, PollInput } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { getRunProtocol, getRunText } from '../../screens/run-protocol.js';
@@ -32,9 +33,7 @@ export function getPollText(
   const textOf = (choice: string): string =>
     roster.tab(choice) !== undefined
       ? roster.nameOf(choice)
-      : words !== undefined && Object.hasOwn(words.choices, choice)
-        ? (words.choices[choice] ?? choice)
-        : redact(choice);
+      : (getOwn(words?.choices, choice) ?? redact(choice));
   return {
     before: words?.before(named) ?? '',
     ask: words?.ask(named) ?? redact(about[0] ?? ''),
@@ -90,8 +89,7 @@ function findOutdatedElectionLoser(
  * not match.
  */
 function topicOf(cluster: Cluster, topic: string): PollTopicText | undefined {
-  const polls = pollsText.value;
-  const shared = Object.hasOwn(polls.topics, topic) ? polls.topics[topic] : undefined;
+  const shared = getOwn(pollsText.value.topics, topic);
   return shared && { ...shared, ...getRunText(cluster).polls?.[topic] };
 }
 

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { useRoster } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { type CourseEntry, units } from '../curriculum.js';
@@ -113,7 +114,7 @@ export function PredictionFeedback(props: {
   const { lesson, asked, chosen } = props;
   const text = playerText.value;
   const { choices = {} } = useStepText(lesson)(asked);
-  const choice = Object.hasOwn(choices, chosen) ? choices[chosen] : undefined;
+  const choice = getOwn(choices, chosen);
   if (choice === undefined) return null;
   const isCorrect = lesson.steps[asked.step]?.answer === chosen;
   return (

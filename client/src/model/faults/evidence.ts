@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import type { EquivocationEvidence, Json } from '../../api/types.js';
 
 /**
@@ -34,7 +35,7 @@ export function buildEvidenceRows(evidence: EquivocationEvidence): readonly Evid
   }
   const [first, second] = evidence.statements.map(({ decoded }) => fieldsOf(decoded.body));
   const names = new Set([...Object.keys(first ?? {}), ...Object.keys(second ?? {})]);
-  return [...names].map((name) => row(name, textOf(first?.[name]), textOf(second?.[name])));
+  return [...names].map((name) => row(name, textOf(getOwn(first, name)), textOf(getOwn(second, name))));
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { MessageDisplayInfo, NodeId } from '@quorate/shared/core';
+import { getOwn, type MessageDisplayInfo, type NodeId } from '@quorate/shared/core';
 
 /** The shape with which a kind of message is drawn. */
 export type MessageShape =
@@ -58,7 +58,7 @@ export const plainDiagram: DiagramStyle = {
 };
 
 export function getMessageShape(style: DiagramStyle, kind: string): MessageShape {
-  return style.shapes[kind] ?? 'entries';
+  return getOwn(style.shapes, kind) ?? 'entries';
 }
 
 /** Returns a name for a message's marker. Messages have the same one if they are drawn alike. */

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import type { TrackedMessage } from '../view-state/state.js';
 
 /**
@@ -25,7 +26,7 @@ export function findPhasesInRange(
 ): readonly ProtocolPhase[] {
   const found = new Map<string, Omit<ProtocolPhase, 'isOdd'>>();
   for (const { info, sentMs, endMs } of flights) {
-    const of = kinds[info.kind];
+    const of = getOwn(kinds, info.kind);
     if (of === undefined) continue;
     const about = of === 'epoch' ? info.epoch : info.summary['sequence'];
     if (typeof about !== 'number') continue;

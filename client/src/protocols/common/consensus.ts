@@ -1,4 +1,4 @@
-import type { Observation } from '@quorate/shared/core';
+import { getOwn, type Observation } from '@quorate/shared/core';
 import type { Member } from '../../model/membership/member.js';
 import type { OwnText, Wording } from '../protocol-text.js';
 import type { NodeStatus, ProtocolView } from '../protocol-view.js';
@@ -14,7 +14,7 @@ export type ConsensusText = OwnText &
 /** Describes a node by its epoch and role and, while it collects votes, by their count. */
 export function describeVoter(text: ConsensusText, { node }: Member): NodeStatus {
   const { role = '', epoch = 0, votes = {}, votesNeeded }: Partial<Observation> = node?.observation ?? {};
-  const name = text.roles[role] ?? role;
+  const name = getOwn(text.roles, role) ?? role;
   if (votesNeeded === undefined) return { number: epoch, isPending: false, role: name };
   const yes = Object.values(votes).filter((vote) => vote === 'yes').length;
   const status = text.electionStatus?.(name, epoch, yes, votesNeeded) ?? `${name} · ${yes}/${votesNeeded}`;

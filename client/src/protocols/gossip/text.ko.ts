@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import {
   formatEventField,
   formatRangeFromFields,
@@ -38,7 +39,7 @@ export const gossip: typeof gossipText.value = {
   },
   events: {
     'note:neighbour-down': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '을/를')} 이웃에서 제외했습니다: ${neighbourDown[formatEventField(d, 'why')] ?? formatEventField(d, 'why')}.`,
+      `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '을/를')} 이웃에서 제외했습니다: ${getOwn(neighbourDown, formatEventField(d, 'why')) ?? formatEventField(d, 'why')}.`,
     'note:candidate-failed': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '을/를')} 이웃으로 추가하지 못했습니다: 응답이 없습니다.`,
     'note:graft': (me, d, name) =>

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import {
   defineSentences,
   formatEventField,
@@ -41,7 +42,7 @@ export const gossipText = defineText('gossip', {
   },
   events: defineSentences({
     'note:neighbour-down': (me, d, name) =>
-      `${me} removed ${getNodeNameFromField(d, 'node', name)} as a neighbour: ${neighbourDown[formatEventField(d, 'why')] ?? formatEventField(d, 'why')}.`,
+      `${me} removed ${getNodeNameFromField(d, 'node', name)} as a neighbour: ${getOwn(neighbourDown, formatEventField(d, 'why')) ?? formatEventField(d, 'why')}.`,
     'note:candidate-failed': (me, d, name) =>
       `${me} could not add ${getNodeNameFromField(d, 'node', name)} as a neighbour: there was no response.`,
     'note:graft': (me, d, name) =>

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import {
   formatEventField,
   formatRangeFromFields,
@@ -157,7 +158,7 @@ export const raft: typeof raftText.value = {
     'note:election-not-won': (me, d) =>
       `${appendKoreanParticle(me, '은/는')} 임기 ${formatEventField(d, 'term')}의 선거에서 선출되지 못했습니다(찬성 ${formatEventField(d, 'yes')}, 반대 ${formatEventField(d, 'no')}).`,
     'note:stepped-down': (me, d) =>
-      `${appendKoreanParticle(me, '이/가')} ${roles[formatEventField(d, 'was')] ?? formatEventField(d, 'was')}에서 물러났습니다: ${getReasonText(steppedDown, d)}.`,
+      `${appendKoreanParticle(me, '이/가')} ${getOwn(roles, formatEventField(d, 'was')) ?? formatEventField(d, 'was')}에서 물러났습니다: ${getReasonText(steppedDown, d)}.`,
     'note:term-raised': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 메시지를 받고 임기를 ${appendKoreanParticle(formatEventField(d, 'term'), '으로/로')} 올렸습니다.`,
     'note:second-leader': (me, d, name) =>

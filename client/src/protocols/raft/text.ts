@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import {
   defineSentences,
   formatEventField,
@@ -157,7 +158,7 @@ export const raftText = defineText('raft', {
     'note:election-not-won': (me, d) =>
       `${me} did not win the election for term ${formatEventField(d, 'term')}: ${formatEventField(d, 'yes')} for, ${formatEventField(d, 'no')} against.`,
     'note:stepped-down': (me, d) =>
-      `${me} stepped down as ${roles[formatEventField(d, 'was')] ?? formatEventField(d, 'was')}: ${getReasonText(steppedDown, d)}.`,
+      `${me} stepped down as ${getOwn(roles, formatEventField(d, 'was')) ?? formatEventField(d, 'was')}: ${getReasonText(steppedDown, d)}.`,
     'note:term-raised': (me, d, name) =>
       `${me} moved to term ${formatEventField(d, 'term')} after a message from ${getNodeNameFromField(d, 'from', name)}.`,
     'note:second-leader': (me, d, name) =>

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import { getOwn, type NodeId } from '@quorate/shared/core';
 
 /** The number of messages that each fault has affected at one node, by fault id. */
 export type FaultedMessageCountsByFault = { readonly [fault: string]: number };
@@ -14,7 +14,7 @@ export class FaultedMessageCounter {
   /** Returns the number of messages that a fault has affected across all nodes. */
   total(fault: string): number {
     let sum = 0;
-    for (const counts of this.#countsByNode.values()) sum += counts[fault] ?? 0;
+    for (const counts of this.#countsByNode.values()) sum += getOwn(counts, fault) ?? 0;
     return sum;
   }
 

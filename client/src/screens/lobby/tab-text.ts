@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import type { NodeInfo } from '../../api/types.js';
 import { devicesText, linkText } from './text.js';
 
@@ -6,6 +7,6 @@ export function formatBrowserName({ browser = '' }: Pick<NodeInfo, 'browser'>): 
   const [brand = '', device = ''] = browser.split('/');
   const devices = devicesText.value;
   const { otherBrowser } = linkText.value;
-  const words = [brand === 'other' ? otherBrowser : brand, devices[device] ?? device];
+  const words = [brand === 'other' ? otherBrowser : brand, getOwn(devices, device) ?? device];
   return words.filter((word) => word !== '').join(', ');
 }

@@ -1,4 +1,4 @@
-import { findLeader, majority, type Observation } from '@quorate/shared/core';
+import { findLeader, getOwn, majority, type Observation } from '@quorate/shared/core';
 import { getProtocolKind, isRunActive, needsQuorum } from '../../cluster/cluster.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
@@ -133,10 +133,12 @@ function nonVoterRoleText(
   const { nodes } = cluster.status.value;
   const role = nodes[roster.self?.id ?? '']?.observation.role ?? '';
   return {
-    title: electionTitles[role] ?? text.client,
+    title: getOwn(electionTitles, role) ?? text.client,
     of: describeLeader(stores),
     // Omit the description of a client when its partition has no quorum, because it would not be true.
-    part: roleDescriptions[role] ?? (findOwnPartition(stores)?.hasQuorum === false ? '' : text.clientText),
+    part:
+      getOwn(roleDescriptions, role) ??
+      (findOwnPartition(stores)?.hasQuorum === false ? '' : text.clientText),
     next: lostVote(stores) ? offlineText.value.youVoted : '',
   };
 }
@@ -167,7 +169,7 @@ function serverRoleText(
   const isLed = leader !== null && leader !== member.id;
   const name = leader === null ? '' : markUpNodeName(roster.nameOf(leader));
   const of = isLed ? terms.ofEpoch(name, epoch) : epochLabel(epoch);
-  const part = terms.roleDescriptions[role] ?? '';
+  const part = getOwn(terms.roleDescriptions, role) ?? '';
   if (member.membershipRole === 'learner')
     return { title: text.learner, of: isLed ? of : '', part: text.learnerText, next: '' };
   if (votes !== undefined) {
@@ -175,10 +177,14 @@ function serverRoleText(
     const then = votesNeeded === undefined || left === null ? undefined : terms.ifNoLeader?.(left);
     const stalled = member.protocol.explainStalledElection?.(getNarratedRun(stores), member.id);
     const next = [terms.votesSoFar(yes, needed), stalled ?? then ?? []].flat().join(' ');
-    return { title: terms.electionTitles[role] ?? role, of: epochLabel(epoch), part: '', next };
+    return { title: getOwn(terms.electionTitles, role) ?? role, of: epochLabel(epoch), part: '', next };
   }
   const title =
-    leader === member.id ? terms.lead : isLed ? terms.follow : (terms.electionTitles[role] ?? terms.follow);
+    leader === member.id
+      ? terms.lead
+      : isLed
+        ? terms.follow
+        : (getOwn(terms.electionTitles, role) ?? terms.follow);
   if (left === null) return { title, of, part, next: '' };
   const next =
     leader === member.id

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { formatNumber } from './sentence.js';
 
 /** The named fields of a logged event, whose values are inserted into the sentence that describes it. */
@@ -40,7 +41,7 @@ export function getNodeNameFromField(data: EventFields, key: string, name: NodeN
  */
 export function getReasonText(words: { readonly [reasonText: string]: string }, data: EventFields): string {
   const code = formatEventField(data, 'reason');
-  return words[code] ?? code;
+  return getOwn(words, code) ?? code;
 }
 
 /**
@@ -53,7 +54,7 @@ export function getRejectionReasonText(
   name: NodeNameLookup,
 ): string {
   const code = formatEventField(data, 'reason');
-  return words[code]?.(getNodeNameFromField(data, 'to', name)) ?? code;
+  return getOwn(words, code)?.(getNodeNameFromField(data, 'to', name)) ?? code;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { useEffect, useMemo, useReducer, useRef } from 'preact/hooks';
 import type { NetworkPartition } from '../../../model/faults/network-partitions.js';
 import type { Point } from '../../../model/layout/geometry.js';
@@ -199,7 +200,7 @@ function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
             return (
               <tr key={member.id}>
                 <th scope="row">{member.name}</th>
-                <td>{roles[role] ?? role}</td>
+                <td>{getOwn(roles, role) ?? role}</td>
                 {columns.slice(2, -1).map((column, i) => (
                   <td key={column}>{formatNumber(numbers[i] ?? 0)}</td>
                 ))}

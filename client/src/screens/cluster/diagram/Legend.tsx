@@ -1,4 +1,4 @@
-import type { MessageDisplayInfo } from '@quorate/shared/core';
+import { getOwn, type MessageDisplayInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { getMarkerName } from '../../../model/layout/diagram-style.js';
@@ -74,7 +74,7 @@ function MessageItems({ members }: Props) {
   const named = new Map<string, { readonly label: string; readonly info: MessageDisplayInfo }>();
   for (const { label, ...sample } of diagram.legend) {
     const info = { epoch: 0, entries: 0, summary: {}, ...sample };
-    named.set(getMarkerName(diagram, sample), { label: text.value.legend[label] ?? label, info });
+    named.set(getMarkerName(diagram, sample), { label: getOwn(text.value.legend, label) ?? label, info });
   }
   for (const [name, label] of Object.entries(markers)) {
     const info = used.get(name);

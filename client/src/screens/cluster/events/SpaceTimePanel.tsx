@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import type { ProtocolText } from '../../../protocols/protocol-text.js';
@@ -98,5 +99,7 @@ function flightText(
   const answer = info.answer === undefined ? [] : [diagramText.peek().markers[info.answer]];
   const lost = flight.reason === null ? [] : [diagramText.peek().lost[flight.reason]];
   const route = `${nameOf(flight.from)} → ${nameOf(flight.to)}`;
-  return [kinds?.[info.kind] ?? info.kind, route, ...answer, ...fields.slice(0, 4), ...lost].join(' · ');
+  return [getOwn(kinds, info.kind) ?? info.kind, route, ...answer, ...fields.slice(0, 4), ...lost].join(
+    ' · ',
+  );
 }

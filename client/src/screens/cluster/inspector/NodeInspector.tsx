@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { anyNodeWildcard, type ClockFault } from '@quorate/shared/faults';
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import {
@@ -83,7 +84,7 @@ function NodeStateFields(props: { readonly member: ClusterMember }) {
   const observation = props.member.node?.observation ?? null;
   if (observation === null) return null;
   const known = (name: string, value: string | number | boolean | null): string | undefined =>
-    fieldValues?.[name]?.[String(value)];
+    getOwn(getOwn(fieldValues, name), String(value));
   const isRunning = props.member.node?.nodeState === 'running';
   const details = Object.entries(observation.detail).filter(([name]) => !isFieldHidden?.(name, isRunning));
   // A broadcast protocol keys its per-sender counts by node id, so replace the id with a name.
@@ -93,7 +94,7 @@ function NodeStateFields(props: { readonly member: ClusterMember }) {
   };
   const detailRows = details.map(
     ([name, value]) =>
-      [fields[name] ?? named(name), known(name, value) ?? formatFieldValue(roster, value)] as const,
+      [getOwn(fields, name) ?? named(name), known(name, value) ?? formatFieldValue(roster, value)] as const,
   );
   const ofLog: readonly Field[] = [
     [wording.epoch, formatNumber(observation.epoch)],

@@ -1,4 +1,4 @@
-import type { MessageDisplayInfo } from '@quorate/shared/core';
+import { getOwn, type MessageDisplayInfo } from '@quorate/shared/core';
 import { getInboxMessages } from '../../../model/view-state/flights.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import { useStores, useViewStore } from '../../../stores/index.js';
@@ -143,7 +143,7 @@ function Timers(props: { readonly node: string }) {
                   transform="rotate(-90)"
                 />
               </svg>
-              <span class="kind clip">{labels[name] ?? name}</span>
+              <span class="kind clip">{getOwn(labels, name) ?? name}</span>
               <span class="about clip">
                 {inspectorText.value.left(
                   commonText.value.ms(leftMs / timeScale),

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { anyNodeWildcard } from '@quorate/shared/faults';
 import { type MessageStepKind, messageStepDelayMs } from '@quorate/shared/runtime';
 import type { ActiveFault, Fault, ManualStepRequest } from '../../../api/types.js';
@@ -227,13 +228,13 @@ export function toggleOneWayFault(kind: 'delay' | 'duplicate' | 'cut', { from, t
 
 export function fireTimer(node: string, timer: string): Action {
   const describe = ({ cluster }: Stores) =>
-    stepText.value.fireTitle(getRunText(cluster).timers[timer] ?? timer);
+    stepText.value.fireTitle(getOwn(getRunText(cluster).timers, timer) ?? timer);
   return { ...step({ node, fire: timer }), label: () => stepText.value.fire, title: describe };
 }
 
 /** Returns the name of a message's type in the running protocol's terms. */
 export function getMessageName({ cluster }: Stores<'cluster'>, { info }: TrackedMessage): string {
-  return getRunText(cluster).messageNames?.[info.kind] ?? info.kind;
+  return getOwn(getRunText(cluster).messageNames, info.kind) ?? info.kind;
 }
 
 /** Runs one step of a paused run. A step that handles a message needs it to be the next one on its link. */
