@@ -283,8 +283,8 @@ export class Room {
     if (version === null) return;
     this.#hasDocument = true;
     const { document } = version;
-    this.trace.telemetry.followRuns(document.runs);
-    this.trace.summaries.followRuns(document.runs);
+    this.trace.telemetry.followRuns(document.runs, document.removed);
+    this.trace.summaries.followRuns(document.runs, document.removed);
     this.trace.follow();
     this.byzantine.follow(document);
     this.answers.sendPending();

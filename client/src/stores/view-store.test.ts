@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { createLargeEvent } from '../../testing/api/large-event.js';
 import { fakeTabInfo } from '../../testing/api/tab.js';
 import type { NodeInfo } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
@@ -206,4 +207,12 @@ test('draws a single frame for several redraw requests, and stops drawing while 
   store.requestRedraw();
   for (let i = 0; i < 8; i += 1) await draw();
   expect(painted).toHaveLength(still + 1);
+});
+
+test('reduces a few large events without waiting for a frame', () => {
+  const reduceRuns = vi.fn(reducers.reduceRuns);
+  const { emit } = makeStore(signal<TraceReducers | null>({ ...reducers, reduceRuns }));
+  emit(...new Array<TraceEvent>(20).fill(createLargeEvent('r')));
+  emit(good);
+  expect(reduceRuns).toHaveBeenCalledOnce();
 });

@@ -1,6 +1,6 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RunId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { sumTraceEventWeights, type TraceEvent } from '@quorate/shared/trace';
 import type { ActiveFault, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
 import type { Cluster } from '../cluster/cluster.js';
@@ -29,10 +29,10 @@ export type RenderFrame = {
 /** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
 const panelUpdateIntervalMs = 100;
 /**
- * Number of queued trace events above which they are processed without waiting for an animation frame. A
+ * Weight of queued trace events above which they are processed without waiting for an animation frame. A
  * hidden tab gets no frames, so its queue would otherwise grow forever.
  */
-const maxPendingEvents = 4000;
+const maxPendingWeight = 4000;
 /**
  * Interval between frames, in ms, while nodes are so overloaded that they drop trace events. Drawing less
  * often helps such a node if it runs on this machine.
@@ -85,6 +85,7 @@ export class ViewStore {
   /** The protocol of each of the room's current runs and of the run displayed last. */
   #protocols: ReadonlyMap<RunId, string> = new Map();
   #pending: TraceEvent[] = [];
+  #pendingWeight = 0;
   readonly #budget = new FrameRateLimiter(() => this.#drawn());
   readonly #guard: ErrorGuard;
   #isFrameScheduled = false;
@@ -191,7 +192,8 @@ export class ViewStore {
       this.#pending.push(event);
       if (event.type === 'gap') this.#overloadedUntilMs = wallNowMs() + overloadHoldMs;
     }
-    if (this.#pending.length > maxPendingEvents) this.#reduce(this.#cluster.nowMs());
+    this.#pendingWeight += sumTraceEventWeights(events);
+    if (this.#pendingWeight > maxPendingWeight) this.#reduce(this.#cluster.nowMs());
     this.#scheduleFrame();
   }
 
@@ -275,15 +277,19 @@ export class ViewStore {
     return [...this.#seenTabs].filter((id) => !there.has(id));
   }
 
+  #takePending(): readonly TraceEvent[] {
+    this.#pendingWeight = 0;
+    return this.#pending.splice(0);
+  }
+
   #reduce(nowMs: number): void {
     const reducers = this.#reducers.peek();
     if (reducers === null) {
       // The reducers may never load, so bound the queue. The next keyframe restores each node's state.
-      if (this.#pending.length > maxRecordedItems) this.#pending = [];
+      if (this.#pendingWeight > maxRecordedItems) this.#takePending();
       return;
     }
-    const events = this.#pending;
-    this.#pending = [];
+    const events = this.#takePending();
     this.#updateProtocols();
     // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.
     this.#guard.run('reduce', () => {

@@ -3,3 +3,4 @@ export * from './kinds.js';
 export { type TraceLimits, unlimitedTraceLimits } from './rate-limiter.js';
 export * from './recorder.js';
 export * from './schema.js';
+export { getTraceEventWeight, sumTraceEventWeights } from './weight.js';

@@ -22,6 +22,7 @@ import {
   type TraceEvent,
   type TraceEventBody,
 } from './events.js';
+import { measureTraceEvent } from './weight.js';
 
 /** Maximum length of ids, names, codes and digests. */
 const maxNameLength = 128;
@@ -273,7 +274,7 @@ export type ParsedTraceEvent =
   | { readonly kind: 'newer'; readonly event: v.InferOutput<typeof EnvelopeSchema> }
   | { readonly kind: 'bad'; readonly why: string };
 
-/** Validates a decoded trace event from another node and strips unknown fields. */
+/** Validates a decoded trace event from another node, strips unknown fields and records its weight. */
 export function parseTraceEvent(value: unknown): ParsedTraceEvent {
   const type = typeof value === 'object' && value !== null && 'type' in value ? value.type : null;
   if (typeof type !== 'string') return { kind: 'bad', why: 'an event without a type' };
@@ -284,7 +285,17 @@ export function parseTraceEvent(value: unknown): ParsedTraceEvent {
   const result = v.safeParse(schemas[type], value, { abortEarly: true });
   if (!result.success) return bad(type, result.issues);
   const known: Known = result.output;
+  if (measureTraceEvent(known) > maxHeapBytesOf(known)) return { kind: 'bad', why: `${type} is too large` };
   return { kind: 'event', event: known };
+}
+
+/**
+ * Returns the maximum size of an event in memory. The UI keeps thousands of messages and hundreds of notes
+ * regardless of their weight, but only one state for each node.
+ */
+function maxHeapBytesOf(event: TraceEvent): number {
+  if ('info' in event) return 16 * 1024;
+  return event.type === 'note' ? 64 * 1024 : 1024 * 1024;
 }
 
 function isKnown(type: string): type is TraceEventBody['type'] {

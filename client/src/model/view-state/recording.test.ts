@@ -7,6 +7,7 @@ import {
 } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, expect, test } from 'vitest';
+import { createLargeEvent } from '../../../testing/api/large-event.js';
 import { protocolViews } from '../../protocols/registry.js';
 import { refineOffsetsFromMessages } from './clock.js';
 import { TraceRecording } from './recording.js';
@@ -206,4 +207,12 @@ test('keeps the other nodes’ clock offsets stable when one node’s clock was 
   const once = refineOffsetsFromMessages(clock, set);
   expect(refineOffsetsFromMessages(once, set).offsets).toEqual(once.offsets);
   for (const [other, ms] of once.offsets) if (other !== node) expect(ms).toBe(clock.offsets.get(other));
+});
+
+test('keeps fewer events if they are large', () => {
+  const recording = new TraceRecording(protocolViews.raft.trace, 'r');
+  const batch = new Array<TraceEvent>(250).fill(createLargeEvent('r'));
+  for (let i = 0; i < 3; i += 1) recording.add(emptyViewState('r').clock, batch);
+  expect(recording.items.length).toBeGreaterThan(350);
+  expect(recording.items.length).toBeLessThan(425);
 });

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { getTraceEventWeight, type TraceEvent } from '@quorate/shared/trace';
 import type { TraceRules } from '../trace-rules.js';
 import { type DisplayClock, eventToLocalTime, refineOffsetsFromMessages } from './clock.js';
 import { applyEventsToViewState } from './reduce.js';
@@ -36,6 +36,7 @@ const lateMs = 300;
 export class TraceRecording {
   readonly #rules: TraceRules;
   #items: RecordedItem[];
+  #weight: number;
   /** The cached view states, oldest first. The first is the state at the start of the recording. */
   #checkpoints: ViewCheckpoint[];
   readonly #gone = new Map<NodeId, RecordedItem>();
@@ -53,6 +54,7 @@ export class TraceRecording {
   constructor(rules: TraceRules, run: string, items: readonly RecordedItem[] = []) {
     this.#rules = rules;
     this.#items = [...items];
+    this.#weight = sumWeights(items);
     this.#checkpoints = [{ count: 0, view: emptyViewState(run) }];
   }
 
@@ -143,7 +145,7 @@ export class TraceRecording {
     if (before !== undefined) {
       if (before.localMs === localMs) return false;
       const index = this.#items.indexOf(before);
-      if (index >= 0) this.#items.splice(index, 1);
+      if (index >= 0) this.#weight -= sumWeights(this.#items.splice(index, 1));
       this.#checkpoints = this.#checkpoints.filter(({ count }) => count <= Math.max(0, index));
     }
     const gone: RecordedItem = { localMs, what: { node, isGone: true } };
@@ -222,7 +224,8 @@ export class TraceRecording {
     // Add at most one checkpoint, before this batch, so that a long history is not reduced until it is viewed.
     const nextCount = (this.#checkpoints.at(-1)?.count ?? 0) + checkpointInterval;
     if (index > nextCount + unsettledTailLength) this.#checkpointAt({ ...clock, paused: false }, nextCount);
-    if (items.length > maxRecordedItems) this.#forgetOldest(clock);
+    this.#weight += sumWeights(added);
+    if (this.#weight > maxRecordedItems) this.#forgetOldest(clock);
     return isLate;
   }
 
@@ -246,13 +249,16 @@ export class TraceRecording {
   }
 
   #forgetOldest(clock: DisplayClock): void {
-    this.#checkpointAt({ ...clock, paused: false }, maxRecordedItems / 8 + checkpointInterval);
-    const first = this.#checkpoints.find(({ count }) => count >= maxRecordedItems / 8);
-    if (first === undefined) return;
-    this.#items.splice(0, first.count);
-    this.#checkpoints = this.#checkpoints
-      .filter(({ count }) => count >= first.count)
-      .map(({ count, view }) => ({ count: count - first.count, view }));
+    let surplus = 0;
+    for (const item of this.#items) {
+      if (this.#weight <= (maxRecordedItems * 7) / 8) break;
+      this.#weight -= weightOf(item);
+      surplus += 1;
+    }
+    const first = this.#checkpointAt({ ...clock, paused: false }, surplus);
+    const later = this.#checkpoints.filter(({ count }) => count > surplus);
+    this.#items.splice(0, surplus);
+    this.#checkpoints = [first, ...later].map(({ count, view }) => ({ count: count - surplus, view }));
   }
 
   /** Returns the number of items at or before the given time. */
@@ -265,6 +271,14 @@ export class TraceRecording {
     }
     return from;
   }
+}
+
+function weightOf({ what }: RecordedItem): number {
+  return 'event' in what ? getTraceEventWeight(what.event) : 1;
+}
+
+function sumWeights(items: readonly RecordedItem[]): number {
+  return items.reduce((sum, item) => sum + weightOf(item), 0);
 }
 
 /** Applies recorded trace events, and records of nodes going down or returning, to a view state. */

@@ -1,6 +1,7 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createLargeEvent } from '../../../testing/api/large-event.js';
 import { protocolViews } from '../../protocols/registry.js';
 import { applyEventsToViewState } from './reduce.js';
 import { applyEventsToRunViews, maxUnannouncedRuns, type RunViews } from './reduce-runs.js';
@@ -106,4 +107,11 @@ describe('applyEventsToRunViews', () => {
     expect(late.get('one')?.view.narration.events).toMatchObject([{ kind: 'elected', node: 'a' }]);
     expect(late).toEqual(applyEventsToRunViews(announced('one'), new Map(), batch));
   });
+});
+
+it('keeps fewer events of an unannounced run if they are large', () => {
+  const batch = { events: [createLargeEvent('r')], nowMs: 1, down: [] };
+  let views: RunViews = new Map();
+  for (let i = 0; i < 100; i += 1) views = applyEventsToRunViews(new Map(), views, batch);
+  expect(views.get('r')?.backlog.length).toBe(24);
 });

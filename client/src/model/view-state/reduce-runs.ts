@@ -1,5 +1,5 @@
 import type { RunId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { sumTraceEventWeights, type TraceEvent } from '@quorate/shared/trace';
 import type { TraceRules } from '../trace-rules.js';
 import { applyEventsToViewState, type ViewStateEventBatch } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';
@@ -10,8 +10,8 @@ import { reduceWholeTrace } from './whole-trace.js';
  * the room announces the run.
  */
 export const maxUnannouncedRuns = 4;
-/** Maximum number of events to keep for a run whose protocol is not known yet. The oldest are discarded. */
-const maxBacklogEvents = 10_000;
+/** Maximum weight of the events kept for a run whose protocol is not known yet. The oldest are discarded. */
+const maxBacklogWeight = 10_000;
 
 /** The view state of one run, and the batches that cannot be applied until the room announces its protocol. */
 export type RunView = { readonly view: ViewState; readonly backlog: readonly ViewStateEventBatch[] };
@@ -63,8 +63,8 @@ function apply(rules: TraceRules, known: RunView, batch: ViewStateEventBatch): R
 function postpone(known: RunView, batch: ViewStateEventBatch): RunView {
   if (batch.events.length === 0) return known;
   const backlog = [...known.backlog, batch];
-  let count = backlog.reduce((sum, { events }) => sum + events.length, 0);
-  while (count > maxBacklogEvents) count -= backlog.shift()?.events.length ?? 0;
+  let weight = backlog.reduce((sum, { events }) => sum + sumTraceEventWeights(events), 0);
+  while (weight > maxBacklogWeight) weight -= sumTraceEventWeights(backlog.shift()?.events ?? []);
   return { ...known, backlog };
 }
 

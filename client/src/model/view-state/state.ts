@@ -115,7 +115,7 @@ export const maxEventLogItems = 120;
 export const maxEpochSpans = 40;
 /**
  * Maximum number of recorded events. It covers one hour of nine tabs in slow motion, at about 28,000 events
- * per ten minutes.
+ * per ten minutes. A large event counts as several (see `getTraceEventWeight`).
  */
 export const maxRecordedItems = 170_000;
 

@@ -1,5 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
+import { createLargeEvent } from '../../../testing/api/large-event.js';
 import { ObservedRuns } from '../../monitor/observed-runs.js';
 import { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
@@ -149,4 +150,18 @@ describe('a non-voter that sends fabricated trace events in which it is the lead
     expect(safety.verdict(run, [])?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
     expect(safety.verdict(run, [])?.invariants.some(({ verdict }) => verdict === 'holds')).toBe(true);
   });
+});
+
+test('holds back at most 8 MiB of large events, and keeps those of other nodes', () => {
+  const admission = new TraceAdmissionFilter();
+  admission.admit([event('a'), ...new Array<TraceEvent>(100).fill(createLargeEvent('r'))]);
+  const nodes = admission.followRuns([{ ...raft, servers: ['n1'] }]).map(({ node }) => node);
+  expect(nodes).toEqual(['a', ...new Array<string>(10).fill('n1')]);
+});
+
+test('discards the buffered events of a removed node', () => {
+  const admission = new TraceAdmissionFilter();
+  admission.admit([event('a'), event('b')]);
+  admission.followRuns([], ['b']);
+  expect(admission.followRuns([raft])).toEqual([event('a')]);
 });

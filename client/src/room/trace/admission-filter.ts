@@ -1,13 +1,13 @@
 import { getProcessNamesForNode, type NodeId, type RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { getTraceEventWeight, sumTraceEventWeights, type TraceEvent } from '@quorate/shared/trace';
 import { isRunMember, nodeRunsServer, type RunEntry } from '../document/document.js';
 
 /**
- * Maximum number of trace events held back until the room document lists their run and node. It covers a few
+ * Maximum weight of the trace events held back until the room document lists their run and node. It covers a few
  * seconds of activity.
  */
-const maxBufferedEvents = 4_096;
+const maxBufferedWeight = 4_096;
 
 /** The types of trace event that come from a node's runtime itself rather than from a protocol. */
 const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'pace', 'crashed']);
@@ -43,8 +43,11 @@ export class TraceAdmissionFilter {
     return admitted;
   }
 
-  /** Applies the room document's runs and returns the buffered events that can now be admitted. */
-  followRuns(runs: readonly RunMembership[]): readonly TraceEvent[] {
+  /**
+   * Applies the room document's runs and returns the buffered events that can now be admitted. Those of `removed`
+   * nodes are discarded.
+   */
+  followRuns(runs: readonly RunMembership[], removed: readonly NodeId[] = []): readonly TraceEvent[] {
     const before = this.#runs;
     this.#runs = new Map(
       runs.map((run) => {
@@ -54,7 +57,7 @@ export class TraceAdmissionFilter {
         return [run.id, { ...run, servers }];
       }),
     );
-    const waiting = this.#waiting;
+    const waiting = this.#waiting.filter(({ node }) => !removed.includes(node));
     this.#waiting = [];
     this.#blockedSources = new Set();
     return this.admit(waiting);
@@ -75,23 +78,24 @@ export class TraceAdmissionFilter {
 }
 
 /**
- * Trims the buffer to `maxBufferedEvents`. It drops the oldest events of the nodes that have the most, so
+ * Trims the buffer to `maxBufferedWeight`. It drops the oldest events of the nodes that have the most, so
  * that a flooding node cannot displace other nodes' events.
  */
 function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  if (events.length <= maxBufferedEvents) return events;
-  const counts = new Map<NodeId, number>();
-  for (const { node } of events) counts.set(node, (counts.get(node) ?? 0) + 1);
+  if (sumTraceEventWeights(events) <= maxBufferedWeight) return events;
+  const weights = new Map<NodeId, number>();
+  for (const event of events)
+    weights.set(event.node, (weights.get(event.node) ?? 0) + getTraceEventWeight(event));
   const surplus = new Map<NodeId, number>();
-  let free = maxBufferedEvents;
-  for (const [node, count] of [...counts].sort(([, a], [, b]) => a - b)) {
-    const stored = Math.min(count, Math.floor(free / (counts.size - surplus.size)));
-    surplus.set(node, count - stored);
+  let free = maxBufferedWeight;
+  for (const [node, weight] of [...weights].sort(([, a], [, b]) => a - b)) {
+    const stored = Math.min(weight, Math.floor(free / (weights.size - surplus.size)));
+    surplus.set(node, weight - stored);
     free -= stored;
   }
-  return events.filter(({ node }) => {
-    const left = surplus.get(node) ?? 0;
-    surplus.set(node, left - 1);
+  return events.filter((event) => {
+    const left = surplus.get(event.node) ?? 0;
+    surplus.set(event.node, left - getTraceEventWeight(event));
     return left <= 0;
   });
 }

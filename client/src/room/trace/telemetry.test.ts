@@ -1,5 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
+import { createLargeEvent } from '../../../testing/api/large-event.js';
 import { TraceEventBuffer } from './telemetry.js';
 
 function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'incarnation'>> = {}): TraceEvent {
@@ -64,5 +65,31 @@ describe('the trace buffer', () => {
     ]);
     expect(telemetry.events().length).toBeLessThanOrEqual(25_000);
     expect(telemetry.events().at(-1)?.seq).toBe(30_000);
+  });
+});
+
+describe('large trace events', () => {
+  test('are all accepted, but fewer of them are kept', () => {
+    const telemetry = inRoom();
+    telemetry.receive('n1', new Array<TraceEvent>(70).fill(createLargeEvent('r')));
+    expect([telemetry.totalCount, telemetry.events().length]).toEqual([70, 49]);
+  });
+
+  const fields = (count: number, length: number) =>
+    Object.fromEntries(Array.from({ length: count }, (_, i) => [`field${i}`, 'x'.repeat(length)]));
+
+  test('are rejected if they are notes far larger than an error report in two languages', () => {
+    const note = (data: object) => ({ ...event(1), type: 'note', code: 'x', data });
+    expect(inRoom().receive('n1', [note(fields(4, 4_096))])).toBeNull();
+    expect(inRoom().receive('n1', [note(fields(16, 4_096))])).toContain('note is too large');
+  });
+
+  test('are rejected if they describe a message at far greater length than any protocol does', () => {
+    const sent = (summary: object) => {
+      const info = { kind: 'x', epoch: 1, entries: 0, summary };
+      return { ...event(1), type: 'sent', message: 'm', to: 'n2', bytes: 1, info };
+    };
+    expect(inRoom().receive('n1', [sent(fields(24, 200))])).toBeNull();
+    expect(inRoom().receive('n1', [sent(fields(4, 4_096))])).toContain('sent is too large');
   });
 });

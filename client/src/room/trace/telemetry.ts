@@ -1,5 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
-import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
+import {
+  getTraceEventWeight,
+  parseTraceEvent,
+  sumTraceEventWeights,
+  type TraceEvent,
+} from '@quorate/shared/trace';
 import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
 
 export type TraceListener = (events: readonly TraceEvent[]) => void;
@@ -8,20 +13,21 @@ export type TraceListener = (events: readonly TraceEvent[]) => void;
 export class TraceEventBuffer {
   readonly #admission = new TraceAdmissionFilter();
   readonly #listeners = new Set<TraceListener>();
-  readonly #maxEvents: number;
+  readonly #maxWeight: number;
   #events: TraceEvent[] = [];
+  #weight = 0;
   #forgotten = 0;
 
-  constructor(maxEvents: number) {
-    this.#maxEvents = maxEvents;
+  constructor(maxWeight: number) {
+    this.#maxWeight = maxWeight;
   }
 
   /**
    * Sets the room's current runs. Their membership determines which nodes may report events as protocol
    * servers rather than only as clients.
    */
-  followRuns(runs: readonly RunMembership[]): void {
-    this.#append(this.#admission.followRuns(runs));
+  followRuns(runs: readonly RunMembership[], removed: readonly NodeId[] = []): void {
+    this.#append(this.#admission.followRuns(runs, removed));
   }
 
   /**
@@ -64,9 +70,15 @@ export class TraceEventBuffer {
   #append(events: readonly TraceEvent[]): void {
     if (events.length === 0) return;
     for (const event of events) this.#events.push(event);
+    this.#weight += sumTraceEventWeights(events);
     // Evict in large batches; shifting once per event would take quadratic time.
-    if (this.#events.length > this.#maxEvents * 1.25) {
-      const surplus = this.#events.length - this.#maxEvents;
+    if (this.#weight > this.#maxWeight * 1.25) {
+      let surplus = 0;
+      for (const event of this.#events) {
+        if (this.#weight <= this.#maxWeight) break;
+        this.#weight -= getTraceEventWeight(event);
+        surplus += 1;
+      }
       this.#events = this.#events.slice(surplus);
       this.#forgotten += surplus;
     }

@@ -18,12 +18,10 @@ import { TraceFetcher } from './trace-follower.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 
-/** Maximum number of decoded events to keep: a few minutes in slow motion, or a few seconds at full speed. */
-const maxEvents = 20_000;
-/**
- * Maximum number of node state summaries kept for listeners that subscribe later. Each takes a few kilobytes.
- */
-const maxSummaries = 128;
+/** Maximum weight of the decoded events: a few minutes in slow motion, or a few seconds at full speed. */
+const maxEventsWeight = 20_000;
+/** Maximum weight of the node state summaries kept for listeners that subscribe later: at least a hundred. */
+const maxSummariesWeight = 512;
 /**
  * If a received batch of trace events covers more time than this, it is treated as old history rather than as
  * live events.
@@ -82,12 +80,12 @@ export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | '
  */
 export class TraceExchange {
   /** The trace events of the nodes that this page shows. */
-  readonly telemetry = new TraceEventBuffer(maxEvents);
+  readonly telemetry = new TraceEventBuffer(maxEventsWeight);
   /**
    * The events that every tab receives without subscribing: each node's latest state, and evidence of
    * equivocation.
    */
-  readonly summaries = new TraceEventBuffer(maxSummaries);
+  readonly summaries = new TraceEventBuffer(maxSummariesWeight);
   readonly faultCounts = new FaultedMessageCounter();
   readonly evidence: EvidenceLog;
   readonly #context: TraceExchangeDependencies;

@@ -298,3 +298,9 @@ test('an invariant has the verdict `unchecked` when fewer than two non-Byzantine
   expect(verdicts('a', 'b', 'c', 'd')).toEqual([0, 'unchecked']);
   expect(verdicts('d')).toEqual([3, 'holds']);
 });
+
+test('does not store a report that is too long to be from a correct node', () => {
+  const { checker, emit } = createHarness('raft');
+  for (const letter of 'xy') emit('a', vote(letter.repeat(4_096), 1));
+  expect(checker.verdict(noNodes).invariants.flatMap(({ violations }) => violations).length).toBe(0);
+});

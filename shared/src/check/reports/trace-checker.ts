@@ -12,6 +12,8 @@ import type { InvariantReport, InvariantVerdict, TraceViolation } from './verdic
 
 /** Maximum number of violations included in a verdict. */
 const maxViolationsShown = 4;
+/** Maximum length of a stored subject and its value. A correct node reports only ids, numbers and digests. */
+const maxReportLength = 512;
 /** An invariant together with the values that nodes have reported for it. */
 type TrackedInvariant = { readonly invariant: TraceInvariant; readonly claims: ConflictingReportStore };
 
@@ -109,8 +111,9 @@ function checkEvent(
   track: NodeProgressSinceStart,
 ): void {
   const at = refOf(event);
-  const addClaim = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void =>
-    claims.add(subject, value, { nodes, event: at });
+  const addClaim = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void => {
+    if (subject.length + value.length <= maxReportLength) claims.add(subject, value, { nodes, event: at });
+  };
   const incarnationKey = `${event.node} ${event.incarnation}`;
   /**
    * Records a violation in which two trace events from the same incarnation of one node contradict each

@@ -1,0 +1,20 @@
+import { emptyLogObservation } from '@quorate/shared/core';
+import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
+
+/** Returns a validated `state` event of node `n1` that takes about 800 kB of memory. */
+export function createLargeEvent(run: string): TraceEvent {
+  const logEpochs = Array.from({ length: 4_096 }, (_, i) => [i + 1, i + 1]);
+  const observation = { ...emptyLogObservation, role: 'follower', logEpochs, detail: {} };
+  const at = { incarnation: 1, seq: 1, count: 1, clock: 1, atMs: 1, wallMs: 1 };
+  const read = parseTraceEvent({
+    type: 'state',
+    observation,
+    timers: {},
+    node: 'n1',
+    run,
+    instance: 'server',
+    ...at,
+  });
+  if (read.kind !== 'event') throw new Error('The large event is invalid.');
+  return read.event;
+}

@@ -1,0 +1,42 @@
+import type { TraceEvent } from './events.js';
+
+/** The memory that one unit of weight stands for. Most events are smaller. */
+const bytesPerUnit = 2_048;
+/** The fields whose keys the sender chooses. Unlike other keys, these take memory in every event. */
+const recordFields = new Set(['data', 'detail', 'summary', 'timers', 'votes', 'progress']);
+
+/** The weights of the measured events that weigh more than 1. */
+const weights = new WeakMap<TraceEvent, number>();
+
+/**
+ * Returns how many ordinary events an event counts as in a buffer, so that the buffer's capacity also bounds its
+ * memory. It is 1 unless `parseTraceEvent` returned this object and found it large.
+ */
+export function getTraceEventWeight(event: TraceEvent): number {
+  return weights.get(event) ?? 1;
+}
+
+export function sumTraceEventWeights(events: readonly TraceEvent[]): number {
+  return events.reduce((sum, event) => sum + getTraceEventWeight(event), 0);
+}
+
+/** Records an event's weight, and returns its approximate size in memory, in bytes. */
+export function measureTraceEvent(event: TraceEvent): number {
+  const bytes = estimateHeapBytes(event, false);
+  if (bytes > bytesPerUnit) weights.set(event, bytes / bytesPerUnit);
+  return bytes;
+}
+
+function estimateHeapBytes(value: unknown, isRecord: boolean): number {
+  if (typeof value === 'string') return 24 + 2 * value.length;
+  if (typeof value !== 'object' || value === null) return 12;
+  // An array that was built by appending has spare capacity.
+  if (Array.isArray(value))
+    return value.reduce<number>((sum, item) => sum + estimateHeapBytes(item, false), 176);
+  let bytes = 48;
+  for (const key in value)
+    bytes +=
+      (isRecord ? 112 + 2 * key.length : 0) +
+      estimateHeapBytes(Reflect.get(value, key), recordFields.has(key));
+  return bytes;
+}
