@@ -33,11 +33,12 @@ const StoredBranchSchema = v.object({
   leftOut: v.nullable(TimedActionSchema),
   branch: BranchSchema,
 });
-/** Schema of `history.state`: all branches, and the encoded run in the URL that they belong to. */
+/** Schema of `history.state`: all branches, the user's own node, and the encoded run in the URL that they belong to. */
 const HistoryStateSchema = v.object({
   encoded: v.string(),
   shown: StoredBranchSchema,
   others: v.array(StoredBranchSchema),
+  ownNode: v.optional(v.string()),
 });
 
 /** A run with its branches, and the past timeline position being viewed, if any. */
@@ -45,11 +46,13 @@ export type PlaygroundUrlState = {
   readonly setup: RunSetup;
   readonly tree: BranchTree;
   readonly past: number | null;
+  /** The id of the user's own node. A shared link has none. */
+  readonly ownNode: string | undefined;
 };
 
 /**
- * Parses the run in a URL fragment, and takes its other branches from `history.state`. Returns null if the
- * fragment has no run.
+ * Parses the run in a URL fragment, and takes its other branches and the user's own node from `history.state`.
+ * Returns null if the fragment has no run.
  */
 export function parsePlaygroundHash(
   hash: string,
@@ -64,7 +67,8 @@ export function parsePlaygroundHash(
   // Use the stored objects and not a parsed copy, because branches share checkpoints by sharing actions.
   const hasBranches = v.is(HistoryStateSchema, state) && state.encoded === encoded;
   const tree = hasBranches ? (state as BranchTree) : { shown: createFirstBranch(saved.branch), others: [] };
-  return { setup: saved.setup, tree, past: Number(place) >= 0 ? Number(place) : null };
+  const ownNode = hasBranches ? state.ownNode : undefined;
+  return { setup: saved.setup, tree, past: Number(place) >= 0 ? Number(place) : null, ownNode };
 }
 
 /** Query parameters that appear only in links of the old, unsupported format (version 1). */
@@ -86,10 +90,10 @@ export function hasRunSavedFromClass(hash: string): boolean {
 }
 
 /**
- * Writes the displayed branch to the URL. All branches go into `history.state`, so the others survive a
- * reload but are not part of a shared link.
+ * Writes the displayed branch to the URL. The other branches and the user's own node go into `history.state`,
+ * so they survive a reload but are not part of a shared link.
  */
-export function savePlaygroundToUrl({ setup, tree, past }: PlaygroundUrlState): void {
+export function savePlaygroundToUrl({ setup, tree, past, ownNode }: PlaygroundUrlState): void {
   const encoded = encodeSavedRun({ setup, branch: tree.shown.branch });
   const [shown, ...others] = [tree.shown, ...tree.others].map((each) => ({
     ...each,
@@ -99,7 +103,7 @@ export function savePlaygroundToUrl({ setup, tree, past }: PlaygroundUrlState): 
   const [screen = ''] = location.hash.split(runSeparator);
   const hash = `${screen || '#'}${runSeparator}${mark}${encoded}`;
   const url = `${location.pathname}${addVersionParam(location.search)}${hash}`;
-  history.replaceState({ encoded, shown, others }, '', url);
+  history.replaceState({ encoded, shown, others, ownNode }, '', url);
 }
 
 /** Returns a link, relative to the standalone page, that opens a run in the playground. */

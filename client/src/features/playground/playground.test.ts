@@ -42,6 +42,24 @@ test('sends commands from the node that the user has made their own', async () =
   ]);
 });
 
+test("a reload keeps the user's own node, but a shared link or an unknown id selects the first node", async () => {
+  const { now, pass } = await openPlayground(3);
+  const [first, , third] = now().cluster.nodes.value.map(({ id }) => id);
+  await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(500)]);
+  now().cluster.control.setOwnNode?.(third ?? expect.fail());
+  await pass(500);
+  const readOwnNodeAfterReload = async (state: unknown) => {
+    vi.clearAllTimers();
+    history.replaceState(state, '', location.hash);
+    const reloaded = await openPlayground(3);
+    expect(reloaded.isIntact).toBe(true);
+    return reloaded.now().stores.roster.self?.id;
+  };
+  expect(await readOwnNodeAfterReload(history.state)).toBe(third);
+  expect(await readOwnNodeAfterReload(null)).toBe(first);
+  expect(await readOwnNodeAfterReload({ ...history.state, ownNode: 'unknown' })).toBe(first);
+});
+
 test('branching from a past time creates a paused simulation with the state that was displayed at that time', async () => {
   const { now, pass } = await openPlayground(3);
   await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(5_000)]);

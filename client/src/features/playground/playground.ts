@@ -98,7 +98,11 @@ export class Playground implements PlaygroundState {
     });
   }
 
-  async #restore({ setup, tree, past }: PlaygroundUrlState): Promise<boolean> {
+  async #restore({ setup, tree, past, ownNode }: PlaygroundUrlState): Promise<boolean> {
+    // The restored cluster inherits its own node from the current one.
+    const { nodes, control } = this.#simulation.cluster;
+    const node = nodes.peek().find(({ id }) => id === ownNode);
+    if (node !== undefined) control.setOwnNode?.(node.id);
     try {
       await this.#simulation.restore(setup, tree);
     } catch (error) {
@@ -133,11 +137,12 @@ export class Playground implements PlaygroundState {
     if (saved === null) return;
     const { id, branch } = saved.tree.shown;
     const past = getViewedTimelinePosition(this.stores.viewStore);
-    const what = JSON.stringify([saved.setup.run, id, branch.actions.length, past]);
+    const { ownNode } = this.#simulation.cluster;
+    const what = JSON.stringify([saved.setup.run, id, branch.actions.length, past, ownNode]);
     const atMs = browserScheduler.now();
     if (what === this.#written.what && atMs - this.#written.atMs < idleUrlUpdateIntervalMs) return;
     this.#written = { what, atMs };
-    savePlaygroundToUrl({ ...saved, past });
+    savePlaygroundToUrl({ ...saved, past, ownNode });
     this.isTooLong.value = branch.nowMs > maxSavedDurationMs;
   }
 }
