@@ -222,7 +222,7 @@ test('log values in a challenge have no buttons for redacting them @full', async
   await expect(page.getByRole('button', { name: 'pizza', exact: true })).toHaveCount(0);
 });
 
-test('the playground can fork a simulation at an earlier time and keeps both branches in the URL @full', async ({
+test('the playground can fork a simulation at an earlier time and keeps both branches after a reload @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });

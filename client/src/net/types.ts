@@ -2,7 +2,7 @@ import type { FrameLane, LinkViolationCode, PeerProtocolViolation } from './fram
 
 /**
  * Carries signaling messages between tabs that are not linked yet. The implementation must set `from` to the
- * true sender.
+ * true sender. `generation` is the number of the connection attempt that a message belongs to.
  */
 export type SignalingTransport = {
   readonly self: string;

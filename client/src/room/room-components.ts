@@ -22,7 +22,7 @@ import { Tunnels } from './tunnels/tunnels.js';
 
 type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;
 
-/** The events that the components leave to their owner, and the state that they read from it. */
+/** The callbacks through which the components notify their `Room` and read its state. */
 export type RoomComponentsOwner = Pick<ControlPlaneListener, 'onMessage' | 'onPeer' | 'onRefused'> & {
   readonly onVersion: (version: RoomDocumentVersion, mustBroadcast: boolean) => void;
   readonly onChange: () => void;

@@ -237,7 +237,7 @@ export class BranchingSimulation implements ClusterRewind {
   }
 }
 
-/** Returns one action for each gesture. If the gesture added several faults, that action has all of them. */
+/** Returns the actions that the user can undo. Faults that were added together are merged into one action. */
 function listUserActions(actions: readonly TimedAction[]): readonly TimedAction[] {
   return listGestures(actions).map((first) => {
     if (first.action.type !== 'addFaults') return first;

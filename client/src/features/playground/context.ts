@@ -6,15 +6,15 @@ import type { Stores } from '../../stores/index.js';
 /** The state of the playground page that is shared by all of its branches. */
 export interface PlaygroundState {
   /**
-   * True if the history of user actions has grown too long to be saved in the page's URL. The URL then keeps
-   * the last history that fitted.
+   * True if the displayed branch has run for longer than `maxSavedDurationMs`. The URL then holds only the part
+   * up to that time.
    */
   readonly isTooLong: ReadonlySignal<boolean>;
   /** The UI state of the displayed branch. Showing another branch replaces it. */
   readonly stores: Stores;
   /** Discards the run and its branches, and shows the setup of a cluster with this many nodes. */
   setNodeCount(count: number): void;
-  /** Returns true once after the page has been mounted again for another cluster, which loses the focus. */
+  /** Returns true on the first call after the page is remounted. The caller should then restore keyboard focus. */
   claimFocus(): boolean;
 }
 

@@ -58,17 +58,17 @@ export function parsePlaygroundHash(
   hash: string,
   state: unknown = null,
 ): PlaygroundUrlState | 'damaged' | null {
-  const [, written = ''] = hash.split(runSeparator);
-  if (written === '') return null;
-  const [mark = '', place] = pastPositionPattern.exec(written) ?? [];
-  const encoded = written.slice(mark.length);
+  const [, runPart = ''] = hash.split(runSeparator);
+  if (runPart === '') return null;
+  const [prefix = '', position] = pastPositionPattern.exec(runPart) ?? [];
+  const encoded = runPart.slice(prefix.length);
   const saved = decodeSavedRun(encoded);
   if (saved === null) return 'damaged';
   // Use the stored objects and not a parsed copy, because branches share checkpoints by sharing actions.
-  const hasBranches = v.is(HistoryStateSchema, state) && state.encoded === encoded;
-  const tree = hasBranches ? (state as BranchTree) : { shown: createFirstBranch(saved.branch), others: [] };
-  const ownNode = hasBranches ? state.ownNode : undefined;
-  return { setup: saved.setup, tree, past: Number(place) >= 0 ? Number(place) : null, ownNode };
+  const isStateValid = v.is(HistoryStateSchema, state) && state.encoded === encoded;
+  const tree = isStateValid ? (state as BranchTree) : { shown: createFirstBranch(saved.branch), others: [] };
+  const ownNode = isStateValid ? state.ownNode : undefined;
+  return { setup: saved.setup, tree, past: Number(position) >= 0 ? Number(position) : null, ownNode };
 }
 
 /** Query parameters that appear only in links of the old, unsupported format (version 1). */
@@ -80,8 +80,8 @@ export function isIncompatibleLink(search: string, hash: string): boolean {
   // Outside a quiz, `answers` used to open the grading view.
   if (params.has('answers') && !params.has('quiz')) return true;
   if (formerParams.some((name) => params.has(name))) return true;
-  const [, written = ''] = hash.split(runSeparator);
-  return isUnsupportedFormat(written.replace(pastPositionPattern, ''));
+  const [, runPart = ''] = hash.split(runSeparator);
+  return isUnsupportedFormat(runPart.replace(pastPositionPattern, ''));
 }
 
 /** Whether a link contains a run that was saved from a class, which is a discontinued feature. */
@@ -99,9 +99,9 @@ export function savePlaygroundToUrl({ setup, tree, past, ownNode }: PlaygroundUr
     ...each,
     branch: truncateBranch(each.branch),
   }));
-  const mark = past === null ? '' : `${Number(past.toFixed(5))}@`;
+  const prefix = past === null ? '' : `${Number(past.toFixed(5))}@`;
   const [screen = ''] = location.hash.split(runSeparator);
-  const hash = `${screen || '#'}${runSeparator}${mark}${encoded}`;
+  const hash = `${screen || '#'}${runSeparator}${prefix}${encoded}`;
   const url = `${location.pathname}${addVersionParam(location.search)}${hash}`;
   history.replaceState({ encoded, shown, others, ownNode }, '', url);
 }

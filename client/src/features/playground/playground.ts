@@ -42,7 +42,7 @@ export class Playground implements PlaygroundState {
   readonly #options: PlaygroundOptions;
   #simulation: BranchingSimulation;
   #stores: Stores | null = null;
-  #written = { what: '', atMs: 0 };
+  #lastUrlUpdate = { key: '', atMs: 0 };
   #hasLostFocus = false;
   #cachedAtMs = 0;
 
@@ -138,10 +138,10 @@ export class Playground implements PlaygroundState {
     const { id, branch } = saved.tree.shown;
     const past = getViewedTimelinePosition(this.stores.viewStore);
     const { ownNode } = this.#simulation.cluster;
-    const what = JSON.stringify([saved.setup.run, id, branch.actions.length, past, ownNode]);
+    const key = JSON.stringify([saved.setup.run, id, branch.actions.length, past, ownNode]);
     const atMs = browserScheduler.now();
-    if (what === this.#written.what && atMs - this.#written.atMs < idleUrlUpdateIntervalMs) return;
-    this.#written = { what, atMs };
+    if (key === this.#lastUrlUpdate.key && atMs - this.#lastUrlUpdate.atMs < idleUrlUpdateIntervalMs) return;
+    this.#lastUrlUpdate = { key, atMs };
     savePlaygroundToUrl({ ...saved, past, ownNode });
     this.isTooLong.value = branch.nowMs > maxSavedDurationMs;
   }
