@@ -13,6 +13,11 @@ export const checkpointMutants: readonly Mutant[] = [
         find: 'findCheckpointProof(state.group.quorum, Object',
         replace: 'findCheckpointProof(state.group.quorum - 1, Object',
       },
+      {
+        file: checkpointsFile,
+        find: 'findCheckpointProof(state.group.quorum, stable.proof',
+        replace: 'findCheckpointProof(state.group.quorum - 1, stable.proof',
+      },
     ],
     nodes: 4,
     maxSeeds: 20,

@@ -130,7 +130,9 @@ export function markCheckpointStable(step: PbftStepContext, stable: StableCheckp
   const { state } = step;
   // Trim the proof to exactly one quorum of distinct replicas, because VIEW-CHANGE messages carry it and have
   // a limit on signatures.
-  state.stable = findCheckpointProof(state.group.quorum, stable.proof, stable.sequence) ?? stable;
+  const trimmed = findCheckpointProof(state.group.quorum, stable.proof, stable.sequence);
+  assert(trimmed !== null, 'a stable checkpoint must be signed by a quorum');
+  state.stable = trimmed;
   persistValue(step, stableCheckpointStorageKey, state.stable);
   for (const sequence of Object.keys(state.slots)) {
     if (Number(sequence) <= stable.sequence) delete state.slots[Number(sequence)];

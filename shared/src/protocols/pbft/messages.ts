@@ -126,8 +126,9 @@ export type CheckpointMessage = {
 export type ViewChangeMessage = { readonly type: 'viewChange'; readonly viewChange: SignedViewChange };
 export type NewViewMessage = { readonly type: 'newView'; readonly newView: SignedNewView };
 /**
- * Supplies a batch that the receiver is missing. The receiver verifies it against the digest that it already
- * has.
+ * Supplies a batch that the receiver is missing. The receiver verifies it against the digest in a prepared
+ * certificate. It does not verify the clients' signatures: a correct replica did so before the batch
+ * prepared, and the receiver may lack their public keys.
  */
 export type BatchMessage = { readonly type: 'batch'; readonly batch: Batch };
 /**
@@ -231,7 +232,7 @@ export const maxTrackedClients = 1_024;
 /** Maximum bytes of results in one reply. A single larger result is sent alone. */
 export const maxReplyBytes = 128 * 1024;
 
-/** Returns all signed parts of a message, including nested ones, outermost first. */
+/** Returns the parts of a message to sign and verify, including nested ones, outermost first. */
 export function getSignedStatements(message: PbftMessage): readonly Signed<unknown>[] {
   switch (message.type) {
     case 'request':
@@ -246,10 +247,9 @@ export function getSignedStatements(message: PbftMessage): readonly Signed<unkno
       return viewChangeParts(message.viewChange);
     case 'newView':
       return [message.newView, ...message.newView.body.prePrepares];
-    case 'batch':
-      return message.batch;
     case 'state':
       return message.checkpoint.proof;
+    case 'batch':
     case 'commit':
     case 'reply':
     case 'read':

@@ -112,13 +112,13 @@ export type NewViewOutcome = 'entered' | 'ignored' | 'incomplete' | 'refused';
  * Validates a NEW-VIEW at a backup, and enters the view if its pre-prepares are exactly those that follow
  * from its view changes (section 4.4).
  */
-export function onNewView(step: PbftStepContext, newView: SignedNewView): NewViewOutcome {
+export function onNewView(step: PbftStepContext, from: NodeId, newView: SignedNewView): NewViewOutcome {
   const { state } = step;
   const { view } = newView.body;
   const isAwaited = view > state.view || (view === state.view && !state.isActive);
   if (!isAwaited || view === 0 || newView.signer !== getPrimaryForView(state.group, view)) return 'ignored';
   if (newView.signer === state.self) return 'ignored';
-  const viewChanges = resolveViewChanges(state, newView);
+  const viewChanges = resolveViewChanges(state, from, newView);
   if (viewChanges === null) {
     addTraceNote(step, 'new-view-incomplete', { view, from: newView.signer });
     return 'incomplete';
@@ -132,14 +132,19 @@ export function onNewView(step: PbftStepContext, newView: SignedNewView): NewVie
 }
 
 /**
- * Looks up the VIEW-CHANGE messages that a NEW-VIEW references. Returns null if any of them has not been
- * received.
+ * Looks up the VIEW-CHANGE messages that a NEW-VIEW references, first among those that its sender (`from`)
+ * has forwarded. Returns null if any of them has not been received.
  */
-function resolveViewChanges(state: PbftState, { body }: SignedNewView): readonly SignedViewChange[] | null {
+function resolveViewChanges(
+  state: PbftState,
+  from: NodeId,
+  { body }: SignedNewView,
+): readonly SignedViewChange[] | null {
   const named: SignedViewChange[] = [];
   for (const [signer, digest] of body.viewChanges) {
     const { latest = null, earlier = null } = state.viewChanges[signer] ?? {};
-    const viewChange = [latest, earlier].find(
+    const forwarded = state.viewChangesBySender[from]?.find((each) => each.signer === signer);
+    const viewChange = [forwarded, latest, earlier].find(
       (each) => each?.body.view === body.view && computeViewChangeDigest(each) === digest,
     );
     if (!viewChange) return null;
@@ -173,6 +178,7 @@ function enterView(step: PbftStepContext, newViewRecord: NewViewRecord): void {
   state.isActive = true;
   rollBackTentativeExecution(step);
   state.newViewRecord = newViewRecord;
+  state.viewChangesBySender = {};
   state.timer = 'none';
   state.timedRequest = null;
   step.effects.push({ type: 'cancelTimer', timer: viewTimerName });

@@ -146,9 +146,9 @@ function onDeliver(
     case 'checkpoint':
       return onCheckpoint(step, message);
     case 'viewChange':
-      return onViewChange(step, message.viewChange);
+      return onViewChange(step, from, message.viewChange);
     case 'newView':
-      return onNewView(step, message.newView);
+      return onNewView(step, from, message.newView);
     case 'batch':
       return onBatch(step, message);
     case 'status':

@@ -186,6 +186,11 @@ export type PbftState = CounterJumpGuard & {
   readonly viewChanges: {
     [replica: NodeId]: { latest: SignedViewChange; earlier: SignedViewChange | null };
   };
+  /**
+   * The VIEW-CHANGE messages that each replica has sent or forwarded, at most one per signer. A Byzantine
+   * signer can replace its entry in `viewChanges`, but not the copy that precedes another replica's NEW-VIEW.
+   */
+  viewChangesBySender: { [sender: NodeId]: readonly SignedViewChange[] };
   /** The latest CHECKPOINT statements from each replica, in sequence number order. */
   readonly checkpoints: { [replica: NodeId]: SignedCheckpoint[] };
   snapshot: LocalSnapshot | null;
@@ -261,6 +266,7 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
     laterViewSeenAt: null,
     timer: 'none',
     viewChanges: {},
+    viewChangesBySender: {},
     checkpoints: {},
     snapshot: null,
     pendingSnapshot: null,

@@ -1,7 +1,6 @@
-import { addTraceNote, type Epoch, mayAdoptPeerCounter } from '../../core/index.js';
+import { addTraceNote, type Epoch, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
 import { validateViewChange } from './certificates.js';
 import { onCheckpointProven } from './checkpoints.js';
-import { computeViewChangeDigest } from './digests.js';
 import { rollBackTentativeExecution } from './execution.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
 import { onNewView as judgeNewView, sendNewViewIfReady } from './new-view.js';
@@ -12,6 +11,7 @@ import {
   broadcast,
   createUnsignedStatement,
   isPrimary,
+  isReplica,
   type PbftStepContext,
   persistView,
   viewTimerName,
@@ -60,7 +60,7 @@ export function createOwnViewChange(state: PbftState): SignedViewChange {
 }
 
 /** Handles a VIEW-CHANGE, received directly or forwarded. It counts only if its certificates are valid. */
-export function onViewChange(step: PbftStepContext, viewChange: SignedViewChange): void {
+export function onViewChange(step: PbftStepContext, from: NodeId, viewChange: SignedViewChange): void {
   const { state } = step;
   const { signer, body } = viewChange;
   if (body.view < state.view || (body.view === state.view && state.isActive)) return;
@@ -70,7 +70,12 @@ export function onViewChange(step: PbftStepContext, viewChange: SignedViewChange
   const fault = validateViewChange(state.group, viewChange, { interval, window });
   if (fault !== null)
     return addTraceNote(step, 'view-change-refused', { from: signer, view: body.view, fault });
-  storeViewChange(state, viewChange);
+  if (isReplica(state, from)) {
+    const others = state.viewChangesBySender[from]?.filter((each) => each.signer !== signer) ?? [];
+    state.viewChangesBySender[from] = [...others, viewChange];
+  }
+  // A forwarded copy of this replica's own VIEW-CHANGE may date from before a restart.
+  if (signer !== state.self) storeViewChange(state, viewChange);
   onCheckpointProven(step, body.stable);
   afterViewChanges(step);
 }
@@ -87,11 +92,7 @@ function storeViewChange(state: PbftState, viewChange: SignedViewChange): void {
     return;
   }
   const { latest } = known;
-  // After a restart this replica creates a new VIEW-CHANGE, but the NEW-VIEW may reference the one from
-  // before the restart.
-  const isOwnFromBeforeRestart =
-    signer === state.self && computeViewChangeDigest(latest) !== computeViewChangeDigest(viewChange);
-  if (body.view < latest.body.view || isOwnFromBeforeRestart) known.earlier = viewChange;
+  if (body.view < latest.body.view) known.earlier = viewChange;
   else if (body.view === latest.body.view) known.latest = viewChange;
   else state.viewChanges[signer] = { latest: viewChange, earlier: latest };
 }
@@ -147,9 +148,9 @@ function countViewChanges({ viewChanges, group }: PbftState, view: Epoch): numbe
   return group.replicas.filter((replica) => (viewChanges[replica]?.latest.body.view ?? -1) >= view).length;
 }
 
-export function onNewView(step: PbftStepContext, newView: SignedNewView): void {
+export function onNewView(step: PbftStepContext, from: NodeId, newView: SignedNewView): void {
   const { state } = step;
-  const outcome = judgeNewView(step, newView);
+  const outcome = judgeNewView(step, from, newView);
   if (outcome !== 'refused' || newView.body.view !== state.view) return;
   // The primary has signed an invalid NEW-VIEW, so it is faulty. Move to the next view immediately.
   startViewChange(step, state.view + 1, 'new-view-refused');

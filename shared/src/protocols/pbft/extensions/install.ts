@@ -1,5 +1,5 @@
 import { addTraceNote, assert, type NodeId } from '../../../core/index.js';
-import { validateCheckpointProof } from '../certificates.js';
+import { findCheckpointProof, validateCheckpointProof } from '../certificates.js';
 import { countCheckpointVotes, onCheckpointProven, recordOwnCheckpoint } from '../checkpoints.js';
 import { computeStateDigest } from '../digests.js';
 import { rollBackTentativeExecution } from '../execution.js';
@@ -61,7 +61,8 @@ export function onSnapshotInstalled(step: PbftStepContext): void {
   const { sequence, digest, proof } = checkpoint;
   const statement = recordOwnCheckpoint(state, { sequence, digest });
   if (statement !== null) broadcast(step, { type: 'checkpoint', checkpoints: [statement] });
-  if (proof.length >= state.group.quorum) onCheckpointProven(step, checkpoint);
+  const stable = findCheckpointProof(state.group.quorum, proof, sequence);
+  if (stable !== null) onCheckpointProven(step, stable);
   countCheckpointVotes(step, sequence);
   if (state.executed >= state.stable.sequence) endStateTransfer(step);
   else startStateTransfer(step);

@@ -219,12 +219,16 @@ function resendSlots(
   maxSlots: number,
 ): void {
   const { state } = step;
+  const lastReproposed = state.newViewRecord?.newView.body.prePrepares.at(-1)?.body.sequence ?? 0;
   let [slotCount, bytes] = [0, 0];
   for (const slot of getSortedSlots(state)) {
     if (slot.sequence < open || !hasAcceptedPrePrepare(state, slot)) continue;
     const phase = phases[slot.sequence - open] ?? 0;
     if (phase === 3) continue;
-    resendSlot(step, from, slot, phase);
+    // The receiver has the NEW-VIEW's pre-prepares, and `resendBatches` supplies their batches. Those may
+    // contain unverified signatures, so a PRE-PREPARE could be rejected as forged.
+    const hasPrePrepare = slot.sequence <= lastReproposed;
+    resendSlot(step, from, slot, hasPrePrepare ? Math.max(phase, 1) : phase);
     if (phase < 1) bytes += bytesOf(slot.batch ?? []);
     slotCount += 1;
     if (slotCount >= maxSlots || bytes >= maxBatchBytesPerAnswer) return;

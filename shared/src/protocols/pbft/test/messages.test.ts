@@ -111,7 +111,7 @@ describe('PBFT messages', () => {
       checkpoint: ['checkpoint'],
       viewChange: ['view-change', 'checkpoint', 'pre-prepare', 'prepare', 'prepare'],
       newView: ['new-view', 'pre-prepare'],
-      batch: ['request'],
+      batch: [],
       status: [],
       fetch: [],
       state: ['checkpoint'],

@@ -365,7 +365,7 @@ describe('view change (section 4.4)', () => {
     // Other replicas may forward either VIEW-CHANGE.
     for (const each of [before, afterRestart])
       if (each !== undefined) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r3');
-    expect(own()).toEqual({ latest: afterRestart, earlier: before });
+    expect(own()).toEqual({ latest: afterRestart, earlier: null });
     group.advanceTime(1_000);
     expect(backups.map((id) => [group.state(id).view, group.state(id).isActive])).toEqual(
       backups.map(() => [1, true]),
