@@ -99,14 +99,14 @@ test('in election-restriction, a student closes their tab and another answers, w
   await student.reload();
   await expect(student.getByText('No node votes for a candidate whose log is behind')).toBeVisible();
 
+  await teacher.reload();
+  await expect(teacher.getByText('The page that ran the lesson was reloaded')).toBeVisible();
   const download = teacher.waitForEvent('download');
   await chooseFromMenu(teacher, 'Save poll results');
   const csv = await readFile(await (await download).path(), 'utf8');
   expect(csv).toContain('"No. The others refuse to vote.",true,0,1');
   expect(csv).not.toMatch(new RegExp(names.join('|')));
 
-  await teacher.reload();
-  await expect(teacher.getByText('The page that ran the lesson was reloaded')).toBeVisible();
   await teacher.getByRole('button', { name: 'Run this step again' }).click();
   await expect(projector.getByText('This lesson needs 5 tabs. 1 more tab must join.')).toBeVisible();
   const opened = context.waitForEvent('page');

@@ -1,10 +1,13 @@
 import { signal } from '@preact/signals';
 import { quoteCsvField } from '@quorate/shared/core';
 import { useEffect } from 'preact/hooks';
+import * as v from 'valibot';
 import type { PollInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
+import { loadPreference, savePreference } from '../../preferences.js';
 import type { Action } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { saveLines } from '../../ui/platform/save.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { getPoll } from './poll-state.js';
@@ -18,10 +21,36 @@ type PollWording = {
   readonly question: string;
   readonly choices: readonly string[];
 };
-type PollResult = PollWording & Pick<PollInfo, 'counts' | 'correctChoice'> & { readonly revealedAt: Date };
 
-/** The results of the polls that this page has revealed since it was loaded, by serial number. */
-const results = signal<ReadonlyMap<number, PollResult>>(new Map());
+const CountsSchema = v.array(v.number());
+const PollResultSchema = v.object({
+  roomCode: v.string(),
+  serial: v.number(),
+  date: v.string(),
+  lesson: v.optional(v.string(), ''),
+  question: v.string(),
+  choices: v.array(v.string()),
+  counts: v.nullable(v.object({ first: v.nullable(CountsSchema), last: CountsSchema })),
+  correctChoice: v.nullable(v.number()),
+});
+const StoredResultsSchema = v.pipe(v.string(), v.parseJson(), v.array(PollResultSchema));
+type PollResult = v.InferOutput<typeof PollResultSchema>;
+
+const storageKey = 'quorate.poll-results';
+/** Maximum number of results that a browser keeps, across all rooms. */
+const maxResults = 200;
+
+/** The results of the polls that this browser has revealed, oldest first. */
+const results = signal(loadResults());
+
+function loadResults(): readonly PollResult[] {
+  const stored = v.safeParse(StoredResultsSchema, loadPreference(storageKey));
+  return stored.success ? stored.output : [];
+}
+
+function getRoomResults(roomCode: string | undefined): readonly PollResult[] {
+  return results.value.filter((result) => result.roomCode === roomCode);
+}
 
 /**
  * Returns a label such as "Node 3" that replaces a tab's name, or undefined if `id` is not a tab's id. The
@@ -34,39 +63,43 @@ export function getAnonymousName({ status, nodes }: Cluster, id: string): string
 
 /** Keeps a revealed poll's result for `savePollResults`. It replaces an earlier result of the same poll. */
 export function recordPollResult(
+  roomCode: string,
   { serial, counts, correctChoice }: Pick<PollInfo, 'serial' | 'counts' | 'correctChoice'>,
   wording: PollWording,
 ): void {
-  results.value = new Map(results.peek()).set(serial, {
-    ...wording,
-    counts,
-    correctChoice,
-    revealedAt: new Date(),
-  });
+  // Another tab may have stored results since this page was loaded.
+  const others = loadResults().filter((other) => other.roomCode !== roomCode || other.serial !== serial);
+  const result = { ...wording, roomCode, serial, counts, correctChoice, date: formatLocalDate(new Date()) };
+  savePreference(storageKey, JSON.stringify([...others, result].slice(-maxResults)));
+  results.value = loadResults();
 }
 
 /** Records the current poll's result once it is revealed. Renders nothing. */
 export function PollRecorder() {
   const { cluster, room, roster } = useStores();
   const poll = getPoll(room);
+  const roomCode = getRoomInfo(room)?.code;
   useEffect(() => {
-    if (poll?.phase !== 'revealed') return;
+    if (roomCode === undefined || poll?.phase !== 'revealed') return;
     const anonymous = {
       tab: (id: string) => roster.tab(id),
       nameOf: (id: string) => getAnonymousName(cluster, id) ?? '',
     };
     const { ask, choices } = getPollText({ cluster, roster: anonymous }, poll);
-    recordPollResult(poll, { question: ask, choices: choices.map(({ text }) => text) });
+    recordPollResult(roomCode, poll, {
+      question: ask,
+      choices: choices.map(({ text }) => text),
+    });
   }, [poll]);
   return null;
 }
 
-/** Returns the recorded results as the lines of a CSV file (RFC 4180), with one row for each choice. */
-export function formatPollResults(): readonly string[] {
-  const rows = [...results.value.values()].flatMap(
-    ({ revealedAt, lesson = '', question, choices, counts, correctChoice }, poll) =>
+/** Returns a room's results as the lines of a CSV file (RFC 4180), with one row for each choice. */
+export function formatPollResults(roomCode: string | undefined): readonly string[] {
+  const rows = getRoomResults(roomCode).flatMap(
+    ({ date, lesson, question, choices, counts, correctChoice }, poll) =>
       choices.map((choice, i) => [
-        formatLocalDate(revealedAt),
+        date,
         quoteCsvText(lesson),
         poll + 1,
         quoteCsvText(question),
@@ -95,7 +128,8 @@ function quoteCsvText(text: string): string {
 export const savePollResults: Action = {
   label: () => pollsText.value.saveResults,
   title: () => pollsText.value.saveResultsTitle,
-  isAvailable: () => results.value.size > 0,
+  isAvailable: ({ room }) => getRoomResults(getRoomInfo(room)?.code).length > 0,
   // Excel reads the file as UTF-8 only if it starts with a byte order mark.
-  perform: () => saveLines('quorate-polls.csv', [`\uFEFF${formatPollResults().join('\n')}`]),
+  perform: ({ room }) =>
+    saveLines('quorate-polls.csv', [`\uFEFF${formatPollResults(getRoomInfo(room)?.code).join('\n')}`]),
 };

@@ -59,7 +59,7 @@ describe('a lesson in a room', () => {
       correctChoice: 2,
       counts: { first: [2, 0, 0], last: [1, 0, 1] },
     });
-    const csv = formatPollResults();
+    const csv = formatPollResults(sim.host.quorate.room().code);
     expect(csv.at(-1)?.replace(/^\d{4}-\d\d-\d\d,/, 'DATE,')).toBe(
       'DATE,"The election restriction",1,"Will Node 3 win the election?","No. The others refuse to vote.",true,0,1',
     );

@@ -193,10 +193,10 @@ export class TeachingSession {
     this.#throwIfEnded();
     if (this.#api.room().poll?.phase === 'revealed') return;
     await this.#api.polls.reveal(Object.keys(choices).indexOf(answer));
-    const { poll } = this.#api.room();
+    const { code, poll } = this.#api.room();
     const labels = Object.values(choices).map(({ label }) => label);
     const lesson = this.#entry.lesson.text.peek().title;
-    if (poll !== null) recordPollResult(poll, { lesson, question, choices: labels });
+    if (poll !== null) recordPollResult(code, poll, { lesson, question, choices: labels });
   }
 
   async #publish(status: LessonProgress['status']): Promise<void> {
