@@ -52,7 +52,7 @@ export const paxosQuiz: typeof text.value = {
     missedPrepare: (facts) => ({
       ...ask(facts),
       explanation:
-        'Prepare가 유실되어 이 제안 번호에는 약속한 적이 없습니다. 그래도 제안 번호가 충분히 크므로 수락합니다.',
+        'Prepare가 유실되어 이 제안 번호에는 약속한 적이 없습니다. 그래도 더 큰 제안 번호에 약속하지 않았으므로 수락합니다.',
     }),
     otherValue: (facts) => ({
       ...ask(facts),

@@ -54,7 +54,7 @@ export const text = defineText('paxosQuiz', {
     missedPrepare: (facts: AcceptorSituation) => ({
       ...ask(facts),
       explanation:
-        'The Prepare was lost, so you never promised this ballot. That doesn’t matter: the ballot is high enough.',
+        'The Prepare was lost, so you never promised this ballot. You still accept: you have promised no higher ballot.',
     }),
     otherValue: (facts: AcceptorSituation) => ({
       ...ask(facts),
