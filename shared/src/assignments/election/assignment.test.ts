@@ -45,6 +45,11 @@ testAssignment('election', {
       test: 'failover',
       report: /clears its vote/,
     },
+    'a candidate that does not increment its term': {
+      edits: [[/currentTerm \+=? 1/, 'currentTerm']],
+      test: 'failover',
+      report: /must increment/,
+    },
     'a fixed timeout': {
       edits: [['node.random(150, 300)', '200']],
       test: 'no-faults',
@@ -63,7 +68,7 @@ testAssignment('election', {
     'half of the votes as a majority': {
       edits: [['votes.size <=', 'votes.size <']],
       test: 'no-faults',
-      report: /2 of the 3 votes/,
+      report: /2 of the 3 votes.*peers.length \+ 1/,
     },
     'a candidate that does not count itself': {
       edits: [['countVote(node, node.id);', '']],

@@ -23,7 +23,7 @@ export const election: typeof english = {
   }),
   doubleVote: (node, first, second, term, hasRestarted) => ({
     title: '한 임기에 두 번 투표',
-    explanation: `${node} 노드가 임기 ${term}에서 ${first}에 투표하고 ${hasRestarted ? '재시작한 뒤 ' : ''}${second}에도 투표했습니다. 이러면 리더가 둘 나올 수 있습니다. ${hasRestarted ? '`currentTerm`과 `votedFor`를 `node.durable`에 두고, `onStart`에서 초기화하지 마세요.' : '자신에게 한 투표까지 모두 기록하고, 임기가 올라갈 때만 지우세요.'}`,
+    explanation: `${node} 노드가 임기 ${term}에서 ${first}에 투표하고 ${hasRestarted ? '재시작한 뒤 ' : ''}${second}에도 투표했습니다. 이러면 리더가 둘 나올 수 있습니다. ${hasRestarted ? '`currentTerm`과 `votedFor`를 `node.durable`에 두고, `onStart`에서 초기화하지 마세요.' : second === node ? '후보는 표를 요청하기 전에 `node.durable.currentTerm`을 올려야 합니다.' : '자신에게 한 투표까지 모두 기록하고, 임기가 올라갈 때만 지우세요.'}`,
   }),
   staleVote: (node, candidate, requested, term) => ({
     title: '다른 임기의 요청에 투표',
@@ -46,7 +46,8 @@ export const election: typeof english = {
     refusal: '`voteGranted`가 false인 응답을 표로 셌습니다.',
     otherTerm: '다른 임기의 표를 셌습니다.',
     duplicate: '같은 노드의 표를 두 번 셌습니다. 메시지는 중복될 수 있습니다.',
-    tooFew: '전체 노드의 절반을 넘어야 합니다. 노드마다 한 번만 세고, 선거마다 처음부터 다시 세세요.',
+    tooFew:
+      '전체 노드 수(`node.peers.length + 1`)의 절반을 넘어야 합니다. 노드마다 한 번만 세고, 선거마다 처음부터 다시 세세요.',
     notLeader: '하트비트는 선출된 리더만 보낼 수 있습니다. 리더에서 물러나면 멈추세요.',
   },
   missingOutput: (node, term) => ({

@@ -24,7 +24,7 @@ export const election = {
   }),
   doubleVote: (node: string, first: string, second: string, term: number, hasRestarted: boolean) => ({
     title: 'Two votes in one term',
-    explanation: `${node} voted for ${first === node ? 'itself' : first} in term ${term}, ${hasRestarted ? 'restarted, ' : ''}and then voted for ${second === node ? 'itself' : second}, so both could become leader. ${hasRestarted ? durableHint : 'Record every vote, including a candidate’s own, and clear it only when the term increases.'}`,
+    explanation: `${node} voted for ${first === node ? 'itself' : first} in term ${term}, ${hasRestarted ? 'restarted, ' : ''}and then voted for ${second === node ? 'itself' : second}, so both could become leader. ${hasRestarted ? durableHint : second === node ? 'A candidate must increment `node.durable.currentTerm` before it requests votes.' : 'Record every vote, including a candidate’s own, and clear it only when the term increases.'}`,
   }),
   staleVote: (node: string, candidate: string, requested: number, term: number) => ({
     title: 'Vote granted in the wrong term',
@@ -47,7 +47,8 @@ export const election = {
     refusal: 'It counted a reply whose `voteGranted` is false.',
     otherTerm: 'It counted a vote from another term.',
     duplicate: 'It counted the same voter twice. Messages can be duplicated.',
-    tooFew: 'Count more than half of all nodes, each only once, and start from zero in every election.',
+    tooFew:
+      'A majority is more than half of all `node.peers.length + 1` nodes. Count each voter once, and start from zero in every election.',
     notLeader: 'Only an elected leader may send heartbeats. Stop them when the leader steps down.',
   },
   missingOutput: (node: string, term: number) => ({

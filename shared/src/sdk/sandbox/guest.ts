@@ -85,6 +85,10 @@ export const guestSource = String.raw`(() => {
   }
 
   const createNode = (id, peers) => Object.seal({
+    // Only an assignment to an unknown property reaches the prototype. QuickJS would report "object is not extensible".
+    __proto__: new Proxy({}, {
+      set: (_, name) => fail('node.' + String(name) + ' cannot be set. Keep state in node.durable or node.volatile.'),
+    }),
     get id() { return id; },
     get peers() { return [...peers]; },
     durable: null,

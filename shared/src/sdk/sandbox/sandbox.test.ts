@@ -117,6 +117,7 @@ describe('a sandbox', () => {
     ['onStart(node) {\n node.volatile.votes.push(1); }', /TypeError.*push/, 2],
     ["onStart(node) {\n node.send('n9', { type: 'A' }); }", /id of a node/, 2],
     ['onStart() {\n setTimeout(() => {}); }', /node.setTimer/, 2],
+    ['onStart(node) {\n node.term = 1; }', /node.term cannot be set.*node.durable/, 2],
     ['durable: () => ({ seen: new Set() })', /A Set cannot/, null],
     ['durable: () => ({ promised: -Infinity })', /cannot store -Infinity/, null],
     ['volatile: () => { role: 1 }', /must return an object/, null],
