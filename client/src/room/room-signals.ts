@@ -1,6 +1,6 @@
 import { batch, type Signal, signal } from '@preact/signals';
 import { Throttle } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { indicatesBusyNode, maxTraceDelayMs, type TraceEvent } from '@quorate/shared/trace';
 import type {
   ActiveFault,
   ClusterStatus,
@@ -20,7 +20,7 @@ import type { Room } from './room.js';
  * Minimum interval between status updates. Each one re-renders many components, and users cannot read faster
  * than this.
  */
-const statusEveryMs = (): number => 250;
+const statusEveryMs = 250;
 /**
  * Minimum interval, in real ms, between UI updates of the room's state. Without it, forty joining tabs would
  * cause about a hundred updates per second.
@@ -102,7 +102,9 @@ export class RoomSignals {
     // Refresh the tabs together with a new run. Otherwise a node that Start has just restarted appears to
     // crash in that run.
     const read = (): void => (isNewRun() ? this.#refresh(room) : this.#readStatus(room));
-    const reading = new Throttle(read, statusEveryMs, scheduler);
+    let busyUntilMs = 0;
+    const readEveryMs = (): number => (scheduler.now() < busyUntilMs ? maxTraceDelayMs : statusEveryMs);
+    const reading = new Throttle(read, readEveryMs, scheduler);
     const { telemetry, summaries } = room.trace;
     // Skip updates while the page is hidden. It refreshes when it becomes visible again.
     const ifVisible = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
@@ -111,6 +113,7 @@ export class RoomSignals {
     room.page.onVisibility(ifVisible(() => refreshing.request()));
     // No trace events arrive while the page is hidden.
     telemetry.on((events) => {
+      if (events.some(indicatesBusyNode)) busyUntilMs = scheduler.now() + maxTraceDelayMs;
       // Switch to the new run first, because the views record events only for the current run.
       if (isNewRun()) this.#refresh(room);
       else reading.request();

@@ -1,6 +1,11 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RunId } from '@quorate/shared/core';
-import { sumTraceEventWeights, type TraceEvent } from '@quorate/shared/trace';
+import {
+  indicatesBusyNode,
+  maxTraceDelayMs,
+  sumTraceEventWeights,
+  type TraceEvent,
+} from '@quorate/shared/trace';
 import type { ActiveFault, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
 import type { Cluster } from '../cluster/cluster.js';
@@ -93,6 +98,7 @@ export class ViewStore {
   #isNextDue = false;
   #panelsAtMs = 0;
   #overloadedUntilMs = 0;
+  #busyUntilMs = 0;
   /**
    * The time of the last trace event. Drawing continues for a while after it, so that animations can finish.
    */
@@ -191,6 +197,7 @@ export class ViewStore {
     for (const event of events) {
       this.#pending.push(event);
       if (event.type === 'gap') this.#overloadedUntilMs = wallNowMs() + overloadHoldMs;
+      if (indicatesBusyNode(event)) this.#busyUntilMs = wallNowMs() + maxTraceDelayMs;
     }
     this.#pendingWeight += sumTraceEventWeights(events);
     if (this.#pendingWeight > maxPendingWeight) this.#reduce(this.#cluster.nowMs());
@@ -237,7 +244,8 @@ export class ViewStore {
     const isOther = this.#hasRunChanged();
     if (this.#pending.length > 0 || paused || isOther || this.#nodesSeen !== this.#cluster.nodes.peek())
       this.#reduce(nowMs);
-    if (this.#isStale() && (isOther || realMs - this.#panelsAtMs >= panelUpdateIntervalMs)) {
+    const intervalMs = realMs < this.#busyUntilMs ? maxTraceDelayMs : panelUpdateIntervalMs;
+    if (this.#isStale() && (isOther || realMs - this.#panelsAtMs >= intervalMs)) {
       this.#panelsAtMs = realMs;
       this.#guard.run('panels', () => {
         this.#now.value = this.#view;

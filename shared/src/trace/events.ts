@@ -252,9 +252,10 @@ export type TraceEventBody =
     }
   /**
    * Records that the rate limit dropped `missing` trace events since the previous `gap` event. `reports` is
-   * how many of those were needed to check invariants.
+   * how many of those were needed to check invariants. `isBusy` is set while the node is under heavy load
+   * and delays its trace by up to `maxTraceDelayMs`.
    */
-  | { readonly type: 'gap'; readonly missing: number; readonly reports: number };
+  | { readonly type: 'gap'; readonly missing: number; readonly reports: number; readonly isBusy?: true };
 
 /**
  * A trace event of one node: a `TraceEventBody` with an envelope.

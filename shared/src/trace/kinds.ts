@@ -63,3 +63,14 @@ export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority 
 export function isCountedTraceEvent(body: TraceEventBody): boolean {
   return body.type !== 'keyframe' && body.type !== 'gap';
 }
+
+/**
+ * Maximum time, in real ms, for which a node buffers its trace while it is busy or no tab displays it.
+ * Each batch has a high fixed cost.
+ */
+export const maxTraceDelayMs = 1_000;
+
+/** Returns whether an event reports that its node is under heavy load, and therefore delays its trace. */
+export function indicatesBusyNode(body: TraceEventBody): boolean {
+  return body.type === 'gap' && body.isBusy === true;
+}

@@ -255,7 +255,11 @@ const schemas = {
     from: name,
     claims: v.pipe(v.array(v.tuple([claim, claim])), v.maxLength(maxUnsignedClaimsPerEvent)),
   }),
-  gap: event('gap', { missing: CounterSchema, reports: CounterSchema }),
+  gap: event('gap', {
+    missing: CounterSchema,
+    reports: CounterSchema,
+    isBusy: v.exactOptional(v.literal(true)),
+  }),
 } satisfies { readonly [Type in TraceEventBody['type']]: v.GenericSchema<unknown, Of<Type>> };
 
 type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T;

@@ -216,3 +216,13 @@ test('keeps fewer events if they are large', () => {
   expect(recording.items.length).toBeGreaterThan(350);
   expect(recording.items.length).toBeLessThan(425);
 });
+
+test('requests a rebuild for a late batch, unless a busy node delayed it on purpose', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const last = events.at(-1) ?? expect.fail('there are no events');
+  const recording = new TraceRecording(protocolViews.raft.trace, last.run);
+  recording.add(clock, events);
+  const gap = { ...last, type: 'gap', missing: 1, reports: 0, wallMs: last.wallMs - 900 } as const;
+  expect(recording.add(clock, [{ ...gap, isBusy: true }])).toBeNull();
+  expect(recording.add(clock, [gap])).not.toBeNull();
+});

@@ -1,5 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
-import { getTraceEventWeight, type TraceEvent } from '@quorate/shared/trace';
+import {
+  getTraceEventWeight,
+  indicatesBusyNode,
+  maxTraceDelayMs,
+  type TraceEvent,
+} from '@quorate/shared/trace';
 import type { TraceRules } from '../trace-rules.js';
 import { type DisplayClock, eventToLocalTime, refineOffsetsFromMessages } from './clock.js';
 import { applyEventsToViewState } from './reduce.js';
@@ -100,7 +105,8 @@ export class TraceRecording {
       localMs: eventToLocalTime(clock, event.node, event.wallMs),
       what: { event },
     }));
-    const isLate = this.#insert(clock, added);
+    const expectedDelayMs = events.some(indicatesBusyNode) ? maxTraceDelayMs : 0;
+    const isLate = this.#insert(clock, added) > expectedDelayMs + lateMs;
     const gone = [...this.#gone.keys()];
     const reporting = gone.filter((node) => events.some((event) => event.node === node));
     const missed = gone.filter((node) =>
@@ -208,11 +214,12 @@ export class TraceRecording {
     });
   }
 
-  #insert(clock: DisplayClock, added: readonly RecordedItem[]): boolean {
+  /** Inserts items in chronological order. Returns the most ms by which one of them was out of order. */
+  #insert(clock: DisplayClock, added: readonly RecordedItem[]): number {
     const items = this.#items;
-    let [earliest, latest, isLate] = [Number.POSITIVE_INFINITY, items.at(-1)?.localMs ?? 0, false];
+    let [earliest, latest, delayMs] = [Number.POSITIVE_INFINITY, items.at(-1)?.localMs ?? 0, 0];
     for (const { localMs } of added) {
-      isLate ||= latest - localMs > lateMs;
+      delayMs = Math.max(delayMs, latest - localMs);
       earliest = Math.min(earliest, localMs);
       latest = Math.max(latest, localMs);
     }
@@ -226,7 +233,7 @@ export class TraceRecording {
     if (index > nextCount + unsettledTailLength) this.#checkpointAt({ ...clock, paused: false }, nextCount);
     this.#weight += sumWeights(added);
     if (this.#weight > maxRecordedItems) this.#forgetOldest(clock);
-    return isLate;
+    return delayMs;
   }
 
   /**

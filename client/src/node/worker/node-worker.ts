@@ -19,23 +19,6 @@ import { TraceReporter } from './trace-reporter.js';
 import { WorkerChannels } from './worker-channels.js';
 
 /**
- * How often trace events are sent to the page in slow motion, in ms. About 30 batches per second make the
- * animation smooth.
- */
-const slowTraceEveryMs = 33;
-/**
- * Limits on trace recording while the cluster runs in slow motion. They are high enough to record every
- * message, which is affordable because few messages are sent at that speed.
- */
-const slowTraceLimits = {
-  eventsPerSecond: 1_000,
-  eventsBurst: 1_000,
-  bytesPerSecond: 256 * 1024,
-  bytesBurst: 256 * 1024,
-  maxMergedBatches: 1,
-};
-
-/**
  * Limits on the input events recorded for each protocol process. They cover the last few seconds of a busy
  * cluster, or a few minutes of a quiet one.
  */
@@ -173,6 +156,7 @@ export class NodeWorker {
     const trace = new TraceReporter({
       ...this.#ports,
       incarnation: message.incarnation,
+      configureTrace: (everyMs, limits) => this.#node?.runtime.configureTrace(everyMs, limits),
       faultCounts: () => this.#faultCounts(),
       decidedSummary: (run) => {
         const { recentCommands = [], tally = [] } = this.#node?.runtime.run(run) ?? {};
@@ -296,8 +280,7 @@ export class NodeWorker {
         else this.#byzantineSpecs.set(message.run, message.spec);
         return runtime.setByzantine(message.run, message.spec);
       case 'pace':
-        if (message.pace < 1) runtime.configureTrace(slowTraceEveryMs, slowTraceLimits);
-        else runtime.configureTrace(realTimeTraceOptions.traceEveryMs, realTimeTraceOptions.traceLimits);
+        trace.setTimeScale(message.pace);
         return runtime.setTimeScale(message.pace, message.paused);
       case 'administrators':
         this.#administrators = message.nodes;

@@ -1,4 +1,4 @@
-import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
+import { indicatesBusyNode, type TraceEvent, type TraceEventBody } from '@quorate/shared/trace';
 import { decodeTraceEvents, encodeTraceEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
@@ -41,6 +41,8 @@ function createReporter() {
   const time = new VirtualClock();
   const headlines: unknown[] = [];
   const chunks: number[] = [];
+  const sent: TraceEvent[] = [];
+  const eventRates: number[] = [];
   const faultCounts: { [fault: string]: number } = {};
   const decided: { [run: string]: readonly string[] } = {};
   const reporter = new TraceReporter({
@@ -55,7 +57,11 @@ function createReporter() {
       soon: (run) => time.soon(run),
     },
     wallMs: () => time.now(),
-    encodeEvents: encodeTraceEvents,
+    encodeEvents: (events) => {
+      sent.push(...events);
+      return encodeTraceEvents(events);
+    },
+    configureTrace: (_everyMs, limits) => eventRates.push(limits.eventsPerSecond),
     faultCounts: () => faultCounts,
     decidedSummary: (run) => ({ decided: decided[run] ?? [] }),
     post: (message) => {
@@ -70,7 +76,14 @@ function createReporter() {
       headlines.push([...events, { ...message.faultCounts }]);
     },
   });
-  return { reporter, time, headlines, chunks, faultCounts, decided };
+  const applyEntries = (batches: number, entriesPerBatch: number): void => {
+    for (let i = 0; i < batches; i += 1) {
+      const applied = event({ type: 'applied', first: 1, last: entriesPerBatch, digest: '0'.repeat(16) });
+      reporter.addEvents([applied, event({ type: 'gap', missing: 1, reports: 0 })]);
+      time.advance(200);
+    }
+  };
+  return { reporter, time, headlines, chunks, sent, eventRates, applyEntries, faultCounts, decided };
 }
 
 test('a node sends a summary of its state only when the state changes, and at most five times per second', () => {
@@ -141,4 +154,25 @@ test("a node's state summary contains no data from earlier runs", () => {
     [2, {}],
     [3, {}],
   ]);
+});
+
+test('a busy node sends its trace once a second, and catches up as soon as the load ends', () => {
+  const { reporter, chunks, sent, eventRates, applyEntries } = createReporter();
+  reporter.setLive(true);
+  applyEntries(16, 50);
+  expect(chunks).toEqual([1, 1, 1, 1, 5, 5]);
+  applyEntries(2, 1);
+  expect(chunks.slice(6)).toEqual([3, 1]);
+  expect(eventRates).toEqual([10, 120]);
+  expect(sent.filter(indicatesBusyNode)).toHaveLength(12);
+});
+
+test('neither a single burst nor load in slow motion delays the trace', () => {
+  const { reporter, chunks, applyEntries } = createReporter();
+  reporter.setLive(true);
+  applyEntries(1, 200);
+  applyEntries(9, 1);
+  reporter.setTimeScale(0.5);
+  applyEntries(10, 50);
+  expect(chunks).toHaveLength(20);
 });

@@ -1,15 +1,36 @@
 import { type Index, type RunId, serverInstanceName, Throttle } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { type Runtime, realTimeTraceOptions } from '@quorate/shared/runtime';
+import { maxTraceDelayMs, type TraceEvent } from '@quorate/shared/trace';
 import type { NodeWorkerEnvironment } from './ports.js';
 import { TraceWriter } from './trace-writer.js';
 
 /** The minimum interval between the summaries that a node sends to all tabs, in real ms. */
-const summaryIntervalMs = (): number => 200;
+const summaryIntervalMs = 200;
 /**
- * The interval, in real ms, at which trace events are sent to the page while no tab is displaying them. It is
- * long because each batch has a high fixed cost.
+ * How often trace events are sent to the page in slow motion, in ms. About 30 batches per second make the
+ * animation smooth.
  */
-const idleFlushIntervalMs = 1_000;
+const slowTraceEveryMs = 33;
+/**
+ * Limits on trace recording while the cluster runs in slow motion. They are high enough to record every
+ * message, which is affordable because few messages are sent at that speed.
+ */
+const slowTraceLimits = {
+  eventsPerSecond: 1_000,
+  eventsBurst: 1_000,
+  bytesPerSecond: 256 * 1024,
+  bytesBurst: 256 * 1024,
+  maxMergedBatches: 1,
+};
+
+/**
+ * A node is busy once it has applied `busyEntriesPerBatch` log entries in each of `busyAfterBatches`
+ * consecutive trace batches at full speed. That is 25 entries per second, which is too fast to read.
+ */
+const busyEntriesPerBatch = 5;
+const busyAfterBatches = 5;
+/** A busy node traces only a small sample of its messages. The invariant checks do not need them. */
+const busyTraceLimits = { ...realTimeTraceOptions.traceLimits, eventsPerSecond: 10 };
 
 type State = Extract<TraceEvent, { readonly type: 'state' }>;
 
@@ -18,6 +39,7 @@ export type TraceReporterDependencies = Pick<
   'post' | 'clock' | 'wallMs' | 'encodeEvents'
 > & {
   readonly incarnation: number;
+  readonly configureTrace: Runtime['configureTrace'];
   /** Returns the number of messages that each fault has affected at this node, by fault id. */
   readonly faultCounts: () => { readonly [fault: string]: number };
   /**
@@ -38,6 +60,8 @@ export class TraceReporter {
   #applied: { readonly run: RunId; readonly entry: readonly [Index, string] } | null = null;
   #lastSummaryKey = JSON.stringify([null, {}]);
   #isLive = false;
+  #isSlowMotion = false;
+  #consecutiveBusyBatches = 0;
   #isFlushScheduled = false;
 
   constructor(context: TraceReporterDependencies) {
@@ -45,12 +69,25 @@ export class TraceReporter {
     const timers = { after: (ms: number, run: () => void) => clock.schedule(ms, run) };
     this.#context = context;
     this.#writer = new TraceWriter(incarnation, encodeEvents);
-    this.#summaryUpdates = new Throttle(() => this.#sendSummaryIfChanged(), summaryIntervalMs, timers);
+    const intervalMs = (): number => (this.#isBusy ? maxTraceDelayMs : summaryIntervalMs);
+    this.#summaryUpdates = new Throttle(() => this.#sendSummaryIfChanged(), intervalMs, timers);
+  }
+
+  get #isBusy(): boolean {
+    return this.#consecutiveBusyBatches >= busyAfterBatches;
+  }
+
+  /** Adjusts the trace's detail to the cluster's speed, where 1 is real time. */
+  setTimeScale(timeScale: number): void {
+    this.#isSlowMotion = timeScale < 1;
+    this.#consecutiveBusyBatches = 0;
+    this.#configureTrace();
   }
 
   addEvents(events: readonly TraceEvent[]): void {
+    this.#measureLoad(events);
     for (const event of events) {
-      this.#events.push(event);
+      this.#events.push(event.type === 'gap' && this.#isBusy ? { ...event, isBusy: true } : event);
       if (event.instance !== serverInstanceName) continue;
       if (event.type === 'state') this.#state = event;
       if (event.type === 'applied') this.#applied = { run: event.run, entry: [event.last, event.digest] };
@@ -59,7 +96,7 @@ export class TraceReporter {
     const evidence = events.filter(({ type }) => type === 'evidence');
     if (evidence.length > 0) this.#postSummary(evidence);
     this.#summaryUpdates.request();
-    if (this.#isLive) this.flush();
+    if (this.#isLive && !this.#isBusy) this.flush();
     else this.#flushLater();
   }
 
@@ -71,7 +108,7 @@ export class TraceReporter {
     this.#summaryUpdates.request();
   }
 
-  /** Sets whether any tab is displaying this node's trace. If one is, events are flushed immediately. */
+  /** Sets whether any tab is displaying this node's trace. If none is, events are sent in larger batches. */
   setLive(isLive: boolean): void {
     this.#isLive = isLive;
     if (isLive) this.flush();
@@ -85,10 +122,28 @@ export class TraceReporter {
     this.#events = [];
   }
 
+  #measureLoad(events: readonly TraceEvent[]): void {
+    if (this.#isSlowMotion) return;
+    let entries = 0;
+    for (const event of events) if (event.type === 'applied') entries += event.last - event.first + 1;
+    const wasBusy = this.#isBusy;
+    this.#consecutiveBusyBatches = entries < busyEntriesPerBatch ? 0 : this.#consecutiveBusyBatches + 1;
+    if (this.#isBusy === wasBusy) return;
+    this.#configureTrace();
+    // The load may have ended because the leader crashed, so do not wait for the long interval.
+    this.#sendSummaryIfChanged();
+  }
+
+  #configureTrace(): void {
+    const { traceEveryMs, traceLimits } = realTimeTraceOptions;
+    if (this.#isSlowMotion) this.#context.configureTrace(slowTraceEveryMs, slowTraceLimits);
+    else this.#context.configureTrace(traceEveryMs, this.#isBusy ? busyTraceLimits : traceLimits);
+  }
+
   #flushLater(): void {
     if (this.#isFlushScheduled) return;
     this.#isFlushScheduled = true;
-    this.#context.clock.schedule(idleFlushIntervalMs, () => {
+    this.#context.clock.schedule(maxTraceDelayMs, () => {
       this.#isFlushScheduled = false;
       this.flush();
     });
