@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { type CourseEntry, course, findLesson } from '../../client/src/lessons/curriculum.js';
 import { test } from '../support/live.js';
 import { openNodeInspector } from '../support/screens/cluster-view.js';
+import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../support/tabs.js';
 
 /* Teaches the lessons on real tabs, with the teacher's buttons. */
@@ -102,7 +103,7 @@ test('in election-restriction, a student closes their tab and another answers, w
   await teacher.reload();
   await expect(teacher.getByText('The page that ran the lesson was reloaded')).toBeVisible();
   const download = teacher.waitForEvent('download');
-  await chooseFromMenu(teacher, 'Save poll results');
+  await chooseFromTopBarMenu(teacher, 'Save poll results');
   const csv = await readFile(await (await download).path(), 'utf8');
   expect(csv).toContain('"No. The others refuse to vote.",true,0,1');
   expect(csv).not.toMatch(new RegExp(names.join('|')));

@@ -17,12 +17,8 @@ export const polls: Feature = {
       isPollOwner(room) && (isResolvingPoll(room) ? <PollResolver /> : <PollRecorder />),
     dialog: (_, { name }) => name === 'new-poll' && <NewPollForm />,
     aboveLobby: () => <PollBar />,
-    lobbyMenuItems: () => (
-      <>
-        <ActionButton action={newPoll} />
-        <ActionButton action={savePollResults} />
-      </>
-    ),
+    menuItems: () => <ActionButton action={savePollResults} />,
+    lobbyMenuItems: () => <ActionButton action={newPoll} />,
     headlineControls: ({ room }) => {
       const poll = getPoll(room);
       return poll !== null && isPollOwner(room) && <PollControls question={poll} />;

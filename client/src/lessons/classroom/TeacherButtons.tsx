@@ -1,5 +1,4 @@
 import { startDiscussion } from '../../features/polls/PollControls.js';
-import { savePollResults } from '../../features/polls/poll-results.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { Menu } from '../../ui/Menu.js';
@@ -28,7 +27,6 @@ export function TeacherButtons({ lesson }: { readonly lesson: ClassLesson }) {
         <ActionButton action={createSkipAction(lesson)} />
         <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />
         <ActionButton action={{ ...chooseLesson, label: () => text.chooseAnother }} />
-        <ActionButton action={savePollResults} />
         <ActionButton action={leave} />
       </Menu>
       {lesson.poll?.phase === 'open' && isTeaching(stores, lesson) && (
