@@ -80,8 +80,7 @@ export const harness = {
     drop: (type: string, from: string, to: string) => `${type} from ${from} to ${to} is lost`,
     duplicate: (type: string, from: string, to: string) => `${type} from ${from} to ${to} is duplicated`,
     delay: (type: string, from: string, to: string) => `${type} from ${from} to ${to} is delayed`,
-    scripted: (type: string, from: string, to: string) =>
-      `${from}, played by the test, sends ${type} to ${to}`,
+    scripted: (type: string, from: string, to: string) => `${from}, run by the test, sends ${type} to ${to}`,
   },
 };
 

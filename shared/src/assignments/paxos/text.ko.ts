@@ -66,7 +66,7 @@ export const paxos: typeof english = {
   }),
   earlyAccept: (node, ballot, voters, majority) => ({
     title: '과반수 없이 보낸 Accept',
-    explanation: `${node} 노드가 ${ballot}번 \`Accept\`를 보냈지만 약속을 확인한 노드는 많아야 ${voters}뿐입니다. 과반수는 ${majority}개입니다. 이 번호의 약속만, 수락자마다 한 번씩 세세요.`,
+    explanation: `${node} 노드가 ${ballot}번 \`Accept\`를 보냈지만 약속을 확인한 노드는 많아야 ${voters}뿐입니다. 과반수는 ${majority}개입니다. 정확히 절반으로는 부족합니다. 이 번호의 약속만, 수락자마다 한 번씩 세세요.`,
   }),
   wrongValue: (node, ballot, value, acceptors) => ({
     title: '수락된 제안 무시',

@@ -64,7 +64,7 @@ export const paxos = {
   }),
   earlyAccept: (node: string, ballot: number, voters: string, majority: number) => ({
     title: 'Accept without a majority',
-    explanation: `${node} sent \`Accept\` for ballot ${ballot} with promises from at most ${voters}, but a majority is ${majority} nodes. Count each acceptor once, and only for this ballot.`,
+    explanation: `${node} sent \`Accept\` for ballot ${ballot} with promises from at most ${voters}, but a majority is ${majority} nodes. Exactly half is not enough. Count each acceptor once, and only for this ballot.`,
   }),
   wrongValue: (node: string, ballot: number, value: string, acceptors: string) => ({
     title: 'Accepted proposal ignored',
