@@ -4,6 +4,7 @@ import { type CourseEntry, course, findLesson } from '../../client/src/lessons/c
 import { test } from '../support/live.js';
 import { openNodeInspector } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
+import { openParticipant } from '../support/screens/lobby.js';
 import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../support/tabs.js';
 
 /* Teaches the lessons on real tabs, with the teacher's buttons. */
@@ -148,6 +149,40 @@ test('a class with too few tabs predicts the outcome of a simulated lesson, and 
   const opened = context.waitForEvent('page', stepTimeout);
   await student.getByRole('link', { name: 'Try it yourself' }).click(stepTimeout);
   await expect(await opened).toHaveURL(/playground\/\?tabs=5/, stepTimeout);
+});
+
+test('the host saves the results of a co-host’s polls @full', async ({ browser, context, server }) => {
+  const host = getHostTab(await openRoom(context, server.url, ['Prof']));
+  // Tabs of one browser context would share their stored results.
+  const otherContext = await browser.newContext();
+  const { page: assistant } = await openTab(
+    otherContext,
+    `${server.url}/?room=${await host.code()}&name=Ada`,
+  );
+  await openParticipant(host.page, 'Ada');
+  await host.page.getByRole('button', { name: 'Make co-host' }).click();
+  await assistant.waitForFunction(() => window.quorate.room().coHost);
+  await assistant.evaluate(() =>
+    window.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'tea'] }),
+  );
+  await expect(host.page.getByRole('button', { name: 'Discard poll' })).toBeVisible();
+  await assistant.getByRole('button', { name: 'Close', exact: true }).click();
+  await host.page.getByRole('button', { name: 'Done' }).click();
+
+  await pickLesson(assistant, electionRestriction);
+  await assistant.getByRole('button', { name: 'Simulate the cluster instead' }).click();
+  await expect(host.page.getByText('This cluster is simulated.')).toBeVisible(stepTimeout);
+  await advanceTo(assistant, 3);
+  await host.page.getByRole('button', { name: /The others refuse to vote/ }).click(stepTimeout);
+  await expect(assistant.getByText('1 of 1 answered')).toBeVisible();
+  await advanceTo(assistant, 4);
+  await expect(host.page.getByText('Correct.')).toBeVisible(stepTimeout);
+  const download = host.page.waitForEvent('download');
+  await chooseFromTopBarMenu(host.page, 'Save poll results');
+  const csv = await readFile(await (await download).path(), 'utf8');
+  expect(csv).toContain('"Lunch?","pizza"');
+  expect(csv).toContain('"Will Node 3 win the election?","No. The others refuse to vote.",true,,1');
+  await otherContext.close();
 });
 
 test('a page recovers from a lesson that it cannot display @full', async ({ context, server }) => {

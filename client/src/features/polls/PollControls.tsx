@@ -69,7 +69,7 @@ function closePoll(poll: PollInfo): Action {
 
 function withdrawPoll({ phase }: PollInfo): Action {
   return {
-    label: () => pollsText.value[phase === 'revealed' ? 'done' : 'closePoll'],
+    label: () => pollsText.value[phase === 'revealed' ? 'done' : 'discardPoll'],
     kind: () => (phase === 'revealed' ? 'main' : 'plain'),
     perform: controlRoom(({ polls }) => polls.withdraw()),
   };

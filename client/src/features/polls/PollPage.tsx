@@ -28,7 +28,7 @@ export function PollPage() {
       {/* A co-host can withdraw the poll, because its owner may have left. */}
       {canManageRoom(room) && (
         <Button kind="quiet" onClick={() => commands.act(() => requireRoom(room).api.polls.withdraw())}>
-          {pollsText.value.closePoll}
+          {pollsText.value[question.phase === 'revealed' ? 'done' : 'discardPoll']}
         </Button>
       )}
     </>

@@ -1,5 +1,6 @@
 import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
+import { canManageRoom } from '../../stores/room.js';
 import { NewPollForm } from './NewPollForm.js';
 import { newPoll } from './PollButtons.js';
 import { PollBar, PollControls } from './PollControls.js';
@@ -14,7 +15,7 @@ export const polls: Feature = {
   slots: {
     page: (stores) => isPollFullScreen(stores) && <PollPage />,
     background: ({ room }) =>
-      isPollOwner(room) && (isResolvingPoll(room) ? <PollResolver /> : <PollRecorder />),
+      isResolvingPoll(room) ? <PollResolver /> : canManageRoom(room) && <PollRecorder />,
     dialog: (_, { name }) => name === 'new-poll' && <NewPollForm />,
     aboveLobby: () => <PollBar />,
     menuItems: () => <ActionButton action={savePollResults} />,

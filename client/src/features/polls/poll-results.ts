@@ -40,7 +40,7 @@ const storageKey = 'quorate.poll-results';
 /** Maximum number of results that a browser keeps, across all rooms. */
 const maxResults = 200;
 
-/** The results of the polls that this browser has revealed, oldest first. */
+/** The results of the polls that were revealed while this browser was a host or co-host, oldest first. */
 const results = signal(loadResults());
 
 function loadResults(): readonly PollResult[] {

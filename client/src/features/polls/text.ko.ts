@@ -124,7 +124,7 @@ export const polls: typeof pollsText.value = {
   asleep: (names) => `절전 중인 탭: ${summarizeNames(names)}. 기다리거나 그대로 재개하세요.`,
   close: '닫기',
   done: '마치기',
-  closePoll: '설문 마감',
+  discardPoll: '설문 폐기',
   showAnswers: '응답 보기',
   hideAnswers: '응답 숨기기',
   watchProjector: '프로젝터 화면을 보세요.',

@@ -151,7 +151,7 @@ export const pollsText = defineText('polls', {
     `${pluralize(names.length, 'Tab')} asleep: ${summarizeNames(names)}. Wait, or resume anyway.`,
   close: 'Close',
   done: 'Done',
-  closePoll: 'Close poll',
+  discardPoll: 'Discard poll',
   showAnswers: 'Show answers',
   hideAnswers: 'Hide answers',
   watchProjector: 'Watch the projector.',

@@ -1,13 +1,15 @@
+import { useEffect } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
 import { getChoiceLetter } from '../../features/polls/poll-text.js';
 import { pollsText } from '../../features/polls/text.js';
 import { usePollAnswer } from '../../features/polls/use-poll-answer.js';
 import { useStores } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
 import type { StepText } from '../lesson.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../player/StepView.js';
 import { isTeaching } from './actions.js';
-import { type ClassLesson, isPollOpen } from './class-lesson.js';
+import { type ClassLesson, isPollOpen, recordLessonPoll } from './class-lesson.js';
 import { scrollIntoView } from './scroll-into-view.js';
 import './classroom.css';
 
@@ -47,11 +49,23 @@ export function LessonPoll({ lesson }: Props) {
 export function LessonPollResult({ lesson }: Props) {
   const { entry, result } = lesson;
   const getText = useStepText(entry.lesson);
+  useResultRecording(lesson);
   if (result === null) return null;
   const { asked, poll } = result;
   const chosen = poll.choices[poll.ownAnswer ?? -1];
   if (chosen !== undefined) return <PredictionFeedback lesson={entry.lesson} asked={asked} chosen={chosen} />;
   return <Distribution poll={poll} text={getText(asked)} />;
+}
+
+/** Records a revealed poll in the browsers of the host and the co-hosts, whichever of them runs the lesson. */
+function useResultRecording(lesson: ClassLesson): void {
+  const { cluster, room } = useStores();
+  const roomCode = canManageRoom(room) ? getRoomInfo(room)?.code : undefined;
+  // After a reload, the voters may be known only after the poll. Their order determines the anonymous names.
+  const voters = cluster.status.value.voters.join();
+  useEffect(() => {
+    if (roomCode !== undefined) recordLessonPoll(roomCode, cluster, lesson);
+  }, [roomCode, voters, lesson.result?.poll]);
 }
 
 /** Shows how many students picked each choice, before and after the discussion, and marks the correct one. */

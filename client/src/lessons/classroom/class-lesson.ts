@@ -1,11 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { LessonInfo, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
+import { getAnonymousName, recordPollResult } from '../../features/polls/poll-results.js';
 import { isNodeUp, isTabResponding } from '../../model/membership/tabs.js';
 import { listAvailableTabs } from '../common/start.js';
 import { type CourseEntry, findLesson } from '../curriculum.js';
 import type { Lesson, Scene, StudentTask } from '../lesson.js';
 import { isOpenlyByzantine } from '../player/lesson-runner.js';
+import { getStepText } from '../player/step-text.js';
 
 /** A room's lesson, checked against the course that this page has. */
 export type ClassLesson = LessonInfo & {
@@ -35,6 +37,17 @@ export function resolveClassLesson(room: Pick<RoomInfo, 'lesson' | 'poll'> | nul
     result:
       poll?.phase === 'revealed' && asked !== undefined && isAbout(poll, asked) ? { asked, poll } : null,
   };
+}
+
+/** Records the result of the previous step's poll, if any, without the students' names. */
+export function recordLessonPoll(roomCode: string, cluster: Cluster, { entry, result }: ClassLesson): void {
+  if (result === null) return;
+  const text = getStepText(entry.lesson, result.asked, (id) => getAnonymousName(cluster, id));
+  recordPollResult(roomCode, result.poll, {
+    lesson: entry.lesson.text.peek().title,
+    question: text.question ?? '',
+    choices: Object.values(text.choices ?? {}).map(({ label }) => label),
+  });
 }
 
 export function hasQuestion(lesson: Lesson, scene: Scene | undefined): boolean {

@@ -5,7 +5,7 @@ import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js'
 import { formatPollResults } from '../../features/polls/poll-results.js';
 import { closeUpSpeed } from '../common/start.js';
 import { findLesson } from '../curriculum.js';
-import { findTabsToInviteBack, resolveClassLesson } from './class-lesson.js';
+import { findTabsToInviteBack, recordLessonPoll, resolveClassLesson } from './class-lesson.js';
 import { leaveLesson, type TeachingOptions } from './teaching-session.js';
 
 const id = 'election-restriction';
@@ -59,7 +59,9 @@ describe('a lesson in a room', () => {
       correctChoice: 2,
       counts: { first: [2, 0, 0], last: [1, 0, 1] },
     });
-    const csv = formatPollResults(sim.host.quorate.room().code);
+    const { code } = sim.host.quorate.room();
+    recordLessonPoll(code, cluster, getShownLesson(sim, sim.host) ?? expect.fail('no lesson'));
+    const csv = formatPollResults(code);
     expect(csv.at(-1)?.replace(/^\d{4}-\d\d-\d\d,/, 'DATE,')).toBe(
       'DATE,"The election restriction",1,"Will Node 3 win the election?","No. The others refuse to vote.",true,0,1',
     );

@@ -3,10 +3,9 @@ import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { LessonProgress, QuorateApi } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { getAnonymousName, recordPollResult } from '../../features/polls/poll-results.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { CourseEntry } from '../curriculum.js';
-import type { Scene, StepText } from '../lesson.js';
+import type { Scene } from '../lesson.js';
 import { LessonRunner } from '../player/lesson-runner.js';
 import { getStepText } from '../player/step-text.js';
 import { realTime, StageCancelledError, type StageClock } from '../stage/stage.js';
@@ -181,22 +180,17 @@ export class TeachingSession {
   async #openPoll(): Promise<void> {
     const scene = this.#runner.scenes.at(-1);
     if (scene === undefined) return;
-    const choices = Object.keys(this.#getAnonymousText(scene).choices ?? {});
+    const choices = this.#listChoices(scene);
     this.#throwIfEnded();
     // Only the script may resume the run, and it may reveal the answer in another run.
     await this.#api.polls.open({ topic: 'lesson', about: [scene.step], choices }, { pausesRun: false });
   }
 
   async #revealPoll(asked: Scene): Promise<void> {
-    const { question = '', choices = {} } = this.#getAnonymousText(asked);
     const answer = String(this.#entry.lesson.steps[asked.step]?.answer);
     this.#throwIfEnded();
     if (this.#api.room().poll?.phase === 'revealed') return;
-    await this.#api.polls.reveal(Object.keys(choices).indexOf(answer));
-    const { code, poll } = this.#api.room();
-    const labels = Object.values(choices).map(({ label }) => label);
-    const lesson = this.#entry.lesson.text.peek().title;
-    if (poll !== null) recordPollResult(code, poll, { lesson, question, choices: labels });
+    await this.#api.polls.reveal(this.#listChoices(asked).indexOf(answer));
   }
 
   async #publish(status: LessonProgress['status']): Promise<void> {
@@ -205,8 +199,8 @@ export class TeachingSession {
     await this.#api.setLesson({ id: this.#entry.id, status, scenes, isSimulated: this.#isSimulated });
   }
 
-  #getAnonymousText(scene: Scene): StepText {
-    return getStepText(this.#entry.lesson, scene, (id) => getAnonymousName(this.#stage.cluster, id));
+  #listChoices(scene: Scene): readonly string[] {
+    return Object.keys(getStepText(this.#entry.lesson, scene, () => undefined).choices ?? {});
   }
 
   get #isTeacher(): boolean {
