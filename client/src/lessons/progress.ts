@@ -12,6 +12,11 @@ export function isCompleted(item: CourseItem): boolean {
   return completed.value.includes(item);
 }
 
+/** Returns the items in the order in which they were first completed. It reads a signal. */
+export function listCompleted(): readonly string[] {
+  return completed.value;
+}
+
 export function markCompleted(item: CourseItem): void {
   savePreference(storageKey, [...new Set([...loadCompleted(), item])].join(' '));
   reloadProgress();

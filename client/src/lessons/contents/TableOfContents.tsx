@@ -4,10 +4,10 @@ import { topBarText } from '../../screens/frame/text.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { formatEditorUrl, isOfflineFile } from '../../ui/platform/page-urls.js';
 import { type CourseEntry, course, type UnitName, unitNames } from '../curriculum.js';
-import { type CourseItem, isCompleted, reloadProgress } from '../progress.js';
+import { type CourseItem, isCompleted, listCompleted, reloadProgress } from '../progress.js';
 import { formatLessonQuery } from '../routes.js';
 import { unitsText } from '../text.js';
-import { listExercises, listKeyTerms } from './course-items.js';
+import { listExercises, listKeyTerms, suggestLesson } from './course-items.js';
 import { contentsText } from './text.js';
 import './contents.css';
 
@@ -27,7 +27,7 @@ export function TableOfContents({ base }: Props) {
   }, []);
   const text = contentsText.value;
   const playgroundUrl = `${base}?tabs=${defaultTabCount}`;
-  const next = course.find((entry) => !isLessonCompleted(entry));
+  const next = suggestLesson(listCompleted());
   return (
     <section class="contents" aria-label={text.title}>
       <header class="contents-header">

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { unitNames } from '../curriculum.js';
-import { findNextItem, listExercises, listKeyTerms } from './course-items.js';
+import { findNextItem, listExercises, listKeyTerms, suggestLesson } from './course-items.js';
 
 it.each(unitNames)('ends the unit %s with a challenge or a quiz', (unit) => {
   expect(listExercises(unit)).not.toHaveLength(0);
@@ -26,4 +26,13 @@ it('links a key term to the step that shows it', () => {
     { term: 'Skipping phase 1', query: '?lesson=stable-leader&step=5' },
     { term: 'Lease renewal', query: '?lesson=leases&step=2' },
   ]);
+});
+
+it.each([
+  [[], 'best-effort'],
+  [['lesson:why-3f-plus-1', 'quiz:raft'], 'cost-of-byzantine-tolerance'],
+  [['lesson:why-3f-plus-1', 'lesson:log-replication', 'lesson:leader-election'], 'election-restriction'],
+  [['lesson:best-effort', 'lesson:cost-of-byzantine-tolerance'], 'failure-detection'],
+])('continues after %j with the lesson %s', (completed, id) => {
+  expect(suggestLesson(completed)?.id).toBe(id);
 });

@@ -1,5 +1,5 @@
 import { challenges } from '../challenges/all.js';
-import { type UnitName, unitNames, units } from '../curriculum.js';
+import { type CourseEntry, course, type UnitName, unitNames, units } from '../curriculum.js';
 import type { CourseItem } from '../progress.js';
 import { formatChallengeQuery, formatLessonQuery, formatQuizQuery } from '../routes.js';
 import { unitsText } from '../text.js';
@@ -72,4 +72,11 @@ export function findNextItem(
   const text = contentsText.value.next;
   const label = next.unit === all[at]?.unit ? text[next.kind] : text.unit(unitsText.value[next.unit].title);
   return { query: next.query, label };
+}
+
+/** Returns the first unfinished lesson after the last lesson in `completed`, wrapping around at the end of the course. */
+export function suggestLesson(completed: readonly string[]): CourseEntry | undefined {
+  const latest = completed.findLast((item) => item.startsWith('lesson:'));
+  const at = course.findIndex(({ id }) => `lesson:${id}` === latest);
+  return [...course.slice(at + 1), ...course].find(({ id }) => !completed.includes(`lesson:${id}`));
 }
