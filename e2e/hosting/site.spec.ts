@@ -101,6 +101,12 @@ test('the static site blocks inline scripts without help from its web server @fu
   }
 });
 
+test('the glossary shows its definitions on a phone @full', async ({ page, server }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${server.url}/docs/glossary.html`);
+  await expect(page.getByText('Agreement of several nodes')).toBeInViewport({ ratio: 1 });
+});
+
 test('the server serves accessible documentation that can be searched in both languages @full', async ({
   page,
   server,
