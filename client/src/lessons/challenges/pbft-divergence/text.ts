@@ -5,7 +5,7 @@ export const text = defineText<ChallengeText>('pbftDivergenceChallenge', {
   title: 'One Byzantine node too many',
   goal: ([, , one, two]) => `${one} and ${two} are correct replicas. Make them commit different commands.`,
   now: ([leader, other]) =>
-    `PBFT: ${leader} is the primary, and ${other} is down. Four replicas (3f + 1) tolerate f = 1 crashed or Byzantine replica.`,
+    `PBFT: ${leader} is the primary, and ${other} is down. Four replicas (3f + 1) tolerate f\u00a0=\u00a01 crashed or Byzantine replica.`,
   moves: {
     leaderEquivocates: ([leader]) => `Make ${leader} equivocate`,
     otherEquivocates: ([, other]) => `Make ${other} equivocate`,

@@ -21,7 +21,7 @@ export const text = defineText('whyThreeFPlusOneLesson', {
   },
   steps: {
     overlap: ({ both }: Overlap) => ({
-      body: `This cluster has 3f + 1 = 4 [replicas](replica), so f = 1, and a [quorum](quorum) is any 2f + 1 = 3 of them. Two quorums have 3 + 3 members, but there are only four replicas, so they share at least f + 1 = 2. In this example, they share ${joinNames(both)}.`,
+      body: `This cluster has 3f + 1 = 4 [replicas](replica), so it tolerates f = 1 Byzantine node. A [quorum](quorum) is any 2f + 1 = 3 replicas. Two quorums have 3 + 3 members, but there are only four replicas, so they share at least f + 1 = 2: here, ${joinNames(both)}.`,
     }),
     collude: ({ primary, partner, pizza, tea }: Colluders & { pizza: string; tea: string }) => ({
       body: `The [primary](primary), ${primary}, is about to propose a batch with ${pizza} and ${tea}. Now ${primary} and ${partner} will both become [Byzantine](byzantine) and [collude](collusion): they will [equivocate](equivocation) according to one plan. The other two replicas stay [correct](correctNode).`,
