@@ -176,11 +176,7 @@ test('a client soon replaces its tunnel to a crashed voter whose page has reload
   sim.advance(1_000);
   host.close();
   host.open();
-  const { mock } = vi.spyOn(client.room.nodeHandle?.settings ?? expect.fail('there is no node'), 'setPeerUp');
-  const result = client.quorate.broadcast('pizza');
-  sim.advanceUntil(() => mock.calls.some(([peer, isUp]) => peer === host.id && isUp), 10_000);
-  // The request also waits for the client's retry backoff.
-  await sim.waitFor(result);
+  await sim.waitFor(client.quorate.broadcast('pizza'), 20_000);
 });
 
 test('clients keep reaching the voters when the room shrinks below the size that needs tunnels', async () => {

@@ -114,7 +114,7 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
       onRetryTimeout(step);
       break;
     case 'peerUp':
-      if (!state.connectedPeers.includes(event.peer)) state.connectedPeers.push(event.peer);
+      onPeerUp(step, event.peer);
       break;
     case 'peerDown':
       onPeerDown(step, event.peer);
@@ -311,6 +311,21 @@ function rotateServer(state: ClientState): void {
   const next = (asked + 1) % servers.length;
   state.rotation = servers[next] === silent ? next + 1 : next;
   state.leader = null;
+}
+
+/** Records a new link. If no server was reachable before, resends the requests that are waiting out a backoff. */
+function onPeerUp(step: ClientStepContext, peer: NodeId): void {
+  const { state } = step;
+  const { servers, connectedPeers, self } = state;
+  if (connectedPeers.includes(peer)) return;
+  const wasIsolated = !servers.some((server) => server === self || connectedPeers.includes(server));
+  connectedPeers.push(peer);
+  if (!wasIsolated || !servers.includes(peer)) return;
+  const timedOut = state.requests.filter(({ timeouts }) => timeouts > 0);
+  if (timedOut.length === 0) return;
+  state.leader = null;
+  state.rotation = getServersToTry(state).indexOf(peer);
+  scheduleImmediateResend(step, timedOut);
 }
 
 /** Resends in-flight requests to the next server immediately if the link to the current one goes down. */

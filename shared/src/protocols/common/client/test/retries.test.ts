@@ -96,6 +96,15 @@ test('a client keeps a command’s sequence number when the link to the leader i
   expect(peerDownAction('s1')(z)).toEqual(['z <- 3 write 2 from 2, 4 write 3 from 2']);
 });
 
+test('a client that could reach no server resends a timed-out command to the first server that connects', () => {
+  const z = createClientWithSession();
+  z.write(2);
+  z.wake(100);
+  expect(peerUpAction('another client')(z)).toEqual([]);
+  expect(peerUpAction('s3')(z)).toEqual(['s3 <- 3 write 2 from 2']);
+  expect(peerUpAction('s1')(z)).toEqual([]);
+});
+
 test('a client never resends a command in a new session, even if the command was only waiting for a retry', () => {
   const z = createClientWithSession();
   z.write(2);
