@@ -70,6 +70,11 @@ function describeIndex(index: number): string | null {
   return describeHeldEntries(held, { narration: narrate(), wording, nodeCount: 3, ownCommand: undefined });
 }
 
+test('explains the purpose of no-op and session entries', () => {
+  expect(describeIndex(1)).toContain('An entry without a command.');
+  expect(describeIndex(2)).toContain('detects duplicates');
+});
+
 test('describes both entries at an index where the logs conflict', () => {
   expect(describeIndex(4)).toBe(
     'Conflict at index 4: no-op (term 2, committed) in 2 logs; tea (term 1, uncommitted) in 1 log',

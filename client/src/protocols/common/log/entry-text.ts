@@ -50,6 +50,7 @@ export function describeHeldEntries(
   const text = logText.value.table;
   const sides = groupEqualEntries(narration, held).map(({ entry, count }) => ({
     index: entry.index,
+    explanation: explainEntry(narration, entry),
     content: formatEntryContent(narration, entry),
     epoch: wording.epochLabel(entry.cell.epoch),
     state: entry.cell.committed ? wording.committedEntry : wording.uncommittedEntry,
@@ -68,7 +69,14 @@ export function describeHeldEntries(
     ...(narration.duplicates.has(first.index) ? [logText.value.contents.duplicate] : []),
     text.held(first.count, nodeCount),
     first.state,
+    ...(ownCommand === undefined && first.explanation !== null ? [first.explanation] : []),
   ].join(' · ');
+}
+
+/** Explains the purpose of an entry such as a no-op. Returns null for a user's command. */
+function explainEntry(narration: Narration, { observation, index }: HeldEntry): string | null {
+  const content = findEntryContent(narration, observation, index);
+  return typeof content === 'string' ? logText.value.contentDescriptions[content] : null;
 }
 
 /** Groups the copies of each entry. A group is represented by a committed copy, or else by its newest. */
