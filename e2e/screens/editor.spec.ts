@@ -41,6 +41,23 @@ test('a student steps through a failure, fixes it, and reopens its link without 
   await expect(page.getByRole('link', { name: '1. Ping' })).toContainText('Passed');
 });
 
+test('importing a file that was exported from another assignment keeps the draft @full', async ({
+  page,
+  server,
+}) => {
+  await page.goto(`${server.url}/editor/`);
+  await pasteCode(page, '// mine');
+  const importFile = (name: string) =>
+    page
+      .locator('input[type=file]')
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(`// ${name}`) });
+  await importFile('raft (1).ts');
+  await expect(page.getByText('named after another assignment')).toBeVisible();
+  await expect(getCode(page)).toHaveText('// mine');
+  await importFile('ping.js');
+  await expect(getCode(page)).toHaveText('// ping.js');
+});
+
 test('a draft survives a second tab, an import and a reset @full', async ({ page, context, server }) => {
   const other = await context.newPage();
   for (const tab of [other, page]) await tab.goto(`${server.url}/editor/`);

@@ -138,6 +138,7 @@ export class Workspace {
       const source = normaliseLineEndings(await file.slice(0, 4 * programLimits.sourceLength).text());
       if (source.length > programLimits.sourceLength || source.includes('\0'))
         this.notice.value = 'notSource';
+      else if (this.#isNamedForOtherAssignment(file)) this.notice.value = 'otherAssignment';
       else this.replaceDraft(source);
     } catch (cause) {
       console.warn('The file could not be imported:', cause);
@@ -148,6 +149,12 @@ export class Workspace {
   formatReplayLink(spec: RunSpec): string {
     const replay = { assignment: this.route.assignment, source: this.testRun.source.value, spec };
     return new URL(formatEditorUrl(this.route) + encodeReplayFragment(replay), location.href).href;
+  }
+
+  /** Recognises the names of exported files, including a browser's numbered copies such as `raft (1).ts`. */
+  #isNamedForOtherAssignment({ name }: File): boolean {
+    const stem = name.replace(/ ?(\(\d+\))?\.[jt]s$/, '');
+    return stem !== this.route.assignment && assignments.value.some(({ id }) => id === stem);
   }
 
   #start(tests: readonly string[], replay: RunSpec | null): Promise<boolean> {

@@ -45,6 +45,8 @@ export const en = {
     notPlayable: 'The playground can run only a draft that is saved and has no syntax errors.',
     notReplaced: 'The draft was not replaced, because this browser has no space to keep the current version.',
     notSource: `Choose a JavaScript or TypeScript file with at most ${programLimits.sourceLength} characters.`,
+    otherAssignment:
+      'The file was not imported, because it is named after another assignment. Open that assignment, or rename the file.',
     unreadableFile: 'The file could not be read.',
     damagedLink: 'This replay link is incomplete. Copy the whole link and open it again.',
     unknownTest: 'This replay link is for an assignment or test that this version of Quorate does not have.',

@@ -59,6 +59,8 @@ export const ko: EditorText = {
     notPlayable: '구문 오류가 없고 저장된 코드만 플레이그라운드에서 실행할 수 있습니다.',
     notReplaced: '현재 버전을 보관할 저장 공간이 없어 코드를 바꾸지 않았습니다.',
     notSource: `${programLimits.sourceLength}자 이하의 JavaScript 또는 TypeScript 파일을 고르세요.`,
+    otherAssignment:
+      '다른 과제의 이름이 붙은 파일이라 가져오지 않았습니다. 해당 과제를 열거나 파일 이름을 바꾸세요.',
     unreadableFile: '파일을 읽지 못했습니다.',
     damagedLink: '재현 링크가 잘렸습니다. 링크 전체를 복사해 다시 여세요.',
     unknownTest: '이 버전의 Quorate에는 링크가 가리키는 과제나 테스트가 없습니다.',
