@@ -26,6 +26,7 @@ export type TraceSubscriptionInputs = {
   readonly isBackedUpHere: (node: NodeId) => boolean;
   /** All tabs that have been in the room. */
   readonly tabs: readonly NodeId[];
+  readonly isPresent: (node: NodeId) => boolean;
 };
 
 /**
@@ -33,18 +34,20 @@ export type TraceSubscriptionInputs = {
  * servers whose traces it backs up in case their tabs close.
  */
 export function selectNodesToSubscribeTo(inputs: TraceSubscriptionInputs): ReadonlySet<NodeId> {
-  const { document, self, shown, inView, isBackedUpHere, tabs } = inputs;
+  const { document, self, shown, inView, isBackedUpHere, tabs, isPresent } = inputs;
   // A run that has just ended is still shown.
   const last = document?.runs.slice(-1) ?? [];
   const active = listActiveRuns(document);
   const all = active.length > 0 ? active : last;
   const shownRuns = { nothing: [], own: [], run: inView === null ? last : [inView], all }[shown];
   const serversOf = (runs: readonly RunEntry[]) => runs.flatMap((run) => [...run.voters, ...run.servers]);
-  const isSmall = tabs.length <= maxRoomSizeForClientTraces;
+  // Closed tabs are included only while they fit, so that turnover does not make a small room count as large.
+  const candidates = tabs.length <= maxRoomSizeForClientTraces ? tabs : tabs.filter(isPresent);
+  const isSmall = candidates.length <= maxRoomSizeForClientTraces;
   const isTeaching = document !== null && document.lesson !== null;
   const showsEveryTab = ({ group, protocol }: RunEntry): boolean =>
     group === null && (isSmall || (isTeaching && protocol === 'gossip'));
-  const clients = shownRuns.some(showsEveryTab) ? tabs : [];
+  const clients = shownRuns.some(showsEveryTab) ? candidates : [];
   const servers = [...serversOf(shownRuns), ...serversOf(all).filter(isBackedUpHere)];
   return new Set([...(shown === 'nothing' ? [] : [self]), ...servers, ...clients]);
 }

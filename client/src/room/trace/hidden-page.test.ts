@@ -100,3 +100,15 @@ test('a late joiner learns how many messages a fault has affected, including tho
   sim.advance(10_000);
   expect(touched(late)).toBe(touched(host));
 });
+
+test('a page receives non-voters’ traces once a large room has become small', async () => {
+  const sim = createSimulatedRoom(13, 1, { isFast: true });
+  sim.advance(10_000);
+  for (const tab of sim.tabs.slice(3)) tab.close();
+  const { quorate, room, id } = sim.host;
+  sim.advanceUntil(() => room.links.tabCount === 3);
+  room.trace.setScope('run');
+  await sim.waitFor(quorate.start({ protocol: 'raft', voters: [id] }));
+  sim.advance(5_000);
+  expect(new Set(room.trace.telemetry.events().map(({ node }) => node)).size).toBe(3);
+});

@@ -307,7 +307,7 @@ export class TraceExchange {
   #followed(
     isBackedUpHere = (node: NodeId) => this.#backupTabOf(node) === this.#context.self,
   ): ReadonlySet<NodeId> {
-    const { self, version, runInView, tabs } = this.#context;
+    const { self, version, runInView, tabs, isPresent } = this.#context;
     return selectNodesToSubscribeTo({
       document: version()?.document ?? null,
       self,
@@ -315,6 +315,7 @@ export class TraceExchange {
       inView: runInView(),
       isBackedUpHere,
       tabs: tabs(),
+      isPresent,
     });
   }
 
