@@ -51,7 +51,7 @@ export function onSignOfLife({ state, now }: DetectorStepContext, node: NodeId):
 }
 
 /**
- * Adds the interval since the previous heartbeat to the sampling window (Hayashibara et al., section 5.1).
+ * Adds the interval since the previous heartbeat to the sampling window (Hayashibara et al., 2004).
  * Late and duplicate ACKs are ignored.
  */
 export function onHeartbeat({ state, now }: DetectorStepContext, node: NodeId, sequence: number): void {

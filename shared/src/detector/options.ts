@@ -12,7 +12,7 @@ export type DetectorOptions = {
   readonly heartbeatMs: number;
   /**
    * Number of heartbeat intervals kept for each watched node (the sampling window in Hayashibara et al.,
-   * section 5.1).
+   * 2004).
    */
   readonly windowSize: number;
   /**

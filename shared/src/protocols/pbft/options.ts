@@ -52,7 +52,7 @@ export const optionSpecs = {
   requestsPerBatchMax: { defaultValue: 64, min: 1, max: maxBatchRequests },
   bytesPerBatchMax: { defaultValue: 256 * 1024, min: 1_024, max: 512 * 1024 },
   pipelineMax: { defaultValue: 8, min: 1, max: maxWatermarkWindow },
-  // Section 4.3 uses 128 and 256. Students submit few commands and should still see a checkpoint, which also
+  // The paper uses 100 or more. Students submit few commands and should still see a checkpoint, which also
   // lets a misled replica catch up.
   checkpointInterval: { defaultValue: 16, min: 1, max: maxWatermarkWindow / 2 },
   window: { defaultValue: 64, min: 2, max: maxWatermarkWindow },
