@@ -8,3 +8,10 @@ export const maxVoters = 9;
  * command from each side of a network partition.
  */
 export const pauseReasons = ['poll', 'commands'] as const;
+
+/**
+ * In rooms with more tabs than this, pages subscribe only to the trace events of servers, because sending
+ * every node's events to every tab would cost too much. The exception is a lesson about gossip, which shows
+ * how a message spreads through the whole room, and sends only a few.
+ */
+export const maxRoomSizeForClientTraces = 12;

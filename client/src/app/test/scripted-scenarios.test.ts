@@ -42,7 +42,7 @@ const narrationOf = (stores: Stores) => stores.viewStore.now.value.narration;
 
 /**
  * Starts a protocol in slow motion and returns the UI model of the host's tab, or that of a student with full
- * permissions. Waits until all nodes are running and any leader has been elected.
+ * permissions. The first five tabs vote. Waits until they are running and any leader has been elected.
  */
 async function openScreen(
   protocol: string,
@@ -54,9 +54,12 @@ async function openScreen(
   const stores = createTabStores(app);
   const { quorate } = app.sim.host;
   if (role === 'student') await app.sim.waitFor(quorate.setStudentPermissions('everything'));
-  await app.sim.waitFor(quorate.start({ protocol, options: getChosenOptions(protocol) }));
+  const voters = app.sim.tabs.slice(0, 5).map(({ id }) => id);
+  await app.sim.waitFor(quorate.start({ protocol, voters, options: getChosenOptions(protocol) }));
   await app.sim.waitFor(quorate.pace.set(1 / 20));
-  await advanceTimeUntilFound('all nodes are running', () => narrationOf(stores).members.size === tabs);
+  await advanceTimeUntilFound('all nodes are running', () =>
+    voters.every((id) => narrationOf(stores).members.has(id)),
+  );
   if (getProtocolKind(stores.cluster) === 'log')
     await advanceTimeUntilFound('a leader is elected', () => findLeaders(narrationOf(stores)).length === 1);
   return stores;
@@ -218,6 +221,31 @@ test.each(['reliable', 'gossip'])(
     await expectTimeline(stores, 'broadcast', 'crashed', 'delivered-by-all');
   },
 );
+
+const classScenarios = [
+  ['best-effort', 'mid-broadcast-crash', 14, 'will-deliver'],
+  ['reliable', 'mid-broadcast-crash', 9, 'will-deliver'],
+  ['reliable', 'mid-broadcast-crash', 14, 'will-deliver'],
+  ['gossip', 'mid-broadcast-crash', 12, 'will-deliver'],
+  ['raft', 'crash', 14, 'next-leader'],
+  ['multi-paxos', 'stale-read', 14, 'stale-read'],
+  ['pbft', 'equivocation', 14, 'who-is-byzantine'],
+] as const;
+
+test.each(isFull ? classScenarios : classScenarios.slice(0, 1))(
+  '%s: the %s scenario completes its poll in a room of %i tabs with non-voters',
+  async (protocol, scenario, tabs, topic) => {
+    const stores = await openScreen(protocol, tabs);
+    press(stores, scenario);
+    expect(await runPoll(stores, topic)).toBeDefined();
+    expect(stores.commands.actionError.value).toBeNull();
+  },
+);
+
+test('the mid-broadcast crash is disabled for gossip in a room too large to trace every node', async () => {
+  const stores = await openScreen('gossip', 13);
+  expect(scenarioNamed('mid-broadcast-crash').disabledReason?.(stores)).toContain('gossip lesson');
+});
 
 test('stopping a run cancels a pending mid-broadcast crash, so the sender does not crash in the next run', async () => {
   const stores = await openScreen('best-effort', 3);

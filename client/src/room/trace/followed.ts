@@ -1,13 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
+import { maxRoomSizeForClientTraces } from '../../api/limits.js';
 import type { TraceScope } from '../../api/types.js';
 import { listActiveRuns, type RoomDocument, type RunEntry } from '../document/document.js';
-
-/**
- * In rooms with more tabs than this, pages subscribe only to the trace events of servers, because sending
- * every node's events to every tab would cost too much. The exception is a lesson about gossip, which shows
- * how a message spreads through the whole room, and sends only a few.
- */
-const maxRoomSizeForClientTraces = 12;
 
 /**
  * Which nodes' trace events a page subscribes to: those of the nodes that it displays, or `all` for every

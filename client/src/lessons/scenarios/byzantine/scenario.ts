@@ -15,13 +15,13 @@ export const equivocationScenario: Scenario = {
     const active = stage.cluster.byzantineNodes.value.filter(({ ended, canEnd }) => !ended && canEnd);
     for (const node of new Set(active.map((each) => each.node)))
       await stage.control(({ byzantine }, run) => byzantine.remove(node, undefined, run));
-    await stage.control(({ byzantine }, run) => byzantine.add(primary, 'equivocating', { run }));
-    // Commands that one tab submits together form one request and cannot be reordered, so wait for the first
-    // to commit before submitting the second.
+    // The first command opens the client's session. Otherwise the primary would equivocate about that request,
+    // which the screens do not show, and a cluster of more than four would replace it before the poll.
     const getCommitted = () => stores.viewStore.now.value.narration.committed;
     const before = getCommitted();
     submitPresetMessage(stores);
     await stage.until(() => getCommitted() !== before);
+    await stage.control(({ byzantine }, run) => byzantine.add(primary, 'equivocating', { run }));
     submitPresetMessage(stores, 1);
   },
   polls: ['who-is-byzantine'],

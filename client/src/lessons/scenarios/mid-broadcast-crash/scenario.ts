@@ -1,4 +1,6 @@
+import { maxRoomSizeForClientTraces } from '../../../api/limits.js';
 import { getProtocolKind } from '../../../cluster/cluster.js';
+import type { Stores } from '../../../stores/index.js';
 import { getOwnNode, needsThreeNodes } from '../preconditions.js';
 import type { Scenario } from '../scenario.js';
 import { chooseReceivers, crashMidBroadcast } from './script.js';
@@ -9,7 +11,8 @@ export const midBroadcastCrashScenario: Scenario = {
   label: () => text.value.label,
   title: () => text.value.title,
   isAvailable: ({ cluster }) => getProtocolKind(cluster) === 'broadcast',
-  disabledReason: (stores) => stores.commands.sendDisabledReason() ?? needsThreeNodes(stores),
+  disabledReason: (stores) =>
+    stores.commands.sendDisabledReason() ?? needsThreeNodes(stores) ?? needsTracedNeighbours(stores),
   setUp: async (stage, stores) => {
     const sender = getOwnNode(stores);
     await stage.resume();
@@ -19,3 +22,16 @@ export const midBroadcastCrashScenario: Scenario = {
   // The script itself pauses for the poll.
   polls: [],
 };
+
+/**
+ * Returns why the scenario cannot start under gossip in a large room, or null. The script waits for deliveries at
+ * the sender's neighbours, but such a room shares only the voters' traces.
+ */
+function needsTracedNeighbours({ cluster, room, roster }: Stores): string | null {
+  const isLarge =
+    room !== null &&
+    roster.tabs.filter(({ presence }) => presence !== 'left').length > maxRoomSizeForClientTraces;
+  return isLarge && cluster.status.value.protocol === 'gossip'
+    ? text.value.tooManyTabs(maxRoomSizeForClientTraces)
+    : null;
+}

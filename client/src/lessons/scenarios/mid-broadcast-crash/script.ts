@@ -2,9 +2,6 @@ import type { NodeId } from '@quorate/shared/core';
 import { without } from '../../stage/nodes.js';
 import type { Hold, Stage } from '../../stage/stage.js';
 
-/** Keeps the receivers among the voters of a large room, to which every node has a link. */
-const maxReceivers = 8;
-
 export type PartialBroadcast = {
   readonly message: string;
   readonly sender: NodeId;
@@ -49,8 +46,8 @@ export async function broadcastPartially(
 }
 
 /**
- * Returns the first half of the other running nodes, at most `maxReceivers`. In a gossip overlay only the
- * sender's neighbours qualify, because the message cannot reach others without passing through a third node.
+ * Returns half of the other running voters, so that the poll can ask about one of the rest. In a gossip overlay
+ * only the sender's neighbours can be reached directly, so non-voters among them may take voters' places.
  * Returns undefined if no node qualifies yet.
  */
 export function chooseReceivers(stage: Stage, sender: NodeId): readonly NodeId[] | undefined {
@@ -61,7 +58,7 @@ export function chooseReceivers(stage: Stage, sender: NodeId): readonly NodeId[]
   if (state === undefined) return undefined;
   const { eager, lazy } = state.detail;
   const neighbours = eager === undefined ? others : `${eager} ${lazy}`.split(' ');
-  const count = Math.min(maxReceivers, Math.ceil(others.length / 2));
+  const count = Math.ceil(others.filter((node) => stage.status.voters.includes(node)).length / 2);
   const receivers = others.filter((node) => neighbours.includes(node)).slice(0, count);
   return receivers.length === 0 ? undefined : receivers;
 }
