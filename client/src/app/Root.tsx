@@ -40,6 +40,8 @@ export function Root({ getActions, customPage, home }: RootProps) {
   const shown = customPage?.name ?? (isRoom ? view : isWrongHost ? 'error' : page);
   useEffect(() => {
     document.documentElement.dataset['screen'] = shown;
+    // On a phone, the button that starts a run is far down the previous screen.
+    if (shown === 'cluster') scrollTo(0, 0);
   }, [shown]);
   useEffect(() => {
     if (!isRoom) return;

@@ -30,6 +30,11 @@ export function ContentsPage({ unknownId }: { readonly unknownId: string | null 
         )}
         <h1>{homeText.value.title}</h1>
         <p class="intro">{text.intro}</p>
+        {!isOfflineFile && (
+          <p>
+            <a href={`../${homeText.value.urls.docs}`}>{homeText.value.docs}</a>
+          </p>
+        )}
         <TableOfContents base="" />
       </main>
     </>
