@@ -23,8 +23,8 @@ export type PaxosOptions = {
    */
   readonly backoffMs: number;
   /**
-   * A learner asks for the decision after one to two times this delay, or ten times later if it has seen no
-   * acceptance.
+   * How long a learner waits before asking for the chosen value, randomised up to twice this value. It waits
+   * ten times as long if it has seen no acceptance.
    */
   readonly askMs: number;
   /** When a request fails with `timeout`. Its value may still be chosen. */

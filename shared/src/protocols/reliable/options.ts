@@ -24,8 +24,8 @@ export type ReliableBroadcastOptions = {
    */
   readonly retransmitMs: number;
   /**
-   * Interval between digest rounds, at least 50. With 0, digests are sent only on new links and voters relay
-   * for non-voters.
+   * Interval between anti-entropy rounds, at least 50. With 0, nodes compare digests only when a link opens,
+   * and voters relay the broadcasts of non-voters.
    */
   readonly syncEveryMs: number;
   /**

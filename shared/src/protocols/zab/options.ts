@@ -39,8 +39,8 @@ export type ZabOptions = LeaderClientOptions & {
   /** Maximum uncommitted transactions at the leader. */
   readonly outstandingMax: number;
   /**
-   * Any server answers `get` and `list`, possibly stale unless preceded by `sync`. Non-voters become
-   * observers.
+   * Lets any server answer `get` and `list` from its own copy, which may be stale unless the client calls `sync`
+   * first. It also makes non-voters observers, which keep a copy.
    */
   readonly localReads: boolean;
 };
