@@ -98,6 +98,18 @@ describe('losing the majority during joint consensus', () => {
   });
 });
 
+test('unsafe recovery is rejected, and the run kept, under a protocol that cannot change its voters', async () => {
+  const sim = createSimulatedRoom(3, 1);
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.start({ protocol: 'zab' }));
+  waitForLeader(sim, sim.tabs);
+  const { run } = quorate.status();
+  for (const tab of sim.tabs.slice(1)) tab.close();
+  sim.advance(5_000);
+  expect(await errorCodeOf(sim, quorate.unsafeRecovery())).toBe('unsupported');
+  expect(quorate.status().run).toBe(run);
+});
+
 describe('a removed tab', () => {
   test('stays removed after a reload, and regains its vote when readmitted', async () => {
     const sim = createSimulatedRoom(3, 35);
