@@ -14,7 +14,10 @@ if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
  */
 const onePage =
   /\/(?:cluster-view|determinism|disk|editor|editor-sandbox|errors-and-reflow|lesson-layout|lobby|my-node|narration|offline-page|projector|redaction|screens|site|top-bar|views)\.spec\.ts$/;
-/** Room tests that mostly wait. The full suite runs them beside the page tests, which provide CPU load. */
+/**
+ * The multi-tab tests that spend most of their time waiting. The full suite runs them in parallel with the
+ * single-page tests, which provide CPU load.
+ */
 const mostlyWaiting = full ? [/\/(?:browser-api-failures|garbage|lessons|staging)\.spec\.ts$/] : [];
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];

@@ -33,12 +33,18 @@ const readPackageFile = (file: string) => readFileSync(createRequire(import.meta
 
 export const ownLicense = readFileSync(path.join(import.meta.dirname, '../LICENSE'), 'utf8');
 
-/** Vite lists only the licences of scripts, and the fonts are imported from stylesheets. */
+/**
+ * The licence texts of the fonts. Vite's generated licence list omits them, because they are imported from
+ * stylesheets.
+ */
 export const fontLicenses = ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono']
   .map((name) => `\n## ${name} (OFL-1.1)\n\n${readPackageFile(`${name}/LICENSE`)}`)
   .join('');
 
-/** Adds the fonts to Vite's list, and the terms for packages that declare the MIT licence but have no licence file. */
+/**
+ * Completes Vite's generated licence list. It adds the fonts' licences, and the standard MIT terms for
+ * packages that declare that licence but have no licence file.
+ */
 const completeLicenses: Plugin = {
   name: 'complete-licenses',
   writeBundle: ({ dir = 'dist' }, bundle) => {

@@ -54,8 +54,8 @@ const workerLicenses: Plugin = {
 };
 
 /**
- * Appends the licences to the offline file, which is passed on without any other file. It has the same packages as the
- * playground and the editor, which are built first.
+ * Appends the licences to the offline HTML file, because that file is distributed on its own. They come from
+ * the earlier builds of the playground and the editor, which bundle the same packages.
  */
 const embeddedLicenses: Plugin = {
   name: 'embedded-licenses',

@@ -7,7 +7,10 @@ import { Stage } from '../src/lessons/stage/stage.js';
 import { tabsExcept, waitForLeader } from './simulated-room/room-helpers.js';
 import { createSimulatedRoom } from './simulated-room/simulated-room.js';
 
-/** Runs the first code block in a page that contains `text`, and then evaluates the expression `result`. */
+/**
+ * Runs the first code block that contains `text` in a Markdown file, and then evaluates the expression
+ * `result`.
+ */
 function runSample(file: string, text: string, variables: object, result = ''): Promise<unknown> {
   const page = readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8');
   const code = page.match(/(?<=```[jt]s\n).*?(?=```)/gs)?.find((block) => block.includes(text));

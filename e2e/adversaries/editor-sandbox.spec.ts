@@ -37,7 +37,10 @@ test('the editor stops every hostile program and still works afterwards @full', 
   await expect(page.getByText('All tests passed.')).toBeVisible();
 });
 
-test('Cancel and the watchdog both stop a source that hangs the compiler @full', async ({ page, server }) => {
+test('a compilation that hangs is stopped by the Cancel button or by a timeout @full', async ({
+  page,
+  server,
+}) => {
   await page.goto(`${server.url}/editor/`);
   await runCode(page, `${'(a = '.repeat(60)}1${') => 1'.repeat(60)}`);
   await page.getByRole('button', { name: 'Cancel' }).click();

@@ -1,6 +1,6 @@
 import type { MachineInfo } from './browser.js';
 
-/** The machine in the tests of the reports. */
+/** An example machine description for the tests of the benchmark reports. */
 export const machine: MachineInfo = {
   browser: 'Chromium 1',
   cpu: 'a processor',

@@ -28,7 +28,7 @@ const longTimeouts = {
  * the gossip overlay.
  */
 const maxOverlayLinks = 8;
-/** Maximum number of links of a voter, which most clients reach through tunnels. */
+/** Maximum number of direct links that a voter may have. Most clients reach it through other tabs instead. */
 const maxVoterLinks = 32;
 /** Polling options for steps that are slow because all forty tabs share one machine. */
 const pollOptions = { timeout: 180_000, intervals: [250, 500, 1_000] };

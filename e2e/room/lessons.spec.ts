@@ -10,7 +10,10 @@ import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../s
 /* Teaches the lessons on real tabs, with the teacher's buttons. */
 
 const names = ['Prof', 'Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Sora', 'Kofi'];
-/** Longer than a script waits for anything, so that a step that cannot complete shows its interruption. */
+/**
+ * Timeout for one lesson step. It is longer than any timeout in a lesson script, so that a stuck step shows
+ * its own error first.
+ */
 const stepTimeout = { timeout: 150_000 };
 
 const electionRestriction = findLesson('election-restriction');
@@ -121,7 +124,7 @@ test('in election-restriction, a student closes their tab and another answers, w
   await expect.poll(() => teacher.evaluate(() => window.quorate.breakpoints.list())).toEqual([]);
 });
 
-test('a class with too few tabs predicts the outcome of a simulated lesson, and tries it out @full', async ({
+test('a class with too few tabs can take a lesson on a simulated cluster @full', async ({
   context,
   server,
 }) => {

@@ -68,7 +68,7 @@ const names = ['Ada', 'Jun', 'Minji', 'Sam', 'Lee'];
 test.describe.configure({ timeout: 480_000 });
 test.afterEach(({ browser }) => Promise.all(browser.contexts().map((context) => context.close())));
 
-test('the host reads and starts offered code, which is downloaded only then and restarts offline @full', async ({
+test('the host reviews and runs a student’s program, whose sandbox is downloaded on demand and cached @full', async ({
   context,
   server,
 }) => {
@@ -112,7 +112,10 @@ test('the reference Raft stays linearizable while leaders’ tabs are closed and
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   await start(getHostTab(tabs), { assignment: 'raft', source: readExample('raft.ts') }, ids);
   const history: HistoryLine[] = [];
-  /** Resolves to whether the request succeeded. Otherwise its outcome stays unknown. */
+  /**
+   * Sends a request and records it in the history. Resolves to true if it succeeded, and to false if its
+   * outcome is unknown.
+   */
   const send = async ({ page }: Tab, f: 'put' | 'get'): Promise<boolean> => {
     const op = history.length;
     const line = { op, process: `${op}`, f, key: '/x', value: f === 'put' ? op : null };
@@ -151,7 +154,7 @@ test('the reference Raft stays linearizable while leaders’ tabs are closed and
   await expect.poll(() => verdictsAt(getHostTab(tabs))).toEqual(['holds', 'holds']);
 });
 
-test('three different elections work together on five tabs, and only a faulty fourth is blamed @full', async ({
+test('three different election programs interoperate, and only a faulty program is blamed for a violation @full', async ({
   browser,
   server,
 }) => {
@@ -249,7 +252,7 @@ test('source that hangs the compiler stops only its own node @full', async ({ br
   expect(await host.errorCodeOf("quorate.propose({ type: 'ping', to: 'n1' })")).toBe('ok');
 });
 
-test('students vote by default, and one without a draft is led to the editor while the others carry on @full', async ({
+test('a student without a program is shown a link to the editor while the other students’ nodes run @full', async ({
   browser,
   server,
 }) => {

@@ -16,7 +16,9 @@ const open = useSimulatedRoom();
 const playground = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
 const maxControls = 14;
-/** Nodes, timeline events and the words that users have submitted are content, although they can be clicked. */
+/**
+ * Selects the clickable elements that do not count as controls: nodes, timeline events and submitted values.
+ */
 const content = '.disc, .row-name, .timeline li button, .user-text';
 
 const places = {
@@ -95,7 +97,7 @@ test('a phone shows the whole partitioned cluster and the whole Scenarios menu',
   await expect(page.locator('.menu[open] > .panel')).toBeInViewport({ ratio: 1 });
 });
 
-test('the playground keeps the keyboard focus in place and the diagram above a phone’s inspector @full', async ({
+test('on a phone, the playground neither loses the keyboard focus nor covers the diagram with the inspector @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

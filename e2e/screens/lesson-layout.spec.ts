@@ -25,7 +25,10 @@ test.describe.configure({ mode: 'parallel' });
 
 const takesPictures = process.env['QUORATE_PICTURES'] === '1';
 
-/** axe is slow, so it runs in one language per screen. It skips the projector view, which is inert. */
+/**
+ * The screens to check. The axe accessibility check is slow, so it runs in only one language per screen
+ * (`axeIn`). It skips the projector view, which is not interactive.
+ */
 const screens = [
   { name: 'laptop', viewer: 'teacher', size: { width: 1366, height: 768 }, sheetColumns: 2, axeIn: 'en' },
   { name: 'phone', viewer: 'student', size: { width: 390, height: 844 }, sheetColumns: 7, axeIn: 'ko' },
@@ -40,7 +43,10 @@ const screens = [
 const variants = screens.flatMap((screen) => languageCodes.map((language) => ({ ...screen, language })));
 type Variant = (typeof variants)[number];
 
-/** Finds scrollbars on the page, and choices, instructions or a question's log below the fold. It runs in the page. */
+/**
+ * Runs in the page. Reports unwanted page scrolling, and any answer button, instruction or log for a question
+ * that extends below the viewport.
+ */
 function findOverflow(mayScrollDown: boolean): string[] {
   const { scrollWidth, scrollHeight } = document.documentElement;
   const needed = '.step-question button, .task-prompt, main:has(.step-question) :is(.log-table, .merged-log)';
@@ -93,7 +99,9 @@ for (const { id } of course)
     expect(problems).toEqual([]);
   });
 
-test('a step’s own headline replaces the cluster’s @full', async ({ page }) => {
+test('a lesson step that defines a headline shows it instead of the cluster’s status headline @full', async ({
+  page,
+}) => {
   await open(page, 'lesson=failure-detection');
   await page.waitForFunction(() => 'simulatedClass' in window);
   await expect(page.locator('.scene-title')).toHaveText('The nodes exchange heartbeats.');

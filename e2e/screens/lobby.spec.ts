@@ -5,7 +5,7 @@ import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
 
-test('the lobby shows at most a dozen controls, and offers the tabs that a protocol lacks', async ({
+test('the lobby shows at most a dozen controls, and offers to open more tabs if the protocol needs them', async ({
   page,
 }) => {
   await open(page, 'page=lobby&tabs=3');

@@ -48,7 +48,7 @@ test('a student makes their PBFT primary Byzantine without scrolling, and sees a
   await expect(page.getByRole('heading', { name: 'Agreement violated.' })).toBeVisible();
 });
 
-test('a student whom the host has secretly made Byzantine sees the usual status after tapping the button @full', async ({
+test('tapping "Make my node Byzantine" does not reveal that the host has already done so in secret @full', async ({
   page,
 }) => {
   await startPbft(page, 'backup');
@@ -64,7 +64,7 @@ test('a student whom the host has secretly made Byzantine sees the usual status 
   await expect(makeByzantine).toBeVisible();
 });
 
-test('a phone shows a behaviour that the host assigned only while a button is held, until it is revealed @full', async ({
+test('a phone shows its secretly assigned Byzantine behaviour only while a button is held down @full', async ({
   page,
 }) => {
   await startPbft(page, 'backup');

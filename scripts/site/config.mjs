@@ -4,7 +4,10 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { findTranslation, getAnchor, getSitePath, readSource, sidebar } from './contents.mjs';
 
-/** These pages share an origin with the tabs' private keys, so they allow no inline scripts, even on a static host. */
+/**
+ * The Content-Security-Policy of the documentation. It forbids inline scripts, because these pages share an
+ * origin with the app, which stores private keys.
+ */
 const policy =
   "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none'";
 

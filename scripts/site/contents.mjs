@@ -17,7 +17,7 @@ export const protocolGuides = [
   'shared/src/detector/README.md',
 ];
 
-/** The groups of the sidebar, by reader. A page's title is its first heading. */
+/** The sections of the sidebar, one for each audience. A page's title is its first heading. */
 export const sidebar = [
   { en: 'Teach', ko: '가르치기', files: [homePage, ...inDocs('lessons', 'experiments')] },
   {

@@ -18,7 +18,10 @@ export type SeedJob = {
  */
 const maxLookaheadPerRunner = 32;
 
-/** With V8's default young generation, a simulated room spends a third of its time in garbage collection. */
+/**
+ * Enlarges V8's young generation in each thread. With the default size, a simulated room spends a third of
+ * its time in garbage collection.
+ */
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
 
 /** Returns `count` consecutive seeds. */

@@ -8,13 +8,19 @@ import { pbftTraceInvariants } from './protocols/pbft/index.js';
 import { raftTraceInvariants } from './protocols/raft/index.js';
 import { zabTraceInvariants } from './protocols/zab/index.js';
 
-/** The options that add an invariant. Each protocol has at most one of them. */
+/** The protocol options that enable an additional invariant. Each protocol has at most one of them. */
 type InvariantOptions = { readonly leaseReads: boolean; readonly fifo: boolean };
 
-/** Methods are bivariant, so an entry may narrow the type of its protocol's options. */
+/**
+ * A function that lists a protocol's trace invariants, given its options. It is declared as a method because
+ * method parameters are bivariant, which lets each protocol use its own options type.
+ */
 type InvariantSource = { list(options: unknown): readonly TraceInvariant[] }['list'];
 
-/** This table is separate from the manifests, because a tab does not need it in order to join a room. */
+/**
+ * The function that lists each protocol's trace invariants. This table is separate from the protocol
+ * manifests, so that a tab can join a room without loading it.
+ */
 const sources: Readonly<Record<ProtocolName, InvariantSource>> = {
   paxos: () => paxosTraceInvariants,
   'multi-paxos': (options: InvariantOptions) => [

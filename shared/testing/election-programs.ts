@@ -1,6 +1,6 @@
 import { readExample } from './programs.js';
 
-/** Stores no role, and derives it from the votes that it has received. */
+/** An election solution that derives a node's role from the votes it has received, instead of storing it. */
 const derivedRole = `
 const countVotes = (node) => Object.keys(node.volatile.votes).length;
 const isLeader = (node) => 2 * countVotes(node) > node.peers.length + 1;
@@ -59,7 +59,7 @@ export default defineProtocol({
   }),
 });`;
 
-/** Has a class for each role, and keeps the current one in a global variable. */
+/** An election solution with a class for each role. It keeps the current role in a global variable. */
 const classes = `
 let role;
 class Follower {
@@ -112,7 +112,7 @@ export default defineProtocol({
 /** Three correct solutions of the election assignment that were written independently. */
 export const correctElections = [readExample('election.ts'), derivedRole, classes] as const;
 
-/** Grants every vote, so that two correct candidates can both win a term. */
+/** A faulty election program that grants every vote, so that two correct candidates can win the same term. */
 export const doubleVoter = `export default defineProtocol({
   onMessage(node, from, { type, term }) {
     if (type === 'RequestVote') node.send(from, { type: 'RequestVoteReply', term, voteGranted: true });

@@ -5,7 +5,7 @@ function onStart(body: string, error: RegExp): HostileProgram {
   return { source: `export default defineProtocol({ onStart(node) { ${body} } });`, error };
 }
 
-/** Replaces the list of actions that the sandbox returns. */
+/** Returns a program that tampers with the sandbox so that `json` is reported as its list of actions. */
 function forgeActions(json: string, error: RegExp): HostileProgram {
   return onStart(`Array.prototype.toString = () => ${JSON.stringify(json)};`, error);
 }

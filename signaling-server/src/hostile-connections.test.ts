@@ -89,7 +89,7 @@ async function joinByPolling(server: SignalingServer, code: string): Promise<str
   return path;
 }
 
-it('limits the messages that are queued behind a request to leave', async () => {
+it('refuses a flood of messages that are queued behind a `leave` request', async () => {
   const server = await startServer();
   const path = await joinByPolling(server, (await openRoom(server, 'ann')).code);
   const body = ['42["leave",{}]', ...Array(100).fill('42["ping",{}]')].join('\x1e');

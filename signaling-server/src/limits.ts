@@ -92,7 +92,10 @@ export const rateLimitDisconnectFactor = 5;
  */
 export const refusalPenaltyPoints = 10;
 
-/** A signal costs one extra rate-limit point for this many characters. A real offer or answer is shorter. */
+/**
+ * Number of characters in a signaling message that cost one extra rate-limit point. A real WebRTC offer or
+ * answer is shorter than this.
+ */
 export const signalLengthPerPoint = 4096;
 
 /** Maximum number of unanswered messages on a connection that has not joined a room. */

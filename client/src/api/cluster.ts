@@ -22,7 +22,7 @@ export type NodeInfo = {
   /** The name without the numeric suffix. Present only if a suffix was added. */
   readonly chosenName?: string;
   readonly self: boolean;
-  /** Absent outside a room, like `coHost`. */
+  /** Whether this tab is the room's host. It and `coHost` are absent if the cluster is not a room. */
   readonly host?: boolean;
   readonly coHost?: boolean;
   readonly watching: boolean;
@@ -39,7 +39,7 @@ export type NodeInfo = {
   readonly links?: readonly string[];
   /** The tab's links that go through a TURN server or the relay. */
   readonly indirectLinks?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
-  /** Absent if the node does not run in a browser tab of its own. */
+  /** The name of the tab's browser. Absent if the node does not run in a browser tab of its own. */
   readonly browser?: string;
   readonly roundTripMs?: number | null;
 };

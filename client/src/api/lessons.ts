@@ -1,12 +1,15 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 
 /**
- * The values from a run that a step's text mentions. Before the text receives them, node ids are replaced by
- * names, and other strings are marked as commands.
+ * The values from a run that are inserted into a lesson step's text. Node ids are displayed as the nodes'
+ * names, and all other strings are formatted as commands.
  */
 export type Facts = { readonly [name: string]: string | number | readonly string[] };
 
-/** Something that the students who own these nodes do before the next step. It is done for them otherwise. */
+/**
+ * An action, such as closing a tab, that a lesson asks of the students who own `nodes`. If they have not done
+ * it when the lesson continues, it is performed automatically.
+ */
 export type StudentTask = { readonly nodes: readonly string[] } & (
   | { readonly action: 'closeTab' | 'reopenTab' }
   | { readonly action: 'becomeByzantine'; readonly strategy: ByzantineStrategy }
@@ -21,7 +24,7 @@ export type Scene<Name = string, StepFacts = Facts> = {
   readonly task?: StudentTask;
 };
 
-/** The progress of the lesson that a room is taught. It has no text: each tab uses its own language. */
+/** The progress of a room's current lesson. It contains no text, because each tab uses its own language. */
 export type LessonProgress = {
   /** The lesson's id, as in `playground/?lesson=ID`. */
   readonly id: string;

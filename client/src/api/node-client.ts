@@ -27,7 +27,7 @@ import type {
 } from './types.js';
 import { mapError } from './validation.js';
 
-/** A request in the form in which a node's runtime takes it. */
+/** A client request, encoded for a node's runtime. */
 export type EncodedRequest = { readonly kind: 'propose' | 'read'; readonly operation: Uint8Array };
 
 /** A running node, real or simulated, through which a client sends requests. */
@@ -35,7 +35,10 @@ export type RequestTarget = {
   readonly node: NodeId;
   readonly run: RunId;
   readonly protocolKind: ProtocolKind;
-  /** Calls back once, when the watch that was set at a log index fires, or with null if it is lost. */
+  /**
+   * The node's watches, each identified by the log index at which it was set. `add` registers a callback that
+   * is called once: when the watch fires, or with null if the watch is lost.
+   */
   readonly watches: { add(run: RunId, watch: Index, callback: (index: Index | null) => void): void };
   send(request: EncodedRequest): Promise<RequestResult | 'crashed'>;
   wallMs(): number;

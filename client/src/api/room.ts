@@ -181,7 +181,7 @@ export type RoomInfo = {
   readonly byzantineNodes: readonly ByzantineNodeInfo[];
   /** The active runs in which agreement is violated, according to the host's tab. */
   readonly violatedRuns: readonly string[];
-  /** The latest code that each tab has offered. Only the host's tab has any. */
+  /** The latest program that each tab has sent to the host for review. Empty except in the host's tab. */
   readonly offers: readonly CodeOffer[];
 };
 

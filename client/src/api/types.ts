@@ -280,9 +280,9 @@ export interface QuorateApi extends ClientApi, RunControlApi {
    * only in the trace. Host and co-hosts only.
    */
   submitAt(node: string, command: Command, run?: string): Promise<void>;
-  /** Like `submitAt`, for `broadcast`. */
+  /** Makes another tab's node broadcast a value. Host and co-hosts only. */
   broadcastAt(node: string, value: Json, run?: string): Promise<void>;
-  /** Like `submitAt`, for `propose`. */
+  /** Makes another tab's node propose a value. Host and co-hosts only. */
   proposeAt(node: string, value: Json, run?: string): Promise<void>;
   /** Sends code to the host, who can read it and start it. It replaces this tab's earlier offer. */
   offerCode(submission: Submission): Promise<void>;

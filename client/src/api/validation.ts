@@ -68,8 +68,8 @@ export function requireProtocol(name: string | undefined): AnyProtocolManifest {
 }
 
 /**
- * Validates a list of voters and returns it. The default is the first of the `present` nodes. Throws a
- * `QuorateError` if the list is invalid.
+ * Validates a list of voters and returns it. If no list is given, it uses the `present` nodes, up to the
+ * maximum number of voters. Throws a `QuorateError` if the list is invalid.
  */
 export function validateVoters(
   given: StartOptions['voters'],

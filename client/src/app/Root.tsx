@@ -76,7 +76,10 @@ export function Root({ getActions, customPage, home }: RootProps) {
   );
 }
 
-/** Returns how far this tab is with joining a room. A standalone page has nothing to join. */
+/**
+ * Returns the page to show, which depends on this tab's progress in joining a room. Returns `'room'` if there
+ * is no room to join, as in the playground.
+ */
 function usePage(): RoomConnection['page']['value'] {
   return useConnection()?.page.value ?? 'room';
 }
@@ -121,7 +124,9 @@ function Page({ customPage, home }: Pick<RootProps, 'customPage' | 'home'>) {
   }
 }
 
-/** The page of a room until the run screens have loaded. It confirms to a student that they have joined. */
+/**
+ * The placeholder shown in a room while the main UI is downloading. It confirms that a student has joined.
+ */
 function LoadingPage() {
   const { cluster, room } = useStores();
   const isStudent = room !== null && !canControl(cluster) && !isSpectator(room);

@@ -8,7 +8,7 @@ import { type Stores, StoresProvider } from '../stores/index.js';
 import { mountPage } from '../ui/mount-page.js';
 import { type CustomPage, Root } from './Root.js';
 
-/** What a page has besides its cluster. */
+/** The optional, page-specific content and state that `mountCluster` renders along with the cluster. */
 export type PageContexts = {
   readonly playground?: PlaygroundState;
   readonly page?: CustomPage;

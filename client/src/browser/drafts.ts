@@ -13,7 +13,7 @@ const draftSchema = v.object({
 });
 const storedDraftSchema = v.pipe(v.string(), v.parseJson(), draftSchema);
 
-/** The user's code for one starter of an assignment. All tabs of a browser share it. */
+/** The user's edited copy of one of an assignment's starter files. All tabs of a browser share it. */
 export type Draft = Readonly<v.InferOutput<typeof draftSchema>>;
 
 const keyPrefix = 'quorate.draft.';
@@ -39,7 +39,7 @@ export function writeDraft(draft: Draft): boolean {
   return tryStorage(write) !== null;
 }
 
-/** Returns the compiled draft for which the user last pressed Play. */
+/** Returns the compiled draft that the user last opened in the playground with the editor's Play button. */
 export function readPlayedScript(assignment: string): string | null {
   return tryStorage(() => localStorage.getItem(playedKeyPrefix + assignment));
 }
@@ -57,7 +57,9 @@ function readKey(key: string): Draft | null {
   return draft.success ? draft.output : null;
 }
 
-/** Returns null if the browser refuses the access. */
+/**
+ * Calls a function that accesses `localStorage` and returns its result, or null if the browser denies access.
+ */
 function tryStorage<Result>(access: () => Result): Result | null {
   try {
     return access();

@@ -26,7 +26,7 @@ export interface Cluster {
   readonly nodes: ReadonlySignal<readonly NodeInfo[]>;
   /** The status of the displayed run. Updates are throttled, so it may be 250 ms old. */
   readonly status: ReadonlySignal<ClusterStatus>;
-  /** The latest run if it has been stopped, on a cluster whose `onTrace` still emits that run's history. */
+  /** The latest run, if it has been stopped and `onTrace` can still replay its trace events. */
   readonly stoppedRun?: RunIdentity | null;
   readonly faults: ReadonlySignal<readonly ActiveFault[]>;
   /** The Byzantine nodes that this page may know about. A node appears once for each of its strategies. */
@@ -74,7 +74,7 @@ export interface ClusterControl extends RunControlApi {
    * null if this page cannot act as that node, for example because the node runs in another tab.
    */
   clientOf(node: string): ClientApi | null;
-  /** Makes another node the user's own. Null if the own node is fixed, as that of a real tab is. */
+  /** Changes which node the user acts as. Null if that cannot be changed, as in a room of real tabs. */
   readonly setOwnNode: ((node: string) => void) | null;
 }
 

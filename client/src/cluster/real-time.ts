@@ -1,6 +1,8 @@
 import type { Scheduler } from '../net/index.js';
 
-/** Views are drawn on the simulation's clock, so it must advance more often than the screen refreshes. */
+/**
+ * Interval between advances of the simulation's clock. It is shorter than a frame, to keep animations smooth.
+ */
 const tickMs = 8;
 const stepMs = 5;
 /** Maximum time that the simulation catches up on after the tab was hidden or the machine slept. */

@@ -14,7 +14,7 @@ it('puts every challenge in exactly one unit', () => {
   expect(listed.toSorted()).toEqual(challengeNames.toSorted());
 });
 
-it('links existing lessons to exactly the existing assignments', () => {
+it('links every assignment to a lesson, and refers to no unknown lesson or assignment', () => {
   const linked = Object.values(units).flatMap(({ lessons, assignments = {} }) => {
     expect(Object.keys(lessons)).toEqual(expect.arrayContaining(Object.keys(assignments)));
     return Object.values(assignments);
@@ -23,7 +23,7 @@ it('links existing lessons to exactly the existing assignments', () => {
 });
 
 describe.each(course)('$id', ({ lesson }) => {
-  it('has at most seven steps, with a question before the last', () => {
+  it('has at most seven steps, and asks a question in some step but not in the last', () => {
     const steps = Object.values(lesson.steps);
     expect(steps.length).toBeLessThanOrEqual(7);
     expect(steps.some(({ answer }) => answer !== undefined)).toBe(true);

@@ -5,7 +5,10 @@ import type { Stage } from './stage/stage.js';
 
 export type { Facts, Scene, StudentTask } from '../api/types.js';
 
-/** Facts that consist of strings with the names `Strings` and numbers with the names `Numbers`. */
+/**
+ * The values inserted into a step's text: a string for each key in `Strings`, and a number for each in
+ * `Numbers`.
+ */
 export type NamedFacts<Strings extends string, Numbers extends string = never> = {
   readonly [Name in Strings | Numbers]: Name extends Numbers ? number : string;
 };
@@ -14,7 +17,7 @@ export type NamedFacts<Strings extends string, Numbers extends string = never> =
 export type StepText = {
   /** Replaces the cluster's own headline, for a step that is about something other than the latest event. */
   readonly headline?: string;
-  /** At most 60 words. */
+  /** The step's explanation, in at most 60 words. */
   readonly body: string;
   /** Results to compare, such as those of two runs. The first row is the header. */
   readonly table?: readonly (readonly string[])[];
@@ -47,7 +50,9 @@ export type PanelName =
 
 /** What a step displays, apart from its text. */
 export type Step<StepFacts = never, Choice = string> = {
-  /** A standard panel, or the lesson's own figure, which receives the facts with node ids. */
+  /**
+   * The name of a standard panel, or a custom component. The component's `facts` contain node ids, not names.
+   */
   readonly panel?: PanelName | FunctionComponent<{ readonly facts: StepFacts }>;
   /** The protocol phase to mark, if the step explains one that the cluster has just completed. */
   readonly phase?: string;

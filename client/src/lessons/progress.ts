@@ -7,7 +7,10 @@ export type CourseItem = `${'lesson' | 'challenge' | 'quiz'}:${string}`;
 const storageKey = 'quorate.completed';
 const completed = signal(loadCompleted());
 
-/** Returns whether the item has been completed in this browser. It reads a signal. */
+/**
+ * Returns whether the item has been completed in this browser. It is reactive: a component that calls it
+ * re-renders when the result changes.
+ */
 export function isCompleted(item: CourseItem): boolean {
   return completed.value.includes(item);
 }

@@ -6,7 +6,7 @@ import type { QuizName } from './quiz/all.js';
 export type Unit = {
   /** The lessons in order, by the id that appears in URLs. */
   readonly lessons: { readonly [id: string]: Lesson };
-  /** The ids of the programming assignments that the lessons' conclusions link to, by lesson. */
+  /** Maps a lesson's id to the id of the programming assignment that is linked at the end of that lesson. */
   readonly assignments?: { readonly [lesson: string]: string };
   readonly challenges: readonly ChallengeName[];
   readonly quizzes: readonly QuizName[];

@@ -6,7 +6,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 
 type Note = Extract<TraceEvent, { type: 'note' }>;
 
-/** Maximum number of notes that wait for the assignments to load. */
+/** Maximum number of `note` trace events to buffer while the assignments' checkers are loading. */
 const maxWaitingNotes = 20_000;
 
 /** The assignments and their checkers, or null until `loadAssignments` has finished. */
@@ -16,7 +16,10 @@ export async function loadAssignments(): Promise<void> {
   assignmentCode.value = await import('./assignment-code.js');
 }
 
-/** Checks a run of users' programs. It loads the assignments, and buffers the trace until they have arrived. */
+/**
+ * Checks a run of student-written programs against their assignment's invariants. The checkers are loaded
+ * lazily, and trace events are buffered until then.
+ */
 export class AssignmentCheck {
   readonly #assignment: string;
   readonly #voters: readonly NodeId[];
@@ -37,7 +40,10 @@ export class AssignmentCheck {
     this.#catchUp();
   }
 
-  /** Returns the report with the assignment's verdicts, of which there are none while it is loading. */
+  /**
+   * Returns `report` with its invariants replaced by the assignment's. The list is empty while they are
+   * loading.
+   */
   extend(report: InvariantReport): InvariantReport {
     this.#catchUp();
     const missing = report.missing + this.#dropped + (this.#monitor?.skipped ?? 0);

@@ -130,7 +130,10 @@ export class ObservedRun {
     };
   }
 
-  /** Returns the status for a node that takes part in the run: its own if it has the log, or else the cluster's. */
+  /**
+   * Returns the status of this tab's node if it is a voter or learner, and the cluster's status if it is a
+   * client.
+   */
   memberStatus({ voters, incoming, learners }: ObservedMembership): ObservedStatus {
     if ([...voters, ...incoming].includes(this.#self)) return this.ownStatus();
     if (learners.includes(this.#self)) return { ...this.ownStatus(), role: 'learner' };

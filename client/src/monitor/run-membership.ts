@@ -5,8 +5,8 @@ import { maxVoters } from '../api/limits.js';
 import type { ObservedMembership, ObservedRun } from './observed-run.js';
 
 /**
- * Returns the members of a room's run. Any server can forge a leader's report, so the report counts only if the
- * protocol can change its voters and the lists are well-formed.
+ * Returns a run's current membership as reported by its leader. Any server can forge that report, so the
+ * initial voters are returned if it is malformed or the protocol does not support membership changes.
  */
 export function getRunMembership(
   run: { readonly protocol: string; readonly voters: readonly string[] } | null,

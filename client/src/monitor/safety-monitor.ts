@@ -17,7 +17,7 @@ export type MonitoredRun = {
 
 type RunCheck = {
   readonly checker: TraceInvariantChecker;
-  /** Null unless the run is of users' programs. */
+  /** The checker for a run of student-written programs, or null for a built-in protocol. */
   readonly assignment: AssignmentCheck | null;
   cached: { readonly byzantineNodes: string; readonly result: InvariantReport } | null;
 };

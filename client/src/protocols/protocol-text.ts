@@ -8,7 +8,7 @@ type Labels = { readonly [name: string]: string };
 /** The terms for leaders and commits, such as "leader" or "primary". */
 export type Wording = typeof wordingText.value;
 
-/** The tables that a family of protocols can share. A name without an entry is displayed as it is. */
+/** The label tables that related protocols can share. A key that has no label is displayed unchanged. */
 export type SharedText = {
   /** Labels keyed by `Observation.role`. */
   readonly roles?: Labels;
@@ -45,7 +45,7 @@ export type OwnText = SharedText & {
   /** The names of the protocol's phases, in the order of its paper. */
   readonly phases?: Labels;
   readonly roleCard?: RoleCardText;
-  /** Says what becomes of a message that the user broadcasts. */
+  /** Describes the delivery guarantee for a message that the user broadcasts. */
   readonly guarantee?: string;
   /** Text for the poll that asks who the next leader is. */
   readonly leaderPoll?: { readonly hint?: string; readonly winnerWhy: (node: string) => string };
@@ -60,7 +60,7 @@ export type RoleCardText = {
   /** Titles for the roles other than leader and follower. */
   readonly electionTitles: Labels;
   readonly roleDescriptions: Labels;
-  /** The heading of the `OwnState` panel, and the line beside it. */
+  /** The heading of the panel that shows the state of the user's own node. */
   readonly stateTitle: string;
   readonly summary: (of: Observation) => string;
   readonly ofEpoch: (leader: string, epoch: number) => string;

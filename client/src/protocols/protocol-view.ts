@@ -30,9 +30,12 @@ export type ProtocolView = {
   /** Shows the state of the user's own node, on a phone. */
   readonly OwnState: FunctionComponent<OwnStateProps>;
 
-  /** The facts from which the headline of a replicated log is computed. */
+  /**
+   * The rules for computing the one-sentence summary of the cluster's state. Only log-based protocols have
+   * them.
+   */
   readonly headline?: HeadlineRules;
-  /** Shows the nodes' logs as a single one. */
+  /** Shows all nodes' logs merged into one. */
   readonly History?: FunctionComponent<PanelProps>;
   /** Shows a remark above the cluster diagram. */
   readonly Notice?: FunctionComponent<PanelProps>;
@@ -46,7 +49,7 @@ export type ProtocolView = {
   /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
   readonly isFieldHidden?: (name: string, isRunning: boolean) => boolean;
   readonly costs?: CostTable;
-  /** Determines what the class can predict about the next leader. */
+  /** Describes how the protocol elects a leader, for the polls in which students predict the next leader. */
   readonly election?: {
     /** The event with which a node starts to replace the leader. */
     readonly startsWith: HoldableEvent;
@@ -87,7 +90,7 @@ export type NodeStatus = {
   readonly tint?: number;
   /** The node's label while it runs normally, such as `follower`. */
   readonly role: string;
-  /** True if the label of a partitioned node omits the role, because that is the usual one. */
+  /** True if `role` is the default one, such as follower, and is left out of a partitioned node's label. */
   readonly isRoleImplied?: boolean;
   /** False if the node is never asked for a vote, such as a Paxos node that only proposes. */
   readonly canVote?: boolean;
@@ -97,7 +100,7 @@ export type NodeStatus = {
   readonly remark?: string | undefined;
 };
 
-/** The displayed run, as the screens describe it to a protocol's narration. */
+/** The information about the displayed run from which a protocol builds its explanatory sentences. */
 export type NarratedRun = {
   readonly text: ProtocolText;
   /** The view state at the displayed time. */
@@ -126,7 +129,10 @@ export type DisplayedRun = NarratedRun & {
   readonly ownNode: NodeId | null;
   /** The text of the commands submitted from this tab, keyed by log index. */
   readonly ownCommands: ReadonlyMap<number, string>;
-  /** Calling this function makes the page follow the trace of every node, so avoid it on a phone. */
+  /**
+   * Returns whether nodes have decided different values. Calling it subscribes the page to every node's
+   * trace, so avoid it on a phone.
+   */
   readonly isAgreementViolated: () => boolean;
   readonly inspectedNode: NodeId | null;
   readonly toggleInspector: (node: NodeId) => void;
@@ -148,7 +154,7 @@ export type OwnStateProps = PanelProps & { readonly node: NodeId; readonly obser
 
 type CostFigures = readonly [messages: number, bytes: number, writes: number, delays: number];
 
-/** The simulator's cost of one command by the number of voters, as listed in docs/costs.md. */
+/** The cost of one command for each cluster size, measured in the simulator and listed in docs/costs.md. */
 export type CostTable = {
   readonly [voters: number]: { readonly atLeader: CostFigures; readonly viaFollower: CostFigures };
 };

@@ -56,7 +56,7 @@ describe('protocol texts', () => {
 describe.each(['__proto__', 'constructor'])('the string %s in a trace event', (key) => {
   const views = Object.values(protocolViews);
 
-  it('does not match an inherited property in any sentence', () => {
+  it('does not make an event log sentence print a property of Object.prototype', () => {
     const data = new Proxy({}, { get: () => key });
     for (const { events } of [...views.map(({ text }) => text.value), raftKo, pbftKo, gossipKo])
       for (const sentence of Object.values(events))

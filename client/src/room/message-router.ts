@@ -5,8 +5,9 @@ import type { RoomComponents } from './room-components.js';
 import type { TabRecord } from './tabs/roster.js';
 
 /**
- * In a large room, new tab records are saved and their links evaluated at most once in this many real ms per tab.
- * Both take time in proportion to the room's size, and so does the number of records.
+ * Throttles the saving of received tab records and the updating of links in a large room. The interval is
+ * this many real ms times the number of tabs, because both the cost and the frequency of updates grow with
+ * the room.
  */
 const recordIntervalMsPerTab = 5;
 

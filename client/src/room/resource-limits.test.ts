@@ -25,7 +25,7 @@ test('stops validating a control message at its first invalid item', () => {
   expect(read).toHaveBeenCalledOnce();
 });
 
-test('copies the bytes that outlive a received frame', () => {
+test('copies decoded byte arrays, so that they do not keep the whole received frame in memory', () => {
   const tab = createTabRecord(id, { publicKey: new Uint8Array(32) });
   expect(decodeControlMessage(encodePadded({ type: 'tab', tab }))).toHaveProperty(
     'tab.publicKey.buffer.byteLength',
@@ -40,7 +40,7 @@ test('rejects a trace response that continues after it has reached its size limi
   expect(readTraceMessage(encodePadded({ type: 'chunks', chunks }))).toMatchObject({ code: 'oversized' });
 });
 
-test('rejects trace events that expand a hundredfold', () => {
+test('rejects compressed trace events that inflate to a hundred times their size', () => {
   const bomb = deflate(encodeValue(Array(60_000).fill({})), traceCompressionDictionary);
   expect(() => decodeTraceEvents(bomb, 1e6)).toThrow('when inflated');
 });

@@ -128,7 +128,10 @@ export class RoomComponents {
     return this.controlPlane.peers.has(node) || this.presence.roster.get(node) !== undefined;
   }
 
-  /** Returns a tab's record. One from the tab's own link or tunnel is preferred, because gossip can be forged. */
+  /**
+   * Returns a tab's roster record. Prefers the copy received from that tab itself, because gossip can be
+   * forged.
+   */
   #recordOf(node: NodeId): TabRecord | undefined {
     const tunnelled = this.controlPlane.peers.has(node) ? undefined : this.tunnels.peers.get(node);
     return tunnelled ?? this.presence.roster.get(node);
@@ -140,7 +143,10 @@ export class RoomComponents {
     );
   }
 
-  /** Publishes the number of answers to this tab's poll, if the room is large or was during the poll. */
+  /**
+   * Publishes the number of answers to the poll that this tab opened. Only large rooms need this, but once a
+   * count has been published, it is kept up to date even if the room shrinks.
+   */
   publishAnswerCount(): void {
     const poll = this.pollInfo();
     if (poll?.by !== this.self) return;

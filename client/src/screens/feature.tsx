@@ -13,17 +13,17 @@ import type { ClusterMember } from './members.js';
 /** The places in the screens that features can fill, with the props that each place passes. */
 export type SlotProps = {
   topBar: NoProps;
-  /** Replaces the size of the run, after the protocol's name in the top bar. */
+  /** Replaces the number of voters or nodes that follows the protocol's name in the top bar. */
   runSummary: NoProps;
-  /** In the top bar's menu. */
+  /** Extra items in the top bar's menu. */
   menuItems: NoProps;
-  /** In the top bar's menu, while the lobby or the playground's setup is shown. */
+  /** Extra items in the top bar's menu while the lobby or the playground's setup is shown. */
   lobbyMenuItems: NoProps;
   /** The selected screen of a room: the lobby, the cluster view, the user's own node or the projector view. */
   screen: NoProps;
   /** Replaces the selected screen. */
   page: NoProps;
-  /** Above every screen of a room. */
+  /** Notices shown above every screen of a room. */
   notices: NoProps;
   /** For components that only run effects, on every screen of a room. */
   background: NoProps;
@@ -33,11 +33,11 @@ export type SlotProps = {
   aboveLobby: NoProps;
   /** Takes the place of the lobby on a page that has no room. */
   standaloneSetup: NoProps;
-  /** Above the panel that starts a protocol. */
+  /** Content shown above the lobby's panel that starts a protocol. */
   aboveStart: NoProps;
-  /** Below the choice of protocol. */
+  /** Extra options shown below the lobby's protocol selector. */
   startOptions: NoProps;
-  /** Among the settings of the next run, in the Settings dialog. */
+  /** Extra settings for the next run, shown in the Settings dialog. */
   runSettings: NoProps;
   /** A slot that replaces the lobby's controls for choosing the number of voters and starting or stopping a run. */
   startControls: NoProps;
@@ -51,27 +51,29 @@ export type SlotProps = {
   run: NoProps;
   /** Replaces the buttons that step through time. */
   headlineControls: NoProps;
-  /** On the timeline, which shows the events with indexes from `first` up to `end`. */
+  /** Extra marks on the timeline, which shows the events with indexes from `first` up to `end`. */
   timelineMarks: { readonly first: number; readonly end: number };
   belowTimeline: NoProps;
   aboveDiagram: NoProps;
-  /** In the footer of the cluster view. */
+  /** Extra buttons in the footer of the cluster view. */
   clusterButtons: NoProps;
-  /** Above the input for commands and messages, in the cluster view and on the user's own node's screen. */
+  /**
+   * Content shown above the input for commands and messages, in the cluster view and on the My node screen.
+   */
   aboveCommandInput: NoProps;
-  /** Replaces that input. */
+  /** Replaces the input for commands and messages. */
   commandInput: NoProps;
   /** Replaces the inspector's buttons that deliver or drop a message. */
   messageButtons: { readonly message: TrackedMessage };
   aboveInvariants: NoProps;
   belowEventLog: NoProps;
-  /** Below a node's fault buttons. */
+  /** Extra controls shown below a node's fault buttons. */
   nodeFaults: { readonly member: ClusterMember };
 
   /** Replaces the button that crashes the user's own node, on that node's screen. */
   ownFault: { readonly member: ClusterMember };
   belowOwnFault: NoProps;
-  /** In the list of collapsed rows on the screen for the user's own node. Each row is a `Disclosure`. */
+  /** Extra collapsible rows at the end of the My node screen. Each row is a `Disclosure`. */
   ownDetails: NoProps;
 };
 
@@ -96,7 +98,7 @@ export type Panel = {
   readonly projection?: {
     /** Returns the data that the teacher's tab sends to the projector as JSON. */
     readonly getData?: (stores: Stores) => unknown;
-    /** Must validate `data`, which comes from another tab. */
+    /** Renders the panel on the projector. It must validate `data`, which comes from another tab. */
     readonly Content: FunctionComponent<{ readonly data: unknown }>;
   };
 };
@@ -110,9 +112,15 @@ export type Feature = {
   readonly panels?: readonly Panel[];
   /** The actions whose shortcuts work on the screens of a room. */
   readonly actions?: readonly Action[];
-  /** Returns the actions that replace those of a room while this feature replaces the screen, or null. */
+  /**
+   * While this feature takes over the screen, returns the actions whose shortcuts replace the room's usual
+   * ones. Otherwise returns null.
+   */
   readonly replacementActions?: (stores: Stores) => readonly Action[] | null;
-  /** Returns the voters that the lobby shows instead of those of a single cluster, or null. */
+  /**
+   * Returns the voters to show in the lobby if this feature divides the room into several clusters, and null
+   * otherwise.
+   */
   readonly lobbyVoters?: (stores: Stores<'cluster' | 'room'>) => readonly string[] | null;
   /**
    * Returns a headline that replaces the usual one, or null. `urgent` is the headline about a violation or an
@@ -145,7 +153,10 @@ export function useIsPageReplaced(): boolean {
   return getSlotContents(useStores(), 'page', {}).length > 0;
 }
 
-/** Returns the actions with which a feature replaces those of a room, or null if none does. */
+/**
+ * Returns the actions of a feature that has taken over the screen, whose shortcuts replace the room's usual
+ * ones. Returns null if there is no such feature.
+ */
 export function findReplacementActions(stores: Stores): readonly Action[] | null {
   return features.value.map((each) => each.replacementActions?.(stores)).find(Boolean) ?? null;
 }

@@ -19,7 +19,7 @@ import { nodeStateText } from './lobby/text.js';
 import { getRunProtocol } from './run-protocol.js';
 import { byzantineStateText, membershipStatusText, offlineText } from './text.js';
 
-/** A node of the cluster, with what its protocol says about it. */
+/** A node of the cluster, with its protocol-specific status. */
 export type ClusterMember = Member & NodeStatus & { readonly protocol: ProtocolView };
 
 /** Returns the cluster's nodes in ring order, with their current display state. */

@@ -19,7 +19,7 @@ function getDisplayedRun(cluster: Cluster): RunIdentity | null {
   return lastRuns.get(cluster) ?? cluster.stoppedRun ?? null;
 }
 
-/** Returns the view of the displayed run's protocol. */
+/** Returns the UI definition (`ProtocolView`) of the displayed run's protocol. */
 export function getRunProtocol(cluster: Cluster): ProtocolView {
   const displayed = getDisplayedRun(cluster);
   return displayed === null ? idleView : getProtocolView(displayed.protocol);
@@ -30,7 +30,10 @@ export function getRunText(cluster: Cluster): ProtocolText {
   return getRunProtocol(cluster).text.value;
 }
 
-/** Describes the displayed run to its protocol's narration. It reads signals. */
+/**
+ * Returns the data that a protocol needs to narrate the displayed run. It reads signals, so a calling
+ * component re-renders when they change.
+ */
 export function getNarratedRun(stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>): NarratedRun {
   const { cluster, viewStore, roster } = stores;
   return {
@@ -45,7 +48,9 @@ export function getNarratedRun(stores: Stores<'cluster' | 'room' | 'viewStore' |
   };
 }
 
-/** Returns whether a node has been revealed as Byzantine, or was the answer to a poll that asked who is. */
+/**
+ * Returns whether a node has been revealed as Byzantine, either directly or as the correct answer to a poll.
+ */
 function isKnownByzantine({ cluster, room }: Stores<'cluster' | 'room'>, node: string): boolean {
   const poll = getRoomInfo(room)?.poll;
   const isAnswer = poll?.topic === 'who-is-byzantine' && poll.choices[poll.correctChoice ?? -1] === node;

@@ -22,7 +22,10 @@ const dialogs: { readonly [name: string]: () => JSX.Element } = {
   settings: () => <SettingsDialog />,
 };
 
-/** The parts of the screens that a tab does not need in order to join. They load and register like a feature. */
+/**
+ * The parts of the UI that a tab needs only after it has joined a room. They are packaged as a `Feature`, so
+ * that they load lazily.
+ */
 export const runScreens: Feature = {
   slots: {
     topBar: () => <TopBar />,

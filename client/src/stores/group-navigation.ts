@@ -10,7 +10,7 @@ export function showGroup(stores: GroupStores, run: string | null): void {
   stores.navigation.show('cluster');
 }
 
-/** Makes a group the displayed run, without changing the screen. */
+/** Displays the run of one of the room's groups, without switching to another screen. */
 export function selectGroup({ room, selection, commands }: GroupStores, run: string): void {
   selection.inspect(null);
   commands.act(async () => requireRoom(room).api.groups.show(run));

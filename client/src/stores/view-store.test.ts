@@ -209,7 +209,7 @@ test('draws a single frame for several redraw requests, and stops drawing while 
   expect(painted).toHaveLength(still + 1);
 });
 
-test('reduces a few large events without waiting for a frame', () => {
+test('processes queued trace events without waiting for an animation frame if they are very large', () => {
   const reduceRuns = vi.fn(reducers.reduceRuns);
   const { emit } = makeStore(signal<TraceReducers | null>({ ...reducers, reduceRuns }));
   emit(...new Array<TraceEvent>(20).fill(createLargeEvent('r')));

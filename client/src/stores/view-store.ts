@@ -34,8 +34,8 @@ export type RenderFrame = {
 /** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
 const panelUpdateIntervalMs = 100;
 /**
- * Weight of queued trace events above which they are processed without waiting for an animation frame. A
- * hidden tab gets no frames, so its queue would otherwise grow forever.
+ * Maximum total size of the queued trace events, as measured by `sumTraceEventWeights`. A larger queue is
+ * processed without waiting for an animation frame, because a hidden tab gets no frames.
  */
 const maxPendingWeight = 4000;
 /**
@@ -54,7 +54,10 @@ const reconnectGraceMs = 2000;
 
 /** The functions that turn trace events into view state. */
 export type TraceReducers = {
-  /** `protocols` has the protocol name of each announced run. */
+  /**
+   * Applies a batch of trace events to the view state of each run. `protocols` maps run ids to protocol
+   * names.
+   */
   reduceRuns(protocols: ReadonlyMap<string, string>, views: RunViews, batch: MultiRunEventBatch): RunViews;
   newRecording(protocol: string, run: string): TraceRecording;
 };

@@ -4,8 +4,8 @@ import { RoomSignals } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 
 /**
- * Returns a stage that controls a simulated room from its host's tab, in virtual time. After each of the
- * script's steps, `lagMs` passes, as on a busy laptop.
+ * Returns a `Stage` with which a lesson script controls a simulated room from the host's tab, in virtual
+ * time. It adds a delay of `lagMs` after each of the script's actions, to imitate a busy laptop.
  */
 export function createRoomStage(sim: SimulatedRoom, lagMs = 0): Stage {
   const room = new RoomSignals(sim.host.quorate);

@@ -16,9 +16,12 @@ import { SimulatedConnection } from './simulated-connection.js';
 export type Viewer = 'teacher' | 'student' | 'projector';
 
 const names = ['Prof', ...listExampleNames(8).slice(1)];
-/** Longer than a script waits for anything, in virtual ms. */
+/** Timeout for one lesson step, in virtual ms. It is longer than any timeout in a lesson script. */
 const stepTimeoutMs = 300_000;
-/** Virtual time in which a step reaches every tab and the markers of delivered messages fade. */
+/**
+ * How long to wait, in virtual ms, for a lesson step to reach every tab and for the markers of delivered
+ * messages to fade.
+ */
 const settleMs = 1_500;
 /** Number of animation frames without a DOM change after which a page counts as laid out. */
 const quietFrameCount = 3;

@@ -118,7 +118,10 @@ export class SimulatedConnection implements RoomConnection {
     this.attach(sim, tab);
   }
 
-  /** Makes this connection that of an open tab. It does not advance the room's time. */
+  /**
+   * Attaches this connection to a tab that is already open in a simulated room, without advancing virtual
+   * time.
+   */
   attach(sim: SimulatedRoom, tab: VirtualTab): void {
     this.#sim = sim;
     this.#tab = tab;

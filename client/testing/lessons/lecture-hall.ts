@@ -67,7 +67,10 @@ export async function submitFromAll(sim: SimulatedRoom): Promise<void> {
   await sim.waitFor(Promise.all(sim.tabs.map(({ quorate, name }) => quorate.broadcast(name))), timeoutMs);
 }
 
-/** Returns a quantile, from 0 to 1, of each measure separately. */
+/**
+ * Returns a quantile of the tabs' traffic, computed separately for links, messages and bytes. `share` is from
+ * 0 to 1.
+ */
 function quantile(tabs: readonly TabTraffic[], share: number): TabTraffic {
   const of = (measure: keyof TabTraffic): number =>
     tabs.map((tab) => tab[measure]).sort((a, b) => a - b)[Math.ceil(share * tabs.length) - 1] ?? 0;

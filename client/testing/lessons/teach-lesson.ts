@@ -4,7 +4,7 @@ import type { CourseEntry } from '../../src/lessons/curriculum.js';
 import { RoomSignals } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 
-/** Longer than a script waits for anything, in virtual ms. */
+/** Timeout for one lesson step, in virtual ms. It is longer than any timeout in a lesson script. */
 const stepTimeoutMs = 300_000;
 
 /** Starts a lesson in a tab of a simulated room. Returns its session, its cluster and a function that presses Next. */

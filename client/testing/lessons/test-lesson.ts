@@ -33,7 +33,7 @@ export type StepRecord<StepFacts> = {
   readonly safety: SafetyReport | null;
   /** Returns the state of a node's server, or undefined if the node is down. */
   observe(node: NodeId): Observation | undefined;
-  /** Returns the protocol's notes with this code. */
+  /** Returns the `note` events with this code that the protocol has added to the trace. */
   notes(code: string): readonly Extract<TraceEvent, { readonly type: 'note' }>[];
 };
 
@@ -68,7 +68,7 @@ export function testLesson<Text extends LessonText>(
   };
 
   describe(claim, () => {
-    it('holds in the run that a learner sees, whose text is complete in every language', async () => {
+    it('holds with the default seed, and the lesson has complete text in every language', async () => {
       const stage = simulate(nodes.seed);
       await checkText(lesson, await playAndCheck(stage), stage.nodes);
     });

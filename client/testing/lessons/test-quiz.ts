@@ -12,7 +12,10 @@ type Options<Name, Situation> = {
   check?(name: Name, situation: Situation): void;
 };
 
-/** Tests that in each scenario of a quiz, the protocol's answer is the expected one and follows from the screen. */
+/**
+ * Defines a test for each scenario of a quiz. It checks that the protocol produces the expected answer, and
+ * that the answer can be derived from the facts that the question displays.
+ */
 export function testQuizScenarios<Name extends string, Situation extends { readonly answer: string }>(
   play: (name: Name, random: RandomState) => Promise<Situation>,
   { answers, deriveAnswer, check }: Options<NoInfer<Name>, NoInfer<Situation>>,

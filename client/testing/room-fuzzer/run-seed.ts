@@ -5,7 +5,7 @@ import { fuzzRoom, type RoomFuzzReport } from './run-room.js';
 console.warn = () => undefined;
 console.error = () => undefined;
 
-/** Fuzzes the room of one seed. By default, the seed selects three to six tabs. */
+/** Runs the room fuzzer with one seed. Unless `tabs` is given, the seed selects three to six tabs. */
 export function runSeed(
   { tabs, steps }: { readonly tabs?: number; readonly steps: number },
   seed: number,

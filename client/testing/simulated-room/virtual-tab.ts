@@ -60,7 +60,10 @@ export class VirtualTab {
   readonly name: string;
   /** Whether the tab only watches the room and runs no node. */
   readonly isWatching: boolean;
-  /** Whether the tab has no user of its own. It takes effect when the tab is next opened. */
+  /**
+   * Whether the tab only adds a node to the room and has no user. A change takes effect when the tab is next
+   * opened.
+   */
   isExtra = false;
   /** Why the tab's participation has ended, or null if it has not. */
   endReason: 'ended' | 'removed' | null = null;

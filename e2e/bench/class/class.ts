@@ -26,7 +26,10 @@ export function measureLesson(
   });
 }
 
-/** Measures a command to Raft at 1/20 speed: first from one client alone, and then from every tab at once. */
+/**
+ * Measures how long Raft takes to handle commands at 1/20 speed: first one from a single client, and then one
+ * from every tab at once.
+ */
 export function measureSubmissions(
   url: string,
   tabs: number,

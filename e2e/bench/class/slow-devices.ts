@@ -3,7 +3,7 @@ import type { Page, Viewport } from 'puppeteer-core';
 import { openPageInRoom } from '../../support/background.js';
 import { answerFromAll, type Classroom, teachLesson, waitOptions, withClassroom } from './classroom.js';
 
-/** The class is small, because its tabs compete with the measured one for this machine's cores. */
+/** The number of tabs in the room. It is small, because they compete with the measured tab for CPU cores. */
 const tabs = 6;
 const cpuSlowdown = 4;
 const thinkTimeMs = 1_000;
@@ -40,7 +40,10 @@ export function measureTaps(url: string): Promise<readonly number[]> {
   });
 }
 
-/** Runs in the page. The promise is wrapped, so that the caller does not wait for it. */
+/**
+ * Runs in the page. Measures the ms from the button's next click until it is drawn as pressed. The promise is
+ * wrapped in an object, so that the caller can click before awaiting it.
+ */
 function watchTap(button: Element): { readonly drawn: Promise<number> } {
   const measure = async (): Promise<number> => {
     const { timeStamp } = await new Promise<Event>((resolve) => button.addEventListener('click', resolve));

@@ -7,7 +7,10 @@ import { type BenchReport, log } from '../report-parts.js';
 import { waitOptions, withClassroom } from './classroom.js';
 
 const tabs = 5;
-/** Far more than a class submits, so that logs are compacted and buffers fill up within minutes. */
+/**
+ * The write rate. It is far higher than in a real class, so that logs are compacted and buffers fill up
+ * within minutes.
+ */
 const putsPerSecond = 20;
 
 /** Returns the live heap and array buffers of a page or worker, in MB. */

@@ -79,7 +79,10 @@ export async function compareWithOtherSystems({
   }
 }
 
-/** Returns the median latencies of PBFT on four tabs, and of its messages and disk writes alone. */
+/**
+ * Returns the median latency of PBFT on four tabs, and that of a baseline that only performs the same message
+ * exchanges and disk writes.
+ */
 export async function comparePbftWithBareLoop(
   url: string,
   size: BenchSampleSizes,

@@ -1,7 +1,10 @@
 import type { ResultTable } from '@quorate/shared/testing/results';
 import { median } from '../statistics.js';
 
-/** One run's result and reference, with the target for their ratio. */
+/**
+ * One benchmark run's measured value and its reference value, with the bound that `value / reference` must
+ * meet.
+ */
 export type TargetSample = { readonly name: string; readonly value: number; readonly reference: number } & (
   | { readonly atLeast: number }
   | { readonly atMost: number }

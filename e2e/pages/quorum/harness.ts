@@ -79,7 +79,10 @@ const harness = {
   },
   /** Measures round trips between this tab's worker and its peers' workers, as specified by `job`. */
   rounds: (job: RoundTripJob): Promise<RoundTripJobResult> => runInWorker({ type: 'job', job }),
-  /** Makes the worker one of the four replicas of a single `prePrepare` job. */
+  /**
+   * Makes the worker act as one of the four replicas in the benchmark of PBFT's message pattern, for a single
+   * `prePrepare` job.
+   */
   becomeReplica: (frameBytes: number): void =>
     worker.postMessage({
       type: 'replica',

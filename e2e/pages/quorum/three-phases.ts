@@ -3,7 +3,7 @@ import { frameKinds } from './protocol.js';
 export type ThreePhasePorts = {
   readonly broadcast: (kind: number, serial: number) => void;
   readonly writeToDisk: () => void;
-  /** Sends this replica's reply to the primary, which is null if it is this replica. */
+  /** Sends this replica's reply to the primary. `primary` is null if this replica is the primary. */
   readonly reply: (primary: string | null, serial: number) => void;
 };
 

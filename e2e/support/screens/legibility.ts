@@ -16,11 +16,16 @@ type Box = { readonly left: number; readonly top: number; readonly right: number
 type MeasuredText = {
   readonly text: string;
   readonly fontPx: number;
-  /** Whether a diagram has shortened the text. In HTML, an ellipsis is either intended or comes from a clip. */
+  /**
+   * Whether this is SVG text that ends in an ellipsis. Truncated HTML text is detected with `clips` instead.
+   */
   readonly isShortened: boolean;
   /** The box of each line, without the space above and below the letters. */
   readonly lines: readonly Box[];
-  /** The areas outside which the page and the text's ancestors hide it, or show it only after scrolling. */
+  /**
+   * The clipping boxes of the page and of the text's ancestors. Text outside any of them is hidden or needs
+   * scrolling.
+   */
   readonly clips: readonly (Box & { readonly name: string })[];
 };
 

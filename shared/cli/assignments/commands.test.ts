@@ -53,7 +53,7 @@ describe('the test command', () => {
 });
 
 describe('the grade command', () => {
-  it('confines each hostile submission to its own row', () => {
+  it('gives each malicious submission zero points without affecting the other rows of the grade report', () => {
     const hostile = Object.entries(hostilePrograms).slice(0, isFull ? undefined : 1);
     for (const [name, { source }] of hostile) write(`class/${name}.js`, source);
     write('class/=1;=1.js', String.raw`throw new Error('"\r\n"forged.js",2,2')`);

@@ -2,12 +2,15 @@ import { Worker } from 'node:worker_threads';
 import type { AssignmentLanguage, TestProgress, TestResult, Violation } from '../../src/assignments/index.js';
 import { getErrorMessage } from './load.js';
 
-/** The testing of one program. */
+/** A request to run an assignment's tests on one student's program. */
 export type Job = {
   readonly assignment: string;
   readonly language: AssignmentLanguage;
   readonly source: string;
-  /** If true, all tests run. Otherwise the job ends at the first failure, and shrinks it. */
+  /**
+   * If true, all tests run. Otherwise the job stops at the first failing run, and shrinks it to a minimal
+   * example.
+   */
   readonly isGrading: boolean;
   /** The id of the only test to run. */
   readonly only?: string | undefined;
@@ -23,10 +26,16 @@ export type JobEvent =
   /** The program could not be loaded, or the job ended early. */
   | { readonly kind: 'error'; readonly violation: Violation };
 
-/** The sandboxes have memory of their own. This limits what a program can make the harness store. */
+/**
+ * The heap limit of a job's thread. It bounds the data that a student's program can make the test harness
+ * store. The sandboxes' memory is separate.
+ */
 const resourceLimits = { maxOldGenerationSizeMb: 1_024 };
 
-/** How long a job may take to reach its first run. The compiler is not metered, and some source can hang it. */
+/**
+ * Time limit for loading a program and starting its first test run. The compiler has no limit of its own, and
+ * some source code can hang it.
+ */
 const loadTimeoutSeconds = 30;
 
 /** Runs a job on its own thread, and resolves when the thread has ended. Aborting `signal` terminates it. */

@@ -54,7 +54,10 @@ const assignmentSchema = v.object({
   ),
 });
 
-/** Resolves a path against the directory in which the user typed the command, which `npm run` leaves. */
+/**
+ * Resolves a path against the directory in which the user typed the command. Under `npm run`, that can differ
+ * from the working directory.
+ */
 export function resolveUserPath(file: string): string {
   return path.resolve(process.env['INIT_CWD'] ?? '', file);
 }

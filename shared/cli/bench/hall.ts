@@ -19,7 +19,10 @@ type Options = {
 
 type Workload = { measureClass(tabs: number, lesson: string, seed: number): AsyncIterable<HallRow> };
 
-/** The workload is part of the client, which is not compiled for Node, so it runs from a bundle. */
+/**
+ * The module that simulates the class. It is part of the client, which is not compiled for Node, so it is
+ * bundled before it runs.
+ */
 const entry = 'client/testing/lessons/lecture-hall.ts';
 const columns = ['tabs', 'phase', 'seconds', 'role', 'links', 'messages', 'bytes'] as const;
 

@@ -24,10 +24,15 @@ type Options = Pick<Job, 'language' | 'runs' | 'seed'> & {
   readonly workers: number;
 };
 
-/** A program, or a subfolder with the `error` that prevented listing it. */
+/**
+ * A student's program file to grade. If `error` is set, `file` is instead a subfolder that could not be
+ * listed.
+ */
 type Submission = { readonly file: string; readonly error?: unknown };
 
-/** `problem` describes the first failure, and is empty if there was none. */
+/**
+ * The test results of one submission. `problem` describes the first failure, and is empty if there was none.
+ */
 type Grade = { readonly file: string; readonly results: TestResult[]; problem: string };
 
 export const gradeCommand = new Command('grade')

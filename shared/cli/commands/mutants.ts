@@ -18,7 +18,10 @@ type Options = {
   readonly json: boolean;
 };
 
-/** The original protocol must pass this many times the largest number of seeds that any mutant is given. */
+/**
+ * The unmodified protocol is tested with more seeds than its mutants: their largest seed limit multiplied by
+ * this factor.
+ */
 const baselineFactor = 10;
 
 export const mutantsCommand = new Command('mutants')

@@ -20,7 +20,7 @@ const leaderBasedSets: readonly SeedSet[] = [
   [[1, 2], 1_000],
   [[3, 5, 7], 5_000],
 ];
-/** Protocols that need more seeds or other sizes than `defaultSets`. */
+/** The cluster sizes and seed counts for the protocols that do not use `defaultSets`. */
 const largerSets: Partial<Record<ProtocolName, readonly SeedSet[]>> = {
   raft: [[[1, 2, 3, 4, 5, 6, 7], 10_000]],
   'multi-paxos': leaderBasedSets,

@@ -12,12 +12,15 @@ function readFile(): v.InferOutput<typeof FileSchema> {
   return v.parse(FileSchema, JSON.parse(readFileSync(file, 'utf8')));
 }
 
-/** Returns the seed that last detected each mutant of a set, unless it was the first seed. */
+/**
+ * Returns the seed that last detected each mutant in a set. Mutants detected by seed 1 are omitted, because
+ * the search starts there anyway.
+ */
 export function readDetectingSeeds(set: string): ReadonlyMap<string, number> {
   return new Map(Object.entries(readFile()[set] ?? {}));
 }
 
-/** Records the seeds that detected mutants of a set, and keeps those of its other mutants. */
+/** Saves the seed that detected each mutant in `results`. The saved seeds of all other mutants are kept. */
 export function writeDetectingSeeds(set: string, results: readonly MutantResult[]): void {
   const seeds = new Map(readDetectingSeeds(set));
   for (const { name, verdict, seed } of results) {

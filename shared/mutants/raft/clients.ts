@@ -4,8 +4,8 @@ import type { Mutant, SourceEdit } from '../mutant.js';
 const reads = 'protocols/raft/extensions/reads';
 
 /**
- * Disables a second line of defence. A client opens a new session when its sequence numbers have been used up,
- * which would hide a bug that lets another client use them.
+ * An edit that stops a client from opening a new session when its sequence numbers have already been used.
+ * That recovery would hide a bug that lets another client use them.
  */
 const keepUsedUpSession: SourceEdit = {
   file: 'protocols/common/client/session',

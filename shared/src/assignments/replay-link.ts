@@ -20,7 +20,10 @@ const replaySchema = v.object({
   }),
 });
 
-/** A replay is in the fragment of the editor's URL, so that the source is never sent to a server. */
+/**
+ * Prefix of the URL fragment that holds a replay. Using the fragment keeps the source code from being sent to
+ * a server.
+ */
 export const replayFragmentPrefix = '#replay=';
 
 export function encodeReplayFragment(replay: Replay): string {

@@ -5,7 +5,10 @@ import { encodeValue } from '../wire/index.js';
 import { createCustomProtocol } from './index.js';
 import type { CustomMessage } from './program-node.js';
 
-/** Starts n1 of three nodes. The test plays n2, which runs other code unless `isShared`. */
+/**
+ * Starts n1 in a cluster of three nodes. The test acts as n2. `isShared` configures the run as one in which
+ * all nodes have the same source code.
+ */
 async function startNode(assignment: string, source = readExample(`${assignment}.ts`), isShared = false) {
   const protocol = createCustomProtocol(assignment, source, [await (await loadEngine()).instantiate()]);
   const { process } = protocol.instances.server;
@@ -47,7 +50,7 @@ const gossip = (count: number, getId: (i: number) => string) => ({
   items: Array.from({ length: count }, (_, i) => ({ id: getId(i), value: '' })),
 });
 
-it('keeps the reference Raft running if a peer pads its entries', async () => {
+it('keeps the reference Raft solution running if a peer adds large extra fields to its entries', async () => {
   const { receive, dataOf } = await startNode('raft');
   const command = { type: 'get', id: '', key: '', padding: 'x'.repeat(30_000) };
   for (let i = 0; i < 10; i++) receive(appendEntries(i, [{ term: 1, command }]));
@@ -84,7 +87,7 @@ it.each([
   expect(() => receive(message)).toThrow('not a message');
 });
 
-it('does not blame a node whose disk a peer has filled', async () => {
+it('reports no rule violation when a node fails because a peer has filled its disk', async () => {
   const { receive, dataOf } = await startNode('raft');
   const entries = Array(100).fill({ term: 1, command: { type: 'get', id: '', key: 'x'.repeat(190) } });
   for (let i = 0; i < 11; i++) receive(appendEntries(100 * i, entries));
@@ -103,7 +106,7 @@ it('refuses a request to ping an unknown node', async () => {
   expect(effects.at(-1)).toEqual({ type: 'refuse', request: 1, error: 'bad-command' });
 });
 
-it('records a padded output in a form that can be checked', async () => {
+it('strips large extra fields from an output before recording it', async () => {
   const output = "{ padding: 'x'.repeat(5000), type: 'leader', term: 1 }";
   const { dataOf } = await startNode(
     'election',

@@ -53,10 +53,13 @@ type Note = Extract<CustomEffect, { type: 'note' }>;
 
 /** Maximum length of a request's JSON, including any extra fields. */
 const maxRequestLength = 1_000;
-/** A program need not reply, so the oldest request times out beyond this number or this age. */
+/**
+ * Maximum number of unanswered requests. A program might never reply, so the oldest request times out when
+ * there are more, or after `requestTimeoutMs`.
+ */
 const maxWaitingRequests = 32;
 const requestTimeoutMs = 10_000;
-/** Maximum number of replies and notes that wait for the disk. */
+/** Maximum number of replies and trace notes that may wait for a disk write to complete. */
 const maxHeldEffects = 20_000;
 /** The longest delay that a browser's timer supports. */
 const maxDelayMs = 0x7fff_ffff;
@@ -73,7 +76,9 @@ export class ProgramNode {
   private readonly id: string;
   private readonly assignment: Assignment;
   private readonly durable: DurableLog;
-  /** The number of this start, which makes request ids unique. */
+  /**
+   * How many times this node has started. Request ids include it, so that they are unique across restarts.
+   */
   private readonly incarnation: number;
   private readonly budget = new WorkBudget();
   private readonly rules = new Map<AssignmentLanguage, NodeRules | undefined>();
@@ -230,7 +235,7 @@ export class ProgramNode {
     return effects;
   }
 
-  /** Calls a handler, and charges its work to `source`. */
+  /** Calls the program's handler for an input, and charges the work to the budget of the input's `source`. */
   private callHandler(source: string, input: NodeInput): CustomEffect[] {
     const { id, nowMs, init } = this;
     const sandbox = this.getSandbox();
@@ -262,15 +267,18 @@ export class ProgramNode {
     return [...effects, ...step.actions.flatMap((action) => this.perform(action)), ...this.release()];
   }
 
-  /** Only the first reply to a waiting request reaches a client. */
+  /** Removes the replies that would reach no client: all but the first reply to each waiting request. */
   private omitIneffectiveReplies(actions: readonly NodeAction[]): NodeAction[] {
     const waiting = new Set(this.requests.keys());
     return actions.filter((action) => action.kind !== 'reply' || waiting.delete(action.requestId));
   }
 
-  /** Reports this incarnation's first violation. The node keeps running, so that the class sees the consequences. */
+  /**
+   * Checks a step against the assignment's rules, and reports only the first violation since the node
+   * started. The node keeps running, so that students see the consequences.
+   */
   private checkRules(step: Step): CustomEffect[] {
-    // New rules would take a restart for the first start, and assume that the disk is empty.
+    // Newly created rules would mistake a restart for the first start, and assume that the disk is empty.
     if (step.input.kind === 'start' && this.incarnation > 1) return [];
     const problem = describeProblem((language) => this.rules.get(language)?.afterStep(step));
     if (problem === null) return [];

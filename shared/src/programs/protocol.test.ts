@@ -55,7 +55,7 @@ async function start(assignment: string, source: string | null) {
   };
 }
 
-it('accepts source of the same length as the SDK', () => {
+it('has the same limit on source length as the SDK', () => {
   expect(maxSourceLength).toBe(programLimits.sourceLength);
 });
 
@@ -138,7 +138,7 @@ it.each([
   expect(() => createCustomProtocol('ping', null, []).parseMessage(body, 'server')).toThrow('not a message');
 });
 
-it('rejects a number that would reach the program as null', () => {
+it('rejects a message with a number that overflows to Infinity, which JSON would turn into null', () => {
   const parse = (value: string) =>
     createCustomProtocol('raft', null, []).parseMessage(
       { json: JSON.stringify(appendEntries({ type: 'put', id: '', key: '', value: 7 })).replace('7', value) },
@@ -236,7 +236,7 @@ it('rewinds by replaying from the start', async () => {
   expect(history.checkpointCount).toBe(1);
 });
 
-it('shows the end of a long log, and outputs in short', async () => {
+it('abbreviates long arrays and outputs in the displayed state', async () => {
   const { history } = await start(
     'election',
     define(

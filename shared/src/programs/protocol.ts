@@ -24,12 +24,12 @@ const maxReceivedNumber = 2 ** 52;
 const notStarted = { ...emptyLogObservation, role: '', detail: {} };
 
 /**
- * Returns a protocol that runs users' programs for one assignment, in one run at a time. Throws an `OptionsError` if
- * there is no such assignment.
+ * Returns a protocol that runs users' programs for one assignment. It supports one run at a time. Throws an
+ * `OptionsError` if there is no such assignment.
  *
- * Each node that starts takes one of the `instances`. If `source` cannot be loaded, or is null because the user has
- * written none, the node stops and reports that. A string is compiled here, so see `compileProgram`'s warning.
- * A page must pass a script that a worker has compiled.
+ * Each node that starts takes one of the `instances`. If `source` cannot be loaded, or is null because the
+ * user has written none, the node stops and reports the reason. A string `source` is compiled on this thread,
+ * which hostile code can block, so a page must pass a script that a worker has compiled.
  */
 export function createCustomProtocol(
   assignment: string,
@@ -98,7 +98,7 @@ export function createCustomProtocol(
   };
 }
 
-/** Calls a function now, and returns one that repeats its result or its error. */
+/** Runs `call` once, now. Returns a function that returns the same result or throws the same error. */
 function captureOutcome<Result>(call: () => Result): () => Result {
   try {
     const result = call();

@@ -42,7 +42,7 @@ export function omitExtraFields(formats: readonly Format[], value: Tagged): Tagg
 
 const maxSummaryLength = 200;
 
-/** Writes an output's values without their names, as in `leader(3)`. */
+/** Formats a program's output compactly. For example, `{ type: 'leader', term: 3 }` becomes `leader(3)`. */
 export function summariseOutput(value: unknown): string {
   if (typeof value !== 'object' || value === null || !('type' in value) || typeof value.type !== 'string')
     return formatValue(value);

@@ -1,4 +1,7 @@
-/** A unit of work is one handler call, one action, or about a millisecond of computation. */
+/**
+ * The sustained rate of work allowed for each source of inputs. A unit of work is one handler call, one
+ * action, or about a millisecond of computation.
+ */
 const unitsPerMs = 1;
 const burstUnits = 3_000;
 const fuelPerUnit = 100_000;

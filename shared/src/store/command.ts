@@ -196,10 +196,7 @@ const VersionSchema = v.pipe(
   v.minValue(0, 'ifVersion is 0 for "must not exist", or the version that must hold'),
 );
 
-/**
- * The MessagePack decoder strips a leading byte-order mark from strings longer than this many bytes. Shorter
- * strings keep it.
- */
+/** The MessagePack decoder strips a leading byte-order mark only from strings longer than this many bytes. */
 const maxBomTextBytes = 200;
 
 /**
@@ -283,7 +280,7 @@ const CommandSchema = v.variant(
   'op is one of get, put, delete, cas, list, sync, create, watch',
 );
 
-/** The schema of each `op`. `CommandSchema` would build an error for every option before the matching one. */
+/** Command schemas by `op`. A lookup is faster than `CommandSchema`, which tries each schema in turn. */
 const schemasByOp = new Map<unknown, v.GenericSchema<unknown, Command>>(
   CommandSchema.options.map((schema) => [schema.entries.op.literal, schema]),
 );

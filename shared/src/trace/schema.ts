@@ -294,8 +294,8 @@ export function parseTraceEvent(value: unknown): ParsedTraceEvent {
 }
 
 /**
- * Returns the maximum size of an event in memory. The UI keeps thousands of messages and hundreds of notes
- * regardless of their weight, but only one state for each node.
+ * Returns the most memory that an event of this type may use, in bytes. The limit is lower for the types that
+ * the UI keeps many of: it keeps thousands of messages and hundreds of notes, but only one state per node.
  */
 function maxHeapBytesOf(event: TraceEvent): number {
   if ('info' in event) return 16 * 1024;

@@ -2,7 +2,10 @@ import type { TraceEvent } from './events.js';
 
 /** The memory that one unit of weight stands for. Most events are smaller. */
 const bytesPerUnit = 2_048;
-/** The fields whose keys the sender chooses. Unlike other keys, these take memory in every event. */
+/**
+ * The event fields that hold objects with arbitrary keys. Those keys count towards an event's size, whereas
+ * fixed property names are shared by all events.
+ */
 const recordFields = new Set(['data', 'detail', 'summary', 'timers', 'votes', 'progress']);
 
 /** The weights of the measured events that weigh more than 1. */

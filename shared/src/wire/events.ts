@@ -56,7 +56,10 @@ export const traceCompressionDictionary = encodeValue(
   typicalEvents.map((body) => ({ ...body, ...envelope })),
 );
 
-/** Bounds the decoding work that a peer can cause per byte that it sends. Real traces shrink about eightfold. */
+/**
+ * Maximum ratio of decompressed to compressed size. It bounds the decoding work that a peer can cause per
+ * byte sent. Real traces have a ratio of about 8.
+ */
 const maxCompressionRatio = 64;
 
 /** Encodes and compresses a node's trace events. */

@@ -6,7 +6,7 @@ import type { ToyEffect, ToyMessage, ToySignedStatement } from './toy-protocol.j
 
 export const harnessRunId = 'run1';
 
-/** The command that opens the session of `encodePut`. It must be the first log entry. */
+/** The command that opens the client session that `encodePut` uses. It must be the first log entry. */
 export const openSession = encodeOpenSession('client', 'a client');
 
 /** Encodes the log command with which a client writes a value in session 1. */
@@ -45,7 +45,9 @@ export function createStatement(
   return { signer, instance: 'server', statement: 'claim', body: { text, inner }, signature: null };
 }
 
-/** Encodes a message frame for a test to inject. `message` is the number in its id. */
+/**
+ * Encodes a message frame for a test to inject. `message` is the sender's sequence number for the message.
+ */
 export function encodeTestMessageFrame(
   body: unknown,
   to = 'server',

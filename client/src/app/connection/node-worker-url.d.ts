@@ -6,7 +6,7 @@ declare module 'node-worker-url' {
   export default url;
 }
 
-/** Likewise for the script with which the node worker runs a user's program. */
+/** A virtual module that exports the URL of the script that the node worker loads to run a user's program. */
 declare module 'node-program-url' {
   const url: string;
   export default url;

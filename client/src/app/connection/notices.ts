@@ -37,7 +37,10 @@ export class ConnectionNotices {
     });
   }
 
-  /** Starts tracking chunks that fail to load. Call it on leaving the home page, whose chunks a room does not need. */
+  /**
+   * Starts tracking JavaScript chunks that fail to load. Call it only after leaving the home page, because a
+   * missing home page chunk does not affect a room.
+   */
   followChunkErrors(): void {
     window.addEventListener('vite:preloadError', ({ payload }) => {
       // The system's fonts are a good enough fallback.

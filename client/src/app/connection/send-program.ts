@@ -4,10 +4,15 @@ import { loadEngineBytes } from '../../browser/sandbox-engine.js';
 import type { ProgramFiles, ProgramRequest } from '../../node/worker/messages.js';
 import { copyScriptToBlobUrl } from './worker-copy.js';
 
-/** How long a worker may take to load a program. The compiler is not metered, and hostile source can hang it. */
+/**
+ * How long a worker may take to load a program. Without a timeout, malicious code could hang the compiler.
+ */
 const loadTimeoutMs = 30_000;
 
-/** The in-memory copy lets a node restart without the server. The development server's modules cannot be copied. */
+/**
+ * The URL of the script that runs users' programs. In production it is a blob URL, created on first use, so
+ * that a node can restart while the server is offline. The development server's modules cannot be copied.
+ */
 let scriptUrl = import.meta.env.DEV ? nodeProgramUrl : null;
 
 /**

@@ -80,7 +80,7 @@ test('an agreement violation is still reported after one of the diverged replica
   sim.advanceUntil(() => isAgreementViolated(host) && host.quorate.safety()?.excluded.length === 3, 5_000);
 });
 
-test('every tab learns of a violation from the host, and keeps it after a diverged replica is revealed or the host reloads', async () => {
+test('every tab keeps reporting a violation after a diverged replica is revealed as Byzantine or the host reloads', async () => {
   const { sim, replicas, primary, backups } = await startPbftRoom(2);
   const isAnnounced = (): boolean =>
     replicas.every(({ quorate }) => quorate.room().violatedRuns.length === 1);

@@ -34,7 +34,7 @@ test('a page’s own actions replace those of a room, but not the global ones', 
   expect(actions.flatMap(({ shortcut }) => shortcut?.keys ?? [])).toEqual(['x', 't', 'l', 'Escape', '?']);
 });
 
-test('a key skips actions that are unavailable, disabled or excluded by their shortcut’s condition', () => {
+test('a key press does not trigger an action that is unavailable or disabled, or whose shortcut condition is false', () => {
   const enabled = createAction();
   const actions = [
     createAction({ isAvailable: () => false }),

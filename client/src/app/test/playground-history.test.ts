@@ -37,7 +37,7 @@ function showEvent({ viewStore, timeline }: Stores, index: number): void {
   timeline.showTime(convertTimelinePositionToTime(viewStore.now.value.narration.events, index, 0));
 }
 
-test('the headline reports a healed network, and never the restart that preceded it', async () => {
+test('the headline reports that the network has healed, and does not fall back to an earlier node restart', async () => {
   const { now, pass, idOf, act, partition } = await startRaft();
   const { quorate, stores } = now();
   await act(quorate.crash(idOf('Jun')));

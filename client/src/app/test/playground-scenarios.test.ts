@@ -33,7 +33,10 @@ async function openRun(protocol: string, options: Json = getChosenOptions(protoc
   return { cluster, stores };
 }
 
-/** Starts a protocol like `openRun`, and returns a stage on which the view keeps up with the simulation. */
+/**
+ * Starts a protocol on five simulated nodes. Returns the UI stores, and a `Stage` (script driver) that
+ * updates the view whenever it advances the simulation.
+ */
 async function openStage(protocol: string, options?: Json) {
   const { cluster, stores } = await openRun(protocol, options);
   const advance = async (ms: number): Promise<void> => {

@@ -5,7 +5,7 @@ import { loadEngine, readExample } from '../../../../shared/testing/programs.js'
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { loadAssignments } from '../../monitor/assignment-check.js';
 
-/** Opens one tab for each draft. Each can load a program twice. */
+/** Opens a simulated room with one tab per draft program. Each tab has sandbox instances for two loads. */
 async function openRoom(drafts: readonly (string | null)[]) {
   const [engine] = await Promise.all([loadEngine(), loadAssignments()]);
   const sim = new SimulatedRoom(drafts.length, 1);
@@ -51,7 +51,7 @@ it('runs offered code only once the host starts it, and only on the voters', asy
   expect(JSON.stringify(sim.host.room.document)).not.toContain('defineProtocol');
 });
 
-it('blames none of three different elections while their tabs are closed and reopened', async () => {
+it('reports no violation when three different correct election programs run together and their tabs restart', async () => {
   const { sim, host, ids } = await openRoom([null, ...correctElections]);
   await sim.waitFor(
     host.start({ protocol: 'custom', options: { assignment: 'election' }, voters: ids.slice(1) }),
@@ -66,7 +66,7 @@ it('blames none of three different elections while their tabs are closed and reo
   expect(host.safety()?.invariants.map(({ verdict }) => verdict)).toEqual(['holds', 'holds']);
 });
 
-it('reports two correct leaders as a conflict, and only the double voter as faulty', async () => {
+it('when a node votes twice, reports the two resulting leaders as a conflict but only that node as faulty', async () => {
   const { sim, host, ids } = await openRoom([...correctElections, correctElections[0], doubleVoter]);
   const [left, right] = [ids.slice(0, 2), ids.slice(2, 4)];
   await sim.waitFor(host.start({ protocol: 'custom', options: { assignment: 'election' } }));

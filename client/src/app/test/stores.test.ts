@@ -103,7 +103,7 @@ test('clears the selected node when the next run starts', () => {
   expect(stores.selection.inspectedNode.value).toBeNull();
 });
 
-test('shows the error of an action that rejects, and keeps it when an action without a promise follows', async () => {
+test('keeps showing the error of a failed action after a synchronous action is performed', async () => {
   const { stores } = makeStores();
   const label = () => 'Test';
   performAction(

@@ -51,7 +51,7 @@ test('Multi-Paxos: the UI describes commands as "chosen" rather than "committed"
   expect(await waitForHeadline(/“pizza” is chosen\./)).not.toContain('commit');
 });
 
-test('Raft as the lobby starts it: a leader in a minority stays leader beside the new one', async () => {
+test('Raft with the lobby’s default options: a leader in a minority partition stays leader after a new one is elected', async () => {
   const { app, stores, leader, others, waitForHeadline } = await start('raft', 3);
   await app.sim.waitFor(app.quorate.faults.set(createPartitionFaults([leader], others, [])));
   await waitForHeadline(/is a stale leader/);
@@ -59,7 +59,7 @@ test('Raft as the lobby starts it: a leader in a minority stays leader beside th
   expect(stores.cluster.readStatus().nodes[leader]?.observation?.role).toBe('leader');
 });
 
-test('Raft as the lobby starts it: the rising term of a partitioned follower is explained and hides no commit', async () => {
+test('Raft with the lobby’s default options: the headline explains a partitioned follower’s rising term and still reports commits', async () => {
   const { app, stores, leader, others, waitForHeadline } = await start('raft', 3);
   const [majority, minority] = [[leader, ...others.slice(0, 1)], others.slice(1)];
   await app.sim.waitFor(app.quorate.faults.set(createPartitionFaults(minority, majority, [])));
@@ -68,7 +68,7 @@ test('Raft as the lobby starts it: the rising term of a partitioned follower is 
   await waitForHeadline(/“pizza” is committed/);
 });
 
-test('Raft: a violation is reported without 3f + 1, and the sender does not see a commit called safe', async () => {
+test('Raft: after agreement is violated, the UI neither mentions 3f + 1 nor tells the sender that its command is safe', async () => {
   const { app, leader, waitForHeadline, stores } = await start('raft', 3);
   await app.sim.waitFor(app.quorate.byzantine.add(leader, 'equivocating'));
   await app.sim.waitFor(app.quorate.reveal(leader));

@@ -14,7 +14,10 @@ import { type RunSetup, type SimulatedNodes, SimulatedRun } from './simulated-ru
 /** How much virtual time is replayed between two reports of progress. */
 const replayChunkMs = 2_000;
 const maxBranches = 100;
-/** Covers the rounding of trace timestamps, so that a branch at an event includes the action that caused it. */
+/**
+ * Margin added to the time at which a branch is created. Trace timestamps are rounded, so a branch created at
+ * an event could otherwise miss the action that caused the event.
+ */
 const roundingMs = 0.01;
 
 /** One alternative history of a run. It holds no simulator state, because that can be restored by replaying. */
@@ -87,7 +90,7 @@ export class BranchingSimulation implements ClusterRewind {
 
   /**
    * Replays a saved run and shows it, without pausing it. Rejects with a `QuorateError` or a `RangeError` if
-   * it does not fit these nodes.
+   * the run is not valid for this simulation's nodes.
    */
   async restore(setup: RunSetup, tree: BranchTree): Promise<void> {
     await this.#replaceCluster(new SimulatedRun(this.#options, setup), tree, null);
@@ -181,7 +184,10 @@ export class BranchingSimulation implements ClusterRewind {
     await this.#removeAbandonedBreakpoints();
   }
 
-  /** Removes the breakpoints of a script that was interrupted at this point, unless resuming will do so. */
+  /**
+   * Removes the breakpoints left behind by rewinding to the middle of a scripted scenario. Skips those that
+   * resuming the run removes anyway.
+   */
   async #removeAbandonedBreakpoints(): Promise<void> {
     if (this.#cluster.readStatus().run === null) return;
     const { breakpoints } = this.#cluster.control;
@@ -253,7 +259,7 @@ function findChange({ leftOut, branch, inheritedCount }: StoredBranch): ClusterB
   return change === undefined ? null : { ...change, isLeftOut: leftOut !== null };
 }
 
-/** Returns false for a branch that is only an earlier state of its parent. */
+/** Returns whether a branch is the first one or differs from its parent by at least one action. */
 function isWorthKeeping(stored: StoredBranch): boolean {
   return stored.from === null || findChange(stored) !== null;
 }

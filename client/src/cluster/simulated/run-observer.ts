@@ -83,7 +83,9 @@ export class RunObserver {
     };
   }
 
-  /** Returns the verdicts, without the reports of nodes that are proven or revealed to be Byzantine. */
+  /**
+   * Returns the results of the invariant checks, ignoring nodes that are proven or revealed to be Byzantine.
+   */
   safety(): SafetyReport | null {
     const revealed = this.#cluster.behaviours.flatMap(({ node, revealed }) => (revealed ? node : []));
     const proven = this.#evidence.provenByzantineNodes(this.run.id);

@@ -115,8 +115,8 @@ export class SimulatedCluster implements Cluster {
   }
 
   /**
-   * Advances virtual time to the instant at which a call to this cluster settles, and returns its result.
-   * The call may be a chain of several. Throws if it takes longer than `timeoutMs`.
+   * Advances virtual time until the promise `call` settles, and returns its result. The promise may await
+   * several requests to this cluster in sequence. Throws if it takes longer than `timeoutMs`.
    */
   async waitFor<Result>(call: Promise<Result>, timeoutMs = defaultTimeoutMs): Promise<Result> {
     const simulation = this.#simulation;

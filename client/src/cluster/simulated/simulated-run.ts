@@ -4,7 +4,7 @@ import { ClusterHistory, createSimulatedIdentity, type SimulatedIdentity } from 
 import { QuorateError } from '../../api/error.js';
 import { checkProtocolOptions, parsePace, requireProtocol, validateVoters } from '../../api/validation.js';
 
-/** The room code that the signatures of simulated nodes cover. */
+/** The room code that simulated nodes include in the data that they sign. */
 export const simulatedRoomCode = 'simulation';
 /** The time at which every simulation's clock starts. It is fixed, so that traces are reproducible. */
 export const simulationStartMs = Date.UTC(2025, 0, 1);

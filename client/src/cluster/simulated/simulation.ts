@@ -38,7 +38,10 @@ export type ActiveRun = { readonly cluster: InteractiveCluster; readonly observe
  */
 export class Simulation {
   readonly identities: readonly SimulatedIdentity[];
-  /** Number of results and watch notifications so far. Promises of this simulation settle only when it grows. */
+  /**
+   * Number of request results and watch notifications so far. An increase means that a pending promise may
+   * have settled.
+   */
   resultCount = 0;
   /** The speed of the next run. */
   speed = 1;
@@ -153,7 +156,10 @@ export class Simulation {
     this.#report(true);
   }
 
-  /** Performs an action that has a result, and resolves to that result when virtual time reaches it. */
+  /**
+   * Performs a request action. Resolves to its result once the simulation has advanced far enough to produce
+   * it.
+   */
   request(action: SimulationAction): Promise<RequestResult> {
     return new Promise((resolve) => {
       this.#pending.set(action, resolve);

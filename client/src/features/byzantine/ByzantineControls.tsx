@@ -187,7 +187,7 @@ function Outcome(props: {
   );
 }
 
-/** Adds a Byzantine strategy to a node. Outside a room, there is no one to keep it secret from. */
+/** Adds a Byzantine strategy to a node. Outside a room, the strategy is not kept secret. */
 export async function addByzantineStrategy(
   { cluster, room }: Stores<'cluster' | 'room'>,
   node: string,

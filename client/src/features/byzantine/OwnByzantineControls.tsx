@@ -25,8 +25,8 @@ function listOwnBehaviours({ cluster, roster }: Stores<'cluster' | 'roster'>): r
 }
 
 /**
- * Returns the behaviours of the user's own node that their screen may show unasked. A behaviour that the host
- * has secretly assigned is left out, because the student's neighbours can see the screen.
+ * Returns the Byzantine behaviours of the user's own node that are safe to display by default. It omits those
+ * that the host has secretly assigned, because the student's neighbours can see the screen.
  */
 export function listOpenBehaviours(stores: Stores<'cluster' | 'roster'>): readonly ByzantineNodeInfo[] {
   return listOwnBehaviours(stores).filter(({ canEnd, revealed }) => canEnd || revealed);

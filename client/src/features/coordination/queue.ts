@@ -47,7 +47,10 @@ export class DistributedQueue {
   #isFollowing = false;
   /** The serial number of the current watch, so that events from earlier watches are ignored. */
   #watch = 0;
-  /** The node whose existing entry the first read adopts as this tab's own, if any. */
+  /**
+   * This tab's node, if it was restored from a checkpoint. The first read of the queue then treats that
+   * node's existing entry as this tab's entry.
+   */
   #restoredNode: string | null;
 
   /** Pass `restoredNode` if the client's node was restored from a checkpoint, with its session intact. */

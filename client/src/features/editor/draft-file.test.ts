@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-it('keeps the code of another tab that it overwrites without having seen it', () => {
+it('keeps another tab’s edit as an earlier version when overwriting it', () => {
   const [first, second] = [open(), open()];
   first.edit('a');
   second.edit('b');
@@ -35,7 +35,7 @@ it('keeps a bounded number of replaced drafts, newest first', () => {
   expect(listVersions()[0]).toBe('29');
 });
 
-it('refuses to replace a draft that it has no space to keep', () => {
+it('refuses to replace a draft if storage is too full to keep the old version', () => {
   const draft = open();
   draft.edit('mine');
   fillStorage();

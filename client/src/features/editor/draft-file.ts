@@ -10,7 +10,10 @@ const versionsSchema = v.fallback(
   [],
 );
 
-/** The draft for one starter. It stores every edit at once, and keeps replaced code as an earlier version. */
+/**
+ * The user's edited copy of a starter file. It saves every edit at once, and keeps replaced code as an
+ * earlier version.
+ */
 export class DraftFile {
   readonly source = signal('');
   /** False if the browser refused to store the last edit. */
@@ -42,7 +45,9 @@ export class DraftFile {
     if (this.isSaved.value) this.#lastStored = source;
   }
 
-  /** Replaces the whole draft. Returns false instead if there is no space to keep the stored draft. */
+  /**
+   * Replaces the whole draft. Does nothing and returns false if storage is too full to keep the old version.
+   */
   replace(source: string): boolean {
     if (source === this.source.value) return true;
     if (!this.#keepVersion(this.source.value) && this.#lastStored !== null) return false;

@@ -4,7 +4,9 @@ import { language } from '../../ui/text/language.js';
 import { EditorPage } from './views/EditorPage.js';
 import { Workspace } from './workspace.js';
 
-/** Shows the editor for the page's URL. Every other assignment, starter or replay is a new page load. */
+/**
+ * Renders the editor for the page's URL. Switching to another assignment, starter or replay reloads the page.
+ */
 export function mountEditor(element: Element): void {
   const workspace = new Workspace(new URL(location.href));
   const { draft, testRun } = workspace;

@@ -5,7 +5,10 @@ const storageKey = 'quorate.passed';
 const load = () => loadPreference(storageKey)?.split(' ') ?? [];
 const passed = signal(load());
 
-/** Returns whether the draft for a starter has ever passed all tests in this browser. It reads a signal. */
+/**
+ * Returns whether the user's code for a starter file has ever passed all tests in this browser. It is
+ * reactive: a component that calls it re-renders when the result changes.
+ */
 export function hasPassed(assignment: string, starter: string): boolean {
   return passed.value.includes(`${assignment}/${starter}`);
 }

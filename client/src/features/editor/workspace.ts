@@ -108,7 +108,10 @@ export class Workspace {
     return script;
   }
 
-  /** Opens the draft in the playground. That page could not interrupt the compiler, so it gets the compiled script. */
+  /**
+   * Compiles the draft and opens it in the playground. It is compiled here because the playground could not
+   * interrupt a compiler that hangs.
+   */
   async play(): Promise<void> {
     const { assignment } = this.route;
     const script = await this.compileDraft(new AbortController().signal);

@@ -48,7 +48,7 @@ export function stopGroup({ run, number }: GroupInfo): Action {
   };
 }
 
-/** Pauses those of the groups that are running or, if all are paused, resumes them. */
+/** Returns an action that pauses the given groups, or resumes them if all are already paused. */
 export function toggleGroupsPause(groups: readonly GroupInfo[]): Action {
   const isPaused = groups.every(({ paused }) => paused);
   const runs = groups.filter(({ paused }) => paused === isPaused).map(({ run }) => run);

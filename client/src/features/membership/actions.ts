@@ -77,7 +77,10 @@ function isMajorityAbsent({ cluster, roster }: Stores): boolean {
   );
 }
 
-/** Replaces the current voters. `sizeReason` returns why their number does not allow the change, or null. */
+/**
+ * Returns an action that applies `change` to the list of voters. Given the current number of voters,
+ * `sizeReason` returns why the action is disabled, or null if it is allowed.
+ */
 function changeVoters(
   change: (voters: readonly string[]) => readonly string[],
   sizeReason: (count: number) => string | null = () => null,

@@ -2,7 +2,7 @@ import { useCluster, useRoster } from '../../stores/index.js';
 import { playgroundSetupText } from './text.js';
 import './playground.css';
 
-/** Lets the user take over any node, and so submit, broadcast or propose there. */
+/** A dropdown for choosing the node through which the user submits, broadcasts or proposes. */
 export function OwnNodeSelect() {
   const setOwnNode = useCluster().control?.setOwnNode ?? null;
   const roster = useRoster();

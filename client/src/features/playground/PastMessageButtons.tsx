@@ -6,7 +6,10 @@ import { usePlayground } from './context.js';
 import { stepViewedMessage } from './past-message.js';
 import { branchesText } from './text.js';
 
-/** The buttons that handle a message at an earlier time, which starts a new branch. */
+/**
+ * The buttons that deliver, drop or otherwise act on a message while the user views an earlier time. Each one
+ * starts a new branch of the simulation.
+ */
 export function PastMessageButtons({ message }: { readonly message: TrackedMessage }) {
   const playground = usePlayground();
   if (playground === null) return null;

@@ -102,7 +102,7 @@ function describeFaults(stores: Stores<'cluster' | 'roster'>, faults: readonly F
   return [...(partition === null ? [] : [partition]), ...clauses].join('; ');
 }
 
-/** Describes how these cuts divide the voters, or returns null if they leave the voters connected. */
+/** Describes the partition that these link cuts create, or returns null if the voters remain connected. */
 function describePartitionBy(
   stores: Stores<'cluster' | 'roster'>,
   cuts: readonly FaultWithId[],

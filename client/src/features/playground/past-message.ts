@@ -5,8 +5,8 @@ import { createMessageStep } from '../../screens/cluster/inspector/node-actions.
 import type { PlaygroundState } from './context.js';
 
 /**
- * Handles an in-flight message in the playground. If the user is viewing an earlier time, it first
- * branches the simulation at that time.
+ * Delivers, drops or otherwise acts on an in-flight message in the playground, as `how` specifies. If the
+ * user is viewing an earlier time, it first branches the simulation at that time.
  */
 export async function stepViewedMessage(
   playground: PlaygroundState,

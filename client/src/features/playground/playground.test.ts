@@ -235,7 +235,7 @@ test('the list of user actions and the branch names do not disclose which node i
   expect(labels.join()).not.toContain(stores.roster.nameOf(secret));
 });
 
-test('starts empty if the run in the URL does not fit the nodes', async () => {
+test('starts empty if the run in the URL is invalid for the cluster’s nodes', async () => {
   await afterCrash();
   const { setup, tree } = readUrl();
   const unknownNode = {

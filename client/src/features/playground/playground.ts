@@ -121,7 +121,10 @@ export class Playground implements PlaygroundState {
     this.#updateUrl();
   }
 
-  /** Reduces the trace as it grows, so that even the first new branch starts from a cached view state. */
+  /**
+   * Periodically computes and caches the view state, so that creating a branch need not process the whole
+   * trace.
+   */
   #cacheViewStates(): void {
     const { cluster } = this.#simulation;
     const nowMs = cluster.nowMs();

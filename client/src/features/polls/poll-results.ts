@@ -14,7 +14,7 @@ import { getPoll } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
 
-/** A poll's question and choices, with `getAnonymousName` in place of each name. */
+/** A poll's question and choices, with students' names replaced by labels such as "Node 3". */
 type PollWording = {
   /** The title of the lesson that asked the question, if any. */
   readonly lesson?: string;

@@ -12,12 +12,17 @@ import './programs.css';
 
 export const reviewDialogName = 'review-code';
 
-/** The offer that the host is reading. A newer one from the same tab does not replace it. */
+/**
+ * The student's code that the host is reviewing. It stays the same even if the student sends a newer version.
+ */
 const reviewed = signal<CodeOffer | null>(null);
 /** The tab whose code the host last accepted. */
 const author = signal('');
 
-/** Chooses the assignment of the next run, and whether each voter runs its own draft or all run an offered one. */
+/**
+ * The controls for choosing the next run's assignment and code. Either each voter runs its own draft, or all
+ * run a program that a student has sent to the host.
+ */
 export function ProgramChoice() {
   const { room, roster, navigation } = useStores();
   const text = programsText.value;

@@ -9,6 +9,6 @@ it('reveals code that is disguised as a comment', () => {
   ]);
 });
 
-it('writes out right-to-left letters, which reverse the punctuation between them', () => {
+it('escapes right-to-left letters, because they reverse the displayed order of the punctuation between them', () => {
   expect(toVisibleLines('\u05d0 */ \u0627')).toEqual(['‹U+5d0› */ ‹U+627›']);
 });

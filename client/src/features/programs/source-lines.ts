@@ -1,6 +1,6 @@
 /**
- * Splits source code wherever JavaScript ends a line, and writes out invisible characters, control characters
- * and right-to-left scripts. Any of these could otherwise disguise code as a comment.
+ * Splits source code at every JavaScript line terminator, and replaces invisible, control and right-to-left
+ * characters with their code points. Any of these could otherwise disguise code as a comment.
  */
 export function toVisibleLines(source: string): string[] {
   return source

@@ -15,7 +15,10 @@ export const dataMessages = { event: 'send', minEntries: 1 } as const;
 
 /** Cluster time for the nodes of a new run to connect to each other. */
 const connectMs = 1_000;
-/** A script stops waiting for a non-voter once nothing has changed for the sum of these two times. */
+/**
+ * How long a lesson waits for a non-voter that makes no progress: `realMs` of real time plus `clusterMs` of
+ * cluster time.
+ */
 const stragglerTimeout = { realMs: 4_000, clusterMs: 2 * slowMotionTransitMs };
 const pollIntervalMs = 10;
 
@@ -80,7 +83,10 @@ export function untilDelivered(stage: Stage, message: string, nodes: readonly No
   });
 }
 
-/** Returns the other running nodes that do not suspect this one or, if `isSuspected` is false, that do. */
+/**
+ * Returns the other running nodes that do not suspect `suspect` yet. If `isSuspected` is false, returns those
+ * that still suspect it.
+ */
 export function listNodesWithOppositeSuspicion(
   stage: Stage,
   suspect: NodeId,
@@ -91,7 +97,9 @@ export function listNodesWithOppositeSuspicion(
   );
 }
 
-/** Waits until every other running node suspects this one or, if `isSuspected` is false, until none does. */
+/**
+ * Waits until every other running node suspects `suspect`. If `isSuspected` is false, waits until none does.
+ */
 export function untilSuspected(stage: Stage, suspect: NodeId, isSuspected = true): Promise<void> {
   return untilNonePending(stage, () => listNodesWithOppositeSuspicion(stage, suspect, isSuspected));
 }

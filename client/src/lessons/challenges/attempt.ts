@@ -8,9 +8,15 @@ import type { Challenge, ChallengeNodes, ChallengeVerdict } from './challenge.js
  * covers.
  */
 const movePlaybackMs = 4_000;
-/** Time between two frames of the animation. A replay takes the same steps, so that it rounds times alike. */
+/**
+ * Time between two animation frames. A replay without animation advances by the same amount, so that its
+ * timestamps are rounded identically.
+ */
 const frameMs = 20;
-/** Time for the effects that a move has while the run is paused, such as a restart or a fired timer. */
+/**
+ * Time allowed for a move, such as restarting a node or firing a timer, to take effect while the run is
+ * paused.
+ */
 const settleMs = 1_000;
 
 /**

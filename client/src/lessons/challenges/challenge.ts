@@ -58,7 +58,7 @@ export type ChallengeVerdict = { readonly decisiveEvent?: AttemptDecidingEvent |
  */
 export type Challenge<Actors extends ChallengeNodes = ChallengeNodes> = {
   readonly text: ReadonlySignal<ChallengeText>;
-  /** Number of nodes, including the teacher's. That is the first, and usually only a client. */
+  /** Number of nodes, including the teacher's node, which comes first and is usually a non-voting client. */
   readonly nodeCount: number;
   /** What to display instead of each node's state: the leases, or the messages that each node has delivered. */
   readonly shows?: 'leases' | 'deliveries';

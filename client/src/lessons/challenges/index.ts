@@ -33,7 +33,10 @@ export function createChallengeSetup(challenge: Challenge, name: string): Challe
   return { challenge: { ...challenge, moves: shuffled(rng, challenge.moves) }, cluster };
 }
 
-/** Shuffles by random keys. The shuffle in `shared` gives another order, which would invalidate handed-in answers. */
+/**
+ * Returns a shuffled copy of `items`. Do not replace it with the shuffle in `shared`, whose different order
+ * would invalidate the answers that students have already submitted.
+ */
 function shuffled<Item>(rng: RandomState, items: readonly Item[]): readonly Item[] {
   const keyed = items.map((item) => ({ item, at: nextFloat(rng) }));
   return keyed.sort((a, b) => a.at - b.at).map(({ item }) => item);

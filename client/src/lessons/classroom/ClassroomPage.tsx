@@ -49,7 +49,10 @@ export function ClassroomPage() {
   );
 }
 
-/** Shows `UnknownLesson` if a step's text or figure throws on the facts that another tab has published. */
+/**
+ * An error boundary that shows `UnknownLesson` if rendering a step throws, because the teacher's tab has
+ * published malformed data.
+ */
 function MalformedStepBoundary({ children }: { readonly children: ComponentChildren }) {
   const published = getRoomLesson(useStores().room);
   const [failed, setFailed] = useState<LessonInfo | null>(null);
@@ -73,7 +76,7 @@ function UnknownLesson() {
   );
 }
 
-/** The lesson on a laptop or a phone. The teacher's has buttons, and a student's takes their prediction. */
+/** Shows the lesson on a laptop or phone, with controls for the teacher and poll choices for a student. */
 function TabLesson({ lesson }: Props) {
   const { room } = useStores();
   const { entry, scenes, scene } = lesson;

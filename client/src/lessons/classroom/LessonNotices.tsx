@@ -27,7 +27,10 @@ import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };
 
-/** Shows the instruction for the named students, until they have followed it. */
+/**
+ * Prompts specific students to do the current step's task, such as closing their tab, until they have done
+ * it.
+ */
 export function TaskPrompt({ lesson }: Props) {
   const stores = useStores();
   const { cluster, roster, navigation } = stores;
@@ -66,7 +69,7 @@ export function TaskPrompt({ lesson }: Props) {
   );
 }
 
-/** Says why the lesson cannot continue. The teacher also sees what may make it go wrong, and a remedy. */
+/** Shows why the lesson cannot continue. The teacher also sees warnings, and buttons that fix the problem. */
 export function LessonNotices({ lesson }: Props) {
   const stores = useStores();
   const { cluster, room, navigation } = stores;
@@ -104,7 +107,10 @@ function TeacherNotice({ lesson }: Props) {
   );
 }
 
-/** Names the voters that have crashed or fallen asleep unasked. Only the tab that runs the script knows them. */
+/**
+ * Returns a message that names the voters that crashed or stopped responding unexpectedly. It is empty except
+ * in the tab that runs the lesson's script.
+ */
 function describeDisturbance(stores: Stores, lesson: ClassLesson): string {
   const nodes = isTeaching(stores, lesson) ? (session.value?.disturbedNodes ?? []) : [];
   return nodes.length === 0 ? '' : classroomText.value.disturbed(listNames(stores, nodes));

@@ -15,7 +15,10 @@ import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };
 
-/** Shows the current step's question once its poll has been opened, and the teacher the split during a discussion. */
+/**
+ * Shows the current step's question once its poll has been opened. During the discussion phase, the teacher
+ * sees the distribution of answers instead.
+ */
 export function LessonPoll({ lesson }: Props) {
   const stores = useStores();
   const { navigation } = stores;
@@ -45,7 +48,10 @@ export function LessonPoll({ lesson }: Props) {
   );
 }
 
-/** Shows a student the reply to their prediction in the previous step, and everyone else the distribution. */
+/**
+ * Shows the result of the previous step's poll. A student who answered sees feedback on their answer, and
+ * everyone else sees the distribution of answers.
+ */
 export function LessonPollResult({ lesson }: Props) {
   const { entry, result } = lesson;
   const getText = useStepText(entry.lesson);

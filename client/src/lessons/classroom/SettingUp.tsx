@@ -5,7 +5,10 @@ import type { ClassLesson } from './class-lesson.js';
 import { classroomText } from './text.js';
 import './classroom.css';
 
-/** Takes the place of the cluster before a lesson's first step. Until it starts, it shows how to join. */
+/**
+ * The placeholder for the cluster diagram before a lesson's first step. It shows a QR code for joining the
+ * room until the lesson starts running.
+ */
 export function SettingUp({ lesson }: { readonly lesson: ClassLesson }) {
   const invite = useInvite();
   return (

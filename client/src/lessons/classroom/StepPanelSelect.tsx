@@ -6,7 +6,10 @@ import { type ClassLesson, hasQuestion } from './class-lesson.js';
 import { classroomText } from './text.js';
 import './classroom.css';
 
-/** A step with a question keeps its own panel, because another could give the answer away. */
+/**
+ * Returns whether the teacher may replace the current step's panel. That is not allowed in a step with a
+ * question, because another panel could give the answer away.
+ */
 function canReplacePanel({ entry, scene }: ClassLesson): boolean {
   return scene !== undefined && !hasQuestion(entry.lesson, scene);
 }

@@ -20,7 +20,7 @@ import {
 import { leaveLesson, type TeachingOptions, TeachingSession } from './teaching-session.js';
 import { classroomText } from './text.js';
 
-/** The session that this page started last. A reload loses it. */
+/** The teaching session that this page started most recently. It does not survive a reload. */
 export const session = signal<TeachingSession | null>(null);
 
 /** Returns whether this tab published the lesson. */
@@ -68,7 +68,10 @@ export function createStartAction(
   };
 }
 
-/** Returns the action that starts a new run of the lesson, by default at the step that it is at or running to. */
+/**
+ * Returns the action that restarts the lesson in a new run and, by default, fast-forwards to the current
+ * step.
+ */
 export function createRerunAction(
   lesson: ClassLesson,
   label: () => string,
@@ -162,7 +165,7 @@ export function listNames({ roster }: Stores<'roster'>, nodes: readonly NodeId[]
   return nodes.map((id) => roster.nameOf(id)).join(', ');
 }
 
-/** Returns the action with which a student makes their own node Byzantine, and shows that to the class. */
+/** Returns the action with which a student makes their own node Byzantine and reveals it to the class. */
 export function createBecomeByzantineAction(node: NodeId, strategy: ByzantineStrategy): Action {
   return {
     label: () => classroomText.value.becomeByzantine,

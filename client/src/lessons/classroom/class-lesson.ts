@@ -9,7 +9,7 @@ import type { Lesson, Scene, StudentTask } from '../lesson.js';
 import { isOpenlyByzantine } from '../player/lesson-runner.js';
 import { getStepText } from '../player/step-text.js';
 
-/** A room's lesson, checked against the course that this page has. */
+/** A room's current lesson, combined with its definition from the course, its current step and its polls. */
 export type ClassLesson = LessonInfo & {
   readonly entry: CourseEntry;
   /** The current step, or undefined before the first. */
@@ -63,7 +63,10 @@ export function isLastStep({ entry, scenes }: ClassLesson): boolean {
   return scenes.length === Object.keys(entry.lesson.steps).length;
 }
 
-/** Returns what the teacher's Next button does. A step's task comes after its question. */
+/**
+ * Returns what the teacher's Next button does now. If a step has both a poll and a task for students, the
+ * poll comes first.
+ */
 export function getNextMove(lesson: ClassLesson): 'openPoll' | 'closePoll' | 'run' {
   const { entry, scene, poll } = lesson;
   if (hasQuestion(entry.lesson, scene) && poll === null) return 'openPoll';

@@ -4,12 +4,17 @@ import type { StartOptions } from '../../api/types.js';
 import { isTabResponding, isTabRunning } from '../../model/membership/tabs.js';
 import { Stage } from '../stage/stage.js';
 
-/** The least speed while fast-forwarding. At full speed, timeouts that a script relies on would expire. */
+/**
+ * Minimum speed while fast-forwarding. At full speed, timers would expire before the lesson's script expects.
+ */
 const fastForwardSpeed = 1 / 10;
 
-/** A stage whose nodes belong to students, who can close and reopen their tabs at any time. */
+/**
+ * A `Stage` (the cluster driver for lesson scripts) for a class, whose students can close and reopen their
+ * tabs at any time.
+ */
 export class ClassStage extends Stage {
-  /** The voters that do not respond, or that have crashed at some time although the script needed them. */
+  /** The voters that the lesson's script needs, but that are unresponsive or have crashed unexpectedly. */
   readonly disturbedNodes = signal<readonly NodeId[]>([]);
   /** The state in which the script needs each node. A node that is starting has no entry. */
   readonly #expected = new Map<NodeId, 'up' | 'down' | 'either'>();
@@ -19,8 +24,8 @@ export class ClassStage extends Stage {
   #isFastForwarding = false;
 
   /**
-   * Updates `disturbedNodes`, and crashes nodes again whose tabs were reopened too early. Call it whenever the
-   * cluster changes.
+   * Updates `disturbedNodes`. If a student has reopened a tab whose node should still be down, crashes that
+   * node again. Call it whenever the cluster changes.
    */
   async supervise(): Promise<void> {
     const unresponsive: NodeId[] = [];

@@ -19,7 +19,10 @@ export function createLessonSimulation(entry: CourseEntry, page: Stores): Lesson
   return { session, stores: { ...simulated, room, connection, commands, navigation, selection } };
 }
 
-/** Creates the stage for the teacher's script. It plays slow motion in real time, as the pages do. */
+/**
+ * Creates the `ClassStage` on which the teacher's tab runs a simulated lesson's script. It plays slow motion
+ * in real time, to keep pace with the simulations that the pages display.
+ */
 export function createSimulatedStage({ lesson }: CourseEntry): ClassStage {
   const cluster = createLessonCluster(lesson);
   const clock = new PlaybackClock(cluster);

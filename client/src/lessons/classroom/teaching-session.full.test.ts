@@ -12,7 +12,10 @@ const maxStepMs = 40_000;
 const getEntry = (id: string): CourseEntry => findLesson(id) ?? expect.fail(`there is no lesson ${id}`);
 const countSteps = ({ lesson }: CourseEntry): number => Object.keys(lesson.steps).length;
 
-/** Teaches a lesson to its end, and returns the facts by step. Calls `beforeNext` before each press of Next. */
+/**
+ * Teaches a lesson to its end, and returns the values (`facts`) that each step reported, by step name. Calls
+ * `beforeNext` before each press of Next.
+ */
 async function teachToEnd(
   sim: SimulatedRoom,
   entry: CourseEntry,

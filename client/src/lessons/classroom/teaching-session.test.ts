@@ -115,7 +115,7 @@ describe('a lesson in a room', () => {
     expect(coHost.quorate.status().voters.slice(-2)).toEqual([host.id, coHost.id]);
   });
 
-  it('withdraws its poll and releases its holds when the teacher leaves it', async () => {
+  it('withdraws its poll and removes its breakpoints when the teacher leaves the lesson', async () => {
     const sim = createClass(5);
     const { quorate } = sim.host;
     const { next } = await teach(sim);
@@ -128,7 +128,7 @@ describe('a lesson in a room', () => {
 });
 
 describe('the teacher', () => {
-  it('advances one step with a double click', async () => {
+  it('advances only one step by double-clicking Next', async () => {
     const sim = createClass(5);
     const { session } = await teach(sim);
     const firstClick = session.next();
@@ -163,7 +163,7 @@ describe('the teacher', () => {
 });
 
 describe('a student', () => {
-  it('who reopens their tab while a step is running is crashed again', async () => {
+  it('who reopens their tab while the lesson needs it closed has their node crashed again', async () => {
     const sim = createClass(6);
     const { session, next } = await teach(sim, sim.host, { step: 2 });
     const leader = sim.tab(1);
@@ -175,7 +175,7 @@ describe('a student', () => {
     expect(session.disturbedNodes).toEqual([]);
   });
 
-  it('who closes their tab early is reported until the lesson asks for it', async () => {
+  it('who closes their tab early is reported to the teacher until the step that asks them to close it', async () => {
     const sim = createClass(6);
     const { session, next } = await teach(sim);
     sim.tab(1).close();
@@ -184,7 +184,7 @@ describe('a student', () => {
     expect(session.disturbedNodes).toEqual([]);
   });
 
-  it('who crashes their node unasked is reported, even after restarting it', async () => {
+  it('who crashes their node unexpectedly is reported to the teacher, even after restarting it', async () => {
     const sim = createClass(6);
     const { session } = await teach(sim);
     const { id, quorate } = sim.tab(2);
@@ -195,7 +195,7 @@ describe('a student', () => {
     expect(session.disturbedNodes).toEqual([id]);
   });
 
-  it('whose phone sleeps is reported until it wakes up', async () => {
+  it('whose phone sleeps is reported to the teacher until it wakes up', async () => {
     const sim = createClass(6);
     const { session } = await teach(sim);
     sim.tab(2).freeze();

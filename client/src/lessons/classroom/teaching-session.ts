@@ -82,7 +82,10 @@ export class TeachingSession {
     });
   }
 
-  /** Does what `getNextMove` returns. It is ignored while an earlier call is in progress, or is very recent. */
+  /**
+   * Handles the Next button: opens the poll, closes it, or runs to the next step. Does nothing if the
+   * previous call is still in progress or was very recent.
+   */
   next(): Promise<void> {
     return this.#perform(async () => {
       await Promise.all([this.#makeNextMove(), this.#clock.advance(minPressIntervalMs)]);
@@ -148,7 +151,10 @@ export class TeachingSession {
     if (move === 'run') await this.#runToStep(Math.max(this.#step, lesson.scenes.length + 1));
   }
 
-  /** Runs the script to a step. It fast-forwards up to `fastUntil`, and publishes none of those steps early. */
+  /**
+   * Runs the lesson's script to `step`. Steps up to `fastUntil` are fast-forwarded, without showing each of
+   * them to the room.
+   */
   async #runToStep(step: number, fastUntil = step - 1): Promise<void> {
     const runner = this.#runner;
     this.#step = step;
@@ -227,7 +233,7 @@ async function withdrawPoll(api: QuorateApi): Promise<void> {
   if (api.room().poll !== null) await api.polls.withdraw();
 }
 
-/** Returns whether an error is one that a closed tab, a sleeping phone or a stopped run causes. */
+/** Returns whether an error is of a kind caused by a closed tab, a sleeping phone or a stopped run. */
 function isInterruption(error: unknown): boolean {
   if (error instanceof StageCancelledError) return true;
   return error instanceof QuorateError && ['timeout', 'unreachable', 'crashed'].includes(error.code);

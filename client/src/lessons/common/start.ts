@@ -56,9 +56,9 @@ export function listAvailableTabs({ nodes }: Cluster): readonly NodeInfo[] {
 }
 
 /**
- * Orders tabs by how well they suit as voters. The previous run's voters keep their places, and teachers come
- * last, because they cannot be asked to close their tabs. In a large room, linked tabs are preferred, because
- * this tab notices within seconds if they fall asleep.
+ * Sorts tabs by their suitability as voters. The previous run's voters keep their places, and teachers come
+ * last, because they cannot be asked to close their tabs. In a large room, tabs connected to this one are
+ * preferred, because it notices within seconds if they fall asleep.
  */
 function rankTabs(tabs: readonly NodeInfo[], previous: readonly NodeId[]): readonly NodeId[] {
   const isLinked = ({ link }: NodeInfo): boolean => ['direct', 'turn', 'relayed'].includes(link);
@@ -74,8 +74,8 @@ function isTeacher({ self, host = false, coHost = false }: NodeInfo): boolean {
 }
 
 /**
- * Moves the messages that were just sent in slow motion to the middle of their links. On real tabs it does
- * nothing, because a late pause would let them arrive.
+ * Advances a simulation until the messages just sent are drawn halfway to their receivers. Does nothing on
+ * real tabs, where the pause could come too late and let the messages arrive.
  */
 export async function showMessagesInFlight(stage: Stage): Promise<void> {
   if (stage.cluster.hasSharedClock) await stage.runFor(slowMotionTransitMs / 2);

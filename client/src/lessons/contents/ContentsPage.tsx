@@ -5,7 +5,9 @@ import { TableOfContents } from './TableOfContents.js';
 import { contentsText } from './text.js';
 import './contents.css';
 
-/** The first screen of the standalone page. `unknownId` is a lesson or challenge that the URL names in error. */
+/**
+ * The course's table of contents page. `unknownId` is set if the URL names an unknown lesson or challenge.
+ */
 export function ContentsPage({ unknownId }: { readonly unknownId: string | null }) {
   const text = contentsText.value;
   return (

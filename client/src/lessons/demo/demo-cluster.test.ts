@@ -19,7 +19,7 @@ function listNodesWithRole({ displayed }: DemoCluster, role: string): readonly s
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('starts with a leader, replaces it after a crash, and restarts it as a follower', async () => {
+it('elects a new leader when the first one crashes, and restarts the old leader as a follower', async () => {
   const demo = new DemoCluster();
   expect(listNodesWithRole(demo, 'follower')).toHaveLength(4);
   const [leader = ''] = listNodesWithRole(demo, 'leader');

@@ -40,7 +40,10 @@ export function TextWithTerms({ text }: { readonly text: string }) {
   );
 }
 
-/** Returns the particle or punctuation that directly follows the piece at `index`, if that piece is a term. */
+/**
+ * Returns the punctuation or Korean particle that directly follows the glossary term at `index`. Returns an
+ * empty string if that piece is not a term.
+ */
 function getTermSuffix(pieces: readonly TextPiece[], index: number): string {
   const [term, next] = [pieces[index], pieces[index + 1]];
   return term?.kind === 'term' && next?.kind === 'plain' ? next.text.replace(/\s.*/s, '') : '';

@@ -10,7 +10,10 @@ export const electionTimer = 'election';
 /** Keeps a client from resending a request that is only slow because the learner is watching it. */
 const slowClientRetries = { retryMinMs: 5_000, retryMaxMs: 5_000 };
 
-/** Starts Multi-Paxos in slow motion with five voters, and returns them. Only `electLeader` starts phase 1. */
+/**
+ * Starts Multi-Paxos in slow motion with five voters, and returns them. Election timeouts are held back, so
+ * no node starts phase 1 until `electLeader` is called.
+ */
 export async function startMultiPaxos(stage: Stage, options: Partial<MultiPaxosOptions>): Promise<Nodes<5>> {
   // At full speed, an election timer could expire before the hold is in place.
   const voters = await startRun(stage, 'multi-paxos', 5, { ...slowClientRetries, ...options }, watchingSpeed);

@@ -52,7 +52,7 @@ export async function sendPrepare(stage: Stage, proposer: NodeId, value: string)
   return untilPhase(stage, proposer, 1);
 }
 
-/** Sends the messages that a hold has withheld, and pauses before they arrive. */
+/** Releases the messages that a breakpoint has held back, and pauses before they arrive. */
 export async function sendHeldMessages(stage: Stage, hold: Hold): Promise<void> {
   await stage.pause();
   await hold.release();

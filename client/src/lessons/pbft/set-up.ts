@@ -6,7 +6,10 @@ import { findSlot } from './queries.js';
 
 export const viewTimeout = { event: 'timeout', timer: 'view' } as const;
 
-/** The primary orders one batch at a time, and a client does not retransmit during a slow set-up. */
+/**
+ * PBFT options that make the primary order one batch at a time, and keep clients from retransmitting during a
+ * slow set-up.
+ */
 const options = { pipelineMax: 1, retryMinMs: 2_000 };
 
 /** A batch to which the primary has assigned a sequence number. Its PRE-PREPAREs are held. */

@@ -89,7 +89,9 @@ export function SceneView({ lesson, scene, isRunning, isPanelFirst, panel: repla
   );
 }
 
-/** Returns whether a running voter's trace has yet to arrive, as on a page that opens during a lesson. */
+/**
+ * Returns whether this page is still waiting for a running voter's trace, as when it opens during a lesson.
+ */
 function useIsCatchingUp(): boolean {
   const { cluster, viewStore } = useStores();
   const { voters } = cluster.status.value;

@@ -6,7 +6,9 @@ import type { Lesson, StudentTask } from '../lesson.js';
 import { electionRestriction } from '../raft/election-restriction/lesson.js';
 import { LessonRunner } from './lesson-runner.js';
 
-/** Plays the first step of a PBFT lesson in a room. Each step gives one student the next of these tasks. */
+/**
+ * Starts a PBFT lesson in a room and plays its first step. Step i asks one student to perform `actions[i]`.
+ */
 async function startLessonWithTasks(...actions: readonly StudentTask['action'][]) {
   const sim = createSimulatedRoom(4, 1, { isFast: true });
   const stage = createRoomStage(sim);
@@ -58,7 +60,7 @@ describe('a student’s task', () => {
     expect(stage.isUp(student.id)).toBe(true);
   });
 
-  it('leaves a student who has become Byzantine with the one strategy, which they can end', async () => {
+  it('is not repeated for a student who is already Byzantine, so they can still end the behaviour themselves', async () => {
     const { sim, stage, student, runner } = await startLessonWithTasks('becomeByzantine');
     await sim.waitFor(student.quorate.byzantine.add(student.id, 'silent'));
     await sim.waitFor(student.quorate.reveal(student.id));

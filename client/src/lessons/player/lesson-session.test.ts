@@ -12,7 +12,7 @@ it('follows a teacher to their latest step, with the same trace as a replay', as
   expect(following.cluster.trace()).toEqual(replayed.cluster.trace());
 });
 
-it('a page that renders between two steps does not start following twice', async () => {
+it('does not run extra steps if a render calls follow() again between two steps', async () => {
   const session = new LessonSession(entry);
   const calls = [session.follow(3, false)];
   // Preact renders in a microtask, and runs the pending effects first.

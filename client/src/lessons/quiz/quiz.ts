@@ -5,7 +5,9 @@ import type { Stage } from '../stage/stage.js';
 import { createQuizStage } from './set-up.js';
 import { quizText } from './text.js';
 
-/** What the learner's node knew when a message arrived, and in `answer`, how the protocol then responded. */
+/**
+ * The facts that a quiz question is built from. `answer` is how the real protocol responded to the message.
+ */
 type Situation = { readonly answer: string };
 
 /** The text that asks a question. */
@@ -35,14 +37,20 @@ type QuizOverview<Rule extends string = string> = {
 /** Returns another example value, in the current language. */
 export type NextValue = () => string;
 
-/** A script that drives a cluster until a message reaches the learner's node, and reads the situation. */
+/**
+ * A script that runs a cluster until a message reaches the learner's node, and returns the facts from which a
+ * question is built.
+ */
 export type Scenario<Roles, Result = Situation> = (stage: Stage, roles: Roles) => Promise<Result>;
 
 type QuizDefinition<Roles, Situations, Rule extends string> = {
   /** Starts the protocol, and returns the nodes and values that the scenarios use. */
   setUp(stage: Stage, nextValue: NextValue, random: RandomState): Promise<Roles>;
   readonly scenarios: { readonly [Name in keyof Situations]: Scenario<NoInfer<Roles>, Situations[Name]> };
-  /** The questions about each rule. Each is a list of scenarios, from which the seed selects one. */
+  /**
+   * The questions for each protocol rule. A question is given as a list of alternative scenario names, from
+   * which one is picked at random.
+   */
   readonly rules: { readonly [rule in Rule]: readonly (readonly NoInfer<keyof Situations>[])[] };
   readonly text: ReadonlySignal<
     NoInfer<
@@ -63,14 +71,16 @@ export type Question = QuestionText & {
   readonly figure: ComponentChildren;
 };
 
-/** A series of messages that the learner answers in a node's place. */
+/** A quiz in which the learner plays one node and chooses its response to each incoming message. */
 export type Quiz = {
   readonly text: ReadonlySignal<QuizOverview>;
   /** Runs the protocol and returns the questions. The same seed gives the same questions in any language. */
   generate(seed: number): Promise<readonly Question[]>;
 };
 
-/** Defines a quiz. The compiler checks that its text has every rule, and fits the result of every scenario. */
+/**
+ * Defines a quiz. The types ensure that there is text for every rule and for the result of every scenario.
+ */
 export function defineQuiz<
   Roles,
   Situations extends { readonly [Name in keyof Situations]: Situation },

@@ -28,12 +28,14 @@ export const student: NodeId = createSimulatedIdentity(studentName).id;
 const startMs = 100;
 /** Time for several round trips at full speed, in ms. */
 const roundTripsMs = 20;
-/** A speed at which nodes report their state between any two rounds of messages. */
+/** A time scale slow enough that nodes report their state after every round of messages. */
 const slowMotion = 1 / 20;
 /** Time for three round trips in slow motion, in cluster ms. */
 const slowRoundTripsMs = 160;
 
-/** Returns the stage of a new simulated cluster, whose five nodes have joined in random order. */
+/**
+ * Creates a simulated cluster of five nodes that join in random order. Returns the `Stage` that controls it.
+ */
 export function createQuizStage(random: RandomState): Stage {
   const cluster = new SimulatedCluster({ names: shuffled(random, names) });
   return new Stage(cluster, cluster);
@@ -53,12 +55,12 @@ export function nameOf({ cluster }: Stage, node: NodeId): string {
   return markUpNodeName(name);
 }
 
-/** Runs until all messages have arrived, except those that are held or cut. */
+/** Runs the cluster until all messages have arrived, except those blocked by a breakpoint or a cut link. */
 export function settle(stage: Stage): Promise<void> {
   return stage.runFor(roundTripsMs);
 }
 
-/** Submits values at a node, and lets the protocol handle them as far as the holds and cuts allow. */
+/** Submits values at a node, and runs the cluster until all messages that are not blocked have arrived. */
 export function submit(stage: Stage, node: NodeId, ...values: readonly string[]): Promise<void> {
   for (const value of values) stage.beginSubmit(node, value);
   return settle(stage);
@@ -85,7 +87,10 @@ export type Capture = Link & {
   readonly after: readonly TraceEvent[];
 };
 
-/** Calls `cause`, and runs until the message has arrived and its receiver has had time to respond. */
+/**
+ * Calls `cause` to trigger a message on the given link, and runs the cluster until the receiver has had time
+ * to respond. Returns the message and the receiver's trace before and after it.
+ */
 export async function capture(
   stage: Stage,
   link: Link,

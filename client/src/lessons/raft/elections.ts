@@ -9,7 +9,10 @@ export function getTerm(stage: Stage, node: NodeId): number {
   return stage.observe(node)?.epoch ?? 0;
 }
 
-/** Returns whether a follower's or candidate's election timeout has expired and is being held. */
+/**
+ * Returns whether a follower's or candidate's election timer has expired but a breakpoint keeps it from
+ * firing.
+ */
 export function hasTimedOut(stage: Stage, node: NodeId): boolean {
   return stage.isTimerStopped(node, electionTimeout.timer);
 }
@@ -20,8 +23,8 @@ export function hasResponses(stage: Stage, candidate: NodeId, voters: readonly N
 }
 
 /**
- * Pauses the run and makes the nodes candidates in a term in which nobody has voted, which it returns. A node
- * whose term is outdated times out several times to get there.
+ * Pauses the run and makes the given nodes candidates in a new term, higher than any running voter's. Returns
+ * that term. Each node's election timer is fired as often as needed to reach it.
  */
 export async function startElection(stage: Stage, ...candidates: readonly NodeId[]): Promise<number> {
   if (!stage.status.paused) await stage.pause();
@@ -35,8 +38,8 @@ export async function startElection(stage: Stage, ...candidates: readonly NodeId
 }
 
 /**
- * Starts elections at a node until one has the expected outcome, by default a win. Pauses then, and returns
- * the term. An election can fail because the links of a restarted node are not up yet.
+ * Makes `candidate` start elections until `hasOutcome` is true (by default, until it wins). Then pauses the
+ * run and returns the term. Retries are needed because a restarted node's links may not be up yet.
  */
 export async function campaign(
   stage: Stage,

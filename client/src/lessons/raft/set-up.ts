@@ -5,7 +5,7 @@ import { startRun } from '../common/start.js';
 import type { Nodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
-/** Options with which a client waits longer for a response than any lesson runs in slow motion. */
+/** Client options with a retry delay so long that no client retries during a slow-motion lesson. */
 export const lateRetries = { retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 export const electionTimeout = { event: 'timeout', timer: 'election' } as const;
@@ -15,8 +15,8 @@ const electionCheckMs = 100;
 const maxElectionChecks = 200;
 
 /**
- * Starts textbook Raft on five voters with equal logs, and returns them with the leader first. Election
- * timeouts are held from then on. Leaves the run paused.
+ * Starts textbook Raft on five voters with equal logs, and returns them with the leader first. Leaves the run
+ * paused, with a breakpoint that keeps election timers from firing.
  */
 export async function startRaft(stage: Stage, options: object = {}): Promise<Nodes<5>> {
   const voters = await startRun(stage, 'raft', 5, { ...textbookRaft, ...options });
@@ -30,8 +30,8 @@ export async function startRaft(stage: Stage, options: object = {}): Promise<Nod
 }
 
 /**
- * Makes a node the leader, whatever elections have already taken place. The caller must hold
- * `electionTimeout`. Leaves the run paused.
+ * Makes a node the leader, whatever elections have already taken place, and leaves the run paused. The caller
+ * must first suppress election timeouts with `stage.hold(electionTimeout)`.
  */
 export async function electLeader(stage: Stage, wanted: NodeId): Promise<void> {
   for (let check = 0; check < maxElectionChecks; check++) {

@@ -18,8 +18,8 @@ import { createScenarioAction } from './scenario.js';
 import './scenario-buttons.css';
 
 /**
- * The menu of scenarios, such as crashing the leader, and the buttons for healing and for polling the class.
- * An action that is not likely to be next is in the menu instead.
+ * The menu of scenarios, such as crashing the leader, and the buttons for clearing faults and polling the
+ * class. While no fault is visible, the button for clearing faults moves into the menu.
  */
 export function ScenarioButtons() {
   const suggestedPoll = useSuggestedPoll();

@@ -18,7 +18,9 @@ export function needsThreeNodes({ roster }: Stores): string | null {
   return roster.nodes.value.length < 3 ? scenariosText.value.needsThreeNodes : null;
 }
 
-/** Requires a leader, and enough other running voters to elect its successor. */
+/**
+ * Returns why a scenario cannot start, or null if there is a leader and enough running voters to replace it.
+ */
 export function needsReplaceableLeader(stores: Stores): string | null {
   const reason = needsLeader(stores) ?? needsThreeNodes(stores);
   if (reason !== null) return reason;
@@ -28,7 +30,10 @@ export function needsReplaceableLeader(stores: Stores): string | null {
   return running.length < needed ? scenariosText.value.needsQuorumOfFollowers : null;
 }
 
-/** Requires permission to submit commands at other tabs' nodes and make them Byzantine. Students never have it. */
+/**
+ * Returns why a scenario cannot start, or null if this tab is the host or a co-host. Only they may submit
+ * commands at other tabs' nodes or make those nodes Byzantine.
+ */
 export function needsHostOrCoHost({ room }: Stores): string | null {
   return room === null || canManageRoom(room) ? null : scenariosText.value.needsHostOrCoHost;
 }

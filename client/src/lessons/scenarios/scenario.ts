@@ -12,7 +12,7 @@ import { Stage, StageCancelledError } from '../stage/stage.js';
 export type Scenario = Omit<Action, 'perform'> & {
   readonly name: string;
   setUp(stage: Stage, stores: Stores): Promise<void>;
-  /** The polls for which the run pauses after the set-up, whenever one of them can be asked. */
+  /** The polls to offer after the set-up. The run pauses whenever one of them can be put to the class. */
   readonly polls: readonly PollTopic[];
 };
 

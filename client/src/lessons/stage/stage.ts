@@ -15,7 +15,7 @@ import { type Cluster, type ClusterControl, requireControl } from '../../cluster
 import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
 import { isNodeUp, isTabResponding } from '../../model/membership/tabs.js';
 
-/** How time passes while a script waits. A `SimulatedCluster` is such a clock, and takes no real time. */
+/** The clock that a script uses to wait. `SimulatedCluster` implements it with virtual time. */
 export type StageClock = {
   advance(ms: number): Promise<void> | void;
   /** Lets time pass until a call to the cluster has settled, and returns its result. */
@@ -38,7 +38,9 @@ export type Hold = {
   hasMatched(): boolean;
   /** Removes the breakpoint. The withheld messages are sent, and the withheld timers start again. */
   release(): Promise<void>;
-  /** Leaves the breakpoint in place only until anyone next resumes the run, even after the script has ended. */
+  /**
+   * Removes the breakpoint the next time that anyone resumes the run, even if the script has ended by then.
+   */
   releaseOnResume(): Promise<void>;
 };
 
@@ -145,7 +147,7 @@ export class Stage {
     throw new QuorateError('timeout', 'The scenario timed out. Clear all faults and try again.');
   }
 
-  /** Waits until one of the nodes is the leader, and returns it. Of several, returns that of the latest epoch. */
+  /** Waits until one of the nodes is a leader, and returns it. If several are, the highest epoch wins. */
   untilLeader(among: readonly NodeId[] = this.status.voters): Promise<NodeId> {
     const epochOf = (node: NodeId): number => this.observe(node)?.epoch ?? 0;
     return this.until(() =>
@@ -168,7 +170,7 @@ export class Stage {
 
   /* Breakpoints */
 
-  /** Makes nodes, by default all in the run, withhold these messages or timeouts. */
+  /** Sets a breakpoint that withholds the matching messages or timeouts at `nodes` (by default, all). */
   async hold(on: HoldableEvent, nodes?: readonly NodeId[]): Promise<Hold> {
     const since = this.status.traceCursor;
     let id = await this.#addBreakpoint({ action: 'hold', on, nodes });
@@ -314,7 +316,7 @@ export class Stage {
     return this.control(() => this.#send(node, request));
   }
 
-  /** Like `submit`, but does not wait. The situation may keep the request from completing, or make it fail. */
+  /** Submits a request without waiting for its result. Ignores the `QuorateError` if the request fails. */
   beginSubmit(node: NodeId, request: Command | string): void {
     this.#send(node, request).catch((error: unknown) => {
       if (!(error instanceof QuorateError)) throw error;

@@ -9,8 +9,8 @@ import type { Hold, Stage } from '../stage/stage.js';
 const longTimeouts = { syncLimit: 20, initLimit: 100, retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 /**
- * Starts ZAB on five nodes, and returns them with the leader first. `ticks` holds the heartbeats and the
- * timeouts, so that only a broken connection starts an election.
+ * Starts ZAB on five nodes, and returns them with the leader first. Also returns `ticks`, a breakpoint that
+ * suppresses heartbeats and timeouts, so that only a broken connection starts an election.
  */
 export async function startZab(
   stage: Stage,

@@ -39,14 +39,15 @@ export type DiagramStyle = {
    */
   readonly epochlessKinds: readonly string[];
   /**
-   * The message kinds of leader election or of the first phase of a ballot. Responses without a payload need not be listed.
+   * The kinds of message that belong to leader election or to phase 1 of a ballot. Responses without a
+   * payload can be omitted.
    */
   readonly electionKinds: readonly string[];
-  /** The protocol's names for its message markers, each as the key of a label and a sample message. */
+  /** The items of the diagram's legend. Each has a sample message to draw and the key of its label text. */
   readonly legend: readonly (MessageSample & { readonly label: string })[];
 };
 
-/** The style of a protocol that declares nothing else: all messages have the same shape. */
+/** The default diagram style, in which all messages have the same shape. */
 export const plainDiagram: DiagramStyle = {
   arcTimer: null,
   phases: {},
@@ -61,7 +62,7 @@ export function getMessageShape(style: DiagramStyle, kind: string): MessageShape
   return getOwn(style.shapes, kind) ?? 'entries';
 }
 
-/** Returns a name for a message's marker. Messages have the same one if they are drawn alike. */
+/** Returns the name of the symbol that represents a message in the diagram, such as `vote-yes` or `empty`. */
 export function getMarkerName(style: DiagramStyle, { kind, answer, entries = 0 }: MessageSample): string {
   const shape = getMessageShape(style, kind);
   if (answer !== undefined) return shape === 'vote' ? `vote-${answer}` : answer;

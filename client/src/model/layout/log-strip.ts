@@ -25,7 +25,10 @@ export function computeLogColumns(last: Index, maxColumns: number, start: Index 
   return [...index(start, start + head - 1), fold, ...index(last - tail + 1, last)];
 }
 
-/** Returns at most as many columns, which start at `index` if it would otherwise be hidden. */
+/**
+ * Ensures that a log table has a column for `index`. If that index is hidden, returns new columns that start
+ * at it, without increasing the number of columns.
+ */
 export function keepIndexInView(
   columns: readonly LogColumn[],
   index: Index | undefined,

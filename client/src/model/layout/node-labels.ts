@@ -9,7 +9,7 @@ type LabelSide = 'below' | 'above' | 'left' | 'right';
 export type NodePlacement = Point & {
   readonly label: LabelSide;
   readonly labelWidth: number;
-  /** How far to the right of the node the space for a label above or below it is centred. */
+  /** The horizontal offset of a label above or below the node. Positive values move it to the right. */
   readonly labelShift?: number;
   /** Maximum number of lines below the name that describe the node's state. */
   readonly stateLines: number;
@@ -76,9 +76,9 @@ export function computeLabelBox(place: NodePlacement, ring: RingLayout): Box {
 }
 
 /**
- * Gives each node a label that touches no node, link or other label, and makes it as large as possible.
- * A label that is narrower than its entry in `textWidths` gets space first. Returns null if some node has no
- * space for a label.
+ * Positions each node's label so that it touches no node, link or other label, and widens it as far as
+ * possible. Labels that are too narrow for their text (`textWidths`) are widened first. Returns null if some
+ * label does not fit.
  */
 export function placeLabels(
   centres: readonly Point[],

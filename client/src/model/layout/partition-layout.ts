@@ -51,7 +51,10 @@ export function layOutPartitions(partitions: readonly Partition[], area: LayoutA
   return others.reduce((best, each) => (rateLegibility(each) > rateLegibility(best) ? each : best), first);
 }
 
-/** Rates a layout by the size of its nodes. Showing every node's state counts as much as doubling that. */
+/**
+ * Returns a layout's legibility score: the node radius, doubled if every label has space for the node's
+ * state.
+ */
 function rateLegibility({ ring }: PartitionLayout): number {
   return ring.disc * (ring.places.every(({ stateLines }) => stateLines > 0) ? 2 : 1);
 }
@@ -82,7 +85,10 @@ function weigh({ nodes }: Partition): number {
   return nodes.length > 2 ? nodes.length : 0.6;
 }
 
-/** Divides a length into one span per item, with gaps between them. Each gets `minEm`, and the rest by weight. */
+/**
+ * Divides a length into one span per item, with gaps between them. Each span gets `minEm` if that fits, and
+ * the remaining length is shared in proportion to `weightOf`.
+ */
 function divide<Item>(
   length: number,
   items: readonly Item[],

@@ -60,13 +60,13 @@ test.each([4, 5])('leaves a node’s width between %i neighbours on a projector'
   expect(Math.min(...gaps)).toBeGreaterThan(2 * disc);
 });
 
-test('gives each of four nodes space for a long state, such as “Byzantine: Equivocate”', () => {
+test('leaves space for a long state label, such as “Byzantine: Equivocate”, at each of four nodes', () => {
   for (const height of [400, 430, 460, 490])
     for (const { labelWidth, stateLines } of layOutRing(4, 580, height, 23).places)
       expect(labelWidth * stateLines).toBeGreaterThan(10.5 * 23);
 });
 
-test('gives a long state the space that its neighbour does not need', () => {
+test('widens a long state label into the space that the neighbouring label does not need', () => {
   const widthOfThird = (textWidths: readonly number[]) =>
     layOutRing(4, 224, 250, 16, textWidths).places[2]?.labelWidth;
   expect(widthOfThird([])).toBeLessThan(120);
@@ -88,7 +88,7 @@ test('keeps forty nodes apart on a phone', () => {
   expect(Math.min(...distances)).toBeGreaterThan(2 * disc);
 });
 
-test('separates marks that face almost the same way, also where the angle wraps around', () => {
+test('spreads out two nearly equal angles, even if they lie on either side of ±π', () => {
   const marks = [
     { id: 'b', angle: -Math.PI + 0.05 },
     { id: 'a', angle: Math.PI - 0.05 },

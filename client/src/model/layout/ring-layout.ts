@@ -11,10 +11,12 @@ import {
 
 /** Maximum number of nodes for which labels include the node's state. */
 const maxDetailedNodes = 9;
-/** Maximum number of nodes whose names are all drawn. In a larger ring, the nodes take priority. */
+/** Maximum ring size at which every node's name is drawn. Larger rings omit the names that do not fit. */
 export const maxAlwaysLabelledNodes = 20;
 export const maxDiscEm = 2.8;
-/** The kinds of label in order of preference, each with the smallest node radius that it may require. */
+/**
+ * The label formats to try, best first. A format is used only if the node radius can be at least `minDiscEm`.
+ */
 const labelKinds = [
   { stateLines: 1, minDiscEm: 0.85 },
   { stateLines: 0, minDiscEm: 0.7 },
@@ -68,7 +70,10 @@ export function fitRing(
 /** The space between the outermost node centres and the edges of the area. */
 type Margins = { readonly top: number; readonly bottom: number; readonly side: number };
 
-/** Returns the nodes' centres for each choice of the edges at which to leave space for labels. */
+/**
+ * Returns candidate layouts, each a list of node centres on an ellipse. They differ in which edges of the
+ * area have a margin for labels.
+ */
 function listEllipses(count: number, area: LayoutArea, disc: number, stateLines: number): Point[][] {
   const [crown, outer] = [computeLabelOffset('above', disc), computeLabelOffset('below', disc)];
   const labelWidth = minLabelWidthEm * area.fontPx;

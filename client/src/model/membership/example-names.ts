@@ -1,4 +1,4 @@
-/** The names of the first nodes. A node's id depends on its name, so changing one breaks shared links. */
+/** Names for example nodes. A node's id is derived from its name, so changing a name breaks shared URLs. */
 const exampleNames = [
   'Kim',
   'Ada',

@@ -10,7 +10,9 @@ export function isTabRunning(tab: NodeInfo): boolean {
   return tab.presence === 'here' && tab.nodeState !== 'crashed';
 }
 
-/** Returns whether the tab is open and its link has not gone silent, as that of a sleeping phone does. */
+/**
+ * Returns whether the tab is open and responding. The tab of a sleeping phone is open but does not respond.
+ */
 export function isTabResponding(tab: NodeInfo): boolean {
   return tab.presence === 'here' && tab.link !== 'silent';
 }

@@ -58,7 +58,10 @@ export function suggestVoters(tabs: readonly NodeInfo[], protocol: string): read
   return pool.slice(0, count < fewest ? 1 : count).map((tab) => tab.id);
 }
 
-/** Suggests voters for the students' own code. The host, who rarely has a draft, votes only if students are too few. */
+/**
+ * Suggests the voters for a run of student-written programs. The host has rarely written one, so it is
+ * included only if there are too few students.
+ */
 export function suggestStudentVoters(tabs: readonly NodeInfo[], protocol: string): readonly string[] {
   const students = suggestVoters(
     tabs.filter(({ host }) => !host),

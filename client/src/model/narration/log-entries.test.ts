@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { applyWrittenEntries } from './log-entries.js';
 import { emptyNarration } from './narration-state.js';
 
-test('remembers only the latest epochs if a node keeps reporting internal entries at one index', () => {
+test('limits the number of epochs stored for one log index, and keeps the latest', () => {
   const source = {
     run: 'run',
     node: 'a',

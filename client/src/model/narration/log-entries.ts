@@ -63,7 +63,10 @@ function withInternalEntries(narration: Narration, { internal }: EntryTextEvent)
   return { ...narration, internalEntries };
 }
 
-/** Returns the event for a client's retry if a new entry holds the request of another entry, or else null. */
+/**
+ * Returns a `retried` timeline event if `entry` is a client's retry of the request in another log entry, and
+ * null otherwise.
+ */
 function findRetry(
   { isRetry }: TraceRules,
   { uncommitted, committed }: Narration,

@@ -14,7 +14,7 @@ export type CutLinksByReportingNode = ReadonlyMap<
 export type NodeStateForNarration = {
   readonly incarnation: number;
   readonly isUp: boolean;
-  /** Set once the trace reports that this incarnation has crashed, so that it cannot merely be unreachable. */
+  /** Set if the trace confirms that this incarnation has crashed, as opposed to being unreachable. */
   readonly hasReportedCrash?: true;
   readonly role: string;
   /** True if this node reports that it is the leader. Its `leader` field may also name it while it is a candidate. */

@@ -57,7 +57,7 @@ test('detects equivocation by finding two replicas that received different propo
   expect(describeEquivocation([...first, ...later])).toBe('jun tea, lea pizza');
 });
 
-test('names the same two replicas in whichever order their reports arrive', () => {
+test('describes an equivocation with the same two replicas, regardless of the order of their reports', () => {
   const reports = [
     proposed('ben', 1, 'a', 'pizza'),
     proposed('cho', 1, 'b', 'tea'),

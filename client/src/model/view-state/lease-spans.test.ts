@@ -14,7 +14,7 @@ test('extends a lease’s interval only if the lease is renewed before it expire
   ]);
 });
 
-test('does not count a deadline that a slowed clock has moved as a renewal', () => {
+test('does not record a renewal when the lease deadline moves only because the clock was slowed', () => {
   const spans = updateLeaseSpans(updateLeaseSpans(noLeases, 100, held(200), 0), 150, held(2_650), 0);
   expect(spans.held).toEqual([{ fromMs: 100, untilMs: 2_650, renewalsMs: [] }]);
 });

@@ -217,7 +217,7 @@ test('keeps fewer events if they are large', () => {
   expect(recording.items.length).toBeLessThan(425);
 });
 
-test('requests a rebuild for a late batch, unless a busy node delayed it on purpose', () => {
+test('asks to rebuild the view state when events arrive late, unless a busy node delayed them on purpose', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const last = events.at(-1) ?? expect.fail('there are no events');
   const recording = new TraceRecording(protocolViews.raft.trace, last.run);

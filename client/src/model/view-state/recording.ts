@@ -214,7 +214,7 @@ export class TraceRecording {
     });
   }
 
-  /** Inserts items in chronological order. Returns the most ms by which one of them was out of order. */
+  /** Inserts items in chronological order. Returns how far out of order the most delayed item was, in ms. */
   #insert(clock: DisplayClock, added: readonly RecordedItem[]): number {
     const items = this.#items;
     let [earliest, latest, delayMs] = [Number.POSITIVE_INFINITY, items.at(-1)?.localMs ?? 0, 0];

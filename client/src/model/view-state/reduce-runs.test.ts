@@ -100,7 +100,7 @@ describe('applyEventsToRunViews', () => {
     expect(after.has('made up 49')).toBe(true);
   });
 
-  it('applies early events with the rules of the protocol that the room announces later', () => {
+  it('buffers events that arrive before their run is announced, and applies them once it is', () => {
     const batch = { nowMs: 2000, down: [], events: [event('one', 'a', 0, 1), event('one', 'a', 4, 2)] };
     const early = applyEventsToRunViews(announced(), new Map(), batch);
     const late = applyEventsToRunViews(announced('one'), early, { ...batch, events: [] });

@@ -10,7 +10,10 @@ import { reduceWholeTrace } from './whole-trace.js';
  * the room announces the run.
  */
 export const maxUnannouncedRuns = 4;
-/** Maximum weight of the events kept for a run whose protocol is not known yet. The oldest are discarded. */
+/**
+ * Maximum number of events buffered for a run whose protocol is not known yet. A large event counts as
+ * several. The oldest are discarded first.
+ */
 const maxBacklogWeight = 10_000;
 
 /** The view state of one run, and the batches that cannot be applied until the room announces its protocol. */

@@ -526,7 +526,7 @@ test('shows a replica with a conflicting batch as divergent until it installs a 
   expect(findFirstDivergence(faster.batches, nodes)).toEqual(divergence);
 });
 
-test('a page that opens during a pause shows the time that each timer has left, however late each trace arrives', () => {
+test('a page opened during a pause shows the correct remaining time on each timer, even if traces arrive late', () => {
   const timers = { election: { setAtMs: 0, dueAtMs: 300 } };
   const traceOf = (node: string) => [
     event(node, { type: 'pace', timeScale: 0.1, paused: false }),

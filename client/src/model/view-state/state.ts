@@ -29,7 +29,7 @@ export type NodeView = {
   readonly observation: Observation | null;
   readonly digest: string | null;
   readonly timers: { readonly [timer: string]: ViewTimer };
-  /** The view's time minus the node's own cluster time, with which `timers` were converted. */
+  /** The offset that was added to convert `timers` from the node's clock to the view's clock, in ms. */
   readonly timerShiftMs?: number;
   /** The node's own cluster time while it is paused. */
   readonly pausedAtMs?: number | undefined;

@@ -1,10 +1,12 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { NodeView, ViewState } from './state.js';
 
-/** Differences of less than this many ms are not visible. */
+/** A timer that is off by less than this many ms is not corrected, because the error is not visible. */
 const toleranceMs = 1;
 
-/** Converts the timers in a node's report to the view's clock, on which the report has the time `viewMs`. */
+/**
+ * Converts the timers in a node's report to the view's clock. `viewMs` is the report's time on that clock.
+ */
 export function convertTimers(
   { pausedAtMs }: NodeView,
   { timers, atMs }: Extract<TraceEvent, { type: 'state' | 'keyframe' }>,
@@ -23,8 +25,9 @@ export function convertTimers(
 }
 
 /**
- * Gives each paused node's timers exactly the time that they have left at that node. A page that opens during a
- * pause receives only old events, from which it cannot estimate the nodes' clock offsets.
+ * Corrects the displayed timers of paused nodes, so that each shows its true remaining time. A page that
+ * opens during a pause needs this, because it receives only old events and cannot estimate clock offsets from
+ * them.
  */
 export function alignPausedTimers(nodes: ViewState['nodes'], viewMs: number): ViewState['nodes'] {
   const aligned = [...nodes.values()].flatMap((node) => {

@@ -6,12 +6,15 @@ import { emptyViewState, type ViewState } from './state.js';
 
 /** Number of trace events between two cached view states. */
 const cacheInterval = 2_000;
-/** A simulation may still add or discard events that are younger than this many ms. */
+/**
+ * Minimum age of an event before its view state is cached, in ms. A simulation may still change newer events.
+ */
 const settledAfterMs = 5_000;
 
 /**
- * The view state after the first `count` events of a trace, keyed by the last of them. The branches of a
- * simulation share the event objects of their common past, and therefore these entries.
+ * Caches the view state after the first `count` events of a trace, keyed by the last of those events.
+ * Branches of a simulation share the event objects from before they diverged, so they also share cache
+ * entries.
  */
 const cachedViews = new WeakMap<TraceEvent, { readonly count: number; readonly view: ViewState }>();
 

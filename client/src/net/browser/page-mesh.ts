@@ -27,7 +27,7 @@ export function createWebRtcMeshWithRelayFallback(
   return paths;
 }
 
-/** Loads the relay's code, which is not part of the first download, and creates a relay mesh. */
+/** Lazily loads the relay module, and creates a mesh whose traffic is relayed instead of sent over WebRTC. */
 export function loadRelayMesh(
   options: Omit<RelayMeshOptions, 'newKeyShare'>,
   done: (mesh: SingleTransportMesh) => void,

@@ -29,13 +29,13 @@ function setUp() {
   return { ...world, clock, join, flood };
 }
 
-it('accepts a link through the server after every neighbour has forwarded signals from invented peers', () => {
+it('still accepts a link signaled through the server after all neighbours flood it with fake peers', () => {
   const { join, flood } = setUp();
   for (const forwarder of 'bcdefgh') flood(forwarder);
   expect(getLinkState(join('a'), 'm')).toBe('direct');
 });
 
-it('accepts 32 links at once through one neighbour after another has invented peers', () => {
+it('accepts 32 simultaneous links signaled through one neighbour after another floods it with fake peers', () => {
   const { clock, relay, join, flood } = setUp();
   join('b');
   const pages = Array.from({ length: 32 }, (_, i) => join(`a${i}`, 'b'));

@@ -1,12 +1,15 @@
 import type { SignalRoute } from '../types.js';
 import { PeerRateLimiter } from './peer-rate-limiter.js';
 
-/** A correct peer backs off, so it stays below this rate. */
+/**
+ * The rate limit on one peer's connection attempts. A correct peer backs off, so it never reaches the limit.
+ */
 const LIMIT_PER_PEER = { maxMessages: 32, messagesPerSecond: 1 } as const;
 const LIMIT_PER_FORWARDER = { maxMessages: 48, messagesPerSecond: 1 } as const;
 /**
- * An attacker can send its signals through every neighbour. An attempt that is not authenticated ends within 25 s,
- * so these attempts take at most 146 places in the peer table.
+ * The combined rate limit on connection attempts forwarded by all neighbours, since an attacker can use them
+ * all. An unauthenticated attempt ends within 25 s, so at most 96 + 2 × 25 = 146 are in the peer table at
+ * once.
  */
 const LIMIT_FOR_ALL_FORWARDERS = { maxMessages: 96, messagesPerSecond: 2 } as const;
 

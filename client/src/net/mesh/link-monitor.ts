@@ -70,7 +70,10 @@ export class LinkMonitor {
     this.#setSilent(true);
   }
 
-  /** Detects silence and starts the measurements that are due. Time spent suspended is not silence. */
+  /**
+   * Checks whether the peer has stopped responding, and starts any measurements that are due. Time during
+   * which this tab was suspended does not count against the peer.
+   */
   tick(wasSuspended: boolean): void {
     const { scheduler, sendPing, checkTurn, onChange, pingIntervalMs } = this.#context;
     const now = scheduler.now();

@@ -19,8 +19,8 @@ import { MultipathLink, type TransportPathName } from './handover.js';
  */
 const WEBRTC_HEAD_START_MS = 400;
 /**
- * The head start once another link uses WebRTC. A slow set-up then usually means a busy device, which opening the
- * relay would make busier still.
+ * How long WebRTC is tried before the server relay, if WebRTC already works with another peer. A slow
+ * connection then usually means that the device is busy, and opening the relay would add to its load.
  */
 const EXTENDED_HEAD_START_MS = 2_000;
 /**

@@ -16,7 +16,10 @@ export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
   readonly newKeyShare: EphemeralKeyPairFactory;
 };
 
-/** Creates a relay mesh whose packets the caller carries. `done` is never called if the code fails to load. */
+/**
+ * Creates a relay mesh on top of the caller's packet transport, and passes it to `done`. If the relay module
+ * fails to load, `done` is never called.
+ */
 export type TunnelMeshFactory = (
   options: Pick<RelayMeshOptions, 'packets' | 'timing'>,
   done: (mesh: SingleTransportMesh) => void,

@@ -38,7 +38,10 @@ export type ReliableStreamDependencies = Pick<ConnectionEvents, 'onMessage' | 'o
   readonly scheduler: Pick<Scheduler, 'after' | 'soon'>;
   readonly outbound: PacketCipher;
   readonly send: (packet: Uint8Array<ArrayBuffer>) => void;
-  /** Called before each probe, with the number of probes since the last progress. */
+  /**
+   * Called when an acknowledgement is overdue, before a probe is sent. `count` is the number of consecutive
+   * timeouts.
+   */
   readonly onTimeout: (count: number) => void;
 };
 

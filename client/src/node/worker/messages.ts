@@ -126,7 +126,9 @@ export type OutgoingFrame = {
 export type NodeFailure = {
   /** Technical description, in English. */
   readonly reason: string;
-  /** Whether the node's disk could not be opened or read, a user's program failed, or something else did. */
+  /**
+   * The cause of the failure: a disk that could not be opened or read, a user's program, or anything else.
+   */
   readonly kind: 'unreadable-disk' | 'program' | 'other';
 };
 
@@ -185,9 +187,9 @@ export type ProgramRequest = {
 };
 
 export type ProgramFiles = {
-  /** The URL of `program.ts`. Every tab would download that script if the worker imported it by name. */
+  /** The URL from which the worker loads `program.ts`. A direct import would make every tab download it. */
   readonly scriptUrl: string;
   readonly wasm: Uint8Array;
-  /** Null if the node is to run its owner's draft and there is none. */
+  /** The program's source code. Null if each node runs its own user's code and this user has written none. */
   readonly source: string | null;
 };

@@ -24,7 +24,10 @@ import { WorkerChannels } from './worker-channels.js';
  */
 const recordInputs = { maxEvents: 8_192, maxBytes: 8 * 1024 * 1024 } as const;
 
-/** A longer burst of requests is split, so that one batch is replicated while the next is being prepared. */
+/**
+ * Maximum number of client requests in one batch. Longer bursts are split, so that one batch is replicated
+ * while the next is being prepared.
+ */
 const requestsPerBatch = 128;
 
 type Open = Extract<ToWorkerMessage, { type: 'open' }>;

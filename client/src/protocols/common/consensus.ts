@@ -22,8 +22,9 @@ export function describeVoter(text: ConsensusText, { node }: Member): NodeStatus
 }
 
 /**
- * Returns a protocol's `phase` for a cluster that is in the phase of the node that drives it, because other
- * nodes may be partitioned or out of date. `drivingRoles` lists the candidates for that node, best first.
+ * Builds a `ProtocolView.phase` that takes the cluster's phase from one node, such as the leader, because the
+ * others may be partitioned or out of date. That node is chosen by role, in the order of `drivingRoles`, and
+ * then by highest epoch.
  */
 export function followDrivingNode(
   drivingRoles: readonly (readonly string[])[],

@@ -5,7 +5,7 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { ExplainedSentence, NarratedRun } from '../protocol-view.js';
 import { eventText } from './text.js';
 
-/** A timeline event that concerns nodes or commands. The screens describe the network's events themselves. */
+/** Any timeline event except a network cut. The UI describes cuts in the same way for every protocol. */
 export type NodeEvent = Exclude<TimelineEvent, { readonly kind: 'cut' }>;
 
 /** Returns a label of two or three words for a timeline event. */

@@ -1,4 +1,7 @@
-/** The text of an invariant. `description` is null in English, in which the protocol itself describes it. */
+/**
+ * An invariant's display name and description. In English, `description` is null, and the description in the
+ * protocol's definition is used instead.
+ */
 export type InvariantText = { readonly name: string; readonly description: string | null };
 
 /** Builds the English table for invariants from their display names, keyed by their codes. */

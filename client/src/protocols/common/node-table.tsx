@@ -12,7 +12,10 @@ import { getEpochColourCssVar } from '../../ui/theme.js';
 import type { PanelProps } from '../protocol-view.js';
 import './node-table.css';
 
-/** A node's row in a results table. Clicking its name, which `badge` follows, selects the node. */
+/**
+ * A node's row in a results table. It starts with the node's name and `badge`. Clicking the name toggles the
+ * node's inspector.
+ */
 export function NodeRow(
   props: PanelProps & {
     readonly member: Member;

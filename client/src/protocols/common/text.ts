@@ -8,7 +8,7 @@ function shortNames(names: readonly string[]): string {
   return names.length > 2 ? `${formatNumber(names.length)} nodes` : names.join(', ');
 }
 
-/** The general terms for leaders and commits. A protocol overrides those for which it has its own. */
+/** The default terms for leaders and commits. A protocol can override them, as PBFT does with "primary". */
 export const wordingText = defineText('wording', {
   leader: 'leader',
   staleLeader: 'stale leader',

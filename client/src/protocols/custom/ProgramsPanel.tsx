@@ -7,7 +7,10 @@ import { describeProblem, getProgramId } from './problem.js';
 import { customText } from './text.js';
 import './programs-panel.css';
 
-/** Describes the error that has stopped a node's program or, given that `code`, the rule that it broke. Returns null if there is none. */
+/**
+ * Describes the latest error in a node's program or, if `code` is `rule-violated`, its latest rule violation.
+ * Returns null if there is none.
+ */
 export function describeFailure(
   { state, quorum, nameOf }: NarratedRun,
   node: NodeId,
@@ -76,7 +79,7 @@ function ProgramState({
 }: PanelProps & {
   readonly node: NodeId;
   readonly observation: Observation | null;
-  /** Leaves arrays and objects to the inspector, so that all nodes fit in the table. */
+  /** If true, fields that hold arrays or objects are omitted, so that all nodes fit in the table. */
   readonly isBrief?: boolean;
 }) {
   const failure = describeFailure(run, node);

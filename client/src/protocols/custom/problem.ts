@@ -6,7 +6,7 @@ import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
 import type { ExplainedSentence } from '../protocol-view.js';
 import { customText } from './text.js';
 
-/** Returns the id by which programs know a voter. */
+/** Returns the id that identifies a voter inside student-written programs. */
 export function getProgramId(voters: readonly NodeId[], node: NodeId): string {
   return `n${voters.indexOf(node) + 1}`;
 }

@@ -30,7 +30,10 @@ const trace: TraceRules = {
   },
 };
 
-/** The view of users' programs. It knows only what their `display`, their state and their outputs say. */
+/**
+ * The protocol view for student-written programs. It shows each program's `display` result, state and
+ * outputs.
+ */
 export const customView: ProtocolView = {
   text: computed(() => combineText(customText.value)),
   trace,

@@ -4,7 +4,10 @@ import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 import type { LogText } from '../common/log/describe.js';
 
-/** Text for Multi-Paxos. A value is chosen as soon as a quorum accepts it, so an open slot is "accepted". */
+/**
+ * Text for Multi-Paxos. An entry that is not known to be chosen is called "accepted" instead of
+ * "uncommitted".
+ */
 export const multiPaxosText = defineText('multiPaxos', {
   name: 'Multi-Paxos',
   description: 'a replicated log, with one Paxos instance per slot',

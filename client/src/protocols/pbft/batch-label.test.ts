@@ -19,7 +19,7 @@ it('labels a batch with its commands in order', () => {
   expect(describeBatch({ ...empty, narration }, batch)).toBe('tea, pizza');
 });
 
-it('labels an untraced batch as a session only if no trace event is missing', () => {
+it('labels a batch with no traced proposal as “session”, or by its digest if trace events are missing', () => {
   expect(describeBatch(empty, batch)).toBe('session');
   const tallies = new Map([
     ['jun 1', { emitted: 9, received: 8, reports: 0, reportsReceived: 0, reportsLost: 0 }],

@@ -7,8 +7,8 @@ import { sequencesText } from './text.js';
 const shownDigestLength = 4;
 
 /**
- * Returns a short label for a batch: its commands, or what else it is for. Falls back on the digest if this
- * tab may have missed the proposal.
+ * Returns a short label for a PBFT batch: its commands, or a word for a null request or a client session
+ * request. Returns the start of the digest if this tab may have missed the proposal's trace event.
  */
 export function describeBatch(
   { narration, tallies }: Pick<ViewState, 'narration' | 'tallies'>,

@@ -15,7 +15,7 @@ import {
 import type { NarratedRun } from '../protocol-view.js';
 import { type RaftElectionStep, raftText } from './text.js';
 
-/** The notes from which the headline explains an election. */
+/** The codes of the `note` trace events that are kept so that the headline can explain an election. */
 const electionNotes = ['vote-granted', 'vote-refused', 'timeout-now', 'stepped-down'];
 
 export function keepElectionNotes(narration: Narration, event: TraceEvent, when: EventTime): Narration {
@@ -49,7 +49,7 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
   },
 };
 
-/** Returns whether a node cannot send to the newest leader, which itself still reaches most of the nodes. */
+/** Returns whether `node` is one of a minority of nodes whose links to the newest leader are cut. */
 function isCutOffFromLeader(narration: Narration, node: NodeId): boolean {
   const [leader] = findLeaders(narration);
   const cutOff = narration.cut.flatMap(([from, to]) => (to === leader ? from : []));
@@ -76,7 +76,10 @@ function isSplitVote(
   return candidates.length > 1 && candidates.every((node) => countVotes(node) + undecided.length < needed);
 }
 
-/** Returns the note of a leader that has just stepped down, or null. A later election takes priority. */
+/**
+ * Returns the `stepped-down` trace note if a leader has just stepped down. Returns null if none has, or if a
+ * leader has been elected since.
+ */
 export function findRecentStepDown({ notes, events }: Narration, nowMs: number): KeptNote | null {
   const stepDown = notes.findLast(({ code, data }) => code === 'stepped-down' && data['was'] === 'leader');
   if (stepDown === undefined || nowMs - stepDown.seenMs >= headlineDisplayDurationMs) return null;

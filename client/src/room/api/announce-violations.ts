@@ -6,7 +6,10 @@ import { listActiveRuns, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 
 const checkEveryMs = 500;
-/** Time for a reloaded host to download the traces again. Until then, its verdict may lack a violation. */
+/**
+ * Time allowed for the host's tab to download the traces after a reload, in ms. Until then, its invariant
+ * checks may miss a violation.
+ */
 const catchUpMs = 15_000;
 
 /**

@@ -16,7 +16,7 @@ async function start(protocol: string, tabs = 3) {
   return { sim, quorate, add };
 }
 
-test('holds messages from the moment that it is set, however slow the network is', async () => {
+test('a hold breakpoint withholds messages as soon as it is added, even on a slow network', async () => {
   const { sim, quorate, add } = await start('best-effort');
   const [sender, held] = [sim.tab(1), sim.tab(2)];
   sim.network.latencyMs = () => 300;
@@ -54,7 +54,7 @@ test('keeps a node paused at its breakpoint when the room document changes befor
   expect([sender.quorate.status().paused, sender.room.nodeHandle?.settings.isPaused]).toEqual([false, true]);
 });
 
-test('crashes a node at a breakpoint once, so that it works after a restart', async () => {
+test('a crash breakpoint fires only once, so that the node keeps running after a restart', async () => {
   const { sim, quorate, add } = await start('best-effort');
   const sender = sim.tab(1);
   await add({ action: 'crash', nodes: [sender.id], on: { event: 'send', to: [sim.tab(2).id] } });

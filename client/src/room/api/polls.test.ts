@@ -75,7 +75,7 @@ test('a tab that joins during a poll can answer immediately and is counted', asy
   expect(currentPoll(host)).toMatchObject({ participants: 3, counts: { last: [0, 1] } });
 });
 
-test('a tab that was opened only to add a node is a participant only once it answers', async () => {
+test('a tab opened only to add a node does not count as a poll participant until it answers', async () => {
   const sim = createSimulatedRoom(3, 9);
   const { host } = sim;
   const extra = sim.tab(2);

@@ -22,7 +22,10 @@ import type { GossipOverlayRoomServices, RoomGossipOverlay } from './room-overla
  */
 const traceFrameTag = 0;
 const dataFrameTag = 1;
-/** Only a removed tab's digests are answered, so its larger frames are not decoded. */
+/**
+ * Maximum size of a frame accepted from a tab that was removed from the room. Only its anti-entropy digests
+ * get a reply, and those are small.
+ */
 const maxRemovedPeerFrameBytes = 1_024;
 
 export type ControlPlaneListener = {

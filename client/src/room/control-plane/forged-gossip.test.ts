@@ -90,7 +90,7 @@ function openLargeRoom() {
   return { sim, host, ada, eve };
 }
 
-test('the host records a breakpoint hit of an unlinked voter only if that voter reports it', async () => {
+test('the host ignores a breakpoint hit forged on behalf of a voter that it has no link to', async () => {
   const { sim, host, ada, eve } = openLargeRoom();
   const run = await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: [ada.id] }));
   sim.advanceUntil(() => host.quorate.status().leader === ada.id);

@@ -70,7 +70,7 @@ test('the projector shows the panel that the host or a co-host selected last, an
   expect(select(host, 'events')?.name).toBe('events');
 });
 
-test('a panel whose data is too long is sent without it, so that other tabs accept the host’s record', () => {
+test('oversized panel data is dropped before sending, so that other tabs still accept the panel selection', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const sim = createSimulatedRoom(2, 9);
   sim.host.room.projector.setProjectorPanel({ name: 'coordination', data: 'x'.repeat(10_000) });

@@ -98,7 +98,10 @@ export function runsInClusterTime(command: RemoteCommand): boolean {
   return command.type === 'node' && typeof command.action === 'object' && command.action.kind === 'control';
 }
 
-/** Returns true for the commands that a whole class sends to one tab, which cannot link to all of it. */
+/**
+ * Returns whether a command may be forwarded through other tabs instead of over a direct link. That is
+ * allowed for the commands that every student sends to the same tab, which cannot link to all of them.
+ */
 export function canUseTunnel(command: RemoteCommand): boolean {
   if (command.type === 'change') return command.change.kind === 'breakpointHit';
   return command.type === 'answer' || command.type === 'offer';

@@ -26,8 +26,9 @@ const maxQueuedBroadcasts = 64;
  */
 const pruneSampleRate = 32;
 /**
- * A tab that is only this many neighbours short does not look for more. If all tabs filled their views, the last few
- * would keep opening links only to be refused, and every change of links is broadcast to the whole room.
+ * Number of slots in the HyParView active view that a tab may leave empty. If all tabs filled their views,
+ * the last few would keep opening links only to be refused, and each link change is broadcast to the whole
+ * room.
  */
 const spareSlots = 1;
 

@@ -30,8 +30,9 @@ export const manualCrashReason = 'crashed by button';
 const breakpointCrashReason = 'crashed at a breakpoint';
 export const leftRoomCrashReason = 'left the room';
 /**
- * In rooms of up to this many tabs, a protocol gets every link that it requests. Such links carry heartbeats and
- * retransmissions, which cost several times as much in a tunnel.
+ * Maximum room size at which a protocol gets a direct link to every peer that it requests. Larger rooms
+ * forward some traffic through other tabs, which makes heartbeats and retransmissions several times as
+ * costly.
  */
 const maxTabsWithRequestedLinks = 32;
 
@@ -169,8 +170,9 @@ export class DataPlane {
   }
 
   /**
-   * Configures the node from the room document, as it will be once it records this node's hits. Otherwise an
-   * unrelated change would resume a node that has paused, and a restarted node would crash again.
+   * Configures the node from the room document, plus the node's breakpoint hits that the document does not
+   * record yet. Without those, an unrelated change would resume a paused node, and a restarted node would
+   * crash again.
    */
   #configureNode(): void {
     const { self } = this.#context;

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { RoomDocumentReplica } from '../document/shared-document.js';
 
-test('a paused node that never receives a resume still reports the pause that follows it', async () => {
+test('a paused node that misses a resume still reports the next pause', async () => {
   const sim = createSimulatedRoom(3, 1, { isFast: true });
   const { quorate, room } = sim.host;
   room.trace.setScope('run');

@@ -11,7 +11,9 @@ type ConnectedNode = Pick<NodeHandle, 'linkFailed' | 'attachChannel' | 'dropChan
 export type NodePeersDependencies = Pick<ChannelNegotiatorDependencies, 'self' | 'sendChannelId'> & {
   readonly mesh: Pick<Mesh, 'want' | 'links' | 'openChannel'>;
   readonly tunnels: Pick<Tunnels, 'want' | 'release' | 'peers' | 'isOpening'>;
-  /** Returns whether a tunnel can take the place of a link that the node requests. */
+  /**
+   * Returns whether traffic to this peer may be forwarded through other tabs instead of over a direct link.
+   */
   readonly allowsTunnel: (peer: NodeId) => boolean;
   /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
   readonly nodeHandle: () => ConnectedNode | null;
@@ -33,7 +35,7 @@ export class NodePeerTracker {
   readonly channels: DataChannelNegotiator;
   readonly #context: NodePeersDependencies;
   readonly #up = new Set<NodeId>();
-  /** The reachable peers that have a link, and not only a tunnel. */
+  /** The peers that are reachable over a direct link, as opposed to only through other tabs. */
   readonly #upOnLink = new Set<NodeId>();
   /** Peers for which the node has requested a link and not yet received a result. */
   readonly #pendingLinks = new Set<NodeId>();

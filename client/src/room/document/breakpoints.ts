@@ -31,7 +31,7 @@ export function recordBreakpointHit(run: RunEntry, hit: BreakpointEntry, node: N
   return { ...run, breakpoints, paused: true, stoppedAt: isMilestone(on) ? on.event : null };
 }
 
-/** Returns the run resumed, without the breakpoints that were hit or were set only until then. */
+/** Returns an unpaused copy of the run, without the breakpoints that were hit or are marked `untilResume`. */
 export function resumeRun(run: RunEntry): RunEntry {
   const breakpoints = run.breakpoints.filter(
     ({ breakpoint, hitBy }) => hitBy === null && breakpoint.untilResume !== true,

@@ -96,7 +96,9 @@ export const RunEntrySchema = v.object({
     v.pipe(v.array(RevealedByzantineStrategySchema), v.maxLength(maxServers * byzantineStrategies.length)),
     [],
   ),
-  /** The verdict of the host's tab, for the tabs that do not download every node's trace. */
+  /**
+   * Whether the host's tab has detected an agreement violation. Tabs that lack some nodes' traces rely on it.
+   */
   isAgreementViolated: v.optional(v.boolean(), false),
 });
 

@@ -5,7 +5,10 @@ import * as v from 'valibot';
 import { maxVoters } from '../../api/limits.js';
 
 const maxScenes = 7;
-/** Maximum length of one scene's facts as JSON. It is enough to list every node of a full room. */
+/**
+ * Maximum JSON length of the values (`facts`) that a lesson step displays. A list of all nodes in a full room
+ * fits.
+ */
 const maxFactsLength = 8_192;
 
 const NameSchema = v.pipe(v.string(), v.maxLength(64));
@@ -29,7 +32,10 @@ const SceneSchema = v.object({
   task: v.exactOptional(TaskSchema),
 });
 
-/** Bounds a `LessonProgress`. The screens must still expect an unknown lesson or step, and missing facts. */
+/**
+ * Validates the shape and size of a `LessonProgress`. It does not check that the lesson, the step or the
+ * step's `facts` exist, so the UI must handle their absence.
+ */
 export const LessonProgressSchema = v.object({
   id: NameSchema,
   status: v.picklist(['running', 'waiting', 'interrupted']),

@@ -94,7 +94,7 @@ export function checkDocumentChangePermission(
   return role === 'host' || (role === 'co-host' && needed !== 'host') ? null : 'not-host';
 }
 
-/** Returns whether a change contains a run of users' code, which no student may start on other tabs. */
+/** Returns whether a change starts a run of user-written code. Students may not run code on other tabs. */
 function startsProgram(change: object): boolean {
   return Object.values(change)
     .flat()

@@ -220,7 +220,10 @@ function signDocument(
   });
 }
 
-/** Returns null if a requested change has made the document invalid. Throwing would block all later changes. */
+/**
+ * Decodes a room document that this tab has just signed. If it is invalid, returns null instead of throwing,
+ * because an exception would block all later changes.
+ */
 function decodeOwnVersion(signed: SignedDocument, code: string): RoomDocumentVersion | null {
   try {
     return decodeDocumentVersion(signed, code);

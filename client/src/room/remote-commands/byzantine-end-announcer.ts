@@ -12,7 +12,7 @@ type AnnouncerDependencies = {
   readonly change: (change: DocumentChange, done: DoneCallback) => void;
 };
 
-/** Records in the room document that revealed Byzantine behaviour has ended. */
+/** Updates the room document when a node stops a Byzantine behaviour that was revealed to the class. */
 export class ByzantineEndAnnouncer {
   readonly #context: AnnouncerDependencies;
   readonly #records: ByzantineRecordStore;
@@ -56,7 +56,10 @@ export class ByzantineEndAnnouncer {
       .map(({ strategy }) => strategy);
   }
 
-  /** Announces the end of a node's revealed strategies that it no longer uses, if there are any. */
+  /**
+   * Records in the room document which of its publicly revealed Byzantine strategies a node has stopped
+   * using.
+   */
   announce(run: RunId, node: NodeId, done: DoneCallback): void {
     const strategies = this.#endedStrategies(run, node);
     if (strategies.length === 0) return done(null);

@@ -15,7 +15,10 @@ export type CollusionReporterDependencies = {
   readonly send: (node: NodeId, command: CollusionRegistration, done: DoneCallback) => void;
 };
 
-/** Reports whether this tab's node colludes to the `CollusionRegistry` of the host, or else of a co-host. */
+/**
+ * Notifies the host's `CollusionRegistry` when this tab's node starts or stops colluding with other Byzantine
+ * nodes. If the host is absent, notifies a co-host.
+ */
 export class CollusionReporter {
   readonly #context: CollusionReporterDependencies;
   /**

@@ -129,14 +129,14 @@ export class RemoteCommands {
     done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
   }
 
-  /** The latest code that each tab has offered to this one. It is not stored on disk. */
+  /** The latest program that each student's tab has submitted to this tab. Kept in memory only. */
   get offers(): readonly CodeOffer[] {
     return [...this.#offers.values()].filter(
       ({ node }) => !isRemovedFromRoom(this.#context.document.version, node),
     );
   }
 
-  /** Sends code to the host. */
+  /** Submits a student's program to the host. */
   offer(submission: Submission, done: DoneCallback): void {
     const { self, document, links } = this.#context;
     const host = document.version?.document.host;

@@ -21,8 +21,9 @@ export class LinkRequestSet {
   }
 
   /**
-   * Replaces the set of wanted links. An unwanted link that is not up is released immediately. Of the others, only
-   * the `maxLingering` most recent stay open for the whole delay.
+   * Replaces the set of wanted links. A link that is no longer wanted is released at once if it is not up,
+   * and otherwise after a delay. If more than `maxLingering` links are waiting, the oldest are released
+   * early.
    */
   set(
     requested: ReadonlySet<NodeId>,

@@ -12,8 +12,8 @@ const recordBatchMs = 150;
  */
 const recordBatchMsPerTab = 25;
 /**
- * How long a large room may remain unaware of a new link, in real ms. A new link usually replaces another one,
- * which closes within this time, so one broadcast reports both.
+ * Maximum delay before this tab announces a new link in a large room, in real ms. A new link usually replaces
+ * another one, which closes within this time, so one broadcast reports both changes.
  */
 const newLinkDelayMs = 2 * unusedLinkLingerMs;
 
@@ -54,7 +54,7 @@ export class OwnRecord {
   readonly #roster: Roster;
   /** The changes that `writeLazily` has left for the next write. */
   #deferred: RecordChange | null = null;
-  /** The time at which the links that the record omits must be written. */
+  /** The deadline for adding newly opened links to this tab's record. */
   #newLinksDueMs = 0;
   #isUnpublished = false;
   #cancelTimer: (() => void) | null = null;
@@ -97,8 +97,9 @@ export class OwnRecord {
   }
 
   /**
-   * Writes a change that many tabs make at once, or a change of links. In a large room, the change waits for
-   * the next write, and the links are written only if they still differ after the batching delay.
+   * Updates the record with a change that is not urgent. A small room writes it at once. To save broadcasts,
+   * a large room defers `change` until the next write, and writes the links only if they still differ after
+   * the batching delay.
    */
   writeLazily(change: Pick<RecordChange, 'nodeState' | 'answered'> = {}): void {
     if (!this.#context.isLargeRoom()) return this.write(change);

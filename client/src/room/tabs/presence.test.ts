@@ -76,7 +76,7 @@ test("changes to a tab's status record are batched for longer in a large room", 
   expect(published).toMatchObject([{ nodeState: 'crashed' }]);
 });
 
-test('in a large room, a new link is reported with the link that it replaces, or else after a delay', () => {
+test('in a large room, a new link is not announced until an old link closes or a delay has passed', () => {
   const peers = new Set('abcd');
   const { made, published, clock } = presence(40, peers);
   const toggleLink = (peer: NodeId, waitMs: number): void => {

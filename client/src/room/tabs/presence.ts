@@ -34,10 +34,12 @@ export type PresenceDependencies = OwnRecordDependencies & {
   readonly sendToOwner: (tab: TabRecord) => void;
 };
 
-/** A correct tab rarely has more links than this, even in a large room. */
+/** Maximum number of links kept from a tab record that may be forged. A correct tab rarely has more. */
 const maxUnverifiedLinks = 64;
 
-/** Bounds a record that may be forged, so that a roster full of them still fits in one message. */
+/**
+ * Truncates the link lists of a tab record, so that even a roster full of forged records fits in one message.
+ */
 function truncateLinks({ links, indirectLinks, ...tab }: TabRecord): TabRecord {
   return {
     ...tab,
@@ -298,7 +300,10 @@ export class TabPresenceTracker {
     return this.#context.version()?.document.names.find(({ node }) => node === id)?.name ?? name;
   }
 
-  /** Returns the state of a tab's node. In a large room, tabs do not report that a run has started or stopped. */
+  /**
+   * Returns the state of a tab's node. In a large room, tabs do not broadcast changes between `idle` and
+   * `running`, so those states are derived from the room document.
+   */
   #nodeStateOf({ id, nodeState, watching }: TabRecord): TabRecord['nodeState'] {
     const { isLargeRoom, version } = this.#context;
     if (!isLargeRoom() || nodeState === 'crashed' || watching) return nodeState;

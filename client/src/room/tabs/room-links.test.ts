@@ -228,7 +228,7 @@ test('does not treat a removed tab as present even if the server and other tabs 
   expect(links.isPresent(id(0))).toBe(true);
 });
 
-test('invented links cannot make the room appear to have thousands of tabs', () => {
+test('forged link reports cannot make the room appear to have thousands of tabs', () => {
   const { links, linked, reportedLinks } = roomLinks();
   linked.add(id('eve'));
   reportedLinks.set(id('eve'), others(100));

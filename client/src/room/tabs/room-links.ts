@@ -15,7 +15,10 @@ import { SpareLinkSelector } from './spare-links.js';
 const lingerLimit = { fromTabs: 20, links: 2 } as const;
 /** How long to wait for an on-demand link to come up, in real ms. */
 const linkTimeoutMs = 10_000;
-/** The same for a tunnel. It includes the time after which a link replaces a failing tunnel. */
+/**
+ * How long to wait for a tunnel (a connection forwarded through other tabs) to open, in real ms. It allows
+ * time to fall back to a direct link if the tunnel fails.
+ */
 const tunnelTimeoutMs = 25_000;
 
 /** The link problems caused by networks that isolate devices or block UDP. */
@@ -29,7 +32,10 @@ export type RoomLinksDependencies = {
   readonly self: NodeId;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links'>;
   readonly overlay: Pick<RoomTopology, 'neighbours' | 'isLarge'>;
-  /** Requests connections that may be tunnels instead of links. `peers` has the tabs with an open tunnel. */
+  /**
+   * Opens and releases connections that may be forwarded through other tabs (tunnels). `peers` has the tabs
+   * to which a tunnel is open.
+   */
   readonly tunnels: Pick<Mesh, 'want' | 'release'> & { readonly peers: ReadonlyMap<NodeId, unknown> };
   /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
@@ -40,7 +46,10 @@ export type RoomLinksDependencies = {
    * report.
    */
   readonly isRemoved: (node: NodeId) => boolean;
-  /** Returns the tabs whose projector settings this tab needs. Only a link authenticates those settings. */
+  /**
+   * Returns the tabs whose projector settings this tab follows. It needs a direct link to each, because
+   * gossiped settings can be forged.
+   */
   readonly projectorControllers: () => readonly NodeId[];
   readonly scheduler: Pick<Scheduler, 'now' | 'after' | 'soon'>;
 };

@@ -18,7 +18,10 @@ const ProjectorReplaySchema = v.object({
   durationMs: v.pipe(CounterSchema, v.maxValue(60_000)),
 });
 const ProjectorPanelSchema = v.object({
-  /** Exceeds the serial of every selection that the tab had received when it made this one. */
+  /**
+   * A logical timestamp that orders panel selections. It is higher than that of any selection the tab had
+   * seen.
+   */
   serial: CounterSchema,
   name: v.pipe(v.string(), v.maxLength(64)),
   data: v.nullable(v.pipe(v.string(), v.maxLength(maxProjectorDataLength))),
@@ -54,7 +57,10 @@ export const TabRecordSchema = v.object({
    * revealing its choice.
    */
   answered: v.optional(CounterSchema, 0),
-  /** The number of answers to the poll that the tab opened. In a large room, it replaces the others' `answered`. */
+  /**
+   * The number of answers to the poll that this tab opened. Large rooms use it instead of counting each tab's
+   * `answered` field.
+   */
   answerCount: v.exactOptional(v.object({ serial: CounterSchema, count: CounterSchema })),
   /**
    * The replay that the tab asks the classroom's projector screens to show. It is ignored unless the tab is
@@ -126,7 +132,10 @@ export class Roster {
     return true;
   }
 
-  /** Copies a record's projector fields to the stored record, even if that has a higher, possibly forged, stamp. */
+  /**
+   * Copies the projector settings from `record` to the stored record of the same tab. It does so even if the
+   * stored record has a newer `stamp`, because that may be forged.
+   */
   setProjectorFields(record: TabRecord): void {
     const current = this.#records.get(record.id);
     if (current === undefined) return;

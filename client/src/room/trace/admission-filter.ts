@@ -4,8 +4,8 @@ import { getTraceEventWeight, sumTraceEventWeights, type TraceEvent } from '@quo
 import { isRunMember, nodeRunsServer, type RunEntry } from '../document/document.js';
 
 /**
- * Maximum weight of the trace events held back until the room document lists their run and node. It covers a few
- * seconds of activity.
+ * Maximum number of trace events buffered until the room document lists their run and node. A large event
+ * counts as several. The limit covers a few seconds of activity.
  */
 const maxBufferedWeight = 4_096;
 

@@ -69,7 +69,7 @@ describe('the trace buffer', () => {
 });
 
 describe('large trace events', () => {
-  test('are all accepted, but fewer of them are kept', () => {
+  test('a burst of large events is accepted, but fewer are kept in memory', () => {
     const telemetry = inRoom();
     telemetry.receive('n1', new Array<TraceEvent>(70).fill(createLargeEvent('r')));
     expect([telemetry.totalCount, telemetry.events().length]).toEqual([70, 49]);
@@ -78,13 +78,13 @@ describe('large trace events', () => {
   const fields = (count: number, length: number) =>
     Object.fromEntries(Array.from({ length: count }, (_, i) => [`field${i}`, 'x'.repeat(length)]));
 
-  test('are rejected if they are notes far larger than an error report in two languages', () => {
+  test('a note event with 64 KiB of data is rejected, but one with 16 KiB is accepted', () => {
     const note = (data: object) => ({ ...event(1), type: 'note', code: 'x', data });
     expect(inRoom().receive('n1', [note(fields(4, 4_096))])).toBeNull();
     expect(inRoom().receive('n1', [note(fields(16, 4_096))])).toContain('note is too large');
   });
 
-  test('are rejected if they describe a message at far greater length than any protocol does', () => {
+  test('a sent event with an oversized message summary is rejected', () => {
     const sent = (summary: object) => {
       const info = { kind: 'x', epoch: 1, entries: 0, summary };
       return { ...event(1), type: 'sent', message: 'm', to: 'n2', bytes: 1, info };

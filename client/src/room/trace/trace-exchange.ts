@@ -18,9 +18,15 @@ import { TraceFetcher } from './trace-follower.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 
-/** Maximum weight of the decoded events: a few minutes in slow motion, or a few seconds at full speed. */
+/**
+ * Maximum number of decoded trace events to keep, where a large event counts as several. It covers a few
+ * minutes in slow motion, or a few seconds at full speed.
+ */
 const maxEventsWeight = 20_000;
-/** Maximum weight of the node state summaries kept for listeners that subscribe later: at least a hundred. */
+/**
+ * Capacity of the buffer of node state summaries that is replayed to new listeners. A large summary counts as
+ * several, but at least a hundred always fit.
+ */
 const maxSummariesWeight = 512;
 /**
  * If a received batch of trace events covers more time than this, it is treated as old history rather than as

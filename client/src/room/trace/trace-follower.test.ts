@@ -232,7 +232,7 @@ test('a tab rate-limits its responses to a neighbour that floods it with trace r
   expect(answers()).toBe(401);
 });
 
-test('a backup tab cannot return chunks from a future incarnation of the tab that it backs up', () => {
+test('a tab ignores backed-up chunks of its own trace whose incarnation number is in the future', () => {
   const { clock, tab, has } = room([[1, 2]]);
   for (const incarnation of [1, 1e9])
     tab(1).traces.add(idOf(2), {

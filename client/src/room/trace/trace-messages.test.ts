@@ -18,7 +18,7 @@ function respond(sizes: { readonly [node: string]: readonly number[] }) {
   return encodeChunksAfter(traces, new Map(Object.keys(sizes).map((node) => [node, initialTraceCursor])));
 }
 
-test('a response fits in a frame even if a received chunk filled one', () => {
+test('a response stays within the frame size limit even if a peer sent a chunk of almost that size', () => {
   const response = respond({ correct: [20_000], faulty: [MAX_FRAME_BYTES - 200] });
   expect(response?.frame.length).toBeLessThan(MAX_FRAME_BYTES);
 });

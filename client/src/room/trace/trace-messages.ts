@@ -78,7 +78,10 @@ export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): Trac
   return { frame: encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]), upTo };
 }
 
-/** Orders the next chunks by fair queuing, so that one node's trace cannot fill every response. */
+/**
+ * Returns the chunks after the given cursors. They are interleaved by fair queuing, so that one node's trace
+ * cannot fill every response.
+ */
 function interleaveChunks(traces: TraceStore, after: TraceCursors): readonly NodeTraceChunk[] {
   const queue: (NodeTraceChunk & { readonly endBytes: number })[] = [];
   for (const [node, cursor] of after) {

@@ -21,7 +21,7 @@ const maxDetailBytes = 64 * 1024;
 const maxChunkBytes = 3 * 1024 * 1024;
 /** Approximate memory that a chunk's objects use in addition to its bytes. */
 const chunkOverheadBytes = 256;
-/** An encoded list of events that is no longer than this is empty. */
+/** Maximum encoded size of an empty list of events. Used to recognise such a list without decoding it. */
 const maxEmptyListBytes = 8;
 
 /**
@@ -45,7 +45,10 @@ class NodeTrace {
     return last === undefined ? initialTraceCursor : [last.incarnation, last.number];
   }
 
-  /** Inserts a chunk in order. Returns false if it is a duplicate, or is old and has no essential events. */
+  /**
+   * Inserts a chunk in order. Returns false if it is a duplicate, or if it is so old that only its essential
+   * events would be kept and it has none.
+   */
   add(given: TraceChunk, maxBytes: number): boolean {
     const at = this.#indexAfter(given);
     const before = this.#chunks[at - 1];
@@ -119,7 +122,10 @@ function withoutDetail(chunk: TraceChunk): TraceChunk {
 export class TraceStore {
   readonly #traces = new Map<NodeId, NodeTrace>();
 
-  /** Stores a chunk of a node's trace. Returns false if it adds nothing or is too large to forward. */
+  /**
+   * Stores a chunk of a node's trace. Returns false if it has no new events to keep, or is too large to
+   * forward to other tabs.
+   */
   add(node: NodeId, chunk: TraceChunk): boolean {
     if (getChunkBytes(chunk) > maxChunkBytes) return false;
     const trace = this.#traces.get(node) ?? new NodeTrace();

@@ -23,13 +23,13 @@ function createRouter(isLargeRoom = true) {
   return { router, receive, send, refuse, onPacket };
 }
 
-test('a forwarder repairs a route whose next tab does not respond, without going back', () => {
+test('a forwarding tab routes around an unresponsive next hop, without revisiting an earlier hop', () => {
   const { receive, send } = createRouter();
   receive('a', 'a', 'self', 'asleep', 'z');
   expect(send.mock.calls).toMatchObject([['b', { route: ['a', 'self', 'b', 'z'] }]]);
 });
 
-test('a source tries each route in turn, and then starts again', () => {
+test('a sender switches to an untried route after each failure, and starts over when all have failed', () => {
   const { router, send } = createRouter();
   for (let i = 0; i < 3; i++) {
     router.send('z', packet);
@@ -47,7 +47,7 @@ test('a packet is refused unless its route includes the link on which it arrived
   expect([send.mock.calls.length, refuse.mock.calls.length]).toEqual([0, 4]);
 });
 
-test('a neighbour that floods packets does not use up the limit of another', () => {
+test('a flood of packets from one neighbour does not use up the rate limit of another neighbour', () => {
   const { receive, onPacket } = createRouter();
   for (let i = 0; i < 600; i++) receive('a', 'a', 'self');
   expect(onPacket).toHaveBeenCalledTimes(512);
@@ -64,7 +64,7 @@ test.each([
   expect(send).toHaveBeenCalledTimes(count);
 });
 
-test('a tab that only another tab reports as present cannot open a tunnel', () => {
+test('packets from an unverified tab, which another tab may have invented, are ignored', () => {
   const { receive, onPacket } = createRouter();
   receive('a', 'invented', 'a', 'self');
   receive('a', 'z', 'a', 'self');

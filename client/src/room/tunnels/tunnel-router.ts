@@ -5,7 +5,10 @@ import { type ControlMessage, maxRouteLength } from '../control-plane/messages.j
 import { findRoute } from '../tabs/find-route.js';
 import { maxTabs } from '../tabs/roster.js';
 
-/** Rate limits on one neighbour's packets. They allow a full room to open all its tunnels at once. */
+/**
+ * Rate limits on the packets received from one neighbour. They are high enough for a full room to open all
+ * its tunnels at once.
+ */
 const packetLimits = {
   maxMessages: 8_000,
   maxBytes: 8 * 1024 * 1024,
@@ -13,8 +16,8 @@ const packetLimits = {
   bytesPerSecond: 2 * 1024 * 1024,
 } as const;
 /**
- * Rate limits on the packets forwarded to one neighbour. They are half of what it accepts, so that a flood over many
- * routes neither fills the link nor gets this tab blamed.
+ * Rate limits on the packets forwarded to one neighbour. They are half of the limits that the neighbour
+ * enforces, so that forwarding a flood neither saturates the link nor makes this tab exceed those limits.
  */
 const forwardingLimits = {
   maxMessages: 4_000,
@@ -53,7 +56,9 @@ export class TunnelRouter {
   readonly #forwardingBudgets = new PeerRateLimiter(forwardingLimits);
   /** The current route to each peer, which starts with this tab. */
   readonly #routes = new Map<NodeId, NodeId[]>();
-  /** The forwarders on the routes that have failed, by destination. */
+  /**
+   * For each destination, the intermediate tabs of the routes that have failed. New routes try to avoid them.
+   */
   readonly #suspects = new Map<NodeId, ReadonlySet<NodeId>>();
 
   constructor(context: TunnelRouterDependencies) {
@@ -109,7 +114,10 @@ export class TunnelRouter {
     return route === null && this.#suspects.delete(to) ? this.#extend(start, to) : route;
   }
 
-  /** Completes a route that ends at this tab. Returns null if there is no way to the destination. */
+  /**
+   * Extends the partial route `start`, which ends at this tab, to the destination. Returns null if there is
+   * no path.
+   */
   #extend(start: readonly NodeId[], to: NodeId, suspects: Iterable<NodeId> = []): NodeId[] | null {
     const { neighbours, linksOf } = this.#context;
     const rest = findRoute(to, neighbours(), linksOf, new Set([...start, ...suspects]));

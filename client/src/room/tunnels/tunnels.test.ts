@@ -59,7 +59,7 @@ test.each(['raft', 'pbft'])('the whole class submits to %s at once without a new
   expect(countNewLinks()).toBe(0);
 });
 
-test('a poll needs no new link and no broadcast from a student, and every tab learns the count', async () => {
+test('every tab learns the answer count of a poll without new links or broadcasts from students', async () => {
   const { sim, host, client, countNewLinks } = await startRoom();
   const students = sim.tabs.slice(1);
   const broadcasts = vi.spyOn(ControlPlane.prototype, 'broadcast').mock.calls;
@@ -97,7 +97,7 @@ test('a tunnel moves to another route when its forwarder drops packets', async (
   expect(countNewLinks()).toBe(0);
 });
 
-test('forwarders cannot read or change a request, and a link replaces a tunnel that all of them corrupt', async () => {
+test('a client falls back to a direct link when every forwarding tab corrupts its encrypted packets', async () => {
   const { sim, host, client } = await startRoom();
   await submit(sim, client);
   const forwarded: string[] = [];
@@ -122,7 +122,7 @@ test('a poll answer arrives although no tab forwards packets', async () => {
   expect(host.quorate.room().poll?.counts?.last).toEqual([0, 1]);
 });
 
-test('a forged record of a crashed voter does not disconnect a client, but a real crash does', async () => {
+test('a client treats a voter as down after a real crash, but not after a forged crash report', async () => {
   const { sim, host, client } = await startRoom();
   await submit(sim, client);
   const setPeerUp = vi.spyOn(
@@ -155,7 +155,7 @@ test('a client does not request a link to a voter that sleeps or reloads', async
   expect(want).not.toHaveBeenCalledWith(host.id, 'tunnel');
 });
 
-test('a partition and a pause hold back a request in a tunnel', async () => {
+test('a request sent through a tunnel waits while the network is partitioned or the run is paused', async () => {
   const { sim, host, client } = await startRoom();
   await submit(sim, client);
   await sim.waitFor(host.quorate.faults.add({ kind: 'cut', from: client.id, to: host.id }));

@@ -19,17 +19,24 @@ import { canUseTunnel } from '../control-plane/remote-command.js';
 import { maxTabs, type TabRecord } from '../tabs/roster.js';
 import { TunnelRouter, type TunnelRouterDependencies } from './tunnel-router.js';
 
-/** Pings are rare, because a voter has a tunnel to every client. Retries are quick, because each tries a new route. */
+/**
+ * Timing options for tunnels. Pings are rare, because a voter has a tunnel to every client. Retries are
+ * quick, because each one tries a new route.
+ */
 const timing = { setUpTimeoutMs: 4_000, maxBackoffMs: 1_500, pingIntervalMs: 30_000 } as const;
-/** A wanted tunnel counts one failure for each such interval that it is down, in real ms. */
+/**
+ * Interval between checks of the requested tunnels, in real ms. A tunnel that is down at a check counts as
+ * having failed once.
+ */
 const checkIntervalMs = 1_500;
 /** A tunnel is opened again after this many acknowledgement timeouts in a row, since its peer may have reloaded. */
 const maxTimeouts = 4;
-/** Number of failures after which a tab also requests a link to the peer. */
+/** Number of tunnel failures after which this tab also requests a direct link to the peer. */
 const maxFailures = 10;
 /**
- * The weight of a failure while the peer seems to be asleep. It is low, or the whole class would link to a voter
- * when it wakes up. It is not zero, because a forwarder can make a tab seem asleep.
+ * How much a tunnel failure counts towards `maxFailures` while the peer's device seems to be asleep. A high
+ * weight would make every tab open a direct link to a voter when it wakes up. The weight is not zero, because
+ * a malicious forwarding tab can make a peer seem asleep.
  */
 const asleepFailureWeight = 0.05;
 /** A peer's failures are forgotten after this long without another, in real ms. */
@@ -54,22 +61,23 @@ export type TunnelsDependencies = Pick<
 };
 
 /**
- * Connects this tab to tabs that the whole class needs to reach, without giving those a link each. A tunnel is an
- * authenticated, encrypted connection whose packets other tabs forward. If it keeps failing, a link replaces it.
+ * Manages this tab's tunnels: authenticated, encrypted connections whose packets are forwarded by other tabs.
+ * They let the whole class reach a tab, such as a voter, without each opening a direct link to it. A tunnel
+ * that keeps failing is replaced by a direct link.
  */
 export class Tunnels {
   readonly router: TunnelRouter;
   readonly #context: TunnelsDependencies;
   /** The components that want a tunnel, by peer. */
   readonly #owners = new Map<NodeId, Set<string>>();
-  /** The record that each peer has sent through its open tunnel. */
+  /** The status record that each peer has sent about itself through its open tunnel. */
   readonly #records = new Map<NodeId, TabRecord>();
   readonly #failures = new Map<NodeId, { readonly count: number; readonly atMs: number }>();
   #state: 'unused' | 'started' | 'closed' = 'unused';
   /** The mesh whose links are the tunnels. Null until its code has loaded. */
   #tunnelMesh: SingleTransportMesh | null = null;
   #deliver: TunnelRouterDependencies['onPacket'] | null = null;
-  /** The linked tabs that are responding, or null if a link has changed since they were listed. */
+  /** A cache of the directly linked tabs that are responding. It is reset to null whenever a link changes. */
   #neighbours: ReadonlySet<NodeId> | null = null;
   #announcedState = '';
 
@@ -116,7 +124,10 @@ export class Tunnels {
     this.#tunnelMesh?.close();
   }
 
-  /** Requests a connection to a peer. It is a link if the room is small or there already is one, and otherwise a tunnel. */
+  /**
+   * Requests a connection to a peer. Uses a direct link if the room is small or the peer is already linked,
+   * and a tunnel otherwise.
+   */
   want(peer: NodeId, owner: string): void {
     const { mesh, controlPlane, isLargeRoom } = this.#context;
     if (!isLargeRoom() || controlPlane.peers.has(peer)) return mesh.want(peer, owner);
@@ -146,7 +157,10 @@ export class Tunnels {
     return isDown && this.#context.isPresent(peer) && this.#countFailures(peer) < maxFailures;
   }
 
-  /** Sends a message over the link to a tab or, if there is none and the message is allowed in one, its tunnel. */
+  /**
+   * Sends a message to a tab over the direct link. Without a link it uses the tunnel, if tunnels may carry
+   * this type of message.
+   */
   send(to: NodeId, message: ControlMessage): SendOutcome {
     const { controlPlane } = this.#context;
     if (controlPlane.peers.has(to)) return controlPlane.send(to, message);

@@ -27,8 +27,8 @@ export type Action = {
   /** Returns why the action cannot be performed right now, or null if it can. */
   readonly disabledReason?: (stores: Stores) => string | null;
   /**
-   * `key` is the key that was pressed, or null for a click on the button. If this returns a promise that
-   * rejects, the page shows the error.
+   * Performs the action. `key` is the key that was pressed, or null for a click on the button. If this
+   * returns a promise that rejects, the page shows the error.
    */
   readonly perform: (stores: Stores, key: string | null) => unknown;
 };

@@ -91,8 +91,8 @@ export const toggleShortcutHelp = {
 } satisfies Action;
 
 /**
- * Returns the actions whose shortcuts the page listens for, in the order of the shortcut help. A page with
- * its own actions, such as a challenge, passes them to replace those of a room.
+ * Returns the actions whose shortcuts the page listens for, in the order of the shortcut help. A page such as
+ * a challenge can pass its own actions, which replace the default actions for a room.
  */
 export function getPageActions(
   { connection }: Stores<'connection'>,

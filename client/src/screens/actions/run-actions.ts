@@ -51,7 +51,10 @@ export const stepBack: Action = {
 /** A speed at which individual messages can be followed by eye. */
 const readableTimeScale = 1 / 20;
 
-/** Returns the interval that leads up to the displayed timeline event, or null if there is none. */
+/**
+ * Returns the time range to replay, which leads up to the displayed timeline event. Returns null if there is
+ * nothing to replay.
+ */
 function getReplayRange({ viewStore }: Stores<'viewStore'>): ReplayRange | null {
   const { narration, clock } = viewStore.timelineView.value;
   const past = viewStore.past.shown.value;

@@ -4,7 +4,7 @@ import { defineText } from '../../ui/text/language.js';
 export const panelsText = defineText('panels', {
   choose: 'Panel',
   history: 'Replicated log',
-  /** The panel with the state of every node, by the kind of protocol. */
+  /** The title of the panel that shows every node's state, for each kind of protocol. */
   nodes: { log: 'Logs by node', decision: 'Acceptors', broadcast: 'Deliveries', custom: 'State and outputs' },
   messages: 'Messages',
   events: 'Events',

@@ -145,8 +145,8 @@ type MessageStatus = { readonly title: string; readonly why: string; readonly is
 
 /**
  * Describes the outcome of this tab's last message, or why it is still waiting. Returns null if there is no
- * message, or if the cluster view shows that agreement is violated, because a commit then guarantees nothing.
- * The screen for the user's own node then omits only the guarantee.
+ * message. Once agreement is violated, a commit guarantees nothing. For a completed message, the My node
+ * screen then gets the outcome without its explanation, and other screens get null.
  */
 export function describeLastMessage(stores: Stores): MessageStatus | null {
   const status = describeOutcome(stores);

@@ -15,7 +15,10 @@ export async function broadcastNumberedMessages(client: ClientApi, name: string)
   await Promise.all(numbers.map((number) => client.broadcast(`${name} ${number}`)));
 }
 
-/** If two users perform this action together, the result shows whether all nodes deliver in the same order. */
+/**
+ * Broadcasts a series of numbered messages. If two users do this at the same time, the result shows whether
+ * all nodes deliver in the same order.
+ */
 export const broadcastBurst: Action = {
   label: () => chatText.value.numbered(numberedMessageCount),
   title: () => chatText.value.numberedHint,

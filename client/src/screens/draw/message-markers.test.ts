@@ -26,7 +26,7 @@ test('a paused run shows a message that was just sent, but not one whose arrival
   expect(progressAt(1_330)).toBeNull();
 });
 
-test('a message to another partition is dropped between the boxes, where there are no labels', () => {
+test('the cross for a message dropped by a partition is drawn between the boxes around the partitions', () => {
   const partitions = [
     [0, 1],
     [2, 3, 4],

@@ -262,12 +262,16 @@ function paintDuplicateCount(
 
 /** Half the width of the cross that marks a dropped message, in em. */
 const crossEm = 0.33;
-/** The places along a link at which a dropped message may end, from the middle outwards. */
+/**
+ * Candidate positions for a dropped message's cross, as fractions of the link's length, ordered from the
+ * middle outwards.
+ */
 const dropShares = Array.from({ length: 101 }, (_, i) => 0.5 + (i % 2 === 0 ? i : -i - 1) / 200);
 
 /**
- * Returns how far along its link a dropped message ends, from 0 to 1. A message to another partition ends
- * between the boxes, and any other where its cross covers no node or label.
+ * Returns where to draw the cross for a dropped message, as a fraction of the link's length. If the link
+ * joins two partitions, the cross goes between their boxes. Otherwise it goes where it covers no node or
+ * label.
  */
 export function findDropPoint(
   from: Point,
@@ -322,7 +326,10 @@ const maxLabels = 4;
 /** The distance between a cross and its label, in px. */
 const labelGapPx = 4;
 
-/** Writes why each message was dropped beside its cross, where that covers no node, cross or other label. */
+/**
+ * Labels each dropped message's cross with the reason for the drop. A label is only drawn where it covers no
+ * node, cross or other label.
+ */
 function paintDropLabels(
   context: CanvasRenderingContext2D,
   crosses: readonly Cross[],

@@ -113,7 +113,10 @@ function RunChip() {
   );
 }
 
-/** Counts the run's voters. Under a broadcast protocol it counts the nodes, which include the non-voters. */
+/**
+ * Returns a label with the number of voters. For a broadcast protocol, it gives the number of all nodes,
+ * including non-voters.
+ */
 export function describeRunSize(cluster: Cluster, nonVoters: number): string {
   const { length } = cluster.status.value.voters;
   const text = topBarText.value;

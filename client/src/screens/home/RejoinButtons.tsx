@@ -9,7 +9,10 @@ import './home.css';
 const identityPollIntervalMs = 2000;
 const maxButtons = 6;
 
-/** Offers to rejoin under the names stored in this browser. An invitation link limits them to its room. */
+/**
+ * Buttons that rejoin a room with an identity stored in this browser. If the page was opened from an
+ * invitation link, only the identities for that room are offered.
+ */
 export function RejoinButtons() {
   const stores = useStores();
   const connection = requireConnection(stores.connection);

@@ -20,7 +20,7 @@ import { getVoterChoice } from './voter-choice.js';
 import './lobby.css';
 import './start-card.css';
 
-/** The panel that starts a protocol for a free experiment, or stops the one that is running. */
+/** The panel that starts a protocol outside a lesson, or stops the one that is running. */
 export function StartPanel() {
   const stores = useStores();
   const text = lobbyText.value;

@@ -11,7 +11,10 @@ const chosen = signal<readonly string[] | null>(null);
 
 export type VoterChoice = {
   readonly voters: readonly string[];
-  /** True if a feature has divided the room into several clusters, whose voters these are. */
+  /**
+   * True if a feature has divided the room into several clusters. The listed voters are then those of all the
+   * clusters.
+   */
   readonly isDivided: boolean;
   readonly isSuggested: boolean;
   /**

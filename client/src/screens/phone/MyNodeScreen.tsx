@@ -32,8 +32,8 @@ import './my-node.css';
 type MemberProps = { readonly member: ClusterMember };
 
 /**
- * The screen for a student's phone: their node's role, the words that they can submit, the node's state and
- * one fault. Everything else is collapsed.
+ * The screen for a student's phone. It shows their node's role and state, the values that they can submit,
+ * and one button that injects a fault. Everything else is in collapsed rows.
  */
 export function MyNodeScreen() {
   const { cluster, room, roster } = useStores();
@@ -70,7 +70,9 @@ export function MyNodeScreen() {
   );
 }
 
-/** Offers the one fault that suits the protocol or, while the node is crashed, its restart. */
+/**
+ * Shows the button for the fault that best suits the protocol, or a restart button while the node is crashed.
+ */
 function MainFault({ member }: MemberProps) {
   const stores = useStores();
   const text = myNodeText.value;

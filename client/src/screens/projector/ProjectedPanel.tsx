@@ -16,8 +16,9 @@ export function ProjectorPanelSender() {
 }
 
 /**
- * Keeps sending the selected panel, and resets a lesson's at each step. A co-host sends only a panel that they
- * select from now on, and not their stored preference. Returns a function that stops.
+ * Sends the selected panel to the projector views whenever it changes. During a lesson, the selection is
+ * reset at each step. A co-host's tab sends no panel until the co-host selects one. Returns a function that
+ * stops sending.
  */
 export function sendSelectedPanel(stores: Stores): () => void {
   const { room, navigation } = stores;

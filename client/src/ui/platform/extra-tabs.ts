@@ -1,4 +1,4 @@
-/** Starts the window name of an extra tab. A window keeps its name across reloads. */
+/** The prefix of `window.name` that marks a tab opened by `openExtraTab`. The name survives reloads. */
 const namePrefix = 'quorate-extra-';
 
 /** Opens a tab that only adds a node, and has no user of its own. Returns false if the browser blocks it. */

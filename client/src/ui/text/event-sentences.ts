@@ -15,7 +15,10 @@ export type EventSentenceFormatter = (me: string, data: EventFields, name: NodeN
 
 export type EventSentenceFormatters = { readonly [code: string]: EventSentenceFormatter };
 
-/** Types a table of sentences so that a translation needs every code and may use every argument. */
+/**
+ * Returns the table of event sentences unchanged, with a wider type. The type requires a translation to cover
+ * every event code, and lets it use arguments that the English sentence ignores.
+ */
 export function defineSentences<Code extends string>(
   sentences: Record<Code, EventSentenceFormatter>,
 ): Readonly<Record<Code, EventSentenceFormatter>> {

@@ -1,4 +1,4 @@
-/** The translations of the text in the first download, which is all that a tab shows until it has joined. */
+/** The translation files for the screens that a tab shows before it has joined a room. */
 const files = import.meta.glob<object>(
   [
     '../../screens/{actions,frame,home}/text.[a-z][a-z].ts',
@@ -8,12 +8,14 @@ const files = import.meta.glob<object>(
   { eager: true },
 );
 
-/** Returns the tables of a language that joining needs, by the ID that was passed to `defineText`. */
+/** Returns a language's text tables for joining a room, keyed by the ID that was passed to `defineText`. */
 export function getTranslations(code: string) {
   return selectTables(files, code);
 }
 
-/** Returns the tables of one language, given the exports of text files by path. */
+/**
+ * Returns the text tables of one language. `modules` maps the path of each translation file to its exports.
+ */
 export function selectTables(
   modules: { readonly [path: string]: object },
   code: string,

@@ -59,7 +59,7 @@ describe('UI text', () => {
     expect([language.value, languageError.value]).toEqual(['ko', null]);
   });
 
-  it('translates only the text for joining a room until the translations are completed', async () => {
+  it('loads only the translations for joining a room until completeTranslations is called', async () => {
     const areTranslated = () => [joiningText, costsText].map(({ value }) => /[가-힣]/.test(value.title));
     deferTranslations();
     await setLanguage('ko');

@@ -8,7 +8,7 @@ type Cluster = TestCluster<typeof formats>;
 const deadlineMs = 10_000;
 const reordering = { drop: 0, duplicate: 0.15, delay: 0.25 };
 
-/** Takes control of f random nodes, and starts the others. */
+/** Makes f random nodes Byzantine, so that the test sends their messages, and starts the other nodes. */
 function corruptNodes(cluster: Cluster) {
   const { f } = getThresholds(cluster.nodes);
   const order = shuffled(cluster.random, cluster.nodes);
@@ -52,7 +52,10 @@ export function staySilent(cluster: Cluster): void {
   finish(cluster);
 }
 
-/** Delays a correct node's broadcast, and meanwhile either forges its messages or reuses its id. */
+/**
+ * Delays a correct node's broadcast. Meanwhile the Byzantine nodes send a different value with the same
+ * broadcast id, either in that node's name or in their own.
+ */
 export function impersonate(cluster: Cluster): void {
   const { random, network } = cluster;
   const { byzantine, correct } = corruptNodes(cluster);
@@ -71,7 +74,10 @@ export function impersonate(cluster: Cluster): void {
   finish(cluster);
 }
 
-/** Sends just enough for one correct node to deliver. Some others can follow only through f + 1 Ready messages. */
+/**
+ * Makes the Byzantine nodes send just enough messages for one correct node to deliver. The other nodes can
+ * then deliver only if they implement the rule to send Ready after receiving f + 1 Ready messages.
+ */
 export function favourOneNode(cluster: Cluster): void {
   const { f, echoQuorum } = getThresholds(cluster.nodes);
   const { byzantine, correct } = corruptNodes(cluster);
@@ -89,7 +95,10 @@ export function favourOneNode(cluster: Cluster): void {
   finish(cluster);
 }
 
-/** Supports one value at some correct nodes and another at the rest, with random omissions and contradictions. */
+/**
+ * Makes the Byzantine nodes send one value to some correct nodes and another value to the rest. At random,
+ * they also omit messages or send a node both values.
+ */
 export function equivocate(cluster: Cluster): void {
   const { random } = cluster;
   const { byzantine, correct } = corruptNodes(cluster);

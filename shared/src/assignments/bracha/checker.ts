@@ -5,10 +5,16 @@ import type { Checker, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { type BrachaMessage, type BrachaStep, getName, getReceived, getThresholds } from './formats.js';
 
-/** Checks validity and agreement. The nodes that a test plays have no steps, so nothing is required of them. */
+/**
+ * Checks the validity and agreement of Bracha's broadcast. Byzantine nodes are scripted by the test and are
+ * not checked.
+ */
 export class BrachaChecker implements Checker<BrachaStep> {
   private readonly deliveries: Deliveries;
-  /** For each node and message, the senders that the node can count, including itself. */
+  /**
+   * For each node and message, the nodes from which it has received that message. A node that sent the
+   * message itself is included.
+   */
   private readonly senders = new History();
   private readonly text: AssignmentsText['bracha'];
 
@@ -45,7 +51,10 @@ export class BrachaChecker implements Checker<BrachaStep> {
     return missing && this.deliveries.describe(missing, this.explain(missing, nodes));
   }
 
-  /** Works back from the missing delivery to a node that could have taken the next step. */
+  /**
+   * Returns the likely cause of a missing delivery. It looks for a node that had received enough messages to
+   * deliver, send Ready or send Echo, but did not.
+   */
   private explain({ name, value, node }: MissingDelivery, nodes: readonly string[]): string {
     const { text } = this;
     const { f, echoQuorum } = getThresholds(this.nodes);

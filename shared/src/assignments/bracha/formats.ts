@@ -25,7 +25,10 @@ export function getThresholds({ length: n }: readonly string[]) {
   return { f, echoQuorum: Math.floor((n + f) / 2) + 1 };
 }
 
-/** Returns the message that a step received, unless it is a forged `Initial`. A request counts as an `Initial`. */
+/**
+ * Returns the message that a node received in a step, or null if there is none or it is a forged `Initial`. A
+ * client's request counts as an `Initial` from the node itself.
+ */
 export function getReceived({ node, input }: BrachaStep): { from: string; message: BrachaMessage } | null {
   if (input.kind === 'request')
     return { from: node, message: { ...input.request, type: 'Initial', origin: node } };

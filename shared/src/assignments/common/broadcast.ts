@@ -18,7 +18,7 @@ type BroadcastStep<Message> = Step<Message, v.InferOutput<typeof broadcastReques
 
 export type BroadcastOptions<Message> = {
   readonly text: AssignmentsText['broadcast'];
-  /** Explains why a broadcast never reached `node`, by what `source` did with it. */
+  /** For each possible cause, a function that explains why a broadcast from `source` never reached `node`. */
   readonly causes: Record<'notSent' | 'lost' | 'restarted', (source: string, node: string) => string>;
   /** Whether a node must remember its deliveries across restarts. */
   readonly isDurable: boolean;

@@ -4,7 +4,10 @@ import type { AssignmentsText } from '../languages.js';
 import { quote } from './rules.js';
 
 type Broadcast = {
-  /** The first value that was observed, and the node that broadcast or delivered it. */
+  /**
+   * The first value that was observed for this broadcast. `witness` is the node that broadcast or delivered
+   * it.
+   */
   readonly value: string;
   readonly witness: string;
   /** The node that received the request, unless it has restarted since. */
@@ -12,7 +15,10 @@ type Broadcast = {
   readonly deliveredBy: Set<string>;
 };
 
-/** A broadcast that `node` has yet to deliver, because `source` has delivered it or is its origin. */
+/**
+ * A broadcast that `node` must deliver but has not. It is required because `source` has broadcast or
+ * delivered it.
+ */
 export type MissingDelivery = {
   readonly name: string;
   readonly value: string;
@@ -29,7 +35,10 @@ export class Deliveries {
 
   constructor(private readonly text: AssignmentsText['broadcast']) {}
 
-  /** Returns a violation if the broadcast with this name had another value before. */
+  /**
+   * Records a request or a delivery of a broadcast. Returns a violation if the value differs from the one
+   * recorded earlier.
+   */
   add(kind: 'request' | 'delivery', node: string, name: string, value: string): Violation | null {
     const broadcast = this.broadcasts.get(name) ?? {
       value,

@@ -5,7 +5,10 @@ type Key = readonly (string | number)[];
 const maxCharacters = 2_000_000;
 const empty: ReadonlySet<string> = new Set();
 
-/** A bounded record of what has happened, as a set of strings per key. When it is full, it starts again. */
+/**
+ * A map from keys to sets of strings, in which assignment checkers record past events. It is cleared when it
+ * exceeds its size limit.
+ */
 export class History {
   private readonly sets = new Map<string, Set<string>>();
   private characters = 0;
@@ -30,10 +33,13 @@ export class History {
 
 /** The history of one node. Call `beginStep` for each of its steps. */
 export class NodeHistory extends History {
-  /** The number of starts that have been observed. */
+  /** The number of times that the node has been seen to start or restart. */
   incarnation = 0;
 
-  /** Whether the absence of a record proves that something did not happen. */
+  /**
+   * Whether the history covers everything since the node started. Only then does a missing record prove that
+   * an event did not happen.
+   */
   get isComplete(): boolean {
     return !this.hasGaps;
   }

@@ -9,7 +9,9 @@ type BroadcastCluster = Pick<TestCluster, 'nodes' | 'random' | 'scheduleOptional
   request(node: string, body: { type: 'broadcast'; value: string }): string;
 };
 
-/** Samples from few values, so that different broadcasts often have the same one. */
+/**
+ * Returns a random broadcast request. There are only three values, so that broadcasts often share a value.
+ */
 export function sampleBroadcast(random: RandomState) {
   return { type: 'broadcast', value: pickRandom(random, dishes.slice(0, 3)) } as const;
 }
@@ -28,7 +30,10 @@ export function scheduleBroadcasts(
   }
 }
 
-/** Checks liveness, and again after the messages in flight have arrived, because they can cause more work. */
+/**
+ * Checks liveness twice: once now, and once after the messages in flight have arrived, because those messages
+ * can cause more work.
+ */
 export function expectCompletion<F extends Formats>(cluster: TestCluster<F>, deadlineMs: number): void {
   cluster.expectProgress(deadlineMs);
   cluster.runFor(maxExtraDelayMs + cluster.network.latencyMs.max);

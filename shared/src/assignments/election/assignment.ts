@@ -26,7 +26,10 @@ const faultPhaseMs = 1_500;
 
 export function createElectionAssignment({ election: text, harness }: AssignmentsText): Assignment {
   const { title, summary, statement, hints } = text;
-  /** Returns a test's `run`, which follows a schedule and then requires a stable leader. */
+  /**
+   * Creates a test's `run` function, which calls `schedule` and then requires the cluster to have a stable
+   * leader.
+   */
   const endingStable =
     (schedule: (cluster: Cluster, elections: ElectionChecker) => void) => (cluster: Cluster) => {
       const elections = new ElectionChecker(cluster.nodes, text);
@@ -80,7 +83,10 @@ export function createElectionAssignment({ election: text, harness }: Assignment
   });
 }
 
-/** Crashes leaders until only a majority is left, whose first elections then fail because of a partition. */
+/**
+ * Crashes one leader after another until a bare majority of the nodes is left. Then partitions those nodes
+ * briefly, so that their first elections fail.
+ */
 function crashLeaders(cluster: Cluster, elections: ElectionChecker): void {
   cluster.start();
   while (cluster.running.length > getMajority(cluster.nodes)) {

@@ -24,7 +24,7 @@ export class ElectionChecker implements Checker<ElectionStep> {
   private readonly leaders = new Map<number, string>();
   private readonly records = new Map<string, NodeRecord>();
   private lastVictory: Candidacy | null = null;
-  /** The last election that was started just after a term that had a leader. */
+  /** The most recent election that challenged a leader, meaning that the preceding term had one. */
   private lastChallenge: Candidacy | null = null;
   /** The last time that a message from an outdated leader reset an election timer. */
   private lastStaleReset: { node: string; leader: string; timeMs: number } | null = null;
@@ -57,7 +57,7 @@ export class ElectionChecker implements Checker<ElectionStep> {
     return null;
   }
 
-  /** Returns those of the nodes that have become leader and have not moved on, including stale leaders. */
+  /** Returns the given nodes that have become leader and have not stepped down, including stale leaders. */
   listLeaders(nodes: readonly string[]): string[] {
     return nodes.filter((node) => this.recordOf(node).isLeader);
   }
@@ -72,7 +72,10 @@ export class ElectionChecker implements Checker<ElectionStep> {
     return { title: this.text.noLeader, explanation: this.explainNoLeader(nodes, nowMs), nodes };
   }
 
-  /** Like `findPending`, but also requires that no election has been started recently. */
+  /**
+   * Returns why these nodes have no stable leader, or null if they have a leader and no election has started
+   * recently.
+   */
   findInstability(nodes: readonly string[], nowMs: number): Violation | null {
     const { lastChallenge, text } = this;
     const pending = this.findPending(nodes, nowMs);

@@ -4,7 +4,7 @@ import type { election } from './text.js';
 
 export type ElectionText = typeof election;
 
-/** The fields that matter to an election, in the messages of this assignment and of Raft. */
+/** The message fields that the election rules read. The election and Raft assignments both use them. */
 type TermMessage = Tagged & {
   readonly term: number;
   readonly voteGranted?: boolean;
@@ -30,7 +30,10 @@ export class ElectionRules implements NodeRules<ElectionStep> {
   private vote = { term: -1, candidate: '', incarnation: 0 };
   private candidacy = { term: -1, voters: new Set<string>(), hasDuplicate: false };
   private announcedTerm = -1;
-  /** The node may have collected votes up to this term before its first step was observed. */
+  /**
+   * The highest term in which the node may have received votes before checking began. The majority check is
+   * skipped up to this term.
+   */
   private lastUnobservedTerm = Infinity;
 
   constructor(

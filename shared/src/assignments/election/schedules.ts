@@ -15,7 +15,10 @@ export function scheduleElections<F extends Formats>(cluster: TestCluster<F>, du
   }
 }
 
-/** n1 and n3 are candidates in the same term. n3's request arrives after n2 has voted for n1 and restarted. */
+/**
+ * Tests that a vote survives a restart. n1 and n3 become candidates in the same term, and n3's vote request
+ * reaches n2 after n2 has voted for n1 and restarted.
+ */
 export function runTwoCandidates<F extends Formats>(cluster: TestCluster<F>): void {
   cluster.holdTimers(['election']);
   cluster.network.route = ({ from, to }) => (from === 'n3' && to === 'n2' ? 'hold' : 'deliver');

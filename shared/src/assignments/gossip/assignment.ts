@@ -66,7 +66,10 @@ export function createGossipAssignment({ gossip: text, broadcast, harness }: Ass
   });
 }
 
-/** Plays a peer that never pushes and has missed every push, so that only digests can repair the difference. */
+/**
+ * Tests anti-entropy. The test acts as a peer that has missed a broadcast and does not push its own item, so
+ * the nodes can only converge by exchanging digests.
+ */
 function exchangeDigests(cluster: GossipCluster, text: AssignmentsText['gossip']): void {
   const [node = 'n1', peer = 'n2'] = shuffled(cluster.random, cluster.nodes);
   const request = sampleBroadcast(cluster.random);

@@ -16,7 +16,10 @@ export const conditions = {
   minWindowMs: 3_000,
 } as const;
 
-/** Messages per broadcast, and the mean time from a request until the last node delivers it. */
+/**
+ * The limits that a program must meet: messages per broadcast, and the mean time from a request until the
+ * last node delivers the broadcast.
+ */
 const budget = { messages: 20, latencyMs: 1_000 };
 
 /** The results of HyParView and Plumtree with their default options. `budget.test.ts` measures them. */

@@ -3,7 +3,10 @@ import { broadcastRequest, deliverOutput, itemFields } from '../common/broadcast
 import { defineFormat } from '../harness/formats.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 
-/** The receiver must be able to deliver all items of a message within one handler's limit on actions. */
+/**
+ * Maximum number of items in a `Gossip` message. A handler may perform only a limited number of actions, and
+ * the receiver must be able to deliver every item in one call.
+ */
 const maxItems = 500;
 
 export const formats = {
@@ -18,5 +21,8 @@ export const formats = {
 
 export type GossipCluster = TestCluster<typeof formats>;
 
-/** The time for delivery after the faults stop. It is long, because anti-entropy picks peers at random. */
+/**
+ * Time allowed for delivering every broadcast after the faults stop. It is long, because anti-entropy picks
+ * peers at random.
+ */
 export const deadlineMs = 30_000;

@@ -7,7 +7,7 @@ export type AssignmentTest<F extends Formats = Formats> = {
   readonly title: string;
   /** The default number of runs. Each has its own seed. */
   readonly runs: number;
-  /** The cluster sizes, smallest first. The runs take them in turn. */
+  /** The cluster sizes to test, smallest first. Successive runs cycle through them. */
   readonly nodeCounts: readonly [number, ...number[]];
   /** Drives one run. The cluster ends it by throwing as soon as a property is violated. */
   run(cluster: TestCluster<F>): void;
@@ -40,8 +40,9 @@ export type Assignment<F extends Formats = Formats> = Specification<F> & {
   /** Returns false for a well-formed request that a program need not handle. A live node refuses it. */
   acceptsRequest?(request: RequestOf<F>, nodes: readonly string[]): boolean;
   /**
-   * True if `createRules` is also sound from any step after a node's start. A live node loses its rules when it
-   * crashes, so they are otherwise checked only until then.
+   * True if the checks from `createRules` are valid without having seen the node's earlier steps. A node in a
+   * live cluster loses the state of these checks when it crashes, so without this flag it is checked only
+   * until its first crash.
    */
   readonly canResumeRules?: boolean;
   readonly tests: readonly AssignmentTest<F>[];

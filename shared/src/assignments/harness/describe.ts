@@ -61,7 +61,7 @@ export function formatAction({ kind, line: _line, ...args }: NodeAction, maxLeng
 }
 
 export type StateField = {
-  /** For example, `durable.term`. */
+  /** The field's path in the node's state, such as `durable.term`. */
   readonly name: string;
   readonly before: unknown;
   readonly after: unknown;

@@ -2,10 +2,16 @@ import { nextBoolean, nextInt, pickRandom, seedRandom, shuffled } from '../../co
 import type { Formats } from './formats.js';
 import type { TestCluster } from './test-cluster.js';
 
-/** `messages` stands for loss, duplication and reordering. Crashed nodes restart from their disks. */
+/**
+ * A kind of fault that a test injects at random. `messages` covers loss, duplication and reordering. With
+ * `crashes`, nodes crash and then restart from their disks.
+ */
 export type RandomFaultKind = 'messages' | 'partitions' | 'crashes';
 
-/** The usual stages of an assignment's tests. Their ids are keys of `HarnessText.stages`. */
+/**
+ * The standard sequence of tests for an assignment, in which each test adds one kind of fault. The ids are
+ * keys of `HarnessText.stages`.
+ */
 export const faultStages = [
   { id: 'no-faults', faults: [] },
   { id: 'message-faults', faults: ['messages'] },

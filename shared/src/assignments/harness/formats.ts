@@ -25,7 +25,7 @@ export type StepOf<F extends Formats> = Step<MessageOf<F>, RequestOf<F>, OutputO
 /** A term, index or count. */
 export const naturalNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** Limits a string's length as JSON, in which an escaped character takes up to six. */
+/** Creates a schema for strings whose JSON encoding, including escape sequences, is at most this long. */
 function boundedText(maxJsonLength: number) {
   return v.pipe(
     v.string(),
@@ -33,7 +33,7 @@ function boundedText(maxJsonLength: number) {
   );
 }
 
-/** A request's id. A longer one would make the receiver's `node.reply` throw. */
+/** Schema of a request id. Its length is limited to what `node.reply` accepts. */
 export const requestIdSchema = boundedText(programLimits.nameLength);
 
 /** A client's key or value. It is short, so that a node can always relay a batch of them in one message. */

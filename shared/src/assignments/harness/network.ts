@@ -41,7 +41,7 @@ export class TestNetwork<Message extends { readonly type: string }> {
     if (fate === 'hold') this.held.push({ envelope, deliver });
   }
 
-  /** Sends on the held messages that match, by default all. */
+  /** Releases the held messages that match, so that they travel to their receivers. By default all match. */
   release(matches: (envelope: Envelope<Message>) => boolean = () => true): void {
     const released = this.held.filter(({ envelope }) => matches(envelope));
     this.held = this.held.filter(({ envelope }) => !matches(envelope));

@@ -2,10 +2,16 @@ import type { Scheduler } from '../../core/index.js';
 import type { Fault, RunEvent, RunSpec } from './types.js';
 
 const maxRecordedEvents = 1_500;
-/** In characters of JSON. Every step holds a copy of its node's state, whose size the program chooses. */
+/**
+ * Maximum total size of the recorded events, in characters of JSON. Limiting their number is not enough,
+ * because each step includes a copy of the node's state, which can be large.
+ */
 const maxRecordedLength = 20_000_000;
 
-/** Records the events of a run, and the optional choices that shrinking may remove from it. */
+/**
+ * Records the events of a test run. It also lists the run's optional faults and requests, which may be
+ * removed when a failing run is shrunk to a smaller example.
+ */
 export class RunRecorder {
   readonly choices: string[] = [];
   /** The most recent events. It stays empty unless `recordsEvents` is set. */
@@ -23,7 +29,10 @@ export class RunRecorder {
     this.only = spec.only === null ? null : new Set(spec.only);
   }
 
-  /** Returns whether an optional fault or request takes place. Its name must be unique within the run. */
+  /**
+   * Returns whether this run includes an optional fault or request, and records it if so. `choice` identifies
+   * the fault or request, and must be unique within the run.
+   */
   allows(choice: string): boolean {
     if (this.only?.has(choice) === false) return false;
     this.choices.push(choice);

@@ -35,9 +35,9 @@ export type Specification<F extends Formats> = {
 export type TestClusterOptions<F extends Formats> = {
   readonly specification: Specification<F>;
   readonly spec: RunSpec;
-  /** At least one sandbox per node. */
+  /** The sandboxes that run the user's program. There must be at least one per node. */
   readonly sandboxes: readonly Sandbox[];
-  /** A further sandbox for the program's own invariants, or null to skip them. */
+  /** A separate sandbox for checking the invariants that the user's program defines, or null to skip them. */
   readonly invariantSandbox: Sandbox | null;
   readonly recordsEvents: boolean;
   readonly text: HarnessText;
@@ -55,10 +55,15 @@ export class RunFailed extends Error {
   }
 }
 
-/** The most that the handlers may use in one run, per node. It is many times what any reference solution needs. */
+/**
+ * Limits on the handlers' actions, computation (fuel) and JSON output in one run, per node. They are many
+ * times what any reference solution needs.
+ */
 const runLimits = { actions: 6_000, fuel: 40_000_000, characters: 3_000_000 };
 
-/** The fuel per node and run for all of a program's code, including `display` and its own invariants. */
+/**
+ * Limit on computation (fuel) per node and run, counting `display` and invariant checks as well as handlers.
+ */
 const totalFuelLimit = 3 * runLimits.fuel;
 
 type TestNode = {
@@ -82,11 +87,17 @@ export class TestCluster<F extends Formats = Formats> {
   readonly network: TestNetwork<MessageOf<F>>;
   readonly recorder: RunRecorder;
   readonly checker: Checker<StepOf<F>>;
-  /** The test's generator. Sample from it before time advances, so that shrinking does not change the values. */
+  /**
+   * The test's random number generator. Take all samples before time advances, so that they stay the same
+   * when a failing run is repeated with fewer faults.
+   */
   readonly random: RandomState;
   /** Measurements that the test reports. */
   readonly scores: Score[] = [];
-  /** The nodes that the test plays itself, with the functions that receive their messages. Set it before `start`. */
+  /**
+   * The message handler of each node that the test controls instead of running the user's program on it. Add
+   * entries before calling `start`.
+   */
   readonly scripted = new Map<string, (envelope: Envelope<MessageOf<F>>) => void>();
   readonly usage = { actions: 0, fuel: 0, characters: 0 };
   private readonly scheduler = new Scheduler();
@@ -172,7 +183,10 @@ export class TestCluster<F extends Formats = Formats> {
     this.step(node, { kind: 'timer', name });
   }
 
-  /** Lets the timers with these names fire only through `fireTimer`. Overdue timers of other names fire now. */
+  /**
+   * Stops the timers with these names from firing, except through `fireTimer`. The list replaces the previous
+   * one, and overdue timers that are no longer held fire now.
+   */
   holdTimers(names: readonly string[]): void {
     this.heldTimers = names;
     for (const { id, timers } of this.byId.values())

@@ -34,7 +34,7 @@ it('stops a flood of messages in which no time passes', async () => {
   expect((await findFailure())?.violation.title).toBe('Message flood');
 });
 
-it('limits the total work of `display` in a replay', async () => {
+it('fails a replay in which the `display` function uses too much computation in total', async () => {
   const source = `const bytes = new Uint8Array(64_000);
     const tick = (node) => node.setTimer('tick', 20);
     export default { onStart: tick, onTimer: tick, display() { for (let i = 0; i < 2_000; i++) bytes.copyWithin(0, 64); } };`;

@@ -32,7 +32,10 @@ export type TestOptions = {
   readonly onProgress?: (progress: TestProgress) => void;
 };
 
-/** The fuel for shrinking one failure, which lasts a few seconds. A time limit would not be reproducible. */
+/**
+ * The computation budget, in sandbox fuel, for shrinking one failing run to a smaller example. It amounts to
+ * a few seconds. A time limit would make the result irreproducible.
+ */
 const shrinkingFuel = 100_000_000;
 /** The number of further seeds that are searched for a smaller example of a failure. */
 const alternativeSeeds = 12;

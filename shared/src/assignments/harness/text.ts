@@ -9,7 +9,7 @@ export const harness = {
     crashes: 'Crashes and restarts',
   },
   starter: 'Starter code',
-  /** The subject of `programErrors` if the program fails before any node starts. */
+  /** Replaces the node's name in the `programErrors` messages if the program fails before any node starts. */
   program: 'The program',
   programErrors: {
     syntax: (_node: string, message: string) => ({ title: 'Syntax error', explanation: message }),

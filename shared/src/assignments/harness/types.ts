@@ -9,7 +9,10 @@ export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged
 };
 
 export type Violation = {
-  /** Names the property, as in "Election safety violated". Shrinking preserves it, so it has no parameters. */
+  /**
+   * Names the violated property, as in "Election safety violated". It must not contain details of the run,
+   * because shrinking compares titles to recognise the same failure.
+   */
   readonly title: string;
   /** Says what happened at which nodes, and where to look for the mistake. */
   readonly explanation: string;
@@ -22,13 +25,17 @@ export type Violation = {
 /** A measurement of one run, such as messages per broadcast. */
 export type Score = { readonly label: string; readonly value: number; readonly builtIn?: number };
 
-/** Checks the properties of a whole cluster. On live tabs, only the steps of each node are in order. */
+/**
+ * Checks the properties of a whole cluster. In a live cluster, each node's steps arrive in order, but steps
+ * of different nodes may arrive out of order.
+ */
 export interface Checker<S = Step> {
   /** Returns the safety property that this step violates, or null. */
   afterStep(step: S): Violation | null;
   /**
-   * Returns what has yet to happen at these running, connected nodes, or null if nothing has. It becomes a
-   * liveness violation if it remains long after the faults have stopped.
+   * Describes the progress that these running, connected nodes still have to make, or returns null if there
+   * is none. The result is reported as a liveness violation if it persists long after the faults have
+   * stopped.
    */
   findPending(nodes: readonly string[]): Violation | null;
   /** Checks a property of the whole history, such as linearizability. */
@@ -77,7 +84,10 @@ export type RunSpec = {
   readonly test: string;
   readonly seed: number;
   readonly nodeCount: number;
-  /** The faults and requests that remain after shrinking, or null for all that the seed produces. */
+  /**
+   * The optional faults and requests to include in a shrunk run, or null to include all that the seed
+   * produces.
+   */
   readonly only: readonly string[] | null;
 };
 

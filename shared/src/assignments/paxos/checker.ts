@@ -12,7 +12,10 @@ const replyTypes = { Prepare: 'Promise', Accept: 'Accepted' } as const;
 export class PaxosChecker implements Checker<PaxosStep> {
   private first: { readonly node: string; readonly value: string } | null = null;
   private readonly decided = new Set<string>();
-  /** The nodes that have received a request or a `Decided` since they last started. */
+  /**
+   * The nodes that must eventually decide, because they have received a request or a `Decided` since they
+   * last started.
+   */
   private readonly obliged = new Map<string, 'request' | 'Decided'>();
   private readonly phases = new Map<string, Phase>();
 

@@ -3,8 +3,8 @@ import { defineFormat, type MessageOf, type StepOf, shortText } from '../harness
 import type { TestCluster } from '../harness/test-cluster.js';
 
 /**
- * A faulty peer may send the highest valid ballot, and a correct proposer's next one must still be valid. Adding a
- * small number to 2^64 leaves it unchanged, which is not true of the highest safe integer.
+ * Schema of a ballot number. A correct proposer's next ballot must be valid even after a faulty peer has sent
+ * the maximum. The maximum is therefore 2^64, where adding a small number has no effect in floating point.
  */
 const ballot = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(2 ** 64));
 const value = shortText;

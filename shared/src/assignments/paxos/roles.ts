@@ -33,7 +33,10 @@ export function testAcceptor(cluster: PaxosCluster, { restarts }: { restarts: bo
   cluster.runFor(500);
 }
 
-/** Orders of promises in which the highest reported proposal, n3's, comes first, second or too late. */
+/**
+ * The orders in which the acceptors send their promises. n3 reports the highest accepted proposal, and its
+ * promise arrives first, second, or after the proposer already has a majority.
+ */
 const promiseOrders = [
   ['n3', 'n2'],
   ['n2', 'n3'],
@@ -41,7 +44,10 @@ const promiseOrders = [
   ['n4', 'n5', 'n3'],
 ];
 
-/** Answers n1's ballots with duplicated and stale replies, which never add up to a decision. */
+/**
+ * Tests n1 as a proposer. The acceptors send it duplicate and stale replies, which it must not count towards
+ * a majority.
+ */
 export function testProposer(cluster: PaxosCluster): void {
   const [own = '', older = '', newer = ''] = shuffled(cluster.random, dishes);
   const order = pickRandom(cluster.random, promiseOrders);
@@ -98,7 +104,10 @@ class ScriptedAcceptors {
       });
   }
 
-  /** Waits briefly for a message of this type with a new ballot. Returns the latest one, new or not. */
+  /**
+   * Waits up to two seconds for the proposer to send a message of this type with a higher ballot. Returns its
+   * latest message of this type, even if the wait timed out.
+   */
   waitFor(type: ProposerMessage['type']): ProposerMessage | undefined {
     const getBallot = () => this.latest.get(type)?.ballot ?? 0;
     this.cluster.runUntil(2_000, () => getBallot() > this.awaited[type]);

@@ -5,7 +5,10 @@ import type { NodeRules, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { getMajority, getOwner, type PaxosMessage, type PaxosStep, type Proposal } from './formats.js';
 
-/** Above this, a correct proposer's arithmetic may be inexact. Live nodes reject such ballots. */
+/**
+ * The highest ballot that is checked strictly. Above it, even a correct proposer may make rounding errors.
+ * Nodes in a live cluster reject higher ballots.
+ */
 const maxExactBallot = 2 ** 52;
 const maxRememberedBallots = 200;
 
@@ -109,7 +112,10 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     return this.text.unknownProposal(this.node, ballot, quote(value));
   }
 
-  /** A promise states that the acceptor never accepts a ballot between the reported and the promised one. */
+  /**
+   * Records a promise that the node sends. Checks that the proposal that it reports exists, and that the node
+   * has not accepted a ballot between the reported one and the promised one.
+   */
   private checkPromise(ballot: number, accepted: Proposal | null): Report | null {
     const { incarnation } = this.history;
     const reported = accepted?.ballot ?? 0;
@@ -144,7 +150,10 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     return ballot > maxExactBallot ? null : report;
   }
 
-  /** Checks that some majority has promised without reporting a ballot above those known to have this value. */
+  /**
+   * Checks that phase 1 allows the node to propose this value. A majority must have promised the ballot
+   * without reporting a proposal newer than the latest one known to have this value.
+   */
   private checkPhaseOne({ ballot, value }: Proposal): Report | null {
     const { history, node, majority, text } = this;
     if (!history.isComplete) return null;

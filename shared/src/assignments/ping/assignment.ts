@@ -68,7 +68,10 @@ class PingChecker implements Checker<PingStep> {
 
   constructor(
     private readonly text: AssignmentsText['ping'],
-    /** Whether any peer's Pong permits a reply. A faulty peer could otherwise get a node blamed by guessing an id. */
+    /**
+     * If true, a node may reply after a Pong from any peer, not only the pinged one. Otherwise a faulty peer
+     * could make a correct node appear faulty by sending a Pong with a guessed request id.
+     */
     private readonly trustsAnyPeer = false,
   ) {}
 

@@ -11,7 +11,9 @@ import { LogRules } from './log-rules.js';
 export const replicationMs = 200;
 const keys = ['x', 'y'];
 
-/** Plays the clients of one run, and has the building blocks for its schedule. */
+/**
+ * Drives one test run of the Raft assignment: sends client requests, forces elections and checks recovery.
+ */
 export class RaftDriver {
   private readonly checker: RaftChecker;
   private writeCount = 0;

@@ -6,7 +6,7 @@ import type { RaftText } from './text.js';
 type Finding = Pick<Violation, 'title' | 'explanation'>;
 type AppendEntries = RaftMessage<'AppendEntries'>;
 
-/** An entry in a node's log, and the event that is the most likely cause if the entry disappears. */
+/** An entry known to be in a node's log. `lossCause` is the likely cause to report if the node loses it. */
 type KnownEntry = { readonly term: number; lossCause: keyof RaftText['lossCauses']; mayBeDeleted: boolean };
 
 /**
@@ -15,7 +15,9 @@ type KnownEntry = { readonly term: number; lossCause: keyof RaftText['lossCauses
  * It needs every step since the node's first start, and peers that have followed the rules so far.
  */
 export class LogRules implements NodeRules<RaftStep> {
-  /** Entries that the node has appended as leader but never sent are missing. */
+  /**
+   * The node's reconstructed log, by index. It lacks entries that the node appended as leader but never sent.
+   */
   private readonly log = new Map<number, KnownEntry>();
   private readonly termsAsLeader = new Set<number>();
   private leadership: { readonly term: number; readonly matchIndex: Map<string, number> } | null = null;

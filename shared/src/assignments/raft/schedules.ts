@@ -10,7 +10,10 @@ function startWithLeader(driver: RaftDriver): void {
   driver.elect('n1');
 }
 
-/** n3 misses a committed entry and becomes a candidate. Later, all nodes restart and only a majority remains. */
+/**
+ * Tests the election restriction: n3 misses a committed entry and then becomes a candidate. Afterwards all
+ * nodes crash, and only n2 and n3 restart.
+ */
 export function runLaggingCandidate(driver: RaftDriver): void {
   const { cluster } = driver;
   startWithLeader(driver);
@@ -24,7 +27,10 @@ export function runLaggingCandidate(driver: RaftDriver): void {
   driver.elect('n2');
 }
 
-/** The request with the first entry reaches n2 after n2 has acknowledged the second entry. */
+/**
+ * Tests a stale AppendEntries: the one with the first entry reaches n2 after n2 has acknowledged the second
+ * entry.
+ */
 export function runStaleAppend(driver: RaftDriver): void {
   const { cluster } = driver;
   let isHolding = false;
@@ -41,7 +47,10 @@ export function runStaleAppend(driver: RaftDriver): void {
   cluster.runFor(replicationMs);
 }
 
-/** n1 keeps receiving requests after n2 has replaced it. It ends up with a longer but older log. */
+/**
+ * Tests a stale leader: n1 keeps receiving requests after n2 has replaced it, so n1's log ends up longer than
+ * n2's but with an older last term.
+ */
 export function runStaleLeader(driver: RaftDriver): void {
   const { cluster } = driver;
   startWithLeader(driver);
@@ -60,7 +69,10 @@ export function runStaleLeader(driver: RaftDriver): void {
   driver.elect('n3');
 }
 
-/** n2's acknowledgements reach n1 in a later term, when n1 leads again and has other entries at those indexes. */
+/**
+ * Tests stale replies: n2's acknowledgements reach n1 in a later term, when n1 is leader again and has
+ * different entries at those indexes.
+ */
 export function runStaleReply(driver: RaftDriver): void {
   const { cluster } = driver;
   const { network } = cluster;
@@ -81,8 +93,8 @@ export function runStaleReply(driver: RaftDriver): void {
 }
 
 /**
- * The test plays n1, a correct leader that sends less than it could. Its commit index is then ahead of the
- * entries that it has sent, while n2 still has another leader's entry at that index.
+ * Tests that a follower commits only entries that match the leader's log. The test acts as the leader n1 and
+ * sends only part of its log, so `leaderCommit` covers an index at which n2 still has another leader's entry.
  */
 export function runPartialAppend({ cluster }: RaftDriver): void {
   const append = (
@@ -114,7 +126,9 @@ export function runPartialAppend({ cluster }: RaftDriver): void {
   cluster.fireTimer('n2', 'election');
 }
 
-/** Figure 8 of the Raft paper, (a) to (d). */
+/**
+ * Reproduces Figure 8 (a) to (d) of the Raft paper, in which an entry stored on a majority is overwritten.
+ */
 export function runFigure8(driver: RaftDriver): void {
   const { cluster } = driver;
   const { network } = cluster;

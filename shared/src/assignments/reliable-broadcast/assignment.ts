@@ -28,7 +28,10 @@ type Test = AssignmentTest<typeof formats>;
 type Text = AssignmentsText['reliableBroadcast'];
 
 const deadlineMs = 10_000;
-/** Longer than the longest retransmission interval that the statement allows. */
+/**
+ * Time without messages after which the nodes are considered to have stopped sending. It exceeds the longest
+ * retransmission interval that the assignment allows.
+ */
 const silenceMs = 1_500;
 /** The number of relayed copies that counts as a flood in a run without faults. The reference relays at most 64. */
 const floodMessages = 2_000;
@@ -120,7 +123,9 @@ function watchAcks(cluster: Cluster, text: Text): () => Violation | null {
   };
 }
 
-/** Returns a function that reports the last `Data` or `Ack`, unless the network has been silent since. */
+/**
+ * Returns a function that reports a violation if any node has sent `Data` or `Ack` in the last `silenceMs`.
+ */
 function watchTraffic(cluster: Cluster, text: Text): () => Violation | null {
   const last = new Map<string, { timeMs: number; violation: Violation }>();
   cluster.onStep(({ node, actions, timeMs }) => {
@@ -132,7 +137,10 @@ function watchTraffic(cluster: Cluster, text: Text): () => Violation | null {
   return () => [...last.values()].find(({ timeMs }) => cluster.nowMs - timeMs < silenceMs)?.violation ?? null;
 }
 
-/** Fails early if copies keep causing further copies. The harness would take seconds to reach its own limit. */
+/**
+ * Fails the run if the nodes keep relaying the same broadcasts to each other. The test harness would take
+ * seconds to reach its own limit.
+ */
 function rejectFlood(cluster: Cluster, text: Text): void {
   let count = 0;
   cluster.onStep(({ node, input, actions }) => {
@@ -143,7 +151,10 @@ function rejectFlood(cluster: Cluster, text: Text): void {
   });
 }
 
-/** Loses every copy of one broadcast to one node, while that node acknowledges the broadcasts around it. */
+/**
+ * Sends three broadcasts, and temporarily drops every copy of the second that is addressed to one node. That
+ * node still receives and acknowledges the first and the third.
+ */
 function loseOneBroadcast(cluster: Cluster): void {
   const [origin = 'n1', victim] = shuffled(cluster.random, cluster.nodes);
   cluster.network.route = ({ to, message }) =>
@@ -165,7 +176,10 @@ function isolateOneNode(cluster: Cluster): void {
   expectCompletion(cluster, deadlineMs);
 }
 
-/** Lets a broadcast pass along a chain of nodes, each of which crashes after it has reached only the next. */
+/**
+ * Passes a broadcast along a chain of nodes. Each sender can reach only the next node, and crashes once that
+ * node has received the broadcast.
+ */
 function crashSenders(cluster: Cluster, { restartsRelay }: { restartsRelay: boolean }): void {
   const { random, nodes, network } = cluster;
   const [origin = 'n1', ...relays] = shuffled(random, nodes).slice(0, Math.ceil(nodes.length / 2));

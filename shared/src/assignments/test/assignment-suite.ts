@@ -9,7 +9,9 @@ export type Edits = readonly (readonly [from: string | RegExp, to: string])[];
 
 export type Mistake = {
   readonly edits: Edits;
-  /** The first test that fails. Only the full suite runs the tests before it. */
+  /**
+   * The id of the first assignment test that this mistake fails. Earlier tests run only in the full suite.
+   */
   readonly test: string;
   /** Matches the violation's title and explanation. */
   readonly report: RegExp;

@@ -21,7 +21,10 @@ export type TraceViolation = {
    * the conflict.
    */
   readonly unless: readonly NodeId[];
-  /** Describes a violation by users' programs: `title.en` and `explanation.en` for each language, and `line`. */
+  /**
+   * Describes a violation caused by users' programs. Its fields are `line`, and a title and an explanation in
+   * each language (`title.en`, `explanation.en` and so on).
+   */
   readonly problem?: { readonly [field: string]: string | number | boolean | null };
 };
 

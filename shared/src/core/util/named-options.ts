@@ -6,7 +6,10 @@ export type IntegerOptionSpec = { readonly defaultValue: number; readonly min: n
 /** A parser for the nested options of an underlying layer, such as a failure detector. */
 export type NestedOptionsParser<Options> = (given: unknown) => Options;
 
-/** The specification of each option. A boolean is a flag's default, and a list of choices begins with its default. */
+/**
+ * The specification of each option, by name. A flag is specified by its default value. A choice is specified
+ * by the list of allowed strings, of which the first is the default.
+ */
 type OptionSpecs = {
   readonly [name: string]: IntegerOptionSpec | boolean | readonly string[] | NestedOptionsParser<unknown>;
 };

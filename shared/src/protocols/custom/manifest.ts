@@ -1,7 +1,10 @@
 import * as v from 'valibot';
 import { OptionsError, type ProtocolManifest } from '../../core/index.js';
 
-/** Equals `programLimits.sourceLength`. Importing that would add the SDK to every page's first download. */
+/**
+ * Maximum length of a user's source code. It duplicates `programLimits.sourceLength`, because importing that
+ * would add the SDK to every page's initial download.
+ */
 export const maxSourceLength = 64_000;
 
 /** A user's source code, with the id of the assignment that it solves. */
@@ -14,7 +17,9 @@ export type Submission = Readonly<v.InferOutput<typeof submissionSchema>>;
 
 const optionsSchema = v.strictObject({
   assignment: v.optional(submissionSchema.entries.assignment, 'ping'),
-  /** The code that every voter runs, or null if each runs its owner's draft. */
+  /**
+   * The source code that every voter runs, or null if each voter runs the code that its own user has written.
+   */
   source: v.nullish(submissionSchema.entries.source, null),
 });
 export type CustomOptions = Readonly<v.InferOutput<typeof optionsSchema>>;

@@ -187,8 +187,9 @@ export type PbftState = CounterJumpGuard & {
     [replica: NodeId]: { latest: SignedViewChange; earlier: SignedViewChange | null };
   };
   /**
-   * The VIEW-CHANGE messages that each replica has sent or forwarded, at most one per signer. A Byzantine
-   * signer can replace its entry in `viewChanges`, but not the copy that precedes another replica's NEW-VIEW.
+   * The VIEW-CHANGE messages that each replica has sent or forwarded, at most one per signer. A NEW-VIEW is
+   * checked against its sender's copies first, because a Byzantine signer can overwrite its own entry in
+   * `viewChanges` with a different message.
    */
   viewChangesBySender: { [sender: NodeId]: readonly SignedViewChange[] };
   /** The latest CHECKPOINT statements from each replica, in sequence number order. */

@@ -148,7 +148,10 @@ export class BreakpointTable {
     }
   }
 
-  /** Creates the missing detectors. They compare each step with the one before. */
+  /**
+   * Creates a detector for each breakpoint on a candidacy, vote, new leader or commit that has none yet. A
+   * detector finds its event by comparing the server's state before and after a step.
+   */
   private createDetectors(): void {
     const { self, protocol } = this.context;
     const server = this.context.server();

@@ -34,7 +34,7 @@ const eventSchema = v.variant('event', [
   ...holdableEvents,
   v.strictObject({ event: v.literal('receive'), ...messageFilter, from: nodes }),
   v.strictObject({ event: v.literal('note'), code: name }),
-  /** For `commit`, only log entries after `afterIndex` count. */
+  /** A candidacy, vote, new leader or commit. A `commit` matches only log entries after `afterIndex`. */
   v.strictObject({ event: v.picklist(pauseTriggers), afterIndex: v.optional(CounterSchema) }),
 ]);
 
@@ -43,7 +43,10 @@ const scope = {
   nodes,
   /** If true, whoever controls the run removes the breakpoint when it next resumes the run. */
   untilResume: v.optional(v.boolean()),
-  /** If true, a script has set the breakpoint. It is removed when the user goes back into that script. */
+  /**
+   * True if a lesson's script set the breakpoint. Rewinding to the middle of the script removes the
+   * breakpoint, because the script is no longer running to do so.
+   */
   scripted: v.optional(v.boolean()),
 };
 

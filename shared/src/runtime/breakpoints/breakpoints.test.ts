@@ -104,7 +104,7 @@ describe('a hold breakpoint', () => {
     expect(one.eventsOfType('timeout')).toHaveLength(1);
   });
 
-  it('keeps what it holds across a checkpoint', () => {
+  it('still holds its messages and timeouts after a checkpoint is restored', () => {
     const { harness, set, one, two } = startWith(holdAllMessages, holdTimer);
     one.performEffects([sendText('n2', 'a'), setTimer]);
     harness.run(500);
@@ -136,7 +136,7 @@ describe('a pause breakpoint', () => {
     expect(hits).toEqual([{ id: 'b0', action: 'pause' }]);
   });
 
-  it('pauses the node after a timeout, before the next one', () => {
+  it('pauses the node after the matching timer fires, before another timer that is due at the same time', () => {
     const { harness, one } = startWith({ ...holdTimer, action: 'pause' });
     one.performEffects([setTimer, { ...setTimer, timer: 'u' }]);
     harness.run(500);

@@ -70,7 +70,7 @@ export class DiskArea {
     return { values: new Map(this.values), log: this.log.slice(), snapshot: this.snapshot };
   }
 
-  /** Yields the operations that recreate the contents in an empty area. */
+  /** Yields the disk operations that would copy this area's contents into an empty area. */
   *ops(): Iterable<EncodedDiskOp> {
     for (const [key, value] of this.values) yield { kind: 'set', key, value };
     if (this.snapshot !== null) yield { kind: 'snapshot', ...this.snapshot };

@@ -120,8 +120,8 @@ export class Inbox<Item> {
   }
 
   /**
-   * Makes the matching item due `delayMs` later. Returns it with the later items that now have to wait for it,
-   * or null if no item matches.
+   * Delays the matching item by `delayMs`. Returns all delayed items, including later ones from the same peer
+   * that must now wait behind it, or null if no item matches.
    */
   postpone(
     matches: (item: Item) => boolean,

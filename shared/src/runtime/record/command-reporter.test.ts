@@ -21,7 +21,7 @@ describe('CommandReporter', () => {
     expect(reporter.takeEvent()?.entries).toHaveLength(1);
   });
 
-  it('traces the kind of a no-op, a session and a configuration', () => {
+  it('labels no-op, session and configuration entries with their kind in the trace', () => {
     const reporter = new CommandReporter();
     const commands = ['no-op', encodeOpenSession('n2', 'a'), 'configuration'] as const;
     reporter.add(commands.map((command, i) => ({ index: i + 1, epoch: 2, command })));
@@ -43,7 +43,7 @@ describe('CommandReporter', () => {
     expect(reporter.takeEvent()?.entries.map(([index]) => index)).toEqual(many.slice(-maxLogEntriesPerEvent));
   });
 
-  it('traces one entry per batch while the rate is too high to read, and all entries afterwards', () => {
+  it('traces only the newest entry of a large batch, but every entry of the next small batch', () => {
     const reporter = new CommandReporter();
     const trace = (first: number, last: number) => {
       for (let index = first; index <= last; index++)

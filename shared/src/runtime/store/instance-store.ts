@@ -42,7 +42,10 @@ export class InstanceStore {
   private readonly stores: StoreWithTentativeCopy;
   private queries: Query[] = [];
   private snapshot: LocalSnapshot | null = null;
-  /** The stores restored from snapshots that are still being written, kept here for simulator checkpoints. */
+  /**
+   * The stores restored from snapshots whose disk write is still pending. They are kept in a field because
+   * simulator checkpoints cannot save objects that only a closure refers to.
+   */
   private readonly installing = new Set<Store>();
 
   constructor(context: InstanceContext, owner: StoreOwner) {

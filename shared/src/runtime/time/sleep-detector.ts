@@ -37,7 +37,10 @@ export class SleepDetector {
     this.onSleep((passedMs + unseenMs) * timeScale);
   }
 
-  /** Measures from now on, and checks periodically if `isActive` is set and the cluster is not paused. */
+  /**
+   * Restarts sleep detection from the current time. Periodic checks run only if `isActive` is set and the
+   * cluster is not paused.
+   */
   reset(isActive: boolean): void {
     [this.lastSeenMs, this.lastDateMs] = [this.machineClock.nowMs(), this.machineClock.dateMs()];
     this.stop();

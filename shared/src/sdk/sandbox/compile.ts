@@ -1,7 +1,10 @@
 import { transform } from 'sucrase';
 import { ProgramError, programLimits } from '../step.js';
 
-/** Compiling repeats an enum's name for each member, so a script can be thousands of times as long as its source. */
+/**
+ * Maximum length of a compiled script. Limiting the source is not enough: compiling repeats an enum's name
+ * for each member, which can make a script thousands of times as long as its source.
+ */
 const maxScriptLength = 4 * programLimits.sourceLength;
 
 /**

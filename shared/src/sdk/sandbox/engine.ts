@@ -85,7 +85,7 @@ function checkAllocations(bindings: { _malloc(bytes: number): number }): void {
   };
 }
 
-/** Memory holds static data, then a stack of this size, then the heap. The stack is empty between calls. */
+/** Size of the engine's stack, which lies between its static data and its heap and is empty between calls. */
 const stackBytes = 5 * 1024 * 1024;
 
 /**

@@ -37,7 +37,10 @@ function charge(amount: readonly number[]): number[] {
 }
 
 const chargeIteration = charge([op.const, 1]);
-/** Runs before `memory.copy` and `memory.fill`, whose last operand is the number of bytes. */
+/**
+ * Instructions that charge fuel for a `memory.copy` or `memory.fill`. They are inserted just before it, where
+ * the number of bytes is on top of the stack.
+ */
 const chargeBytes = [
   ...[op.globalSet, byteCount, op.globalGet, byteCount],
   ...charge([op.globalGet, byteCount, op.const, 4, op.shiftRight]),

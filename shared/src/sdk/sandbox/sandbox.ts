@@ -15,7 +15,10 @@ import {
 import { type EngineInstance, saveInstance } from './engine.js';
 import { guestSource, programFileName } from './guest.js';
 
-/** The fuel for one call, which lasts a few tenths of a second. A typical handler uses a few thousand units. */
+/**
+ * The computation budget (fuel) for one call into the sandbox, enough for a few tenths of a second. A typical
+ * handler uses a few thousand units.
+ */
 const fuelPerCall = 40_000_000;
 const maxStackBytes = 96 * 1024;
 

@@ -14,7 +14,10 @@ import { describeInvariant } from './invariant-descriptions.js';
 import { LinearizableReadChecker } from './read-checker.js';
 import { StoreDigestChecker } from './store-digests.js';
 
-/** A violation with the statement of its invariant, its time and its step. A node's failure counts as one. */
+/**
+ * An invariant violation, with the invariant's description and the time and step at which it occurred. An
+ * unexpected failure of a node is also reported as a violation.
+ */
 export type SimulationViolation = Violation & {
   readonly description: string;
   readonly atMs: number;
@@ -114,7 +117,10 @@ export class InvariantMonitor {
     this.reads?.afterCrash(node);
   }
 
-  /** Records a proof that `node` holds. A correct node never equivocates, even across crashes. */
+  /**
+   * Records a proof of equivocation that `node` has obtained. Reports a violation if the accused signer is
+   * not Byzantine, because a correct node never equivocates, even across crashes.
+   */
   afterEvidence(node: NodeId, { signer, slot, statements: [first, second] }: EquivocationProof): void {
     this.proven.add(signer);
     if (this.byzantine.has(signer)) return;

@@ -46,7 +46,10 @@ export type VirtualNodeOptions = {
   readonly onStartOrCrash: () => void;
   /** Called after an injected write failure has crashed the node. */
   readonly onDiskFailure: () => void;
-  /** Called when the runtime fails for any other reason, such as a failed assertion or an invalid frame. */
+  /**
+   * Called when the runtime fails for a reason other than an injected write failure, such as a failed
+   * assertion or an invalid frame.
+   */
   readonly onFailure: (why: string, cause: Error) => void;
 };
 

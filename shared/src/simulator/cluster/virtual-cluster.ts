@@ -242,7 +242,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
 
   /**
    * Sets the speed of all nodes and pauses or resumes them, at the same instant. Resuming removes the
-   * breakpoints that were hit or were set only until then. Throws a `RangeError` unless the speed is above 0.
+   * breakpoints that were hit or are marked `untilResume`. Throws a `RangeError` unless the speed is above 0.
    */
   setPlayback(speed: number, isPaused: boolean): void {
     if (!(speed > 0 && Number.isFinite(speed))) throw new RangeError(`invalid speed ${speed}`);
@@ -346,7 +346,10 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
     return runtime.run(run);
   }
 
-  /** A `pause` breakpoint stays set after a hit, because it may be holding messages until the run resumes. */
+  /**
+   * Sets the cluster's breakpoints on a runtime. Those already hit are left out, except for `pause`
+   * breakpoints, which may be holding messages until the run resumes.
+   */
   private applyBreakpoints(runtime: Runtime): void {
     const active = this.activeBreakpoints.filter(
       ({ id, breakpoint }) => breakpoint.action === 'pause' || !this.hitBy.has(id),

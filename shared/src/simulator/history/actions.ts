@@ -39,7 +39,7 @@ export const simulationActionSchema = v.variant('type', [
   v.object({ type: v.literal('addBreakpoint'), id: name, breakpoint: breakpointSchema }),
   v.object({ type: v.picklist(['removeFaults', 'removeBreakpoints']), ids: listOf(name) }),
   v.object({ type: v.literal('addByzantine'), node, strategy, plan }),
-  /** Without a strategy, it removes all of the node's strategies. */
+  /** Removes one Byzantine strategy from a node, or all of them if `strategy` is omitted. */
   v.object({ type: v.literal('removeByzantine'), node, strategy: v.optional(strategy) }),
   v.object({
     type: v.literal('step'),

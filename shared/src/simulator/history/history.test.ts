@@ -142,7 +142,7 @@ describe('ClusterHistory', () => {
     }
   });
 
-  it('replays a branch from the start in portions, without calling listeners', () => {
+  it('replays a branch over several calls to `seek`, without calling listeners', () => {
     const original = start();
     original.perform({ type: 'crash', node: leaderOf(original) });
     original.advance(5_000, () => original.cluster.leader !== null);

@@ -6,7 +6,9 @@ import { applyAction, isPassiveAction, type SimulationAction } from './actions.j
 import { InteractiveCluster, type InteractiveClusterOptions } from './interactive-cluster.js';
 import { TraceBuffer } from './trace-buffer.js';
 
-/** Maximum number of checkpoints on the current branch. A rewind replays about this fraction of the run. */
+/**
+ * Maximum number of checkpoints on the current branch. The more there are, the less a rewind has to replay.
+ */
 const maxCheckpoints = 192;
 /** Maximum number of checkpoints on all branches together. Each takes up to a megabyte with five nodes. */
 const maxTotalCheckpoints = 224;
@@ -190,8 +192,8 @@ export function rewindBranch({ actions }: Branch, nowMs: number): Branch {
 }
 
 /**
- * Returns the actions that users can undo or omit. Passive ones are left out, and each gesture is represented
- * by its first action.
+ * Returns the first action of each gesture that a user can undo. A gesture is one user interaction, which may
+ * produce several actions. Passive actions, such as pausing, are left out.
  */
 export function listGestures(actions: readonly TimedAction[]): readonly TimedAction[] {
   return actions
@@ -199,14 +201,17 @@ export function listGestures(actions: readonly TimedAction[]): readonly TimedAct
     .filter((each, i, all) => !isSameGesture(each, all[i - 1]));
 }
 
-/** Returns the branch just before its last gesture, or null if it has none. */
+/** Returns the branch as it was just before the last undoable user interaction, or null if there is none. */
 export function undoLastAction({ actions }: Branch): Branch | null {
   const undone = listGestures(actions).at(-1);
   if (undone === undefined) return null;
   return { actions: actions.slice(0, actions.indexOf(undone)), nowMs: undone.atMs };
 }
 
-/** Returns a branch of the same length in which one gesture never happened. */
+/**
+ * Returns a copy of the branch without `omitted` and the other actions from the same user interaction. It
+ * ends at the same time.
+ */
 export function omitAction({ actions, nowMs }: Branch, omitted: TimedAction): Branch {
   return { actions: actions.filter((each) => !isSameGesture(each, omitted)), nowMs };
 }
@@ -225,7 +230,10 @@ function isPrefix(earlier: Branch, later: Branch): boolean {
   );
 }
 
-/** Returns the index of the point whose removal leaves the smallest gap. It is never the first or last. */
+/**
+ * Returns the index of the checkpoint whose removal leaves the smallest gap in time. The first and last
+ * checkpoints are never chosen.
+ */
 function findMostCrowded(points: readonly Branch[]): number {
   const gaps = points.map(
     (_, i) =>

@@ -29,7 +29,9 @@ export type InteractiveClusterOptions = {
   readonly startWallMs?: number;
 };
 
-/** One strategy that a Byzantine node follows, or that it followed and that has been revealed. */
+/**
+ * A Byzantine strategy assigned to a node. After it ends, it stays listed only if it was revealed to users.
+ */
 export type ByzantineBehaviour = {
   readonly node: NodeId;
   readonly strategy: ByzantineStrategy;
@@ -139,7 +141,7 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
     this.setBehaviours(updated.filter(({ ended, revealed }) => revealed || !ended));
   }
 
-  /** Marks a node's current Byzantine behaviours as public, and forgets its earlier ones. */
+  /** Marks a node's active Byzantine behaviours as revealed to users, and removes those that have ended. */
   reveal(node: NodeId): void {
     this.behaviours = this.behaviours.flatMap((each) =>
       each.node !== node ? each : each.ended ? [] : { ...each, revealed: true },
@@ -180,8 +182,8 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
   }
 
   /**
-   * Applies the behaviours to the nodes. As in a room, colluders wait until they outnumber the Byzantine nodes
-   * that the protocol tolerates, because a premature attack would spoil later ones.
+   * Applies the Byzantine behaviours to the nodes. As in a live room, colluding nodes attack only once there
+   * are more of them than the protocol tolerates, because a premature attack would spoil later ones.
    */
   private setBehaviours(behaviours: readonly ByzantineBehaviour[]): void {
     this.behaviours = behaviours;

@@ -9,7 +9,10 @@ const isFull = process.env['QUORATE_FULL'] === '1';
 
 /** Number of seeds to test. For more and longer runs, use `npm run sim -- --checkpoints`. */
 const seeds = isFull ? 12 : 1;
-/** Stable periods are left out, because they would take up most of a short run. */
+/**
+ * The faults to inject. Fault-free (stable) periods are left out, because they would fill most of a short
+ * run.
+ */
 const faults = new Set(faultKinds.filter((kind) => kind !== 'stable-periods'));
 
 function protocolNamed(name: string): AnyProtocol {
@@ -35,7 +38,7 @@ describe('a seed that is rewound to checkpoints under random faults', { timeout:
     expectSameTraces(protocolNamed(name));
   });
 
-  it('reports state that a checkpoint misses', () => {
+  it('reports a violation if the protocol keeps state that checkpoints do not save', () => {
     const raft = protocolNamed('raft');
     let described = 0;
     const protocol: AnyProtocol = {

@@ -10,7 +10,7 @@ import './code-editor.css';
 const compileDelayMs = 700;
 const maxMarks = 60;
 
-/** The code, with its errors and the lines of the replay's current step. */
+/** The code editor. It marks errors and, while a failed test is replayed, the lines of the current step. */
 export function CodeEditor({
   workspace,
   isHidden,

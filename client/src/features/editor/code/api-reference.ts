@@ -1,6 +1,6 @@
 import type { Node, ProtocolDefinition, Tagged } from '@quorate/shared/sdk';
 
-/** The members of a protocol's definition, each with the text that follows its name. */
+/** Maps each member of a protocol definition to the signature shown after its name, such as `()`. */
 export const definitionMembers: Record<keyof ProtocolDefinition<object, object, Tagged, Tagged>, string> = {
   name: '',
   durable: '()',
@@ -13,7 +13,7 @@ export const definitionMembers: Record<keyof ProtocolDefinition<object, object, 
   invariants: '',
 };
 
-/** The members of `node`, each with the text that follows its name. */
+/** Maps each member of the `node` API to the signature shown after its name. */
 export const nodeMembers: Record<keyof Node, string> = {
   id: '',
   peers: '',

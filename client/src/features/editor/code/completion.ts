@@ -10,7 +10,10 @@ import { type ApiMember, definitionMembers, describeMembers, nodeMembers } from 
 
 const contextLength = 200;
 
-/** Completes the API and an assignment's formats. It relies on the names `node`, `message` and `request`. */
+/**
+ * Returns autocomplete suggestions for the protocol API and an assignment's message formats. It recognises
+ * variables only by the names `node`, `message` and `request`.
+ */
 export function completeProtocol(context: CompletionContext, formats: Formats): CompletionResult | null {
   const from = context.matchBefore(/\w*/)?.from ?? context.pos;
   const before = context.state.sliceDoc(Math.max(0, from - contextLength), from);
@@ -53,7 +56,9 @@ function completeType(format: Format): Completion {
   return { label: format.entries.type.literal, info: describeFormat(format), boost: 1 };
 }
 
-/** Completes a type's name to an object with a placeholder for each field. */
+/**
+ * Returns a completion that expands a type's name into an object literal with a placeholder for each field.
+ */
 function completeLiteral(format: Format): Completion {
   const fields = Object.keys(format.entries).map((name) =>
     name === 'type' ? `type: '${format.entries.type.literal}'` : `${name}: #{${name}}`,

@@ -17,7 +17,7 @@ import type { FailureReplay } from './failure-replay.js';
 import { SourceLine } from './SourceLine.js';
 import './failure.css';
 
-/** A program chooses the size of its state and the number of its calls, so their display is bounded. */
+/** Maximum number of rows displayed, because a user's program can have any amount of state and of calls. */
 const maxRows = 60;
 const maxValueLength = 4_000;
 const previewLength = 160;

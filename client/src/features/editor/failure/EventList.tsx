@@ -91,7 +91,7 @@ export function EventList({ replay }: Props) {
   );
 }
 
-/** Names a step's new role and the types of its outputs, as in "→ leader". */
+/** Summarises the outcome of an event: the node's new role and the types of its outputs, as in "→ leader". */
 function describeOutcome(event: RunEvent): string {
   if (event.kind !== 'step') return '';
   const role = event.after?.display.role;

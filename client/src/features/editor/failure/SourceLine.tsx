@@ -6,7 +6,10 @@ import './failure.css';
 
 const maxQuotedLength = 160;
 
-/** Quotes a line of the tested source, with a button that moves the cursor to it unless it has been edited. */
+/**
+ * Shows a line of the tested source, with a button that jumps to it in the editor. The button is disabled if
+ * the line has since been edited.
+ */
 export function SourceLine({
   workspace,
   line,

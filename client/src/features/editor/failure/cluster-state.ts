@@ -10,7 +10,7 @@ export type ReplayedNode = {
 
 export type ClusterState = {
   readonly nodes: readonly ReplayedNode[];
-  /** One side of the partition. It is empty if there is none. */
+  /** The nodes on one side of the network partition. Empty if the network is not partitioned. */
   readonly side: readonly string[];
 };
 

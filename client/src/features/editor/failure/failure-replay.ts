@@ -7,7 +7,10 @@ export type LineMark = { readonly line: number; readonly kind: 'call' | 'cause' 
 /** A position within the recorded events of a failure. It starts at the last event. */
 export class FailureReplay {
   readonly index = signal(0);
-  /** Selects the events to list and to step through: `all`, `key`, or the ID of a node. */
+  /**
+   * Which events to list and step through: `all`, `key` (omits routine steps such as heartbeats), or a node
+   * ID.
+   */
   readonly filter = signal('all');
   readonly event = computed(() => this.failure.events[this.index.value]);
   readonly #matches = computed(() =>

@@ -8,9 +8,9 @@ import type {
 
 export type TestTask = {
   readonly assignment: string;
-  /** The IDs of the tests to run, until one fails. */
+  /** The IDs of the tests to run. Testing stops at the first failure. */
   readonly tests: readonly string[];
-  /** A single run that replaces the test's own runs. */
+  /** A specific run to replay instead of the runs that the test would generate, or null. */
   readonly replay: RunSpec | null;
 };
 

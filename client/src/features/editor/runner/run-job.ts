@@ -7,8 +7,9 @@ import type { Job, TestTask, WorkerMessage } from './messages.js';
 import TestWorker from './worker.ts?worker&inline';
 
 /**
- * How long a worker may send nothing, in seconds. The compiler has no other limit. Runs are metered, so their
- * limit is only a last resort, and allows for a slow phone.
+ * How long a worker may stay silent before it is terminated, in seconds. This is the only limit on compiling.
+ * The sandbox already limits a running program, so that timeout is a last resort, long enough for a slow
+ * phone.
  */
 export const watchdogSeconds = { compiling: 10, running: 180 };
 

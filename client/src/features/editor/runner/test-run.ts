@@ -48,7 +48,9 @@ export class TestRun {
     this.status.value = 'cancelled';
   }
 
-  /** Repeats failed tests in the current language, because the worker writes a failure's explanation. */
+  /**
+   * Reruns failed tests after a language change, because the test worker generates the failure's explanation.
+   */
   translate(): void {
     if (this.#task !== null && this.status.value === 'failed') void this.start(this.source.value, this.#task);
   }

@@ -4,7 +4,10 @@ import { language } from '../../../ui/text/language.js';
 import { en } from './en.js';
 import { ko } from './ko.js';
 
-/** The editor's text. With `defineText`, every other page would download its translations. */
+/**
+ * The editor's text in the current language. It does not use `defineText`, because every other page would
+ * then download the editor's translations.
+ */
 export const editorText = computed(() => ({ en, ko })[language.value]);
 
 export const harnessText = computed(() => assignmentsText[language.value].harness);

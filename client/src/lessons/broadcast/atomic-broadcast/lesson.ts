@@ -92,7 +92,7 @@ async function broadcastBoth(stage: Stage, { first, second, pizza, tea }: Sender
   stage.beginSubmit(second, tea);
 }
 
-/** Broadcasts both messages so that each reaches two nodes only after they have delivered the other one. */
+/** Broadcasts two messages, and delays them so that two pairs of nodes deliver them in opposite orders. */
 async function broadcastWithCrossedDelays(
   stage: Stage,
   senders: Senders,

@@ -5,7 +5,10 @@ import { textbookReliableBroadcast, untilStarted, untilSuspected } from '../set-
 import { SuspicionsPanel } from '../suspicions/SuspicionsPanel.js';
 import { text } from './text.js';
 
-/** A detector that is fast enough to watch. Its timeouts are too short for real tabs at full speed. */
+/**
+ * Failure detector settings with short timeouts for slow motion. They are too short for real tabs at full
+ * speed.
+ */
 const detector = {
   heartbeatMs: 50,
   intervalMaxMs: 100,
@@ -13,11 +16,19 @@ const detector = {
   acceptablePauseMs: 0,
   indirectTimeoutMs: 60,
 };
-/** The broadcast's own timers end before the first step, so that no ring is mistaken for a detector's timeout. */
+/**
+ * The protocol's options. The short retransmission timers expire before the lesson's first step, so that
+ * learners do not mistake their countdown rings in the diagram for the failure detector's timeouts.
+ */
 const options = { ...textbookReliableBroadcast, retransmitMs: 60, detector };
-/** The delay of the slow node's messages. It also delays the refutation, so the suspicion lasts this long. */
+/**
+ * The delay added to the slow node's messages. The node stays suspected for this long, because the message
+ * that proves it is alive is delayed too.
+ */
 const delayMs = 800;
-/** The speed at which the delayed messages arrive within eight seconds. */
+/**
+ * The speed of the run while the learner waits for the delayed messages, which then take eight real seconds.
+ */
 const waitingSpeed = 1 / 10;
 
 /** A failure detector suspects a slow node like a crashed one (Chandra and Toueg, sections 1 and 2). */

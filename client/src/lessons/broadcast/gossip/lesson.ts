@@ -19,14 +19,19 @@ import { type Spread, text } from './text.js';
 
 /** With a fan-out of ln N + 4, at least 98% of broadcasts reach every node. */
 const fanOutGossip = { variant: 'fan-out', fanOutExtra: 4 };
-/** Shuffles are rare, because each can add a neighbour, whose link then has to be pruned. */
+/**
+ * Plumtree's options. Peer shuffles are made rare, because each can add a link that then has to be pruned.
+ */
 const plumtree = { variant: 'plumtree', shuffleMs: 60_000 };
 /** Cluster time for Plumtree's nodes to find their neighbours. */
 const joinMs = 3_500;
 /** Cluster time for the last duplicates of a broadcast to prune their links. */
 const pruneMs = 300;
 
-/** Gossip survives its sender at the price of redundant copies, most of which Plumtree avoids. */
+/**
+ * Lesson: gossip spreads a message even if its sender crashes, but sends redundant copies. Plumtree avoids
+ * most of them.
+ */
 export const gossip = defineLesson({
   text,
   nodeCount: 5,
@@ -81,7 +86,10 @@ export const gossip = defineLesson({
   },
 });
 
-/** Broadcasts a message, and waits until the sender's own copies are delivered. No other node forwards it. */
+/**
+ * Broadcasts a message, and waits until the sender's direct receivers have delivered it. Their attempts to
+ * forward it are held back.
+ */
 async function runFirstRound(stage: Stage, sender: NodeId, message: string): Promise<Spread> {
   const since = stage.status.traceCursor;
   const firstCopies = await stage.hold(dataMessages, [sender]);

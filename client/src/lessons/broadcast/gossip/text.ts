@@ -9,7 +9,7 @@ export type Spread = {
   /** Number of copies that all nodes together have sent. */
   copies: number;
 };
-/** The number of other nodes that each node has, and the number to which it sends a message. */
+/** The number of peers that each node has, and how many of them it sends each message to. */
 type FanOut = { peers: number; fanOut: number };
 type FirstRound = Spread & { sender: string; pizza: string };
 

@@ -7,7 +7,7 @@ export type InterruptedProposal = {
   readonly proposer: NodeId;
   /** The only node besides the proposer that accepts the value. */
   readonly acceptor: NodeId;
-  /** The nodes that only promise. Together with the other two, they must form a quorum. */
+  /** The nodes that promise but do not accept. With the proposer and `acceptor`, they must form a quorum. */
   readonly promisers: readonly NodeId[];
 };
 

@@ -35,7 +35,9 @@ export async function startPbft(stage: Stage): Promise<Nodes<4>> {
   return takeNodes(4, [...voters.slice(first), ...voters.slice(0, first)]);
 }
 
-/** Commits a greeting from each node. That opens their sessions, so later log entries are only commands. */
+/**
+ * Opens each node's client session by committing a greeting, so that later log entries contain only commands.
+ */
 export async function greet(stage: Stage, ...nodes: readonly NodeId[]): Promise<void> {
   for (const node of nodes) await stage.submit(node, exampleValues.peek().hello);
   await stage.sleep(1_000);

@@ -35,7 +35,7 @@ test("flags a student's answer if replaying its moves throws, and still grades t
   expect(warn).toHaveBeenCalledOnce();
 });
 
-test('accepts a line that was handed in when challenges still ran in a simulated room', async () => {
+test('accepts an answer from an older version of Quorate, which ran challenges in a simulated room', async () => {
   const grader = new ChallengeGrader();
   await grader.grade(
     formatStudentAnswer({ challenge, moves: [1, 3, 2, 0], name: 'Zoe', why: 'two of four' }),

@@ -98,7 +98,10 @@ function ChallengeLayout({ controls, challenge }: Props) {
   );
 }
 
-/** The moves, and below them the verdict, so that a verdict never displaces a button. */
+/**
+ * Shows a button for each move of a challenge. The verdict appears below them, so that the buttons never
+ * shift.
+ */
 function MovesPanel({ controls, challenge, actors }: Props & { readonly actors: readonly string[] }) {
   const commands = useCommands();
   const text = challengesText.value;

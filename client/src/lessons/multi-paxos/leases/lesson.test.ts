@@ -9,7 +9,7 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
   );
   expect(new Set(expiries).size).toBeGreaterThanOrEqual(2);
 
-  /** Returns the time left on a node's lease or grant when the nodes disagree, in ms of cluster time. */
+  /** Returns the time left on a node's lease or grant at the `drift` step, in ms of cluster time. */
   const getTimeLeftMs = (node: string, deadline: 'heldUntilMs' | 'grantedUntilMs'): number =>
     Number(at('drift').observe(node)?.lease?.[deadline]) -
     Number(at('drift').events.findLast((event) => event.node === node)?.atMs);

@@ -13,7 +13,10 @@ export type Cost = {
   readonly learning: number;
 };
 
-/** Measures the cost of one value in Paxos or Multi-Paxos, given the trace from its submission until every voter has learned it. */
+/**
+ * Measures the cost of choosing one value in Paxos or Multi-Paxos. The trace must span from the value's
+ * submission until every voter has learned it.
+ */
 export function measureCost(
   events: readonly TraceEvent[],
   proposer: NodeId,

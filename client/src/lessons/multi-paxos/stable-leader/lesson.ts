@@ -8,7 +8,9 @@ import { choose, electLeader, startMultiPaxos } from '../set-up.js';
 import { type Cost, compareCosts, measureCost } from './cost.js';
 import { text } from './text.js';
 
-/** Timeouts so long that no periodic heartbeat is sent, and so counted, during the lesson. */
+/**
+ * Timeouts so long that no heartbeat is sent during the lesson. Heartbeats would inflate the message counts.
+ */
 const withoutHeartbeats = {
   heartbeatMs: 30_000,
   electionTimeoutMinMs: 60_000,
@@ -63,7 +65,7 @@ export const stableLeader = defineLesson({
   },
 });
 
-/** Calls `chooseValue`, pauses, and returns what the value has cost. */
+/** Calls `chooseValue`, pauses the run, and returns the numbers of messages and round trips that it took. */
 async function measure(stage: Stage, proposer: NodeId, chooseValue: () => Promise<unknown>): Promise<Cost> {
   const { traceCursor, voters } = stage.status;
   await chooseValue();

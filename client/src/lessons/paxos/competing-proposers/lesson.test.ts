@@ -5,7 +5,7 @@ import { competingProposers } from './lesson.js';
 testLesson('two proposers preempt each other until one of them waits', competingProposers, (at) => {
   const { winner, loser, pizza, low } = at('rivals').facts;
   const { first, second, third, fourth } = at('livelock').facts;
-  /** Returns the promised ballot that each rejection of a ballot reported. */
+  /** For each rejection of `ballot`, returns the higher ballot that the acceptor had already promised. */
   const rejectionsOf = (ballot: number, step: Parameters<typeof at>[0]) =>
     at(step)
       .notes('ballot-refused')

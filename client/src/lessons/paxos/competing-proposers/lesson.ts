@@ -6,7 +6,7 @@ import { exampleValues } from '../../text.js';
 import { retryTimer, sendHeldMessages, sendPrepare, startPaxos, untilEach, untilPhase } from '../set-up.js';
 import { text } from './text.js';
 
-/** A ballot that every acceptor has promised, and the hold that delays its Accept messages. */
+/** A ballot that every acceptor has promised, and the breakpoint that holds back its Accept messages. */
 type PreparedBallot = { readonly ballot: number; readonly accepts: Hold };
 
 /** Two proposers preempt each other until one backs off (Paxos Made Simple, sections 2.2 and 2.4). */

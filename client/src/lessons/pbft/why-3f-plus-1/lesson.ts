@@ -62,9 +62,9 @@ export const whyThreeFPlusOne = defineLesson({
 });
 
 /**
- * Returns the task that makes the first two replicas attack together. As neighbours in the list of replicas,
- * they send the reversed order to the same backups. The `colluding` strategy would not do, because it attacks
- * only with more than f nodes.
+ * Returns the student task that makes the first two replicas equivocate. Because they are adjacent in the
+ * replica list, both send the reversed order to the same backups. The `colluding` strategy is not used,
+ * because it attacks only when more than f nodes are Byzantine.
  */
 function collude(nodes: readonly NodeId[]): StudentTask {
   return { action: 'becomeByzantine', strategy: 'equivocating', nodes };

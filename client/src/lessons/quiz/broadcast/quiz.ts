@@ -7,7 +7,7 @@ import { cut, hold, type Link, submit } from '../set-up.js';
 import { captureDelivery, captureRelay } from './situation.js';
 import { text } from './text.js';
 
-/** The learner plays the first node. */
+/** The quiz's nodes, of which the learner plays the first, and the source of the values to broadcast. */
 type Roles = { readonly nodes: Nodes<5>; readonly nextValue: NextValue };
 
 const options = { ...textbookReliableBroadcast, fifo: true, retransmitMs: 200 };
@@ -36,7 +36,10 @@ function retransmit(stage: Stage, node: NodeId): Promise<void> {
   return stage.fireTimer(node, 'retransmit');
 }
 
-/** Captures a new broadcast. The lost one follows it, which shows whether the receiver kept the new one. */
+/**
+ * Records how a node handles a broadcast that overtakes an earlier, lost one. The lost one is then
+ * retransmitted, which reveals whether the node buffered or dropped the newer one.
+ */
 function captureOvertaking(stage: Stage, from: NodeId, to: NodeId, value: string) {
   return captureDelivery(stage, direct(from, to), async () => {
     stage.beginSubmit(from, value);

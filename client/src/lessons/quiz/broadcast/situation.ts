@@ -74,7 +74,10 @@ function isDataArrival(event: TraceEvent): event is Extract<TraceEvent, { readon
   return event.type === 'delivered' && event.info.entries > 0;
 }
 
-/** Returns the broadcast in a network message. Its value comes from a delivery, because messages omit it. */
+/**
+ * Returns the broadcast that a traced network message carries. The traced message omits the value, so that is
+ * looked up in the delivery events.
+ */
 function readMessage(stage: Stage, { summary }: MessageDisplayInfo): Message {
   const origin: NodeId = String(summary['origin']);
   const id = { origin: nameOf(stage, origin), sequence: Number(summary['sequence']) };

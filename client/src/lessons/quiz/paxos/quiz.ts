@@ -23,7 +23,7 @@ async function setUp(stage: Stage, nextValue: NextValue): Promise<Roles> {
   };
 }
 
-/** No proposal reaches a quorum, so no value is chosen. */
+/** The scripts that set up each question. None lets a proposal reach a quorum, so no value is ever chosen. */
 const scenarios = {
   higherBallot: async (stage, { peers: [a, b, c, d], valueFor }) => {
     await hold(stage, 'Accept', a, student, b, c, d);

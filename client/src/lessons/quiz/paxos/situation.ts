@@ -2,7 +2,7 @@ import { assert, type MessageDisplayInfo, type NodeId } from '@quorate/shared/co
 import type { Stage } from '../../stage/stage.js';
 import { capture, type Link, nameOf, readReply, student } from '../set-up.js';
 
-/** Returns the value that a node proposes. No two nodes have the same. */
+/** Returns the value that a node proposes. Each node proposes a different value. */
 export type ProposedValues = (node: NodeId) => string;
 
 type Proposal = { readonly ballot: number; readonly value: string };
@@ -26,12 +26,15 @@ export type ProposerSituation = {
   readonly ballot: number;
   /** The accepted proposals that the two other nodes reported in their promises. */
   readonly reports: readonly (Proposal & { readonly from: string })[];
-  /** The value that the proposer wanted, and those of the two reports. */
+  /** The possible answers: the proposer's own value, and the values in the first and second of `reports`. */
   readonly values: { readonly [choice in (typeof choices)[number]]: string };
   readonly answer: (typeof choices)[number];
 };
 
-/** Calls `cause`, and runs until the learner's node has replied to the next request of this kind. */
+/**
+ * Calls `cause` to trigger a Prepare or Accept message, and runs the cluster until the learner's node has
+ * replied. Returns the message, the node's prior state and its reply.
+ */
 export async function captureRequest(
   stage: Stage,
   link: Omit<Link, 'to'>,
@@ -69,7 +72,10 @@ export function readProposal(stage: Stage, valueFor: ProposedValues): ProposerSi
   return { ballot: Number(accepted), reports, values, answer };
 }
 
-/** Returns the value in a message, or null if it has none. The trace names only the value's first proposer. */
+/**
+ * Returns the value that a message carries, or null if it has none. The trace records only which node first
+ * proposed the value, so the value is looked up with `valueFor`.
+ */
 function readValue({ summary: { by } }: MessageDisplayInfo, valueFor: ProposedValues): string | null {
   return typeof by === 'string' ? valueFor(by) : null;
 }

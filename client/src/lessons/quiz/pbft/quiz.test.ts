@@ -5,7 +5,7 @@ import type { Message, PbftSituation } from './situation.js';
 
 const f = 1;
 
-/** Applies sections 4.2 and 4.5.2 of the PBFT paper. */
+/** Returns whether the message lets the backup take its next step (PBFT paper, sections 4.2 and 4.5.2). */
 function mayAdvance({ message, view, primary, executed, log }: PbftSituation): boolean {
   const accepted = log.find((each) => each.type === 'PRE-PREPARE' && each.view === view);
   const count = (type: Message['type'], isValid: (each: Message) => boolean): number =>

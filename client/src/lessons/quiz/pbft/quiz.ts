@@ -36,7 +36,10 @@ async function holdAll(stage: Stage, kind: string, to: NodeId): Promise<void> {
   await stage.hold({ event: 'send', kind, to: [to] });
 }
 
-/** Submits a request, and then delivers the message of this kind from `from` but not those from `silent`. */
+/**
+ * Submits a request, and records how the learner's node handles the PREPARE or COMMIT sent by `from`.
+ * Messages of the same kind from the `silent` replicas are withheld.
+ */
 async function captureVote(
   stage: Stage,
   { me, client, nextValue }: Roles,
@@ -51,7 +54,10 @@ async function captureVote(
   return captureMessage(stage, { kind, from, to: me }, vote.release);
 }
 
-/** Holds the PRE-PREPAREs for a new request, until every backup is waiting for it. Returns the hold. */
+/**
+ * Submits a request but withholds the primary's PRE-PREPAREs, and runs until every backup has started its
+ * request timer. Returns the `Hold` with which to release the messages.
+ */
 async function stallPrimary(stage: Stage, { primary, a, b, me, client, nextValue }: Roles) {
   const prePrepares = await hold(stage, 'PrePrepare', primary, a, b, me);
   await submit(stage, client, nextValue());

@@ -13,7 +13,7 @@ type Kind = keyof typeof messageNames;
 
 export type Message = {
   readonly type: (typeof messageNames)[Kind];
-  /** The sender's name, or null for a message of the learner's node. */
+  /** The sender's name, or null if the learner's own node sent the message. */
   readonly from: string | null;
   readonly view: number;
   /** The sequence number and the start of the digest, or null for a VIEW-CHANGE. */
@@ -74,7 +74,7 @@ function toLog(messages: readonly Message[]): readonly Message[] {
   return Object.values(messageNames).flatMap((type) => distinct.filter((each) => each.type === type));
 }
 
-/** Returns null for the kinds of message that no question shows. */
+/** Converts a traced message for display in a question. Returns null if the quiz never shows its kind. */
 function readMessage(
   { kind, epoch: view, summary }: MessageDisplayInfo,
   from: string | null,

@@ -23,8 +23,8 @@ const options = {
 };
 
 /**
- * Makes the first peer the leader, after a random number of terms. The log is long enough that no question
- * shows the entry that opened the client's session.
+ * Starts Raft and holds a random number of elections, the last of which the first peer wins. Submits enough
+ * commands that the client's session entry is too old to appear in a question.
  */
 async function setUp(stage: Stage, nextValue: NextValue, random: RandomState): Promise<Roles> {
   const peers = await startWithPeers(stage, 'raft', options);

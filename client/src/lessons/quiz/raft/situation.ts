@@ -33,7 +33,10 @@ export type RaftSituation = {
 /** Maximum number of log entries included in a question. */
 const maxShownEntries = 8;
 
-/** Calls `cause`, and runs until the learner's node has replied to the next request of this kind. */
+/**
+ * Calls `cause` to trigger a RequestVote or AppendEntries, and runs the cluster until the learner's node has
+ * replied. Returns the request, the node's prior state and its reply.
+ */
 export async function captureRequest(
   stage: Stage,
   kind: Request['kind'],
@@ -66,7 +69,9 @@ function readRequest(stage: Stage, kind: Request['kind'], message: MessageDispla
   return { kind, term, last, entries };
 }
 
-/** Returns `count` entries of a log, starting after index `after`. Leaders report the values in the trace. */
+/**
+ * Returns `count` entries of a log, starting after index `after`. Their values are looked up in the trace.
+ */
 function readEntries(
   stage: Stage,
   log: Pick<Observation, 'logEpochs'>,

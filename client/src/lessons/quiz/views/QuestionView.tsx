@@ -62,7 +62,7 @@ export function QuestionView({ quiz, question, isFirst, given, onAnswer, onNext 
   );
 }
 
-/** A tick or a cross on a button. Screen readers get the same information from the verdict. */
+/** A tick or a cross on an answer button. It is hidden from screen readers, which read `Verdict` instead. */
 function ChoiceMark({ isCorrect }: { readonly isCorrect: boolean }) {
   return (
     <span class={isCorrect ? 'quiz-tick' : undefined} aria-hidden="true">

@@ -43,7 +43,7 @@ export function QuizPage({ first }: { readonly first: QuizRoute }) {
 
 type Props = { readonly route: QuizRoute; readonly onChange: (route: QuizRoute) => void };
 
-/** Shows the questions of one seed in turn, and then the result. */
+/** One attempt at a quiz: shows the questions one at a time, and then the score. */
 function Attempt({ route, onChange }: Props) {
   const { quiz, seed, answers } = route;
   const text = quizText.value;
@@ -100,7 +100,10 @@ function Attempt({ route, onChange }: Props) {
   );
 }
 
-/** Generates the questions, and does so again when the language changes. They are empty at first. */
+/**
+ * Generates the quiz's questions, and regenerates them when the language changes. The list is empty until
+ * they are ready.
+ */
 function useQuestions({ quiz, seed }: QuizRoute) {
   const [questions, setQuestions] = useState<readonly Question[]>([]);
   const [error, setError] = useState<string | null>(null);

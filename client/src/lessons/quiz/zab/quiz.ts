@@ -7,7 +7,7 @@ import { hold, settle, submit } from '../set-up.js';
 import { captureAck, captureEpochAck, captureNewEpoch, captureProposal } from './situation.js';
 import { text } from './text.js';
 
-/** Elections assign the roles, so each scenario selects the node that the learner plays. */
+/** The elected leader and its followers. Each scenario chooses which of these nodes the learner plays. */
 type Roles = { readonly leader: NodeId; readonly followers: Nodes<4>; readonly nextValue: NextValue };
 
 /** Every node keeps only its last four committed transactions in its log. */
@@ -23,7 +23,9 @@ async function submitMany(stage: Stage, leader: NodeId, count: number, nextValue
   for (let i = 0; i < count; i++) await submit(stage, leader, nextValue());
 }
 
-/** Isolates each of some nodes. Returns the node that the others elect, and one that follows it. */
+/**
+ * Isolates the given nodes and lets the rest elect a leader. Returns that leader and one of its followers.
+ */
 async function electWithout(stage: Stage, ...isolated: readonly NodeId[]): Promise<Nodes<2>> {
   const others = without(stage.nodes, ...isolated);
   const epochs = await stage.hold({ event: 'send', kind: 'FollowerInfo' }, others);

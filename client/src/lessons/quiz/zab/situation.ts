@@ -32,7 +32,10 @@ export type SynchronizationSituation = {
   readonly answer: (typeof modes)[number];
 };
 
-/** An ACK for the leader's last proposal, the names of the earlier senders, and whether the leader committed. */
+/**
+ * An ACK for the leader's last proposal, the nodes that had already acknowledged it, and whether the leader
+ * then committed it.
+ */
 export type AckSituation = {
   readonly from: string;
   readonly epoch: number;

@@ -8,7 +8,7 @@ import { commit, lateRetries, startRaft, untilAppended, untilStored } from '../s
 /* Parts (a) to (c) of Figure 8 in the Raft paper, which names the nodes S1 to S5. */
 
 export type Figure8Run = {
-  /** S1 to S5. */
+  /** The servers that Figure 8 of the Raft paper calls S1 to S5. */
   readonly nodes: Nodes<5>;
   /** The log index at which the entries of S1 and S5 conflict. */
   readonly index: number;
@@ -25,7 +25,10 @@ export async function replicateToMinority(stage: Stage, command: string): Promis
   return replicateToS2(stage, nodes, command);
 }
 
-/** Part (a) in a run in which S1 is the leader and its client has a session. */
+/**
+ * Plays part (a) of Figure 8 in an existing run: S1 replicates a command only to S2. S1 must already be the
+ * leader, and its client must have a session.
+ */
 export async function replicateToS2(stage: Stage, nodes: Nodes<5>, command: string): Promise<Figure8Run> {
   const [s1, s2, ...others] = nodes;
   await stage.setFaults(createLinkCutFaults([s1], others));
@@ -51,8 +54,8 @@ export async function electRival(stage: Stage, { nodes, index }: Figure8Run): Pr
 }
 
 /**
- * Part (c): S1 is elected again and replicates its old entry to S3. Returns S1's term, the
- * hold on the no-op of that term, and the hold on all entries for S4.
+ * Part (c): S1 is elected again and replicates its old entry to S3. Returns S1's new term and two
+ * breakpoints: one withholds that term's no-op entry, and the other withholds all entries from S4.
  */
 export async function replicateToMajority(
   stage: Stage,

@@ -13,7 +13,10 @@ type Script = ReturnType<LessonDefinition<typeof text.value>['play']>;
 const minMs = 150;
 const maxMs = 300;
 
-/** Equal election timeouts split the vote in every term, and randomized ones end that (Raft, section 5.2). */
+/**
+ * A lesson on how equal election timeouts cause split votes and randomized ones resolve them (Raft, section
+ * 5.2).
+ */
 export const splitVote = defineLesson({
   text,
   nodeCount: 5,

@@ -4,7 +4,10 @@ import { getShownLeader, needsHostOrCoHost, needsLeader } from '../preconditions
 import type { Scenario } from '../scenario.js';
 import { text } from './text.js';
 
-/** Makes the primary equivocate in secret, in place of any Byzantine behaviour that this tab may end. */
+/**
+ * Makes the primary equivocate without announcing it to the class. First ends any existing Byzantine
+ * behaviour that this tab has permission to end.
+ */
 export const equivocationScenario: Scenario = {
   name: 'equivocation',
   label: () => text.value.label,

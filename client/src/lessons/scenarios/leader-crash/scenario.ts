@@ -39,7 +39,10 @@ async function crash(stage: Stage, stores: Stores, leader: string): Promise<void
   if (toleratesByzantine(stores.cluster)) submitPresetMessage(stores);
 }
 
-/** Returns whether `crash` submits a request, and this tab's own node will be unable to do so. */
+/**
+ * Returns whether the scenario must submit a request through another tab's node. PBFT needs a request to
+ * detect the crash, and this tab cannot submit one if its node is the primary or cannot send commands.
+ */
 function submitsAtOtherNode(stores: Stores): boolean {
   const { cluster, commands, roster } = stores;
   const isOwnNodeUnable =

@@ -5,7 +5,7 @@ import type { Hold, Stage } from '../../stage/stage.js';
 export type PartialBroadcast = {
   readonly message: string;
   readonly sender: NodeId;
-  /** The only other nodes that deliver the message. */
+  /** The nodes that deliver the message, apart from the sender. */
   readonly receivers: readonly NodeId[];
 };
 

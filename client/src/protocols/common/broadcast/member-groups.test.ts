@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import type { NodeAppearance } from '../../../model/layout/node-appearance.js';
 import { groupMembers } from './member-groups.js';
 
-/** Groups members with these keys, of which the first has crashed. Returns each group's member indexes. */
+/**
+ * Creates one member per character of `keys`, and groups them by that character. The first member has
+ * crashed. Returns the member indexes of each group.
+ */
 function group(keys: string): readonly (readonly number[])[] {
   const members = [...keys].map((key, index) => {
     const look: NodeAppearance = index === 0 ? 'crashed' : 'running';
@@ -11,7 +14,7 @@ function group(keys: string): readonly (readonly number[])[] {
   return groupMembers(members, ({ key }) => key).map((each) => each.map(({ index }) => index));
 }
 
-it('keeps the members of a small cluster apart', () => {
+it('puts each member of a small cluster in its own group', () => {
   expect(group('aaaaa')).toEqual([[0], [1], [2], [3], [4]]);
 });
 

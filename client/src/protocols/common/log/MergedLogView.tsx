@@ -13,7 +13,9 @@ import './merged-log.css';
 /** The number of recent log segments to display. */
 const maxSegments = 16;
 
-/** Draws all nodes' logs as a single log that forks where they diverge. `pending` follows its end. */
+/**
+ * Draws all nodes' logs as a single log that forks where they diverge. `pending` is rendered after the log.
+ */
 export function MergedLogView(props: PanelProps & { readonly pending?: JSX.Element | undefined }) {
   const { run } = props;
   const text = logText.value.merged;
@@ -47,7 +49,10 @@ export function MergedLogView(props: PanelProps & { readonly pending?: JSX.Eleme
   );
 }
 
-/** Draws a branch's newest entries. After a fork, it also draws the first one, where the logs conflict. */
+/**
+ * Draws the newest entries of one branch of the merged log. If the logs have diverged, also draws the
+ * branch's first entry, which is where they conflict.
+ */
 function BranchSegments(props: PanelProps & Pick<LogBranch, 'segments'> & { readonly isFork: boolean }) {
   const { run, segments, isFork } = props;
   if (!isFork || segments.length < 2) return <Segments run={run} segments={segments} />;
@@ -88,7 +93,10 @@ function Segments({ run, segments }: PanelProps & { readonly segments: readonly 
   );
 }
 
-/** Draws a user's command, with a solid border once it is committed. `texts` lists the commands beside it. */
+/**
+ * Draws a user's command, with a solid border once it is committed. `texts` has the neighbouring commands, so
+ * that a prefix shared with them can be elided.
+ */
 function CommandEntry(
   props: PanelProps &
     Extract<LogSegment, { readonly kind: 'command' }> & { readonly texts: readonly string[] },

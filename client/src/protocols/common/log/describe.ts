@@ -10,7 +10,7 @@ import { eventText } from '../text.js';
 import type { Headline } from './headline.js';
 import { logText } from './text.js';
 
-/** The text that a replicated log must define. `Step` names the steps of its leader change. */
+/** The text that a log-based protocol must define. `Step` is the union of its leader election steps. */
 export type LogText<Step extends string> = ConsensusText &
   Required<Pick<OwnText, 'leaderPoll'>> & {
     /** Explains how a node became leader. `votes` counts only the votes that this tab has seen. */
@@ -25,7 +25,9 @@ export type LogText<Step extends string> = ConsensusText &
     };
   };
 
-/** Puts the headline of a replicated log into words. */
+/**
+ * Returns the sentence and explanation to display for a `Headline`, the summary of a replicated log's state.
+ */
 export function describeHeadline<Step extends string>(
   run: NarratedRun,
   own: LogText<Step>,

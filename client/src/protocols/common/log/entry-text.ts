@@ -6,9 +6,11 @@ import type { Wording } from '../../protocol-text.js';
 import { findEntryContent } from './merged-log.js';
 import { logText } from './text.js';
 
-/** What a protocol knows about the entry at one index of a node's log. */
+/** Protocol-specific rules for displaying a log entry. */
 export type EntryRules = {
-  /** Returns the label to show below an entry's content, such as its zxid. Null selects the entry's epoch. */
+  /**
+   * Returns the label to show below an entry's content, such as its zxid, or null to show the entry's epoch.
+   */
   readonly formatId?: (observation: Observation, index: Index) => string | null;
 };
 
@@ -79,7 +81,10 @@ function explainEntry(narration: Narration, { observation, index }: HeldEntry): 
   return typeof content === 'string' ? logText.value.contentDescriptions[content] : null;
 }
 
-/** Groups the copies of each entry. A group is represented by a committed copy, or else by its newest. */
+/**
+ * Groups the nodes' copies of the same log entry and counts them. Each group's `entry` is a committed copy if
+ * there is one, and otherwise the copy with the highest epoch.
+ */
 function groupEqualEntries(
   narration: Narration,
   held: readonly HeldEntry[],

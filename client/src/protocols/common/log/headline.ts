@@ -59,18 +59,22 @@ export type Headline<Step extends string = string> =
 
 /** An attempt to replace the leader: `nodes` are at the same `step` of it, in the same epoch. */
 export type LeaderChange<Step extends string = string> = {
-  /** If the nodes report a `phase` in `Observation.detail`, the step has the same name. */
+  /**
+   * The name of the election step. It equals `Observation.detail.phase` if the protocol reports that field.
+   */
   readonly step: Step;
   readonly nodes: readonly NodeId[];
   readonly epoch: number;
   /**
-   * When the headline reports the attempt although a node still acts as leader: `never`, `always`, or only if
-   * the attempt has a `newer-epoch` than a leader that has not just been elected.
+   * Whether the headline reports this attempt even while some node still acts as leader. With `newer-epoch`,
+   * it does so only if the attempt's epoch is higher than the leader's and that leader was not just elected.
    */
   readonly overridesLeader: 'never' | 'newer-epoch' | 'always';
 };
 
-/** The facts for the headline that only the protocol can derive. */
+/**
+ * Protocol-specific functions for computing the headline, the one-sentence summary of the cluster's state.
+ */
 export type HeadlineRules<Step extends string = string> = {
   readonly findLeaderChange: (narration: Narration, quorum: QuorumConfig) => LeaderChange<Step> | null;
   /** Returns how many votes for a leader this tab has seen. */
@@ -85,7 +89,10 @@ export type CommandInVoting = {
   readonly seenMs: number;
 };
 
-/** Returns the running nodes that have this role in the newest epoch among them, or null if none has it. */
+/**
+ * Finds the running nodes with this role, and returns those with the highest epoch. Returns null if there are
+ * none.
+ */
 export function findNodesInRole(
   { members }: Narration,
   role: string,

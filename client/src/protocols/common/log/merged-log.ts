@@ -4,7 +4,10 @@ import { type CommandLogEntry, isSameRequest } from '../../../model/narration/co
 import { getCommittedEntry } from '../../../model/narration/log-entries.js';
 import type { Narration, NodeStateForNarration } from '../../../model/narration/narration-state.js';
 
-/** What an entry without a user's command holds. `internal` covers the kinds that the trace does not identify. */
+/**
+ * The kind of a log entry that holds no user command, such as a no-op. `internal` means that the kind is
+ * unknown.
+ */
 export type InternalContent = InternalEntryKind | 'internal';
 
 /**

@@ -10,7 +10,7 @@ function layOut(last: number, height = 20) {
   return [style, ...columns.map((column) => (column.kind === 'index' ? column.index : 'fold'))];
 }
 
-test('labels short logs, and adds the next index only if it fits', () => {
+test('uses labelled cells for short logs, with a column for the next index only if it fits', () => {
   expect(layOut(3)).toEqual(['labelled', 1, 2, 3, 4]);
   expect(layOut(5)).toEqual(['labelled', 1, 2, 3, 4, 5]);
 });
@@ -19,16 +19,16 @@ test('collapses a few old entries to keep the labels of the newest', () => {
   expect(layOut(6)).toEqual(['labelled', 'fold', 2, 3, 4, 5, 6]);
 });
 
-test('omits the labels if the logs are long or the rows are low', () => {
+test('omits the cell labels if the logs are long or the table is not tall enough', () => {
   expect(layOut(30)).toEqual(['plain', 'fold', 27, 28, 29, 30, 31]);
   expect(layOut(3, 13)).toEqual(['compact', 1, 2, 3, 4]);
 });
 
-test('keeps the labels in the height that the projector view has above a question', () => {
+test('keeps the cell labels when a question reduces the table’s height on the projector', () => {
   expect(layOut(3, 14)).toEqual(['labelled', 1, 2, 3, 4]);
 });
 
-test('requests enough height for labels only for short logs', () => {
+test('returns a height that fits labelled cells for short logs, and null for long logs', () => {
   expect(layOut(5, getLabelledHeight(logsOf(5), width) ?? 0)).toContain('labelled');
   expect(getLabelledHeight(logsOf(30), width)).toBeNull();
 });

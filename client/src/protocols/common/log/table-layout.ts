@@ -4,7 +4,10 @@ import type { Size } from '../../../ui/hooks/useSize.js';
 
 /** The layout of the table of logs. All lengths in this file are in em of the cells' font. */
 export type TableLayout = {
-  /** `labelled` cells show each entry's content. The others show only its epoch, `compact` ones in low rows. */
+  /**
+   * `labelled` cells show each entry's content. `plain` cells show only its epoch, and `compact` cells are
+   * plain cells with a smaller row height.
+   */
   readonly style: 'labelled' | 'plain' | 'compact';
   readonly columns: readonly LogColumn[];
   readonly namesWidth: number;

@@ -15,7 +15,7 @@ import { MergedLogView } from './MergedLogView.js';
 import { OwnCommands } from './OwnCommands.js';
 import { logFamilyText } from './text.js';
 
-/** The parts of its view that every replicated log must define. */
+/** The options that a log-based protocol passes to `createLogView`. */
 type LogViewOptions<Step extends string> = Pick<ProtocolView, 'diagram'> &
   Required<Pick<ProtocolView, 'election'>> & {
     readonly text: ReadonlySignal<LogText<Step>>;
@@ -24,9 +24,9 @@ type LogViewOptions<Step extends string> = Pick<ProtocolView, 'diagram'> &
     readonly entries?: EntryRules;
     /** Returns an explanation that replaces the usual one for this headline, or null. */
     readonly explainHeadline?: (run: NarratedRun, headline: Headline<Step>) => string | null;
-    /** Text that the protocol shares with another one, beyond that of all replicated logs. */
+    /** Additional text shared with a related protocol, such as the text common to Paxos and Multi-Paxos. */
     readonly sharedText?: ReadonlySignal<SharedText>;
-    /** The role that the label of a partitioned node omits. */
+    /** The default role, such as follower, which is left out of a partitioned node's label. */
     readonly impliedRole?: string;
   };
 

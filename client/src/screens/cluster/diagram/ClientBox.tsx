@@ -8,7 +8,10 @@ import './cluster.css';
 /** The height of the row below the ring in which the client is drawn. */
 export const clientRowEm = 2;
 
-/** Returns the client that most recently submitted a command. Servers do not count, because the ring has them. */
+/**
+ * Returns the client that most recently submitted a command. Ignores servers, which the diagram already draws
+ * in its ring of nodes.
+ */
 export function useLatestClient(): NodeId | undefined {
   const { viewStore, roster } = useStores();
   const { narration } = viewStore.panels.value;

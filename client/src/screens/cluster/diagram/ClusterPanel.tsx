@@ -31,11 +31,11 @@ import { useDrawnMembers } from './use-drawn-members.js';
 import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
 import './cluster.css';
 
-/** Number of nodes from which the diagram needs more height on a phone. */
+/** With this many nodes or more, the diagram needs extra height on a phone. */
 const crowdedNodeCount = 7;
 
 type Props = {
-  /** Whether to add a line about the traffic or the pause. */
+  /** Whether to show a status line, which describes the message traffic or says that the run is paused. */
   readonly hasStatus?: boolean;
   /** Whether the screen has an inspector, which a click on a message opens. */
   readonly hasInspector?: boolean;
@@ -128,7 +128,10 @@ export function ClusterPanel({
   );
 }
 
-/** The pause indicator replaces the usual note, so that the layout does not shift on pausing. */
+/**
+ * Shows a one-line note about the diagram's messages. While the run is paused, the pause indicator takes the
+ * note's place, so that the layout does not shift.
+ */
 function StatusLine({
   isFrozen,
   hasInspector,

@@ -10,7 +10,10 @@ import type { ClusterMember } from '../../members.js';
 import { diagramText } from './text.js';
 import './ring.css';
 
-/** The SVG path of the mark for each fault on a link, which runs along the x axis. It is about 20 units high. */
+/**
+ * The SVG path of the symbol for each kind of link fault. Each is drawn for a horizontal link, and is about
+ * 20 units high.
+ */
 const faultMarkPaths = {
   cut: 'M-1 -10L-7 10M7 -10L1 10',
   oneWay: 'M-22 0H-4m-7 -7l7 7l-7 7M4 -10V10',
@@ -22,7 +25,9 @@ export type FaultMarkKind = keyof typeof faultMarkPaths;
 
 /** A link between two nodes, which are given by their index in the ring. */
 export type DiagramLink = {
-  /** If only one direction is cut, it is the one from `from` to `to`. */
+  /**
+   * The index of the node at one end. If the link is cut in only one direction, this is the blocked sender.
+   */
   readonly from: number;
   readonly to: number;
   readonly faults: readonly FaultMarkKind[];
@@ -35,8 +40,8 @@ export type DiagramLink = {
 const maxFullMeshNodes = 20;
 
 /**
- * Returns the links to draw. It omits those between partitions, and fault-free links that an overlay does not
- * use or that belong to a large full mesh.
+ * Returns the links to draw. Links between partitions are omitted. A link without faults is also omitted if
+ * the overlay network does not use it, or if the cluster is a large full mesh.
  */
 export function listDiagramLinks(
   members: readonly ClusterMember[],

@@ -71,7 +71,10 @@ export function HeadlineBar() {
   );
 }
 
-/** The buttons that move through time. The one that is always shown comes last, where it does not move. */
+/**
+ * The buttons that step back, return to the present and replay. The replay button is always shown, and comes
+ * last so that it stays in place when the others appear.
+ */
 function TimeControls() {
   const stores = useStores();
   const isNarrow = useIsNarrow();
@@ -205,7 +208,10 @@ function useViolationHeadline(): HeadlineText | null {
 /** The timeline events that users cause directly, and expect the headline to report at once. */
 const faultEventKinds: ReadonlySet<TimelineEvent['kind']> = new Set(['crashed', 'restarted', 'cut']);
 
-/** Returns a headline for new evidence against a node, or null if there is none or the run has moved on. */
+/**
+ * Returns a headline for recent evidence that a node is Byzantine. Returns null if there is none, if newer
+ * events have superseded it, or if an earlier time is displayed.
+ */
 export function describeNewEvidence(stores: Stores): HeadlineText | null {
   const { viewStore } = stores;
   const foundMs = findLatestAccusationMs(stores);

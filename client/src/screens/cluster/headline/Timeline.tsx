@@ -17,7 +17,7 @@ import { getPartitionLabel } from './describe-partition.js';
 import { narrationText } from './text.js';
 import './timeline.css';
 
-/** The width that a label such as "partition: Minji, Tomás" needs, and that of the timeline's margins, in rem. */
+/** The width reserved for an event's label, such as "partition: Minji, Tomás", in rem. */
 const labelRem = 12;
 const marginsRem = 10;
 

@@ -17,7 +17,10 @@ import './inspector.css';
 
 const linkFaults = ['delay', 'duplicate', 'cut'] as const;
 
-/** The inspector's content for a message: its route, its fields, and the faults for it and for its link. */
+/**
+ * The inspector's content for a message: its sender and receiver, its fields, and buttons that inject faults
+ * into the message or its link.
+ */
 export function MessageInspector({ message }: { readonly message: TrackedMessage }) {
   const stores = useStores();
   const { cluster, roster, viewStore } = stores;
@@ -70,7 +73,9 @@ export function MessageInspector({ message }: { readonly message: TrackedMessage
   );
 }
 
-/** Says where a message is. `message` is undefined if the displayed state no longer tracks it. */
+/**
+ * Describes a message's delivery status. `message` is undefined if the displayed state no longer tracks it.
+ */
 function describeStatus(message: TrackedMessage | undefined): string {
   const { status } = messageText.value;
   if (message === undefined) return status.untracked;

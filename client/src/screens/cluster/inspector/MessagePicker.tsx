@@ -9,7 +9,7 @@ import './inspector.css';
 
 type Props = {
   readonly diagram: { readonly current: HTMLElement | null };
-  /** The messages of the most recent frame. */
+  /** The messages that were drawn in the most recent animation frame. */
   readonly drawn: { readonly current: readonly DrawnMessage[] };
   /** Whether the messages are not moving. */
   readonly isFrozen: boolean;

@@ -59,7 +59,7 @@ export function crashDeniedReason({ cluster, room, commands }: Stores, member: C
   return getRoomInfo(room)?.studentPermissions === 'nothing' ? faultsText.value.notAllowed : null;
 }
 
-/** Says that the node has crashed or left, or returns null if it has not. */
+/** Returns the reason to show on a disabled button if the node has crashed or left, and null otherwise. */
 export function downReason({ look }: ClusterMember): string | null {
   if (look === 'crashed') return faultsText.value.isCrashed;
   return look === 'left' ? faultsText.value.hasLeft : null;
@@ -237,7 +237,10 @@ export function getMessageName({ cluster }: Stores<'cluster'>, { info }: Tracked
   return getOwn(getRunText(cluster).messageNames, info.kind) ?? info.kind;
 }
 
-/** Runs one step of a paused run. A step that handles a message needs it to be the next one on its link. */
+/**
+ * Returns an action that runs one step of a paused run. If the step handles `message`, the action is disabled
+ * until that message is the next one on its link.
+ */
 function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action, 'label'> {
   return {
     isAvailable: ({ cluster }) => cluster.status.value.paused && canControl(cluster),
@@ -248,7 +251,10 @@ function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action
   };
 }
 
-/** Says that an earlier message on the same link must be handled first, or returns null if there is none. */
+/**
+ * Returns the reason to show on a disabled button if an earlier message on the same link must be handled
+ * first, and null otherwise.
+ */
 export function notNextReason({ viewStore }: Stores, message: TrackedMessage): string | null {
   return isNextMessageOnLink(viewStore.panels.value, message) ? null : errorsText.value['not-first'];
 }

@@ -67,7 +67,7 @@ function SelectedPanel() {
   );
 }
 
-/** The panels that are followed by the list of committed commands. */
+/** The names of the panels below which the list of committed commands is shown. */
 const logPanels = ['history', 'nodes'];
 
 /** A text input, or buttons with preset values if this tab may not type its own. */
@@ -95,7 +95,7 @@ export function NodeStates() {
   return <ProtocolPanel of={getRunProtocol(useCluster()).Results} />;
 }
 
-/** Renders all nodes' logs as one, which forks where they differ. */
+/** Renders the logs of all nodes merged into a single log, which branches where they differ. */
 export function MergedLog() {
   const { History } = getRunProtocol(useCluster());
   return History === undefined ? null : <ProtocolPanel of={History} />;

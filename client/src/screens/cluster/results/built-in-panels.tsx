@@ -13,7 +13,7 @@ import { safetyText } from '../safety/text.js';
 import { panelsText } from '../text.js';
 import { MergedLog, NodeStates } from './ResultsPane.js';
 
-/** The panels that belong to no feature. */
+/** The standard panels beside the cluster diagram. Features can register additional ones. */
 export const builtInPanels: readonly Panel[] = [
   { name: 'history', label: () => panelsText.value.history, isAvailable: hasMergedLog, Content: MergedLog },
   {
@@ -38,7 +38,10 @@ export const builtInPanels: readonly Panel[] = [
   },
 ];
 
-/** There is no single merged log once Byzantine nodes have made the stores diverge. */
+/**
+ * Returns whether the nodes' logs can be shown as one merged log. The protocol must provide such a view, and
+ * the replicas must not have diverged.
+ */
 function hasMergedLog(stores: Stores): boolean {
   return (
     getRunProtocol(stores.cluster).History !== undefined &&

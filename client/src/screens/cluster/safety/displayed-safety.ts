@@ -60,8 +60,8 @@ export function getAccusedNodesAtDisplayedTime({
 }
 
 /**
- * Returns when the evidence last accused a further node, on the clock of `Cluster.nowMs`. Returns null if it
- * accuses no node.
+ * Returns the time at which the most recently accused node was first shown to be Byzantine, on the clock of
+ * `Cluster.nowMs`. Returns null if there is no evidence against any node.
  */
 export function findLatestAccusationMs(stores: Stores<'cluster' | 'viewStore'>): number | null {
   const { cluster, viewStore } = stores;

@@ -20,7 +20,7 @@ type Side = { readonly nodes: readonly string[]; readonly commands: readonly str
 const holds = ({ nodes, commands }: Side): string =>
   `${joinNames(nodes)} ${pluralize(nodes.length, 'has', 'have')} ${listCommands(commands)}`;
 
-/** What has happened if an invariant is violated, by its code. Its name would say the opposite. */
+/** A sentence that describes the violation of each invariant, keyed by the invariant's code. */
 const violations: { readonly [code: string]: string } = {
   'fresh-reads': 'A stale read occurred.',
   agreement: 'Two nodes executed different commands.',
@@ -66,7 +66,10 @@ export const safetyText = defineText('safety', {
       `With n ≥ 3f + 1, only f = ${tolerated} ${pluralize(tolerated, 'is', 'are')} tolerated.`,
     crashesOnly: (protocol: string) => `${protocol} tolerates only crashes.`,
   },
-  /** Agreement in a broadcast is a liveness property, so no finite trace can violate it. */
+  /**
+   * Text for the agreement property of a broadcast. It is a liveness property, so no finite trace can violate
+   * it.
+   */
   broadcastAgreement: {
     name: 'Agreement',
     status: (pending: number) =>

@@ -20,7 +20,7 @@ import { NodeTile } from './NodeTile.js';
 import { ParticipantDetails } from './ParticipantDetails.js';
 import './participants.css';
 
-/** Shows who has joined. Each tab opens a menu with its details and actions. */
+/** Shows who has joined. Clicking a participant opens a menu with their details and actions. */
 export function ParticipantsPanel() {
   const stores = useStores();
   const { room } = stores;

@@ -24,7 +24,7 @@ import './settings.css';
 
 /** The duration of a typical election in cluster ms: one timeout and one round of votes. */
 const electionMs = 250;
-/** The number of tabs to open for a rehearsal without phones. */
+/** The number of extra tabs to open when a teacher rehearses a class without students' phones. */
 const rehearsalTabCount = 5;
 
 /** The dialog with the settings of the next run and of the room. It shows only what the user may change. */

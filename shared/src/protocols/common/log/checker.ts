@@ -29,7 +29,10 @@ export type LogHistory = {
   dispatchedIndex: Index;
 };
 
-/** One step of one node. `history` describes the node before the step, except that its disk model is current. */
+/**
+ * A step of one node, as passed to the invariant checks. `history` describes the node before the step, but
+ * its model of the disk is already up to date.
+ */
 export type CheckedStep<State, Message, History> = {
   readonly node: NodeId;
   readonly history: LogHistory & History;
@@ -48,7 +51,10 @@ export type LogCheckerSpec = {
   readonly agreement: string;
   /** True if a committed entry has the same epoch on every node. In Multi-Paxos it does not. */
   readonly comparesEpochs: boolean;
-  /** True if nodes may wait with empty logs until they are added. They then do not hold up pruning. */
+  /**
+   * True if spare nodes may wait with empty logs until they are added to the cluster. The checker then
+   * ignores empty logs when it decides which compacted entries to forget.
+   */
   readonly hasSpareNodes: boolean;
 };
 

@@ -56,7 +56,7 @@ describe('a forwarded VIEW-CHANGE', () => {
     expect(group.state('r2').viewChangesBySender).toEqual({});
   });
 
-  it('supports a NEW-VIEW that a backup retransmits', () => {
+  it('is used to validate a NEW-VIEW that a backup retransmits', () => {
     const group = new PbftCluster();
     const viewChanges = ['r0', 'r1', 'r3'].map((signer) => makeViewChange(signer, 1));
     for (const each of viewChanges) send(group, 'r3', each, 'r2');

@@ -46,8 +46,8 @@ export class TestClient extends ProcessHarness<ClientState, PbftMessage> {
   }
 
   /**
-   * Delivers a reply to the client's `nth` request from one replica or from several. A number as the result
-   * stands for `encodeTestResult` of it.
+   * Delivers a reply to the client's `nth` request from one replica or from several. A numeric `result` is
+   * encoded with `encodeTestResult`.
    */
   receiveReply(
     from: string | readonly string[],

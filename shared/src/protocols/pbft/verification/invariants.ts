@@ -100,10 +100,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     this.sequences.removeHolder(node);
   }
 
-  /**
-   * Checks that every remaining replica has caught up to the highest stable checkpoint (sections 4.3 and
-   * 4.3).
-   */
+  /** Checks that every remaining replica has caught up to the highest stable checkpoint (section 4.3). */
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     const low = Math.max(0, ...remaining.map((node) => this.nodes.get(node)?.low ?? 0));
     for (const node of remaining) {
