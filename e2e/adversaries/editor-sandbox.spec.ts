@@ -12,7 +12,7 @@ import { hostilePrograms } from '../../shared/testing/hostile-programs.js';
 import { loadEngine, readExample } from '../../shared/testing/programs.js';
 import { startFirefox } from '../support/firefox.js';
 import { test } from '../support/live.js';
-import { getFailure, runCode } from '../support/screens/editor.js';
+import { getFailurePane, runCode } from '../support/screens/editor.js';
 
 const text = assignmentsText.en.harness;
 const errorKinds = Object.keys(text.programErrors) as ProgramErrorKind[];
@@ -22,7 +22,7 @@ test('the editor stops every hostile program and still works afterwards @full', 
   await page.goto(`${server.url}/editor/`);
   for (const [name, { source, error }] of Object.entries(hostilePrograms)) {
     await runCode(page, source);
-    const alert = getFailure(page).getByRole('alert');
+    const alert = getFailurePane(page).getByRole('alert');
     const title = await alert.getByRole('heading').textContent();
     const kind = errorKinds.find((each) => text.programErrors[each]('', '').title === title);
     expect.soft(`${kind}: ${await alert.textContent()}`, name).toMatch(error);
@@ -32,7 +32,7 @@ test('the editor stops every hostile program and still works afterwards @full', 
     page,
     `throw Object.assign(new Error('${markup}'), { stack: new Error().stack.replace(':1', ':999') });`,
   );
-  await expect(getFailure(page)).toContainText(markup);
+  await expect(getFailurePane(page)).toContainText(markup);
   await runCode(page, readExample('ping.ts'));
   await expect(page.getByText('All tests passed.')).toBeVisible();
 });
@@ -46,7 +46,7 @@ test('a compilation that hangs is stopped by the Cancel button or by a timeout @
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByText('Cancelled.')).toBeVisible();
   await page.getByRole('button', { name: 'Run tests' }).click();
-  await expect(getFailure(page)).toContainText('Compilation timed out', { timeout: 60_000 });
+  await expect(getFailurePane(page)).toContainText('Compilation timed out', { timeout: 60_000 });
   await expect.poll(() => page.workers().length).toBe(0);
 });
 

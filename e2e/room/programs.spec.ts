@@ -1,6 +1,6 @@
 import { type Browser, expect } from '@playwright/test';
 import { checkLinearizability, type HistoryLine } from '@quorate/shared/check';
-import { correctElections, doubleVoter } from '../../shared/testing/election-programs.js';
+import { correctElectionPrograms, doubleVoter } from '../../shared/testing/election-programs.js';
 import { hostilePrograms } from '../../shared/testing/hostile-programs.js';
 import { readExample } from '../../shared/testing/programs.js';
 import { reducedMotionOptions, test } from '../support/live.js';
@@ -159,8 +159,8 @@ test('three different election programs interoperate, and only a faulty program 
   server,
 }) => {
   const { tabs, host, ids } = await openClass(browser, server.url, 'election', [
-    ...correctElections,
-    ...correctElections.slice(0, 2),
+    ...correctElectionPrograms,
+    ...correctElectionPrograms.slice(0, 2),
   ]);
   await start(host, { assignment: 'election' }, ids);
   const leader = await findLeader(tabs);

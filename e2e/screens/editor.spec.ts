@@ -7,7 +7,13 @@ import { readExample } from '../../shared/testing/programs.js';
 import { startProxy } from '../hosting/proxy.js';
 import { test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
-import { chooseFromFileMenu, getCode, getFailure, pasteCode, runCode } from '../support/screens/editor.js';
+import {
+  chooseFromFileMenu,
+  getCodeEditor,
+  getFailurePane,
+  pasteCode,
+  runCode,
+} from '../support/screens/editor.js';
 import { findSmallText } from '../support/screens/legibility.js';
 
 const solution = readExample('ping.ts');
@@ -18,7 +24,7 @@ test('a student steps through a failure, fixes it, and reopens its link without 
 }) => {
   await page.goto(`${server.url}/editor/`);
   await page.getByRole('button', { name: 'Run tests' }).click();
-  const failure = getFailure(page);
+  const failure = getFailurePane(page);
   await expect(failure).toContainText(/Request not answered.*Unanswered at n\d/, { timeout: 60_000 });
   await expect(page.locator('.cm-cause-line')).toContainText('node.send(request.to');
   await page.keyboard.press('ArrowLeft');
@@ -31,12 +37,12 @@ test('a student steps through a failure, fixes it, and reopens its link without 
   await expect(page.getByText('All tests passed.')).toBeVisible();
 
   await page.goto(link);
-  await expect(getCode(page)).toContainText('// Answer a Ping');
+  await expect(getCodeEditor(page)).toContainText('// Answer a Ping');
   await expect(page.getByText('No tests have run yet.')).toBeVisible();
   await page.getByRole('button', { name: 'Run replay' }).click();
   await expect(failure).toContainText('Request not answered');
   await page.getByRole('link', { name: 'Open my draft' }).click();
-  await expect(getCode(page)).toContainText("node.reply(message.id, 'pong')");
+  await expect(getCodeEditor(page)).toContainText("node.reply(message.id, 'pong')");
   await page.getByText(/^Assignment 1 of/).click();
   await expect(page.getByRole('link', { name: '1. Ping' })).toContainText('Passed');
 });
@@ -53,23 +59,23 @@ test('importing a file that was exported from another assignment keeps the draft
       .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(`// ${name}`) });
   await importFile('raft (1).ts');
   await expect(page.getByText('named after another assignment')).toBeVisible();
-  await expect(getCode(page)).toHaveText('// mine');
+  await expect(getCodeEditor(page)).toHaveText('// mine');
   await importFile('ping.js');
-  await expect(getCode(page)).toHaveText('// ping.js');
+  await expect(getCodeEditor(page)).toHaveText('// ping.js');
 });
 
 test('a draft survives a second tab, an import and a reset @full', async ({ page, context, server }) => {
   const other = await context.newPage();
   for (const tab of [other, page]) await tab.goto(`${server.url}/editor/`);
   await pasteCode(other, '// mine');
-  await expect(getCode(page)).toHaveText('// mine');
+  await expect(getCodeEditor(page)).toHaveText('// mine');
   await page
     .locator('input[type=file]')
     .setInputFiles({ name: 'a.js', mimeType: 'text/plain', buffer: Buffer.from('// imported\r\n') });
-  await expect(getCode(other)).toHaveText('// imported');
+  await expect(getCodeEditor(other)).toHaveText('// imported');
   await chooseFromFileMenu(page, 'Reset');
   await page.reload();
-  await expect(getCode(page)).toContainText('// Answer a Ping');
+  await expect(getCodeEditor(page)).toContainText('// Answer a Ping');
   await chooseFromFileMenu(page, '(1 line)');
   const download = page.waitForEvent('download');
   await chooseFromFileMenu(page, 'Export');
@@ -96,7 +102,7 @@ test("a lesson's conclusion leads to the reference Raft, whose starter opens at 
 }) => {
   await page.goto(`${server.url}/playground/?lesson=log-replication&step=7`);
   await page.getByRole('link', { name: 'Read raft.ts' }).click();
-  await expect(getCode(page)).toHaveAttribute('aria-readonly', 'true');
+  await expect(getCodeEditor(page)).toHaveAttribute('aria-readonly', 'true');
   await page.getByRole('link', { name: 'Open my draft' }).click();
   const body = page.locator('.cm-line', { hasText: 'Write grantVote.' });
   await expect(body).toBeInViewport();
@@ -111,7 +117,7 @@ test('the editor runs tests in the offline file @full', async ({ page, context }
   await runCode(page, solution);
   await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
   await page.reload();
-  await expect(getCode(page)).toContainText('PingNode');
+  await expect(getCodeEditor(page)).toContainText('PingNode');
   await page.getByRole('link', { name: 'Lessons' }).click();
   await expect(page.getByRole('link', { name: /^Start: / })).toBeVisible();
 });

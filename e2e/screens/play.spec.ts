@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { readExample } from '../../shared/testing/programs.js';
 import { test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
-import { getCode, pasteCode } from '../support/screens/editor.js';
+import { getCodeEditor, pasteCode } from '../support/screens/editor.js';
 
 const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
@@ -37,5 +37,5 @@ for (const isOffline of [false, true])
     await page.reload();
     await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
     await page.getByRole('link', { name: 'Edit code' }).click();
-    await expect(getCode(page)).toContainText('type Message');
+    await expect(getCodeEditor(page)).toContainText('type Message');
   });

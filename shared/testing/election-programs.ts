@@ -110,7 +110,7 @@ export default defineProtocol({
 });`;
 
 /** Three correct solutions of the election assignment that were written independently. */
-export const correctElections = [readExample('election.ts'), derivedRole, classes] as const;
+export const correctElectionPrograms = [readExample('election.ts'), derivedRole, classes] as const;
 
 /** A faulty election program that grants every vote, so that two correct candidates can win the same term. */
 export const doubleVoter = `export default defineProtocol({

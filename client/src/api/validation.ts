@@ -139,7 +139,7 @@ export function parseBreakpoint(given: unknown): Breakpoint {
 }
 
 /** Returns the nodes that a breakpoint refers to. */
-export function listNamedNodes({ nodes, on }: Breakpoint): readonly string[] {
+export function listBreakpointNodes({ nodes, on }: Breakpoint): readonly string[] {
   const peers = on.event === 'send' ? [on.to, on.exceptTo] : on.event === 'receive' ? [on.from] : [];
   return [nodes, ...peers].flatMap((list) => list ?? []);
 }

@@ -12,11 +12,11 @@ import { recordings } from '../features/recordings/feature.js';
 import { classroom } from '../lessons/classroom/feature.js';
 import { scenarios } from '../lessons/scenarios/feature.js';
 import type { Feature } from '../screens/feature.js';
-import { runScreens } from '../screens/run-screens.js';
+import { runScreensFeature } from '../screens/run-screens.js';
 
 /** Every feature. Their slot contents, panels and shortcuts appear in this order. */
 export const allFeatures: readonly Feature[] = [
-  runScreens,
+  runScreensFeature,
   polls,
   byzantine,
   scenarios,

@@ -1,6 +1,6 @@
 import type { AnyProtocol } from '@quorate/shared/core';
 import { h } from 'preact';
-import { readPlayedScript } from '../browser/drafts.js';
+import { readPlaygroundScript } from '../browser/drafts.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { Playground } from '../features/playground/playground.js';
@@ -25,7 +25,7 @@ import {
 } from '../lessons/routes.js';
 import { homeText } from '../screens/home/text.js';
 import { chooseOptions, chooseProtocol } from '../screens/lobby/protocol-choice.js';
-import { startAndView } from '../screens/lobby/StartPanel.js';
+import { startRunAndShowCluster } from '../screens/lobby/StartPanel.js';
 import { createStores } from '../stores/index.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
@@ -84,7 +84,7 @@ async function startPlayground(nodeCount: number, element: Element): Promise<voi
   let customProtocol: AnyProtocol | undefined;
   if (assignment !== null) {
     // A link carries no code, and cannot start a draft for which the user has not pressed Play.
-    const script = readPlayedScript(assignment);
+    const script = readPlaygroundScript(assignment);
     if (script === null) return location.replace(formatEditorUrl({ assignment }));
     customProtocol = await chooseDraft(assignment, script);
   }
@@ -103,7 +103,7 @@ async function startPlayground(nodeCount: number, element: Element): Promise<voi
   if (!isIntact) element.before(notice(branchesText.peek().damaged));
   const { stores } = playground;
   if (assignment !== null && stores.cluster.rewind?.branches.peek().length === 0)
-    await startAndView(stores, (choice) => requireControl(stores.cluster).start(choice));
+    await startRunAndShowCluster(stores, (choice) => requireControl(stores.cluster).start(choice));
 }
 
 /** Loads the user's draft of an assignment, and selects it for the playground's next run. */

@@ -40,12 +40,12 @@ export function writeDraft(draft: Draft): boolean {
 }
 
 /** Returns the compiled draft that the user last opened in the playground with the editor's Play button. */
-export function readPlayedScript(assignment: string): string | null {
+export function readPlaygroundScript(assignment: string): string | null {
   return tryStorage(() => localStorage.getItem(playedKeyPrefix + assignment));
 }
 
 /** Stores a compiled draft for the playground. Returns false if storage is blocked or full. */
-export function writePlayedScript(assignment: string, script: string): boolean {
+export function writePlaygroundScript(assignment: string, script: string): boolean {
   return tryStorage(() => localStorage.setItem(playedKeyPrefix + assignment, script)) !== null;
 }
 

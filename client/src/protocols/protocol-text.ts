@@ -25,7 +25,7 @@ export type SharedText = {
 };
 
 /** The text in a protocol's own `text.ts`. */
-export type OwnText = SharedText & {
+export type ProtocolSpecificText = SharedText & {
   readonly name: string;
   /** One line about the protocol's guarantees, for the lobby. */
   readonly description: string;
@@ -79,10 +79,11 @@ type PollWording = {
 };
 
 /** All text of one protocol in one language. */
-export type ProtocolText = Omit<OwnText, 'wording'> & Required<SharedText> & { readonly wording: Wording };
+export type ProtocolText = Omit<ProtocolSpecificText, 'wording'> &
+  Required<SharedText> & { readonly wording: Wording };
 
 /** Combines a protocol's own text with the tables that it shares and with the general wording. */
-export function combineText(own: OwnText, ...shared: readonly SharedText[]): ProtocolText {
+export function combineText(own: ProtocolSpecificText, ...shared: readonly SharedText[]): ProtocolText {
   const layers = [...shared, own];
   // The tables have no prototype, because a user's program can name a role or timer `__proto__`.
   const merge = <Entry>(

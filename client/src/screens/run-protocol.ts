@@ -26,7 +26,7 @@ export function getRunProtocol(cluster: Cluster): ProtocolView {
 }
 
 /** Returns the text of the cluster's protocol in the current language. */
-export function getRunText(cluster: Cluster): ProtocolText {
+export function getRunProtocolText(cluster: Cluster): ProtocolText {
   return getRunProtocol(cluster).text.value;
 }
 
@@ -37,7 +37,7 @@ export function getRunText(cluster: Cluster): ProtocolText {
 export function getNarratedRun(stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>): NarratedRun {
   const { cluster, viewStore, roster } = stores;
   return {
-    text: getRunText(cluster),
+    text: getRunProtocolText(cluster),
     state: viewStore.panels.value,
     nowMs: viewStore.localNowMs(),
     quorum: getQuorumConfig(stores),

@@ -26,7 +26,7 @@ const dialogs: { readonly [name: string]: () => JSX.Element } = {
  * The parts of the UI that a tab needs only after it has joined a room. They are packaged as a `Feature`, so
  * that they load lazily.
  */
-export const runScreens: Feature = {
+export const runScreensFeature: Feature = {
   slots: {
     topBar: () => <TopBar />,
     screen: () => (

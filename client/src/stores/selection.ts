@@ -6,14 +6,14 @@ import { isSpectator } from './room.js';
 import { onRunChange } from './run-change.js';
 
 /** What the inspector shows: a node or a message. */
-export type Inspected =
+export type InspectorSubject =
   | { readonly node: string; readonly message?: never }
   | { readonly message: TrackedMessage; readonly node?: never };
 
 /** What the user has selected in the displayed run. The selection is cleared when a new run starts. */
 export class SelectionStore {
   /** The subject of the inspector, or null while it is closed. */
-  readonly inspected: Signal<Inspected | null> = signal(null);
+  readonly inspected: Signal<InspectorSubject | null> = signal(null);
   readonly inspectedNode: ReadonlySignal<string | null> = computed(() => this.inspected.value?.node ?? null);
   /** The index of the log entry that is highlighted across all logs. */
   readonly chosenEntry: Signal<number | null> = signal(null);
@@ -33,7 +33,7 @@ export class SelectionStore {
   }
 
   /** Opens the inspector, or closes it if `subject` is null. A spectator has no inspector. */
-  inspect(subject: Inspected | null): void {
+  inspect(subject: InspectorSubject | null): void {
     if (!isSpectator(this.#room)) this.inspected.value = subject;
   }
 

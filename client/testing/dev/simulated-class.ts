@@ -1,6 +1,6 @@
 import { mountCluster } from '../../src/app/mount.js';
 import { followTraceScope } from '../../src/app/trace-scope.js';
-import { session } from '../../src/lessons/classroom/actions.js';
+import { latestTeachingSession } from '../../src/lessons/classroom/actions.js';
 import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
 import { TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
 import { type CourseEntry, findLesson } from '../../src/lessons/curriculum.js';
@@ -53,7 +53,7 @@ export class SimulatedClass {
       advance: (ms) => new Promise((resolve) => void sim.clock.after(ms, resolve)),
       waitFor: (call) => call,
     });
-    session.value = this.#session;
+    latestTeachingSession.value = this.#session;
   }
 
   /** Runs a lesson to its first step, and displays the teacher's page in `element`. */

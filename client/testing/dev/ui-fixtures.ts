@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { PollsApi } from '../../src/api/types.js';
 import { leaveQuorumWithOneAcceptance } from '../../src/lessons/challenges/adopted-value/script.js';
 import { crashMidBroadcast } from '../../src/lessons/scenarios/mid-broadcast-crash/script.js';
-import { lunch, prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
+import { exampleOverwrittenValue, prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
 import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
 import type { Stage } from '../../src/lessons/stage/stage.js';
 import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
@@ -134,13 +134,13 @@ const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => 
     await prepareStaleRead(stage, { leader, writer });
     await openPoll(sim, {
       topic: 'stale-read',
-      about: [leader, 'lunch', lunch.after, '5'],
-      choices: [lunch.before, lunch.after, 'no-answer'],
+      about: [leader, 'lunch', exampleOverwrittenValue.after, '5'],
+      choices: [exampleOverwrittenValue.before, exampleOverwrittenValue.after, 'no-answer'],
       nodeStates: [leader, ...rest].map((node) => ({
         node,
         isUp: true,
         timeoutRemaining: null,
-        missingCommand: node === leader ? lunch.after : null,
+        missingCommand: node === leader ? exampleOverwrittenValue.after : null,
       })),
     });
   },

@@ -63,7 +63,7 @@ export async function startSlowRun(sim: SimulatedRoom, protocol: string, voterCo
 }
 
 /** Makes every tab submit a command at the same instant, and waits for all results. */
-export async function submitFromAll(sim: SimulatedRoom): Promise<void> {
+export async function submitFromAllTabs(sim: SimulatedRoom): Promise<void> {
   await sim.waitFor(Promise.all(sim.tabs.map(({ quorate, name }) => quorate.broadcast(name))), timeoutMs);
 }
 
@@ -100,7 +100,7 @@ export async function* measureClass(tabs: number, lesson: string, seed: number) 
   yield* await measurePhase(sim, 'Joining', () => join(sim));
   yield* await measurePhase(sim, 'Lesson with a poll', () => teachWithPolls(sim, lesson));
   await startSlowRun(sim, 'raft', 5);
-  yield* await measurePhase(sim, 'All submit to Raft', () => submitFromAll(sim));
+  yield* await measurePhase(sim, 'All submit to Raft', () => submitFromAllTabs(sim));
   await startSlowRun(sim, 'pbft', 4);
-  yield* await measurePhase(sim, 'All submit to PBFT', () => submitFromAll(sim));
+  yield* await measurePhase(sim, 'All submit to PBFT', () => submitFromAllTabs(sim));
 }

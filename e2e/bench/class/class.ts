@@ -1,6 +1,6 @@
 import type { Page } from 'puppeteer-core';
 import { getItemOrThrow } from '../../support/tabs.js';
-import { answerFromAll, teachLesson, waitOptions, withClassroom } from './classroom.js';
+import { answerPollFromAllStudents, teachLesson, waitOptions, withClassroom } from './classroom.js';
 
 const voterCount = 5;
 
@@ -19,7 +19,7 @@ export function measureLesson(
     let pollMs = 0;
     const lessonMs = await measureMs(() =>
       teachLesson(classroom, async () => {
-        pollMs = await measureMs(() => answerFromAll(classroom));
+        pollMs = await measureMs(() => answerPollFromAllStudents(classroom));
       }),
     );
     return { lessonMs, pollMs };

@@ -81,7 +81,7 @@ export async function teachLesson(
 }
 
 /** Makes all students answer the open poll at once, and waits until the teacher has every answer. */
-export async function answerFromAll({ teacher, students }: Classroom): Promise<void> {
+export async function answerPollFromAllStudents({ teacher, students }: Classroom): Promise<void> {
   await Promise.all(students.map((page) => page.evaluate(() => window.quorate.polls.answer(0))));
   await teacher.waitForFunction(
     (count) => window.quorate.room().poll?.answered === count,

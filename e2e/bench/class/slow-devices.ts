@@ -1,7 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page, Viewport } from 'puppeteer-core';
 import { openPageInRoom } from '../../support/background.js';
-import { answerFromAll, type Classroom, teachLesson, waitOptions, withClassroom } from './classroom.js';
+import {
+  answerPollFromAllStudents,
+  type Classroom,
+  teachLesson,
+  waitOptions,
+  withClassroom,
+} from './classroom.js';
 
 /** The number of tabs in the room. It is small, because they compete with the measured tab for CPU cores. */
 const tabs = 6;
@@ -68,7 +74,7 @@ export function measureProjectorFrameRate(url: string): Promise<number> {
       requestAnimationFrame(count);
       return times;
     });
-    await teachLesson(classroom, () => answerFromAll(classroom));
+    await teachLesson(classroom, () => answerPollFromAllStudents(classroom));
     const times = await frames.jsonValue();
     return (1_000 * (times.length - 1)) / (Math.max(...times) - Math.min(...times));
   });

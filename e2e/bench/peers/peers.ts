@@ -83,7 +83,7 @@ export async function compareWithOtherSystems({
  * Returns the median latency of PBFT on four tabs, and that of a baseline that only performs the same message
  * exchanges and disk writes.
  */
-export async function comparePbftWithBareLoop(
+export async function comparePbftWithBaseline(
   url: string,
   size: BenchSampleSizes,
 ): Promise<{ readonly pbftMs: number; readonly bareMs: number }> {

@@ -5,7 +5,7 @@ import { measureLesson, measureSubmissions } from '../class/class.js';
 import { measureProjectorFrameRate, measureTaps } from '../class/slow-devices.js';
 import { measureIdleCpu } from '../cost/cost.js';
 import type { TargetGroup, TargetOptions } from '../options.js';
-import { comparePbftWithBareLoop, compareWithOtherSystems } from '../peers/peers.js';
+import { comparePbftWithBaseline, compareWithOtherSystems } from '../peers/peers.js';
 import { type BenchReport, log } from '../report-parts.js';
 import { type TargetSample, tabulateTargets } from './report.js';
 
@@ -44,7 +44,7 @@ const groups: { readonly [group in TargetGroup]: Measure } = {
     ];
   },
   pbft: async (url, { size }) => {
-    const { pbftMs, bareMs } = await comparePbftWithBareLoop(url, size);
+    const { pbftMs, bareMs } = await comparePbftWithBaseline(url, size);
     return [
       {
         name: 'PBFT median latency / three-phase bare loop (ms)',

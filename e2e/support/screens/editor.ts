@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
 
-export const getCode = (page: Page) => page.getByRole('textbox', { name: /^Code/ });
-export const getFailure = (page: Page) => page.getByRole('region', { name: 'Failure' });
+export const getCodeEditor = (page: Page) => page.getByRole('textbox', { name: /^Code/ });
+export const getFailurePane = (page: Page) => page.getByRole('region', { name: 'Failure' });
 
 /** Replaces the code in the editor, as pasting does. */
 export async function pasteCode(page: Page, source: string): Promise<void> {
-  await getCode(page).press('ControlOrMeta+a');
-  await getCode(page).evaluate((element, text) => {
+  await getCodeEditor(page).press('ControlOrMeta+a');
+  await getCodeEditor(page).evaluate((element, text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', text);
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));

@@ -95,7 +95,7 @@ export function getErrorMessage(error: unknown): string {
 }
 
 /** Wraps a command's action, so that an error is printed without a stack trace and exits with status 2. */
-export function reportingErrors<Args extends unknown[]>(action: (...args: Args) => Promise<void>) {
+export function withErrorReporting<Args extends unknown[]>(action: (...args: Args) => Promise<void>) {
   return function (this: Command, ...args: Args): Promise<void> {
     return action(...args).catch((error: unknown) =>
       this.error(`error: ${getErrorMessage(error)}`, { exitCode: 2 }),

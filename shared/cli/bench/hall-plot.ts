@@ -1,12 +1,12 @@
 /** The traffic of one role during one phase of a simulated class. */
-export type HallRow = Readonly<
+export type ClassTrafficRow = Readonly<
   Record<'phase' | 'role', string> & Record<'tabs' | 'seconds' | 'links' | 'messages' | 'bytes', number>
 >;
 
 const measures = [
-  { label: 'Peak links', of: ({ links }: HallRow) => links },
-  { label: 'Messages (thousands)', of: ({ messages }: HallRow) => messages / 1e3 },
-  { label: 'Megabytes', of: ({ bytes }: HallRow) => bytes / 1e6 },
+  { label: 'Peak links', of: ({ links }: ClassTrafficRow) => links },
+  { label: 'Messages (thousands)', of: ({ messages }: ClassTrafficRow) => messages / 1e3 },
+  { label: 'Megabytes', of: ({ bytes }: ClassTrafficRow) => bytes / 1e6 },
 ] as const;
 /** Colours from the Okabe-Ito palette, which colour-blind readers can distinguish. */
 const colours = ['#000000', '#0072b2', '#009e73', '#d55e00'] as const;
@@ -18,7 +18,7 @@ const text = (x: number, y: number, content: string | number, attributes = ''): 
   `<text x="${x}" y="${y}" ${attributes}>${content}</text>`;
 
 /** Returns an SVG image with one panel for each phase and measure, and one line for each role. */
-export function plotHall(rows: readonly HallRow[]): string {
+export function plotClassTraffic(rows: readonly ClassTrafficRow[]): string {
   const { width, height, stepX, stepY, left, top } = panel;
   const phases = unique(rows.map(({ phase }) => phase));
   const roles = unique(rows.map(({ role }) => role));
@@ -45,7 +45,11 @@ export function plotHall(rows: readonly HallRow[]): string {
   ].join('\n');
 }
 
-function plotPanel(rows: readonly HallRow[], roles: readonly string[], of: (row: HallRow) => number): string {
+function plotPanel(
+  rows: readonly ClassTrafficRow[],
+  roles: readonly string[],
+  of: (row: ClassTrafficRow) => number,
+): string {
   const { width, height } = panel;
   const sizes = unique(rows.map(({ tabs }) => tabs));
   const max = 2 * Math.ceil(Math.max(...rows.map(of)) / 2);

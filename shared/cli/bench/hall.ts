@@ -6,7 +6,7 @@ import { type ResultTable, saveResults } from '../../testing/results.js';
 import { createIntegerListParser, createIntegerOptionParser } from '../arguments.js';
 import { bundleForNode } from '../bundle.js';
 import { formatMarkdownTable, showProgress } from '../output.js';
-import { type HallRow, plotHall } from './hall-plot.js';
+import { type ClassTrafficRow, plotClassTraffic } from './hall-plot.js';
 
 type Options = {
   readonly tabs: readonly number[];
@@ -17,7 +17,7 @@ type Options = {
   readonly svg?: string;
 };
 
-type Workload = { measureClass(tabs: number, lesson: string, seed: number): AsyncIterable<HallRow> };
+type Workload = { measureClass(tabs: number, lesson: string, seed: number): AsyncIterable<ClassTrafficRow> };
 
 /**
  * The module that simulates the class. It is part of the client, which is not compiled for Node, so it is
@@ -48,7 +48,7 @@ export const hallCommand = new Command('hall')
 async function runBenchmark({ tabs, lesson, seed, json, save, svg }: Options): Promise<void> {
   const { moduleUrl, remove } = await bundleForNode(entry);
   const workload: Workload = await import(moduleUrl);
-  const rows: HallRow[] = [];
+  const rows: ClassTrafficRow[] = [];
   for (const size of tabs.toSorted((a, b) => a - b))
     for await (const row of workload.measureClass(size, lesson, seed)) {
       showProgress(`${size} tabs, finished: ${row.phase}`);
@@ -58,12 +58,12 @@ async function runBenchmark({ tabs, lesson, seed, json, save, svg }: Options): P
   showProgress('');
   const cells = rows.map((row) => columns.map((column) => row[column]));
   console.log(json ? JSON.stringify({ lesson, seed, rows }, null, 2) : formatMarkdownTable(columns, cells));
-  if (svg !== undefined) writeFileSync(svg, plotHall(rows));
+  if (svg !== undefined) writeFileSync(svg, plotClassTraffic(rows));
   if (save) saveResults({ hall: tabulateLesson(rows) });
 }
 
 /** Returns the traffic during the lesson, with a row for each role and a column for each class size. */
-function tabulateLesson(rows: readonly HallRow[]): ResultTable {
+function tabulateLesson(rows: readonly ClassTrafficRow[]): ResultTable {
   const cellsByRole = new Map<string, string[]>();
   for (const { role, links, messages, bytes } of rows.filter(({ phase }) => phase === 'Lesson with a poll')) {
     const counts = [links, messages, bytes / 1_000].map((count) => Math.round(count).toLocaleString('en-US'));

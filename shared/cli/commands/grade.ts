@@ -12,8 +12,8 @@ import {
   languageOption,
   loadAssignment,
   readProgram,
-  reportingErrors,
   resolveUserPath,
+  withErrorReporting,
 } from '../assignments/load.js';
 import { formatScore, sanitise } from '../assignments/report.js';
 import { runInOrder } from '../seed-pool.js';
@@ -58,7 +58,7 @@ export const gradeCommand = new Command('grade')
       .default(Math.min(4, availableParallelism()), 'one per core, at most 4'),
   )
   .addOption(languageOption)
-  .action(reportingErrors(gradeFolder));
+  .action(withErrorReporting(gradeFolder));
 
 async function gradeFolder(assignment: string, folder: string, options: Options): Promise<void> {
   const ids = (await loadAssignment(assignment, options.language)).tests.map(({ id }) => id);

@@ -7,8 +7,8 @@ import {
   builtInIds,
   languageOption,
   loadAssignment,
-  reportingErrors,
   resolveUserPath,
+  withErrorReporting,
 } from '../assignments/load.js';
 
 type Options = { readonly starter?: string; readonly language: AssignmentLanguage };
@@ -19,7 +19,7 @@ export const newCommand = new Command('new')
   .argument('[file]', 'the file to create')
   .option('--starter <id>', 'which starter code to use, if there are several (default: the first)')
   .addOption(languageOption)
-  .action(reportingErrors(createStarter));
+  .action(withErrorReporting(createStarter));
 
 async function createStarter(
   id: string,

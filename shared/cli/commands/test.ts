@@ -10,8 +10,8 @@ import {
   languageOption,
   loadAssignment,
   readProgram,
-  reportingErrors,
   resolveUserPath,
+  withErrorReporting,
 } from '../assignments/load.js';
 import { formatFailedRun, formatScore, formatViolation, sanitise } from '../assignments/report.js';
 import { showProgress } from '../output.js';
@@ -41,7 +41,7 @@ export const testCommand = new Command('test')
   )
   .option('--url <url>', 'the Quorate server for replay links', 'http://localhost:3000')
   .addOption(languageOption)
-  .action(reportingErrors(testOrWatch));
+  .action(withErrorReporting(testOrWatch));
 
 async function testOrWatch(assignment: string, file: string, options: Options): Promise<void> {
   const ids = (await loadAssignment(assignment, options.language)).tests.map(({ id }) => id);

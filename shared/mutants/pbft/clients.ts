@@ -8,8 +8,8 @@ export const pbftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'protocols/pbft/client/retries',
-        find: 'if (sent.request === null) orderRead(step, sent); else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);',
-        replace: 'orderRead(step, sent);',
+        find: 'if (sent.request === null) retryReadThroughConsensus(step, sent); else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);',
+        replace: 'retryReadThroughConsensus(step, sent);',
       },
     ],
     nodes: 4,

@@ -36,13 +36,13 @@ import { decodePayloadForDisplay, encodeValue } from '../wire/index.js';
 import { DurableLog } from './durable-log.js';
 import {
   describeProblem,
-  fitField,
   languages,
   omitExtraFields,
   parseTagged,
   requireAssignment,
   summariseField,
   summariseOutput,
+  truncateTraceField,
 } from './values.js';
 import { WorkBudget } from './work-budget.js';
 
@@ -310,7 +310,7 @@ export class ProgramNode {
         const request = this.requests.get(id)?.request;
         this.requests.delete(id);
         if (request !== undefined) this.hold({ type: 'reply', request, result: encodeValue(json) });
-        this.hold(note('reply', { id, value: fitField(json) }));
+        this.hold(note('reply', { id, value: truncateTraceField(json) }));
         return [];
       }
     }

@@ -58,7 +58,7 @@ export function summariseField(value: unknown): string {
 }
 
 /** Shortens text to the length that a field of a trace event may have. */
-export function fitField(text: string): string {
+export function truncateTraceField(text: string): string {
   return truncateText(text, maxObservationDetailLength);
 }
 
@@ -74,7 +74,7 @@ export function describeProblem(
     if (!problem) return [];
     return [
       [`title.${language}`, problem.title],
-      [`explanation.${language}`, fitField(problem.explanation)],
+      [`explanation.${language}`, truncateTraceField(problem.explanation)],
       ['line', problem.line ?? null],
     ];
   });

@@ -65,15 +65,15 @@ export function listNodeIds(count: number): string[] {
 }
 
 /** Returns whether a JSON value has at most `depth` levels of objects and arrays. */
-export function isShallow(value: unknown, depth: number = programLimits.valueDepth): boolean {
+export function isWithinDepthLimit(value: unknown, depth: number = programLimits.valueDepth): boolean {
   if (typeof value !== 'object' || value === null) return true;
-  return depth > 0 && Object.values(value).every((child) => isShallow(child, depth - 1));
+  return depth > 0 && Object.values(value).every((child) => isWithinDepthLimit(child, depth - 1));
 }
 
 const name = v.pipe(v.string(), v.maxLength(programLimits.nameLength));
 const line = v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(1)));
 const boundedValue = v.custom<unknown>(
-  (value) => isShallow(value) && (JSON.stringify(value)?.length ?? 0) <= programLimits.valueLength,
+  (value) => isWithinDepthLimit(value) && (JSON.stringify(value)?.length ?? 0) <= programLimits.valueLength,
   `A message, output or reply may have at most ${programLimits.valueLength} characters of JSON and ${programLimits.valueDepth} levels.`,
 );
 

@@ -1,7 +1,7 @@
 import { serialize, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { startSlowRun, submitFromAll, teachWithPolls } from '../../../testing/lessons/lecture-hall.js';
+import { startSlowRun, submitFromAllTabs, teachWithPolls } from '../../../testing/lessons/lecture-hall.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { maxFullMeshSize } from '../../room/tabs/overlay-links.js';
 
@@ -26,7 +26,7 @@ test('in the last third of a 90-minute class with tunnels, a tab grows by under 
     await startSlowRun(sim, protocol, 4);
     for (const { room } of sim.tabs) room.trace.setScope('run');
     while (sim.clock.now() < endMinute * minuteMs) {
-      await submitFromAll(sim);
+      await submitFromAllTabs(sim);
       sim.advance(minuteMs);
     }
     const disks = sim.tabs.map(({ id }) => serialize(sim.disks.contentsOf(id)).length);

@@ -1,6 +1,6 @@
 import { createCustomProtocol } from '@quorate/shared/programs';
 import { expect, it } from 'vitest';
-import { correctElections, doubleVoter } from '../../../../shared/testing/election-programs.js';
+import { correctElectionPrograms, doubleVoter } from '../../../../shared/testing/election-programs.js';
 import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { loadAssignments } from '../../monitor/assignment-check.js';
@@ -52,7 +52,7 @@ it('runs offered code only once the host starts it, and only on the voters', asy
 });
 
 it('reports no violation when three different correct election programs run together and their tabs restart', async () => {
-  const { sim, host, ids } = await openRoom([null, ...correctElections]);
+  const { sim, host, ids } = await openRoom([null, ...correctElectionPrograms]);
   await sim.waitFor(
     host.start({ protocol: 'custom', options: { assignment: 'election' }, voters: ids.slice(1) }),
   );
@@ -67,7 +67,11 @@ it('reports no violation when three different correct election programs run toge
 });
 
 it('when a node votes twice, reports the two resulting leaders as a conflict but only that node as faulty', async () => {
-  const { sim, host, ids } = await openRoom([...correctElections, correctElections[0], doubleVoter]);
+  const { sim, host, ids } = await openRoom([
+    ...correctElectionPrograms,
+    correctElectionPrograms[0],
+    doubleVoter,
+  ]);
   const [left, right] = [ids.slice(0, 2), ids.slice(2, 4)];
   await sim.waitFor(host.start({ protocol: 'custom', options: { assignment: 'election' } }));
   await sim.waitFor(

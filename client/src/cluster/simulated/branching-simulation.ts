@@ -1,7 +1,7 @@
 import { batch, type Signal, signal } from '@preact/signals';
 import {
   type Branch,
-  listGestures,
+  listUndoableActions,
   omitAction,
   rewindBranch,
   type TimedAction,
@@ -245,7 +245,7 @@ export class BranchingSimulation implements ClusterRewind {
 
 /** Returns the actions that the user can undo. Faults that were added together are merged into one action. */
 function listUserActions(actions: readonly TimedAction[]): readonly TimedAction[] {
-  return listGestures(actions).map((first) => {
+  return listUndoableActions(actions).map((first) => {
     if (first.action.type !== 'addFaults') return first;
     const faults = actions.flatMap(({ atMs, action }) =>
       atMs === first.atMs && action.type === 'addFaults' ? action.faults : [],

@@ -17,8 +17,8 @@ import type { BreakpointsApi, ByzantineApi, ClientApi, FaultsApi } from '../../a
 import {
   checkFaultCount,
   isByzantineFault,
+  listBreakpointNodes,
   listFaultNodes,
-  listNamedNodes,
   parseBreakpoint,
   parseByzantineFaultOrThrow,
   parseFaultOrThrow,
@@ -179,7 +179,7 @@ function createBreakpointsApi(simulation: Simulation): BreakpointsApi {
     list,
     add: async (given, run) => {
       const breakpoint = parseBreakpoint(given);
-      for (const node of listNamedNodes(breakpoint)) simulation.requireNode(node);
+      for (const node of listBreakpointNodes(breakpoint)) simulation.requireNode(node);
       if (list(run).length >= maxBreakpoints)
         throw new QuorateError(
           'bad-breakpoint',

@@ -1,5 +1,5 @@
 import { type Index, type NodeId, serverInstanceName } from '@quorate/shared/core';
-import { isMilestone } from '@quorate/shared/runtime';
+import { isPauseTriggerEvent } from '@quorate/shared/runtime';
 import { type InteractiveCluster, verifySimulatedSignature } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { pauseReasons } from '../../api/limits.js';
@@ -116,7 +116,7 @@ export class RunObserver {
     const milestone = breakpoints
       .filter(({ breakpoint, hitBy }) => breakpoint.action === 'pause' && (!isPaused || hitBy !== null))
       .map(({ breakpoint }) => breakpoint.on)
-      .findLast(isMilestone)?.event;
+      .findLast(isPauseTriggerEvent)?.event;
     if (!isPaused) return { until: milestone ?? null, stoppedAt: null };
     return { until: null, stoppedAt: pauseReasons.find((each) => each === pauseReason) ?? milestone ?? null };
   }

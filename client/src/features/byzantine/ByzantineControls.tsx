@@ -169,7 +169,7 @@ function Outcome(props: {
   const isSuspect = behaviours.length === 0 && suspicion(cluster, member) !== null;
   const isRevealed = behaviours.length > 0 && behaviours.every(({ revealed }) => revealed);
   const nothing = behaviours.length === 0 && !isSuspect ? text.nothingToReveal : null;
-  const stop: Action = { ...followProtocol(member), disabledReason: () => disabledReason ?? nothing };
+  const stop: Action = { ...endByzantineBehaviour(member), disabledReason: () => disabledReason ?? nothing };
   const reveal: Action = {
     ...revealNode(member),
     disabledReason: () => nothing ?? (isRevealed ? text.isRevealed : null),
@@ -199,7 +199,7 @@ export async function addByzantineStrategy(
 }
 
 /** Ends all of a node's Byzantine behaviour. */
-export function followProtocol({ id }: ClusterMember): Action {
+export function endByzantineBehaviour({ id }: ClusterMember): Action {
   return {
     label: () => byzantineText.value.stop,
     kind: () => 'main',

@@ -11,7 +11,12 @@ import { byzantineStateText } from '../../screens/text.js';
 import { type Stores, useCluster, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { ByzantineIcon } from '../../ui/byzantine-marks.js';
-import { addByzantineStrategy, describeSecrecy, followProtocol, revealNode } from './ByzantineControls.js';
+import {
+  addByzantineStrategy,
+  describeSecrecy,
+  endByzantineBehaviour,
+  revealNode,
+} from './ByzantineControls.js';
 import { getByzantineStrategyChoices } from './byzantine-strategies.js';
 import { byzantineText } from './text.js';
 import '../../screens/phone/my-node.css';
@@ -28,7 +33,9 @@ function listOwnBehaviours({ cluster, roster }: Stores<'cluster' | 'roster'>): r
  * Returns the Byzantine behaviours of the user's own node that are safe to display by default. It omits those
  * that the host has secretly assigned, because the student's neighbours can see the screen.
  */
-export function listOpenBehaviours(stores: Stores<'cluster' | 'roster'>): readonly ByzantineNodeInfo[] {
+export function listDisplayableBehaviours(
+  stores: Stores<'cluster' | 'roster'>,
+): readonly ByzantineNodeInfo[] {
   return listOwnBehaviours(stores).filter(({ canEnd, revealed }) => canEnd || revealed);
 }
 
@@ -39,7 +46,7 @@ export function OwnByzantineControls({ member }: Props) {
   const [isChoosing, setChoosing] = useState(false);
   // A student whom the host has secretly made Byzantine sees the same status as any other after the tap.
   const [showsAssigned, setShowsAssigned] = useState(false);
-  const open = listOpenBehaviours(stores);
+  const open = listDisplayableBehaviours(stores);
   const behaviours = showsAssigned ? listOwnBehaviours(stores) : open;
   const isByzantine = behaviours.length > 0;
   const isExpanded = isByzantine || isChoosing;
@@ -100,7 +107,7 @@ function Status({ member, behaviours }: Props & { readonly behaviours: readonly 
       </div>
       {behaviours.every(({ canEnd }) => canEnd) && (
         <div class="buttons">
-          <ActionButton action={{ ...followProtocol(member), kind: () => 'plain' }} />
+          <ActionButton action={{ ...endByzantineBehaviour(member), kind: () => 'plain' }} />
           {!isRevealed && <ActionButton action={revealNode(member)} />}
         </div>
       )}
@@ -147,11 +154,11 @@ function StrategyButtons({
 function adoptStrategy({ id }: ClusterMember, strategy: ByzantineStrategy, onAssigned: () => void): Action {
   return {
     label: () => byzantineStateText.value.strategies[strategy].name,
-    isPressed: (stores) => listOpenBehaviours(stores).some((each) => each.strategy === strategy),
+    isPressed: (stores) => listDisplayableBehaviours(stores).some((each) => each.strategy === strategy),
     disabledReason: ({ commands }) => commands.historyDisabledReason(),
     perform: controlRun(async ({ byzantine }, run, stores) => {
       if (listOwnBehaviours(stores).some(({ canEnd }) => !canEnd)) return onAssigned();
-      const replaced = listOpenBehaviours(stores).filter((each) => each.strategy !== strategy);
+      const replaced = listDisplayableBehaviours(stores).filter((each) => each.strategy !== strategy);
       // Add first, so that the node does not appear correct in between.
       await addByzantineStrategy(stores, id, strategy);
       for (const each of replaced) await byzantine.remove(id, each.strategy, run);

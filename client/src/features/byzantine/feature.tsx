@@ -2,7 +2,7 @@ import { toleratesByzantine } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { ByzantineControls, canMakeOwnNodeByzantine } from './ByzantineControls.js';
 import { EvidenceBanner, EvidenceList } from './Evidence.js';
-import { listOpenBehaviours, OwnByzantineControls } from './OwnByzantineControls.js';
+import { listDisplayableBehaviours, OwnByzantineControls } from './OwnByzantineControls.js';
 import { SecretRoleButton } from './SecretRoleButton.js';
 
 /** Lets users make nodes Byzantine, and shows the evidence against nodes that have equivocated. */
@@ -17,6 +17,7 @@ export const byzantine: Feature = {
       toleratesByzantine(stores.cluster) &&
       canMakeOwnNodeByzantine(stores) && <OwnByzantineControls member={member} />,
     belowOwnFault: (stores) =>
-      toleratesByzantine(stores.cluster) && listOpenBehaviours(stores).length === 0 && <SecretRoleButton />,
+      toleratesByzantine(stores.cluster) &&
+      listDisplayableBehaviours(stores).length === 0 && <SecretRoleButton />,
   },
 };

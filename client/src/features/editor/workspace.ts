@@ -12,7 +12,7 @@ import {
   type Violation,
 } from '@quorate/shared/assignments';
 import { programLimits } from '@quorate/shared/sdk';
-import { writePlayedScript } from '../../browser/drafts.js';
+import { writePlaygroundScript } from '../../browser/drafts.js';
 import { formatEditorUrl, standalonePageUrl } from '../../ui/platform/page-urls.js';
 import { language } from '../../ui/text/language.js';
 import { DraftFile } from './draft-file.js';
@@ -117,7 +117,7 @@ export class Workspace {
     const script = await this.compileDraft(new AbortController().signal);
     // The playground links back to the draft that was stored last, and unedited starter code has not been stored.
     this.draft.edit(this.draft.source.value);
-    if (script !== null && this.draft.isSaved.value && writePlayedScript(assignment, script))
+    if (script !== null && this.draft.isSaved.value && writePlaygroundScript(assignment, script))
       location.assign(`${standalonePageUrl}?tabs=5&play=${assignment}`);
     else this.notice.value = 'notPlayable';
   }

@@ -6,7 +6,7 @@ import { getProtocolName } from '../../protocols/registry.js';
 import { type Action, controlRoom, controlRun } from '../../screens/actions/action.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { getLobbyProtocol } from '../../screens/lobby/protocol-choice.js';
-import { startAndView } from '../../screens/lobby/StartPanel.js';
+import { startRunAndShowCluster } from '../../screens/lobby/StartPanel.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import { getGroups } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
@@ -28,7 +28,7 @@ export function startGroups(plan: TabGroupAssignment): Action {
       ];
     },
     perform: controlRoom(({ groups }, stores) =>
-      startAndView(stores, (choice) => groups.split(plan.groups, choice)),
+      startRunAndShowCluster(stores, (choice) => groups.split(plan.groups, choice)),
     ),
   };
 }

@@ -1,7 +1,7 @@
 import { messageStepKinds } from '@quorate/shared/runtime';
 import type { TrackedMessage } from '../../model/view-state/state.js';
 import { ActionButton } from '../../screens/actions/action.js';
-import { notNextReason, stepMessage } from '../../screens/cluster/inspector/node-actions.js';
+import { outOfOrderDisabledReason, stepMessage } from '../../screens/cluster/inspector/node-actions.js';
 import { usePlayground } from './context.js';
 import { stepViewedMessage } from './past-message.js';
 import { branchesText } from './text.js';
@@ -20,7 +20,7 @@ export function PastMessageButtons({ message }: { readonly message: TrackedMessa
           key={how}
           action={{
             ...stepMessage(how, message),
-            disabledReason: (stores) => notNextReason(stores, message),
+            disabledReason: (stores) => outOfOrderDisabledReason(stores, message),
             perform: () => stepViewedMessage(playground, message, how),
           }}
         />

@@ -5,7 +5,7 @@ import { localToClusterTime } from '../../model/view-state/clock.js';
 import type { ViewState } from '../../model/view-state/state.js';
 import { reduceWholeTrace } from '../../model/view-state/whole-trace.js';
 import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
-import { getRunProtocol, getRunText } from '../../screens/run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
@@ -102,7 +102,7 @@ function descriptionsOf(
   timelineEvent: TimelineEvent,
 ): readonly (string | null)[] {
   const text = branchesText.value.comparison;
-  const { branchCommitted } = getRunText(stores.cluster).wording;
+  const { branchCommitted } = getRunProtocolText(stores.cluster).wording;
   const row = (count: number, last: readonly string[]) => [
     ...Array<null>(count - last.length).fill(null),
     ...last,

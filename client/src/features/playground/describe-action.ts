@@ -7,7 +7,7 @@ import type { Json } from '../../api/types.js';
 import { type Cluster, type ClusterBranch, getProtocolKind } from '../../cluster/cluster.js';
 import { groupFaultsForDisplay, type LinkFaultListItem } from '../../model/faults/fault-lines.js';
 import { classifyPartition } from '../../model/narration/cuts.js';
-import { getQuorumConfig, getRunText } from '../../screens/run-protocol.js';
+import { getQuorumConfig, getRunProtocolText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import type { Roster } from '../../stores/roster.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -81,7 +81,8 @@ function describeStep(
   const message =
     messageKind === undefined
       ? text.message
-      : (getOwn(getRunText(cluster).messageNames, messageKind) ?? messageKind.slice(0, maxLabelLength));
+      : (getOwn(getRunProtocolText(cluster).messageNames, messageKind) ??
+        messageKind.slice(0, maxLabelLength));
   return text[step.kind](message, roster.nameOf(from), roster.nameOf(node));
 }
 

@@ -1,7 +1,7 @@
 import { getOwn } from '@quorate/shared/core';
 import type { PollInfo, PollInput } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { getRunProtocol, getRunText } from '../../screens/run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import type { Roster } from '../../stores/roster.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -37,7 +37,7 @@ export function getPollText(
   return {
     before: words?.before(named) ?? '',
     ask: words?.ask(named) ?? redact(about[0] ?? ''),
-    hint: topic === 'next-leader' ? (getRunText(cluster).leaderPoll?.hint ?? '') : '',
+    hint: topic === 'next-leader' ? (getRunProtocolText(cluster).leaderPoll?.hint ?? '') : '',
     choices: choices.map((choice, i) => ({
       letter: getChoiceLetter(i),
       text: textOf(choice),
@@ -57,7 +57,7 @@ export function explainPollResult({ cluster, roster }: Stores<'cluster' | 'roste
     topicOf(cluster, topic)?.why({
       choice,
       text,
-      winnerWhy: getRunText(cluster).leaderPoll?.winnerWhy(text) ?? '',
+      winnerWhy: getRunProtocolText(cluster).leaderPoll?.winnerWhy(text) ?? '',
       lacking: comparesLogs ? findOutdatedElectionLoser(roster, poll, choice) : null,
     }) ?? ''
   );
@@ -90,7 +90,7 @@ function findOutdatedElectionLoser(
  */
 function topicOf(cluster: Cluster, topic: string): PollTopicText | undefined {
   const shared = getOwn(pollsText.value.topics, topic);
-  return shared && { ...shared, ...getRunText(cluster).polls?.[topic] };
+  return shared && { ...shared, ...getRunProtocolText(cluster).polls?.[topic] };
 }
 
 /** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */

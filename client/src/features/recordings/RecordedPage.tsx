@@ -9,7 +9,7 @@ import { ContentsLink } from '../../screens/frame/ContentsLink.js';
 import { Overlay } from '../../screens/frame/Overlay.js';
 import { PreferenceButtons } from '../../screens/frame/PreferenceButtons.js';
 import { topBarText } from '../../screens/frame/text.js';
-import { getRunText } from '../../screens/run-protocol.js';
+import { getRunProtocolText } from '../../screens/run-protocol.js';
 import { type Stores, StoresProvider, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
@@ -99,7 +99,7 @@ function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
   const stores = useStores();
   const { cluster, viewStore } = stores;
   const text = recordingsText.value;
-  const { invariants } = getRunText(cluster);
+  const { invariants } = getRunProtocolText(cluster);
   const { invariant, description, reason, atMs } = failure;
   const violated = invariant === null ? null : describeInvariant(invariants, { invariant, description });
   const isUnreported =

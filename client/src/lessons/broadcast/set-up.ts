@@ -87,7 +87,7 @@ export function untilDelivered(stage: Stage, message: string, nodes: readonly No
  * Returns the other running nodes that do not suspect `suspect` yet. If `isSuspected` is false, returns those
  * that still suspect it.
  */
-export function listNodesWithOppositeSuspicion(
+export function listNodesYetToUpdateSuspicion(
   stage: Stage,
   suspect: NodeId,
   isSuspected = true,
@@ -101,7 +101,7 @@ export function listNodesWithOppositeSuspicion(
  * Waits until every other running node suspects `suspect`. If `isSuspected` is false, waits until none does.
  */
 export function untilSuspected(stage: Stage, suspect: NodeId, isSuspected = true): Promise<void> {
-  return untilNonePending(stage, () => listNodesWithOppositeSuspicion(stage, suspect, isSuspected));
+  return untilNonePending(stage, () => listNodesYetToUpdateSuspicion(stage, suspect, isSuspected));
 }
 
 /** Runs in slow motion until the messages that are in flight have arrived, and pauses. */

@@ -11,7 +11,7 @@ import type { Scene } from '../lesson.js';
 import { SceneView } from '../player/SceneView.js';
 import { LessonHeading, StepBody, useStepText } from '../player/StepView.js';
 import { playerText } from '../player/text.js';
-import { leave, listNames } from './actions.js';
+import { formatNodeNames, leaveLessonAction } from './actions.js';
 import {
   type ClassLesson,
   findTabsToInviteBack,
@@ -70,7 +70,7 @@ function UnknownLesson() {
         {classroomText.value.unknown}
       </p>
       <div>
-        <ActionButton action={leave} />
+        <ActionButton action={leaveLessonAction} />
       </div>
     </main>
   );
@@ -125,7 +125,9 @@ function ProjectorLesson({ lesson }: Props) {
         {lesson.isSimulated === true && <strong>{classroomText.value.simulated}</strong>}
         <span class="space" />
         <p>
-          {absent.length > 0 && <strong>{classroomText.value.inviteBack(listNames(stores, absent))} </strong>}
+          {absent.length > 0 && (
+            <strong>{classroomText.value.inviteBack(formatNodeNames(stores, absent))} </strong>
+          )}
           {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
         </p>
       </header>

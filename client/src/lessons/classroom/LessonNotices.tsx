@@ -8,10 +8,10 @@ import {
   createBecomeByzantineAction,
   createRepeatAction,
   createRerunAction,
-  isScriptLost,
+  formatNodeNames,
   isTeaching,
-  listNames,
-  session,
+  isTeachingTabLost,
+  latestTeachingSession,
 } from './actions.js';
 import {
   type ClassLesson,
@@ -45,7 +45,7 @@ export function TaskPrompt({ lesson }: Props) {
   // A node that the teacher crashed for its student has an open tab, so there is nothing to reopen.
   const addressed = task.action === 'reopenTab' ? closed : nodes;
   if (addressed.length === 0) return null;
-  const names = listNames(stores, addressed);
+  const names = formatNodeNames(stores, addressed);
   return (
     <section
       class={`task-prompt ${own === undefined ? '' : 'own-task'}`}
@@ -97,7 +97,7 @@ function TeacherNotice({ lesson }: Props) {
   const text = classroomText.value;
   const disturbance = describeDisturbance(stores, lesson);
   const teacher = getTabs(stores.room).find(({ id }) => id === lesson.by)?.name ?? '';
-  if (isScriptLost(stores, lesson)) return isLastStep(lesson) ? null : <Notice text={text.scriptLost} />;
+  if (isTeachingTabLost(stores, lesson)) return isLastStep(lesson) ? null : <Notice text={text.scriptLost} />;
   if (!isTeaching(stores, lesson)) return <p class="muted">{text.taughtBy(teacher)}</p>;
   if (disturbance === '') return null;
   return (
@@ -112,8 +112,8 @@ function TeacherNotice({ lesson }: Props) {
  * in the tab that runs the lesson's script.
  */
 function describeDisturbance(stores: Stores, lesson: ClassLesson): string {
-  const nodes = isTeaching(stores, lesson) ? (session.value?.disturbedNodes ?? []) : [];
-  return nodes.length === 0 ? '' : classroomText.value.disturbed(listNames(stores, nodes));
+  const nodes = isTeaching(stores, lesson) ? (latestTeachingSession.value?.disturbedNodes ?? []) : [];
+  return nodes.length === 0 ? '' : classroomText.value.disturbed(formatNodeNames(stores, nodes));
 }
 
 function Notice(props: { readonly text: string; readonly children?: ComponentChildren }) {

@@ -9,7 +9,7 @@ import {
   createRerunAction,
   createSkipAction,
   isTeaching,
-  leave,
+  leaveLessonAction,
 } from './actions.js';
 import type { ClassLesson } from './class-lesson.js';
 import { StepPanelSelect } from './StepPanelSelect.js';
@@ -27,7 +27,7 @@ export function TeacherButtons({ lesson }: { readonly lesson: ClassLesson }) {
         <ActionButton action={createSkipAction(lesson)} />
         <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />
         <ActionButton action={{ ...chooseLesson, label: () => text.chooseAnother }} />
-        <ActionButton action={leave} />
+        <ActionButton action={leaveLessonAction} />
       </Menu>
       {lesson.poll?.phase === 'open' && isTeaching(stores, lesson) && (
         <ActionButton action={startDiscussion} />

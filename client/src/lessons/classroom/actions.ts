@@ -14,14 +14,14 @@ import {
   findPendingNodes,
   findTabsToReopen,
   getCurrentTask,
-  getNextMove,
+  getNextButtonEffect,
   isLastStep,
 } from './class-lesson.js';
 import { leaveLesson, type TeachingOptions, TeachingSession } from './teaching-session.js';
 import { classroomText } from './text.js';
 
 /** The teaching session that this page started most recently. It does not survive a reload. */
-export const session = signal<TeachingSession | null>(null);
+export const latestTeachingSession = signal<TeachingSession | null>(null);
 
 /** Returns whether this tab published the lesson. */
 export function isTeaching({ room }: Stores<'room'>, { by }: ClassLesson): boolean {
@@ -29,14 +29,14 @@ export function isTeaching({ room }: Stores<'room'>, { by }: ClassLesson): boole
 }
 
 /** Returns whether the tab that published the lesson has been reloaded or closed, or has fallen asleep. */
-export function isScriptLost(stores: Stores<'room'>, lesson: ClassLesson): boolean {
-  if (isTeaching(stores, lesson)) return (session.value?.state.value ?? 'ended') === 'ended';
+export function isTeachingTabLost(stores: Stores<'room'>, lesson: ClassLesson): boolean {
+  if (isTeaching(stores, lesson)) return (latestTeachingSession.value?.state.value ?? 'ended') === 'ended';
   return !getTabs(stores.room).some((tab) => tab.id === lesson.by && isTabResponding(tab));
 }
 
 /** Returns a reason to disable a button while the session handles an earlier press, and null otherwise. */
 function getBusyReason(): string | null {
-  return session.value?.state.value === 'busy' ? playerText.value.isRunning : null;
+  return latestTeachingSession.value?.state.value === 'busy' ? playerText.value.isRunning : null;
 }
 
 /** Opens the list of lessons. */
@@ -60,10 +60,10 @@ export function createStartAction(
       stores.navigation.overlay.value = null;
       stores.commands.setScenario(null);
       stores.timeline.goToNow();
-      session.value?.end();
+      latestTeachingSession.value?.end();
       // The page may be displaying a simulated cluster instead of the room's.
-      session.value = new TeachingSession(room, new LiveCluster(room), entry);
-      return session.value.start(options);
+      latestTeachingSession.value = new TeachingSession(room, new LiveCluster(room), entry);
+      return latestTeachingSession.value.start(options);
     },
   };
 }
@@ -82,7 +82,7 @@ export function createRerunAction(
     ...createStartAction(entry, label),
     perform: (stores, key) => {
       // The steps that a session is fast-forwarding through are not published.
-      const ownStep = isTeaching(stores, lesson) ? session.value?.step : undefined;
+      const ownStep = isTeaching(stores, lesson) ? latestTeachingSession.value?.step : undefined;
       const publishedStep = Math.max(1, scenes.length + Number(status !== 'waiting'));
       const step = ownStep ?? Math.min(publishedStep, Object.keys(entry.lesson.steps).length);
       return createStartAction(entry, label, { step, isSimulated, ...options }).perform(stores, key);
@@ -101,18 +101,18 @@ export function createSkipAction(lesson: ClassLesson): Action {
       lesson.scene !== undefined &&
       !isLastStep(lesson) &&
       isTeaching(stores, lesson) &&
-      !isScriptLost(stores, lesson),
+      !isTeachingTabLost(stores, lesson),
     disabledReason: (stores) => getBlockedReason(stores, lesson),
-    perform: () => session.value?.skip(),
+    perform: () => latestTeachingSession.value?.skip(),
   };
 }
 
-export const leave: Action = {
+export const leaveLessonAction: Action = {
   label: () => classroomText.value.leave,
   title: () => classroomText.value.leaveTitle,
   isAvailable: ({ room }) => canManageRoom(room),
   perform: controlRoom(async (api, { navigation }) => {
-    session.value?.end();
+    latestTeachingSession.value?.end();
     navigation.show(api.status().run === null ? 'lobby' : 'cluster');
     await leaveLesson(api);
   }),
@@ -120,7 +120,7 @@ export const leave: Action = {
 
 /** Returns the teacher's primary action: the next step, the next lesson, or a new run after an interruption. */
 export function createPrimaryAction(stores: Stores, lesson: ClassLesson): Action {
-  if (lesson.status === 'interrupted' || (isScriptLost(stores, lesson) && !isLastStep(lesson)))
+  if (lesson.status === 'interrupted' || (isTeachingTabLost(stores, lesson) && !isLastStep(lesson)))
     return { ...createRepeatAction(lesson), kind: () => 'main' };
   if (!isLastStep(lesson)) return createNextAction(lesson);
   const following = course[course.indexOf(lesson.entry) + 1];
@@ -133,12 +133,12 @@ function createNextAction(lesson: ClassLesson): Action {
   const task = getCurrentTask(lesson);
   return {
     label: (stores) => {
-      const move = getNextMove(lesson);
+      const move = getNextButtonEffect(lesson);
       if (scene === undefined) return classroomText.value.start;
       if (move !== 'run') return classroomText.value[move];
       const pending = task === undefined ? [] : findPendingNodes(stores.cluster, task);
       if (task !== undefined && pending.length > 0)
-        return playerText.value.tasks[task.action](listNames(stores, pending));
+        return playerText.value.tasks[task.action](formatNodeNames(stores, pending));
       return poll === null ? playerText.value.next : playerText.value.run;
     },
     kind: () => 'main',
@@ -146,7 +146,7 @@ function createNextAction(lesson: ClassLesson): Action {
     shortcut: { keys: ['ArrowRight', 'PageDown'], help: () => playerText.value.next },
     isAvailable: (stores) => isTeaching(stores, lesson),
     disabledReason: (stores) => getBlockedReason(stores, lesson),
-    perform: () => session.value?.next(),
+    perform: () => latestTeachingSession.value?.next(),
   };
 }
 
@@ -158,10 +158,10 @@ function getBlockedReason(stores: Stores, lesson: ClassLesson): string | null {
   const missing = scene === undefined ? countMissingTabs(stores.cluster, entry.lesson) : 0;
   if (missing > 0) return text.missingTabs(entry.lesson.nodeCount, missing);
   const closed = findTabsToReopen(stores.cluster, lesson);
-  return closed.length > 0 ? text.cannotReopen(listNames(stores, closed)) : getBusyReason();
+  return closed.length > 0 ? text.cannotReopen(formatNodeNames(stores, closed)) : getBusyReason();
 }
 
-export function listNames({ roster }: Stores<'roster'>, nodes: readonly NodeId[]): string {
+export function formatNodeNames({ roster }: Stores<'roster'>, nodes: readonly NodeId[]): string {
   return nodes.map((id) => roster.nameOf(id)).join(', ');
 }
 

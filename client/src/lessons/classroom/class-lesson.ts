@@ -67,7 +67,7 @@ export function isLastStep({ entry, scenes }: ClassLesson): boolean {
  * Returns what the teacher's Next button does now. If a step has both a poll and a task for students, the
  * poll comes first.
  */
-export function getNextMove(lesson: ClassLesson): 'openPoll' | 'closePoll' | 'run' {
+export function getNextButtonEffect(lesson: ClassLesson): 'openPoll' | 'closePoll' | 'run' {
   const { entry, scene, poll } = lesson;
   if (hasQuestion(entry.lesson, scene) && poll === null) return 'openPoll';
   return scene?.task !== undefined && isPollOpen(lesson) ? 'closePoll' : 'run';
@@ -75,7 +75,9 @@ export function getNextMove(lesson: ClassLesson): 'openPoll' | 'closePoll' | 'ru
 
 /** Returns the task that the students should do now, if any. */
 export function getCurrentTask(lesson: ClassLesson): StudentTask | undefined {
-  return lesson.status === 'waiting' && getNextMove(lesson) === 'run' ? lesson.scene?.task : undefined;
+  return lesson.status === 'waiting' && getNextButtonEffect(lesson) === 'run'
+    ? lesson.scene?.task
+    : undefined;
 }
 
 /** Returns the nodes for which a task has not been done yet. */

@@ -8,10 +8,10 @@ import type { CourseEntry } from '../curriculum.js';
 import type { Scene } from '../lesson.js';
 import { LessonRunner } from '../player/lesson-runner.js';
 import { getStepText } from '../player/step-text.js';
-import { realTime, StageCancelledError, type StageClock } from '../stage/stage.js';
+import { realTimeClock, StageCancelledError, type StageClock } from '../stage/stage.js';
 import {
   countMissingTabs,
-  getNextMove,
+  getNextButtonEffect,
   hasQuestion,
   isPollOpen,
   resolveClassLesson,
@@ -44,7 +44,7 @@ export class TeachingSession {
   #isSimulated = false;
   #stopWatching: (() => void) | null = null;
 
-  constructor(room: RoomSignals, cluster: Cluster, entry: CourseEntry, clock = realTime) {
+  constructor(room: RoomSignals, cluster: Cluster, entry: CourseEntry, clock = realTimeClock) {
     this.#room = room;
     this.#api = room.api;
     this.#entry = entry;
@@ -145,7 +145,7 @@ export class TeachingSession {
   async #makeNextMove(): Promise<void> {
     const lesson = resolveClassLesson(this.#api.room());
     if (lesson === null || this.#runner.isFinished) return;
-    const move = getNextMove(lesson);
+    const move = getNextButtonEffect(lesson);
     if (move === 'openPoll') return this.#openPoll();
     if (isPollOpen(lesson)) await this.#api.polls.close();
     if (move === 'run') await this.#runToStep(Math.max(this.#step, lesson.scenes.length + 1));

@@ -31,7 +31,7 @@ export async function electLeader(stage: Stage, node: NodeId): Promise<void> {
 }
 
 /** Submits a command at the leader, and waits until the learners have it in their logs. Returns its slot. */
-export async function choose(
+export async function submitUntilLearned(
   stage: Stage,
   leader: NodeId,
   command: Command | string,

@@ -24,7 +24,7 @@ export async function startPaxos(stage: Stage, options: Partial<PaxosOptions> = 
 }
 
 /** Waits until the Paxos state of each of the nodes satisfies the condition. */
-export async function untilEach(
+export async function untilEachStateMatches(
   stage: Stage,
   nodes: readonly NodeId[],
   condition: (state: PaxosNodeState) => boolean,

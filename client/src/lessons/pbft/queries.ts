@@ -31,7 +31,7 @@ export function splitByBatch(
 }
 
 /** Returns the commands that a node has executed, in order. */
-export function listExecuted(events: readonly TraceEvent[], node: NodeId): readonly string[] {
+export function listExecutedCommands(events: readonly TraceEvent[], node: NodeId): readonly string[] {
   return events.flatMap((event) =>
     event.type === 'delivery' && event.instance === serverInstanceName && event.node === node
       ? event.preview
@@ -40,7 +40,7 @@ export function listExecuted(events: readonly TraceEvent[], node: NodeId): reado
 }
 
 /** Returns the names of the violated invariants. */
-export function listViolated(safety: SafetyReport | null): readonly string[] {
+export function listViolatedInvariants(safety: SafetyReport | null): readonly string[] {
   return (
     safety?.invariants.flatMap(({ invariant, verdict }) => (verdict === 'violated' ? invariant : [])) ?? []
   );

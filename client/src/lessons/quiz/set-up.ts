@@ -22,7 +22,7 @@ const studentName = 'Kim';
 const names = [studentName, 'Ada', 'Jun', 'Minji', 'Lea'];
 
 /** The node that the learner plays in a quiz that begins with `startWithPeers`. */
-export const student: NodeId = createSimulatedIdentity(studentName).id;
+export const studentNodeId: NodeId = createSimulatedIdentity(studentName).id;
 
 /** Time for all nodes to open their disks and links, in ms. */
 const startMs = 100;
@@ -41,11 +41,11 @@ export function createQuizStage(random: RandomState): Stage {
   return new Stage(cluster, cluster);
 }
 
-/** Starts a protocol on all five nodes, and returns those other than `student`. */
+/** Starts a protocol on all five nodes, and returns those other than `studentNodeId`. */
 export async function startWithPeers(stage: Stage, protocol: string, options: Json): Promise<Nodes<4>> {
   await stage.start({ protocol, options });
   await stage.runFor(startMs);
-  return takeNodes(4, without(stage.nodes, student));
+  return takeNodes(4, without(stage.nodes, studentNodeId));
 }
 
 /** Returns a node's name, marked up for use in a sentence. */
@@ -72,7 +72,7 @@ export function hold(stage: Stage, kind: string, from: NodeId, ...to: readonly N
 }
 
 /** Returns the faults that cut the links from one node to others, in that direction only. */
-export function cut(from: NodeId, ...others: readonly NodeId[]): readonly FaultInput[] {
+export function createOneWayCuts(from: NodeId, ...others: readonly NodeId[]): readonly FaultInput[] {
   return others.map((to) => ({ kind: 'cut', from, to }));
 }
 
@@ -80,7 +80,7 @@ export function cut(from: NodeId, ...others: readonly NodeId[]): readonly FaultI
 export type Link = { readonly kind: string; readonly from: NodeId; readonly to: NodeId };
 
 /** A message that the learner's node received, with that node's trace before and after it. */
-export type Capture = Link & {
+export type CapturedMessage = Link & {
   readonly message: MessageDisplayInfo;
   readonly stateBefore: Observation;
   readonly before: readonly TraceEvent[];
@@ -95,7 +95,7 @@ export async function capture(
   stage: Stage,
   link: Link,
   cause?: () => Promise<void> | void,
-): Promise<Capture> {
+): Promise<CapturedMessage> {
   const { kind, from, to } = link;
   const readTrace = () =>
     stage.events().filter(({ node, instance }) => node === to && instance === serverInstanceName);
@@ -117,7 +117,7 @@ export async function capture(
 }
 
 /** Returns whether the learner's node granted or refused the request. Throws if it did not reply. */
-export function readReply({ from, after }: Capture): 'yes' | 'no' {
+export function readReply({ from, after }: CapturedMessage): 'yes' | 'no' {
   const [reply] = after.flatMap((event) =>
     event.type === 'sent' && event.to === from ? (event.info.answer ?? []) : [],
   );

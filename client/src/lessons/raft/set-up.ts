@@ -6,7 +6,7 @@ import type { Nodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
 /** Client options with a retry delay so long that no client retries during a slow-motion lesson. */
-export const lateRetries = { retryMinMs: 5_000, retryMaxMs: 5_000 };
+export const longRetryDelayOptions = { retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 export const electionTimeout = { event: 'timeout', timer: 'election' } as const;
 

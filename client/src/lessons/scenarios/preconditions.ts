@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { isTabRunning } from '../../model/membership/tabs.js';
 import { findCurrentLeader } from '../../model/view-state/state.js';
-import { getQuorumConfig, getRunText } from '../../screens/run-protocol.js';
+import { getQuorumConfig, getRunProtocolText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom } from '../../stores/room.js';
 import { without } from '../stage/nodes.js';
@@ -11,7 +11,7 @@ import { scenariosText } from './text.js';
 
 export function needsLeader({ cluster, viewStore }: Stores): string | null {
   const hasLeader = findCurrentLeader(viewStore.panels.value) !== null;
-  return hasLeader ? null : getRunText(cluster).wording.noLeaderNow;
+  return hasLeader ? null : getRunProtocolText(cluster).wording.noLeaderNow;
 }
 
 export function needsThreeNodes({ roster }: Stores): string | null {

@@ -22,7 +22,7 @@ export type StageClock = {
   waitFor<Result>(call: Promise<Result>): Promise<Result>;
 };
 
-export const realTime: StageClock = {
+export const realTimeClock: StageClock = {
   advance: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   waitFor: (call) => call,
 };
@@ -75,7 +75,7 @@ export class Stage {
   #traceCursor = 0;
   #isCancelled = false;
 
-  constructor(cluster: Cluster, clock: StageClock = realTime) {
+  constructor(cluster: Cluster, clock: StageClock = realTimeClock) {
     this.cluster = cluster;
     this.#control = requireControl(cluster);
     this.#clock = clock;

@@ -57,7 +57,7 @@ export function getLastZxid(stage: Stage, node: NodeId): string {
 }
 
 /** Returns the command that sets one key of the lessons' example tree. */
-export function putOnMenu(key: 'lunch' | 'drink' | 'snack' | 'dinner', value: string): Command {
+export function createExamplePutCommand(key: 'lunch' | 'drink' | 'snack' | 'dinner', value: string): Command {
   return { op: 'put', path: `/menu/${key}`, value };
 }
 

@@ -9,7 +9,7 @@ import {
   outerRadiusRatio,
   type RingLayout,
 } from './node-labels.js';
-import { fitRing, maxDiscEm } from './ring-layout.js';
+import { fitRing, maxNodeRadiusEm } from './ring-layout.js';
 
 /**
  * The layout of a partitioned cluster: the position of every node, in node order, and a box around each
@@ -72,7 +72,7 @@ function layOutInRows(partitions: readonly Partition[], perRow: number, area: La
     })),
   );
   // All nodes have the same size, so the fullest box determines it.
-  const disc = Math.min(...boxed.map((each) => layOutInBox(each, fontPx, maxDiscEm * fontPx).disc));
+  const disc = Math.min(...boxed.map((each) => layOutInBox(each, fontPx, maxNodeRadiusEm * fontPx).disc));
   const places: NodePlacement[] = [];
   for (const partition of boxed)
     for (const [i, place] of layOutInBox(partition, fontPx, disc).places.entries())

@@ -13,7 +13,7 @@ import {
 const maxDetailedNodes = 9;
 /** Maximum ring size at which every node's name is drawn. Larger rings omit the names that do not fit. */
 export const maxAlwaysLabelledNodes = 20;
-export const maxDiscEm = 2.8;
+export const maxNodeRadiusEm = 2.8;
 /**
  * The label formats to try, best first. A format is used only if the node radius can be at least `minDiscEm`.
  */
@@ -36,7 +36,7 @@ export function layOutRing(
   textWidths: readonly number[] = [],
 ): RingLayout {
   const area = { width, height, fontPx };
-  return fitRing(count, area, maxDiscEm * fontPx, textWidths) ?? layOutCompactRing(count, area);
+  return fitRing(count, area, maxNodeRadiusEm * fontPx, textWidths) ?? layOutCompactRing(count, area);
 }
 
 /**
@@ -113,7 +113,7 @@ function placeOnEllipse(angles: readonly number[], { width, height }: LayoutArea
 function layOutCompactRing(count: number, area: LayoutArea): RingLayout {
   const { width, height, fontPx } = area;
   const perNode = (Math.min(width, height * 1.5) * 1.25) / Math.max(5, count);
-  const maxDisc = Math.max(8, Math.min(maxDiscEm * fontPx, height * 0.08, perNode * 0.5));
+  const maxDisc = Math.max(8, Math.min(maxNodeRadiusEm * fontPx, height * 0.08, perNode * 0.5));
   const [above, below] = [computeLabelOffset('above', maxDisc), computeLabelOffset('below', maxDisc)];
   const radiusY = Math.max(0, (height - above - below) / 2 - lineHeightEm * fontPx);
   const labelWidth = minLabelWidthEm * fontPx;

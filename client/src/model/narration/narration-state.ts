@@ -32,7 +32,10 @@ export type TrackedBroadcast = {
 };
 
 /** A note from a node's trace, with the time at which this tab saw it. */
-export type KeptNote = Pick<Extract<TraceEvent, { readonly type: 'note' }>, 'node' | 'code' | 'data'> & {
+export type StoredTraceNote = Pick<
+  Extract<TraceEvent, { readonly type: 'note' }>,
+  'node' | 'code' | 'data'
+> & {
   readonly seenMs: number;
 };
 
@@ -56,7 +59,7 @@ export type Narration = {
   /** The proposals that nodes have accepted from a leader, if the protocol reports them. */
   readonly proposals: AcceptedProposals;
   /** The most recent notes that the protocol has chosen to keep with `withNote`, oldest first. */
-  readonly notes: readonly KeptNote[];
+  readonly notes: readonly StoredTraceNote[];
   /**
    * For each node that has served a read under its leader lease, the highest index known to be committed at
    * its latest such read. It is used to detect stale reads.

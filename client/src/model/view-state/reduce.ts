@@ -23,7 +23,7 @@ import { addNodeDigests, removeNodeDigests } from './digests.js';
 import { addEventLogItem, toEventLogItem, toRetryLogItems } from './event-log.js';
 import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
 import { endLeases, noLeases, updateLeaseSpans } from './lease-spans.js';
-import { recordCopy } from './spread-stats.js';
+import { recordBroadcastCopy } from './spread-stats.js';
 import {
   type EpochSpan,
   emptyViewState,
@@ -207,7 +207,10 @@ class ViewStateDraft {
     const { identifyCopy } = this.#rules;
     if (identifyCopy === undefined) return;
     const missed = (): number => countMissingEvents(this.#tallies ?? this.#state.tallies).events;
-    this.#state = { ...this.#state, spread: recordCopy(this.#state.spread, info, identifyCopy, missed) };
+    this.#state = {
+      ...this.#state,
+      spread: recordBroadcastCopy(this.#state.spread, info, identifyCopy, missed),
+    };
   }
 
   #takeNode(event: TraceEvent, atMs: number): void {

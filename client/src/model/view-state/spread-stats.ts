@@ -30,7 +30,7 @@ export type BroadcastCopy = { readonly message: string; readonly hops: number };
  * broadcast the message carries, all statistics are marked as uncertain. `missed` returns how many trace events
  * this tab is missing.
  */
-export function recordCopy(
+export function recordBroadcastCopy(
   all: SpreadByBroadcast,
   info: MessageDisplayInfo,
   identify: (info: MessageDisplayInfo) => BroadcastCopy | null,

@@ -7,11 +7,11 @@ import {
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import type { SharedText } from '../protocol-text.js';
-import { nameInvariants } from './invariant-text.js';
+import { createInvariantTexts } from './invariant-text.js';
 
 /** The invariants and event log sentences that Paxos and Multi-Paxos share. */
 export const ballotFamilyText = defineText('ballotFamily', {
-  invariants: nameInvariants({
+  invariants: createInvariantTexts({
     'one-value-per-ballot': 'One value per ballot',
     'one-value-chosen': 'One value chosen',
     'promise-kept': 'Promise kept',

@@ -1,11 +1,11 @@
 import { getOwn, type Observation } from '@quorate/shared/core';
 import type { Member } from '../../model/membership/member.js';
-import type { OwnText, Wording } from '../protocol-text.js';
+import type { ProtocolSpecificText, Wording } from '../protocol-text.js';
 import type { NodeStatus, ProtocolView } from '../protocol-view.js';
 
 /** The text that every consensus protocol must define. */
-export type ConsensusText = OwnText &
-  Required<Pick<OwnText, 'roles' | 'legend' | 'indices' | 'roleCard'>> & {
+export type ConsensusText = ProtocolSpecificText &
+  Required<Pick<ProtocolSpecificText, 'roles' | 'legend' | 'indices' | 'roleCard'>> & {
     readonly wording: Pick<Wording, 'epochLabel'>;
     /** The label of a node that has `yes` of the `needed` votes for a new epoch. */
     readonly electionStatus?: (role: string, epoch: number, yes: number, needed: number) => string;
@@ -26,7 +26,7 @@ export function describeVoter(text: ConsensusText, { node }: Member): NodeStatus
  * others may be partitioned or out of date. That node is chosen by role, in the order of `drivingRoles`, and
  * then by highest epoch.
  */
-export function followDrivingNode(
+export function createPhaseGetters(
   drivingRoles: readonly (readonly string[])[],
   ofNode: (observation: Observation) => string | null,
 ): NonNullable<ProtocolView['phase']> {

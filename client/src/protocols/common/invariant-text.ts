@@ -5,7 +5,7 @@
 export type InvariantText = { readonly name: string; readonly description: string | null };
 
 /** Builds the English table for invariants from their display names, keyed by their codes. */
-export function nameInvariants(names: { readonly [code: string]: string }): {
+export function createInvariantTexts(names: { readonly [code: string]: string }): {
   readonly [code: string]: InvariantText;
 } {
   return Object.fromEntries(Object.entries(names).map(([code, name]) => [code, { name, description: null }]));

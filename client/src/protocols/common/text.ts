@@ -1,7 +1,7 @@
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
-import { nameInvariants } from './invariant-text.js';
+import { createInvariantTexts } from './invariant-text.js';
 
 /** Joins up to two node names into one string. A longer list becomes a count of nodes. */
 function shortNames(names: readonly string[]): string {
@@ -133,7 +133,7 @@ export const eventText = defineText('timelineEvents', {
 /** The invariants that several families of protocols have. */
 export const invariantsText = defineText(
   'invariants',
-  nameInvariants({
+  createInvariantTexts({
     'commit-monotonic': 'Applied index never decreases',
     agreement: 'Agreement',
     'no-duplication': 'No duplication',

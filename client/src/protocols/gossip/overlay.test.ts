@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { linkKey } from '../../model/layout/diagram-style.js';
 import type { Member } from '../../model/membership/member.js';
 import {
-  recordCopy,
+  recordBroadcastCopy,
   relativeMessageRedundancy,
   type SpreadByBroadcast,
 } from '../../model/view-state/spread-stats.js';
@@ -45,7 +45,7 @@ describe('gossip overlay', () => {
 describe('gossip statistics', () => {
   const { identifyCopy = () => expect.fail('gossip identifies no copies') } = protocolViews.gossip.trace;
   const record = (all: SpreadByBroadcast, info: MessageDisplayInfo) =>
-    recordCopy(all, info, identifyCopy, () => 0);
+    recordBroadcastCopy(all, info, identifyCopy, () => 0);
   const copy = (message: string, round: number, entries = 1): MessageDisplayInfo => ({
     kind: 'Gossip',
     epoch: 0,

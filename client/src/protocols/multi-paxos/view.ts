@@ -1,7 +1,7 @@
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import type { Narration } from '../../model/narration/narration-state.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
-import { followDrivingNode } from '../common/consensus.js';
+import { createPhaseGetters } from '../common/consensus.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
@@ -56,7 +56,7 @@ export const multiPaxosView: ProtocolView = {
     election: { startsWith: { event: 'timeout', timer: 'election' }, hasTimeout: true, comparesLogs: false },
     headline: { findLeaderChange },
   }),
-  phase: followDrivingNode([['leading'], ['preparing']], ({ role, leader }) => {
+  phase: createPhaseGetters([['leading'], ['preparing']], ({ role, leader }) => {
     if (role === 'preparing') return 'phase-1';
     return leader === null ? null : 'phase-2';
   }),

@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
-import { describeVoter, followDrivingNode } from '../common/consensus.js';
+import { createPhaseGetters, describeVoter } from '../common/consensus.js';
 import { combineText } from '../protocol-text.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { BallotsPanel, OwnBallots } from './BallotsPanel.js';
@@ -10,7 +10,7 @@ import { describeOutcome, describePaxos, summariseBallots } from './describe.js'
 import { paxosText } from './text.js';
 import { paxosTraceRules } from './trace-rules.js';
 
-const { ofNode, ofCluster } = followDrivingNode([['preparing', 'proposing']], (observation) => {
+const { ofNode, ofCluster } = createPhaseGetters([['preparing', 'proposing']], (observation) => {
   if (getPaxosNodeState(observation).chosen !== null) return 'chosen';
   if (observation.role === 'preparing') return 'phase-1';
   return observation.role === 'proposing' ? 'phase-2' : null;

@@ -9,7 +9,7 @@ import {
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
-import { nameInvariants } from '../common/invariant-text.js';
+import { createInvariantTexts } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
@@ -166,7 +166,7 @@ export const pbftText = defineText('pbft', {
       choices: { nobody: 'no primary' },
     },
   },
-  invariants: nameInvariants({
+  invariants: createInvariantTexts({
     'one-prepared': 'One request per sequence number',
     'executed-in-order': 'Executed in order',
     'one-primary-per-view': 'One primary per view',

@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { QuorumConfig } from '../../model/membership/voters.js';
 import { findLeaders, headlineDisplayDurationMs } from '../../model/narration/current-state.js';
 import { withNote } from '../../model/narration/narration.js';
-import type { KeptNote, Narration } from '../../model/narration/narration-state.js';
+import type { Narration, StoredTraceNote } from '../../model/narration/narration-state.js';
 import type { EventTime } from '../../model/timeline/timeline-events.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import {
@@ -80,7 +80,7 @@ function isSplitVote(
  * Returns the `stepped-down` trace note if a leader has just stepped down. Returns null if none has, or if a
  * leader has been elected since.
  */
-export function findRecentStepDown({ notes, events }: Narration, nowMs: number): KeptNote | null {
+export function findRecentStepDown({ notes, events }: Narration, nowMs: number): StoredTraceNote | null {
   const stepDown = notes.findLast(({ code, data }) => code === 'stepped-down' && data['was'] === 'leader');
   if (stepDown === undefined || nowMs - stepDown.seenMs >= headlineDisplayDurationMs) return null;
   const elected = events.findLast(({ kind }) => kind === 'elected');

@@ -13,7 +13,7 @@ import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatEntryRange } from '../../ui/text/ranges.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
-import { nameInvariants } from '../common/invariant-text.js';
+import { createInvariantTexts } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 
 /** Text for each reason why a node rejects a vote request. `to` is the candidate's name. */
@@ -129,7 +129,7 @@ export const raftText = defineText('raft', {
     hint: 'The ring is the election timeout. The first node to time out tries to become leader.',
     winnerWhy: (node: string) => `${node} timed out, became a candidate and won a quorum of votes.`,
   },
-  invariants: nameInvariants({
+  invariants: createInvariantTexts({
     'election-safety': 'Election safety',
     'one-vote-per-term': 'One vote per term',
     'state-machine-safety': 'State machine safety',

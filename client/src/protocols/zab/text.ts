@@ -8,7 +8,7 @@ import {
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
-import { nameInvariants } from '../common/invariant-text.js';
+import { createInvariantTexts } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 
 /** Text for each reason why a ZAB node enters the election phase. */
@@ -100,7 +100,7 @@ export const zabText = defineText('zab', {
   leaderPoll: {
     winnerWhy: (node: string) => `No voter had a newer zxid than ${node}.`,
   },
-  invariants: nameInvariants({
+  invariants: createInvariantTexts({
     'one-leader-per-epoch': 'One leader per epoch',
     'one-promise-per-epoch': 'One promise per epoch',
     'epochs-monotonic': 'Epochs never decrease',

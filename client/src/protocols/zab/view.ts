@@ -3,7 +3,7 @@ import { formatZxid } from '@quorate/shared/protocols/zab';
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import type { Member } from '../../model/membership/member.js';
 import type { Narration } from '../../model/narration/narration-state.js';
-import { describeVoter, followDrivingNode } from '../common/consensus.js';
+import { createPhaseGetters, describeVoter } from '../common/consensus.js';
 import type { EntryRules } from '../common/log/entry-text.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
@@ -30,7 +30,7 @@ function findLeaderChange(narration: Narration): LeaderChange<'discovery' | 'syn
   return { step, nodes: [node], epoch: found.epoch, overridesLeader: isReplacing ? 'always' : 'never' };
 }
 
-const { ofNode, ofCluster } = followDrivingNode(
+const { ofNode, ofCluster } = createPhaseGetters(
   [['leading'], ['prospective-leader'], ['looking'], ['following']],
   ({ detail: { phase } }) => (typeof phase === 'string' ? phase : null),
 );
@@ -46,7 +46,7 @@ function describeNode(member: Member): NodeStatus {
   };
 }
 
-export const zabEntries: EntryRules = {
+export const zabEntryRules: EntryRules = {
   formatId: ({ logEpochs, firstIndex }, index) => {
     const [first = 1, epoch = 0] = logEpochs.findLast(([start]) => start <= index) ?? [];
     // The counter is unknown if the epoch may have begun in the snapshot.
@@ -107,7 +107,7 @@ export const zabView: ProtocolView = {
     },
     election: { startsWith: { event: 'send', kind: 'Notification' }, hasTimeout: false, comparesLogs: true },
     headline: { findLeaderChange },
-    entries: zabEntries,
+    entries: zabEntryRules,
   }),
   describeNode,
   phase: {

@@ -1,6 +1,6 @@
 import type { Breakpoint } from '@quorate/shared/runtime';
 import type { BreakpointInfo, BreakpointsApi } from '../../api/types.js';
-import { listNamedNodes, parseBreakpoint } from '../../api/validation.js';
+import { listBreakpointNodes, parseBreakpoint } from '../../api/validation.js';
 import { listActiveRuns } from '../document/document.js';
 import type { RoomApiPreconditions } from './room-access.js';
 import { changeRoomDocument, sendNodeCommand } from './when-done.js';
@@ -21,7 +21,7 @@ export class RoomBreakpointsApi implements BreakpointsApi {
   async add(given: Breakpoint, runId?: string): Promise<string> {
     const { room, run } = this.#access.requireRunControl(runId);
     const breakpoint = parseBreakpoint(given);
-    for (const node of listNamedNodes(breakpoint)) this.#access.requireTab(node);
+    for (const node of listBreakpointNodes(breakpoint)) this.#access.requireTab(node);
     this.#count += 1;
     const id = `breakpoint-${room.page.scheduler.dateMs().toString(36)}-${this.#count}`;
     const add = [{ id, breakpoint, hitBy: null }];

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import {
   type BreakpointWithId,
-  isMilestone,
+  isPauseTriggerEvent,
   maxBreakpoints,
   type PauseTrigger,
 } from '@quorate/shared/runtime';
@@ -28,7 +28,7 @@ export function recordBreakpointHit(run: RunEntry, hit: BreakpointEntry, node: N
   );
   const { action, on } = hit.breakpoint;
   if (action !== 'pause' || run.paused) return { ...run, breakpoints };
-  return { ...run, breakpoints, paused: true, stoppedAt: isMilestone(on) ? on.event : null };
+  return { ...run, breakpoints, paused: true, stoppedAt: isPauseTriggerEvent(on) ? on.event : null };
 }
 
 /** Returns an unpaused copy of the run, without the breakpoints that were hit or are marked `untilResume`. */
@@ -68,5 +68,5 @@ export function findNextMilestone({ paused, breakpoints }: RunEntry): PauseTrigg
   const events = breakpoints.flatMap(({ breakpoint }) =>
     breakpoint.action === 'pause' ? breakpoint.on : [],
   );
-  return events.findLast(isMilestone)?.event ?? null;
+  return events.findLast(isPauseTriggerEvent)?.event ?? null;
 }

@@ -8,7 +8,7 @@ import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { getRunText } from '../run-protocol.js';
+import { getRunProtocolText } from '../run-protocol.js';
 import { describeLastMessage } from './MessageControls.js';
 import { TextLineInput } from './TextLineInput.js';
 import { commandText } from './text.js';
@@ -86,7 +86,9 @@ function outcomeText(
   const text = commandText.value;
   if (outcome.type === 'waiting') {
     const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
-    return waitReason === 'no-leader' ? getRunText(cluster).wording.waitsForLeader : text.pending[waitReason];
+    return waitReason === 'no-leader'
+      ? getRunProtocolText(cluster).wording.waitsForLeader
+      : text.pending[waitReason];
   }
   if (outcome.type === 'error') return outcome.message;
   const { result } = outcome;

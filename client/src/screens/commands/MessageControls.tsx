@@ -16,7 +16,7 @@ import { commonText } from '../../ui/text/common.text.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { isPollPending } from '../cluster/playback/poll-pause.js';
 import { findAgreementViolation, isViolationAnnounced } from '../cluster/safety/displayed-safety.js';
-import { getQuorumConfig, getRunText } from '../run-protocol.js';
+import { getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
 import { UserText } from '../UserText.js';
 import { findOwnPartition } from './own-partition.js';
 import { proposeText, submitText } from './text.js';
@@ -163,7 +163,7 @@ function describeOutcome(stores: Stores): MessageStatus | null {
   const { text: sent, outcome } = commands.visibleLastMessage;
   const text = submitText.value;
   const propose = proposeText.value;
-  const { wording, guarantee = '' } = getRunText(cluster);
+  const { wording, guarantee = '' } = getRunProtocolText(cluster);
   const status = cluster.status.value;
   const message = markUpNodeName(redact(sent));
   switch (outcome.type) {
@@ -194,7 +194,7 @@ function describeOutcome(stores: Stores): MessageStatus | null {
 
 function waitsWhy(stores: Stores<'cluster' | 'viewStore' | 'roster'>, sent: string): string {
   const { cluster, viewStore, roster } = stores;
-  const { pendingWhy, noReply, replyPending } = getRunText(cluster).wording;
+  const { pendingWhy, noReply, replyPending } = getRunProtocolText(cluster).wording;
   const last = viewStore.now.value.narration.events.at(-1);
   const isCommitted =
     last?.kind === 'committed' && last.entry.author === roster.self?.id && last.entry.text === sent;

@@ -2,7 +2,7 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { useCluster, useStores } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
-import { getRunText } from '../run-protocol.js';
+import { getRunProtocolText } from '../run-protocol.js';
 import { CommandBox } from './CommandBox.js';
 import { describeLastMessage } from './MessageControls.js';
 import { TextLineInput } from './TextLineInput.js';
@@ -38,7 +38,11 @@ function MessageBox() {
     return true;
   };
   const { title, why } = describeLastMessage(stores) ?? { title: proposeText.value.help, why: '' };
-  const help = isProposal ? <Sentence text={`${title} ${why}`.trim()} /> : getRunText(cluster).guarantee;
+  const help = isProposal ? (
+    <Sentence text={`${title} ${why}`.trim()} />
+  ) : (
+    getRunProtocolText(cluster).guarantee
+  );
   return (
     <TextLineInput
       title={text.title(roster.self?.name ?? commonText.value.you)}

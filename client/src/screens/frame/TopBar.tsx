@@ -27,7 +27,7 @@ import { Slot, useIsPageReplaced } from '../feature.js';
 import { getInviteQuery } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
-import { getRunText } from '../run-protocol.js';
+import { getRunProtocolText } from '../run-protocol.js';
 import { ContentsLink, EditorLink } from './ContentsLink.js';
 import { formatSpeed, SpeedSlider } from './SpeedSlider.js';
 import { topBarText, viewsText } from './text.js';
@@ -99,7 +99,7 @@ function RunChip() {
   const hasClients = others > 0 && needsQuorum(cluster);
   return (
     <span class="chip run">
-      <strong>{getRunText(cluster).name}</strong>
+      <strong>{getRunProtocolText(cluster).name}</strong>
       <Slot name="runSummary">
         <RunSummary
           parts={[

@@ -131,7 +131,9 @@ const startRun: Action = {
   },
   perform: (stores) => {
     const voters = moveOwnTabToEnd(getVoterChoice(stores).voters, stores.roster.self?.id);
-    return startAndView(stores, (choice) => requireControl(stores.cluster).start({ ...choice, voters }));
+    return startRunAndShowCluster(stores, (choice) =>
+      requireControl(stores.cluster).start({ ...choice, voters }),
+    );
   },
 };
 
@@ -139,7 +141,7 @@ const startRun: Action = {
 let isStarting = false;
 
 /** Sets the chosen speed, calls `start` with the chosen protocol and options, and then shows the cluster view. */
-export async function startAndView(
+export async function startRunAndShowCluster(
   stores: Stores,
   start: (choice: Required<GroupOptions>) => Promise<unknown>,
 ): Promise<void> {

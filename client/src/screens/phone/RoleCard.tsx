@@ -22,7 +22,7 @@ import { submitText } from '../commands/text.js';
 import { Canvas } from '../draw/Canvas.js';
 import { paintRingAnimations } from '../draw/message-markers.js';
 import type { ClusterMember } from '../members.js';
-import { getNarratedRun, getRunProtocol, getRunText } from '../run-protocol.js';
+import { getNarratedRun, getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { offlineText } from '../text.js';
 import { myNodeText } from './text.js';
 import './my-node.css';
@@ -82,7 +82,7 @@ function roleTextOf(
   if (getGroups(room).length > 0 && getOwnGroup(room) === undefined)
     return only(text.outside, text.outsideText);
   const observation = member?.node?.observation ?? null;
-  const { roleCard } = getRunText(cluster);
+  const { roleCard } = getRunProtocolText(cluster);
   if (getProtocolKind(cluster) === 'custom')
     return member === undefined
       ? only(customText.value.watching, customText.value.notVoter)
@@ -97,7 +97,7 @@ function roleTextOf(
 function describeLeader(stores: Stores<'cluster' | 'viewStore' | 'roster'>): string {
   const { cluster, roster } = stores;
   const submit = submitText.value;
-  const { wording } = getRunText(cluster);
+  const { wording } = getRunProtocolText(cluster);
   const { leader, nodes, voters } = cluster.status.value;
   const own = findOwnPartition(stores);
   const name = (id: string): string => markUpNodeName(roster.nameOf(id));
@@ -161,7 +161,7 @@ function serverRoleText(
   const text = myNodeText.value;
   const common = commonText.value;
   const { cluster, viewStore, roster } = stores;
-  const { epochLabel } = getRunText(cluster).wording;
+  const { epochLabel } = getRunProtocolText(cluster).wording;
   const { role, epoch, leader, votes, votesNeeded } = observation;
   const timer = findNextTimer(member.node, getRunProtocol(cluster).diagram.arcTimer);
   // Use a non-breaking space between the number and its unit.

@@ -10,13 +10,13 @@ const files = import.meta.glob<object>(
 
 /** Returns a language's text tables for joining a room, keyed by the ID that was passed to `defineText`. */
 export function getTranslations(code: string) {
-  return selectTables(files, code);
+  return selectLanguageTables(files, code);
 }
 
 /**
  * Returns the text tables of one language. `modules` maps the path of each translation file to its exports.
  */
-export function selectTables(
+export function selectLanguageTables(
   modules: { readonly [path: string]: object },
   code: string,
 ): { readonly [id: string]: unknown } {

@@ -1,4 +1,4 @@
-import { selectTables } from './joining-translations.js';
+import { selectLanguageTables } from './joining-translations.js';
 
 /** The text files of every language except English, by path. Importing them eagerly makes them one chunk. */
 const files = import.meta.glob<object>(['../../**/text.[a-z][a-z].ts', '../../**/*.text.[a-z][a-z].ts'], {
@@ -7,5 +7,5 @@ const files = import.meta.glob<object>(['../../**/text.[a-z][a-z].ts', '../../**
 
 /** Returns all text tables of a language, by the ID that was passed to `defineText`. */
 export function getTranslations(code: string) {
-  return selectTables(files, code);
+  return selectLanguageTables(files, code);
 }

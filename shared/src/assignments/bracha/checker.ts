@@ -3,7 +3,13 @@ import { History } from '../common/history.js';
 import { listSends } from '../common/rules.js';
 import type { Checker, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
-import { type BrachaMessage, type BrachaStep, getName, getReceived, getThresholds } from './formats.js';
+import {
+  type BrachaMessage,
+  type BrachaStep,
+  getBroadcastName,
+  getReceivedMessage,
+  getThresholds,
+} from './formats.js';
 
 /**
  * Checks the validity and agreement of Bracha's broadcast. Byzantine nodes are scripted by the test and are
@@ -30,17 +36,17 @@ export class BrachaChecker implements Checker<BrachaStep> {
     const { node, input, actions } = step;
     const { deliveries } = this;
     const addSender = (from: string, message: BrachaMessage) =>
-      this.senders.add([node, message.type, getName(message), message.value], from);
+      this.senders.add([node, message.type, getBroadcastName(message), message.value], from);
     if (input.kind === 'start') deliveries.restart(node);
-    const received = getReceived(step);
+    const received = getReceivedMessage(step);
     if (received !== null) addSender(received.from, received.message);
     for (const { message } of listSends(actions)) addSender(node, message);
     const violations = actions
       .filter((action) => action.kind === 'output')
-      .map(({ output }) => deliveries.add('delivery', node, getName(output), output.value));
+      .map(({ output }) => deliveries.add('delivery', node, getBroadcastName(output), output.value));
     if (input.kind === 'request') {
       const { id, value } = input.request;
-      violations.push(deliveries.add('request', node, getName({ origin: node, id }), value));
+      violations.push(deliveries.add('request', node, getBroadcastName({ origin: node, id }), value));
     }
     return violations.find((violation) => violation !== null) ?? null;
   }

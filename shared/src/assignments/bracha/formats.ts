@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { broadcastRequest, itemFields } from '../common/broadcast.js';
+import { broadcastItemFields, broadcastRequest } from '../common/broadcast.js';
 import { defineFormat, type MessageOf, type StepOf } from '../harness/formats.js';
 
-const fields = { origin: v.pipe(v.string(), v.regex(/^n\d{1,2}$/)), ...itemFields };
+const fields = { origin: v.pipe(v.string(), v.regex(/^n\d{1,2}$/)), ...broadcastItemFields };
 
 export const formats = {
   messages: [defineFormat('Initial', fields), defineFormat('Echo', fields), defineFormat('Ready', fields)],
@@ -15,7 +15,7 @@ export type BrachaMessage = MessageOf<typeof formats>;
 export type BrachaStep = StepOf<typeof formats>;
 
 /** Returns the name that identifies a broadcast, such as `n1/r2`. */
-export function getName({ origin, id }: { readonly origin: string; readonly id: string }): string {
+export function getBroadcastName({ origin, id }: { readonly origin: string; readonly id: string }): string {
   return `${origin}/${id}`;
 }
 
@@ -29,7 +29,10 @@ export function getThresholds({ length: n }: readonly string[]) {
  * Returns the message that a node received in a step, or null if there is none or it is a forged `Initial`. A
  * client's request counts as an `Initial` from the node itself.
  */
-export function getReceived({ node, input }: BrachaStep): { from: string; message: BrachaMessage } | null {
+export function getReceivedMessage({
+  node,
+  input,
+}: BrachaStep): { from: string; message: BrachaMessage } | null {
   if (input.kind === 'request')
     return { from: node, message: { ...input.request, type: 'Initial', origin: node } };
   if (input.kind !== 'message') return null;

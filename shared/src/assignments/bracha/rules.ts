@@ -1,8 +1,14 @@
 import { NodeHistory } from '../common/history.js';
-import { checkEmitted, quote, type Report } from '../common/rules.js';
+import { checkEmitted, quote, type ViolationText } from '../common/rules.js';
 import type { NodeRules, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
-import { type BrachaMessage, type BrachaStep, getName, getReceived, getThresholds } from './formats.js';
+import {
+  type BrachaMessage,
+  type BrachaStep,
+  getBroadcastName,
+  getReceivedMessage,
+  getThresholds,
+} from './formats.js';
 
 type EmittedType = BrachaMessage['type'] | 'deliver';
 
@@ -21,15 +27,17 @@ export class BrachaRules implements NodeRules<BrachaStep> {
 
   afterStep(step: BrachaStep): Violation | null {
     this.history.beginStep(step);
-    const received = getReceived(step);
+    const received = getReceivedMessage(step);
     if (received !== null) {
       const { from, message } = received;
-      this.history.add([message.type, getName(message), message.value], from);
+      this.history.add([message.type, getBroadcastName(message), message.value], from);
     }
-    return checkEmitted(step, (emitted) => this.check(emitted.type, getName(emitted), emitted.value));
+    return checkEmitted(step, (emitted) =>
+      this.check(emitted.type, getBroadcastName(emitted), emitted.value),
+    );
   }
 
-  private check(type: EmittedType, name: string, value: string): Report | null {
+  private check(type: EmittedType, name: string, value: string): ViolationText | null {
     const { history, node, texts } = this;
     const key = ['emitted', history.incarnation, type, name];
     const [earlier] = history.get(key);
@@ -41,7 +49,7 @@ export class BrachaRules implements NodeRules<BrachaStep> {
       : texts.bracha.equivocation(node, type, quote(name), quote(earlier), quote(value));
   }
 
-  private checkJustified(type: EmittedType, name: string, value: string): Report | null {
+  private checkJustified(type: EmittedType, name: string, value: string): ViolationText | null {
     const { history, node } = this;
     const text = this.texts.bracha;
     const { f, echoQuorum } = getThresholds(this.nodes);

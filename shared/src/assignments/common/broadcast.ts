@@ -6,11 +6,11 @@ import type { Checker, NodeRules, Step, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { Deliveries, type MissingDelivery } from './deliveries.js';
 import { History, NodeHistory } from './history.js';
-import { checkEmitted, listSends, quote, type Report } from './rules.js';
+import { checkEmitted, listSends, quote, type ViolationText } from './rules.js';
 
-export const itemFields = { id: requestIdSchema, value: shortText };
+export const broadcastItemFields = { id: requestIdSchema, value: shortText };
 export const broadcastRequest = defineFormat('broadcast', { value: shortText });
-export const deliverOutput = defineFormat('deliver', itemFields);
+export const deliverOutput = defineFormat('deliver', broadcastItemFields);
 
 type Item = { readonly id: string; readonly value: string };
 type Delivery = v.InferOutput<typeof deliverOutput>;
@@ -99,13 +99,13 @@ export class BroadcastRules<Message extends Tagged> implements NodeRules<Broadca
     );
   }
 
-  private checkReceived(type: string, items: readonly Item[]): Report | null {
+  private checkReceived(type: string, items: readonly Item[]): ViolationText | null {
     const created = items.find(({ id, value }) => !this.history.get(['received', id]).has(value));
     if (created === undefined || !this.history.isComplete) return null;
     return this.options.text.created(this.node, type, quote(created.id), quote(created.value));
   }
 
-  private checkFirstDelivery(id: string): Report | null {
+  private checkFirstDelivery(id: string): ViolationText | null {
     const { text, isDurable } = this.options;
     const incarnation = String(this.history.incarnation);
     const earlier = this.history.get(['delivered', id]);

@@ -3,7 +3,7 @@ import { formatValue } from '../harness/describe.js';
 import type { Step, Violation } from '../harness/types.js';
 
 /** The text of a violation. */
-export type Report = Pick<Violation, 'title' | 'explanation'>;
+export type ViolationText = Pick<Violation, 'title' | 'explanation'>;
 
 /** Formats an untrusted id or value for a report. */
 export const quote = (value: string): string => formatValue(value, 40);
@@ -14,7 +14,7 @@ export const quote = (value: string): string => formatValue(value, 40);
  */
 export function checkEmitted<Message, Output>(
   { node, actions }: Step<Message, Tagged, Output>,
-  check: (emitted: Message | Output) => Report | null,
+  check: (emitted: Message | Output) => ViolationText | null,
 ): Violation | null {
   let violation: Violation | null = null;
   for (const action of actions) {

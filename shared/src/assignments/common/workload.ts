@@ -3,7 +3,16 @@ import type { Formats } from '../harness/formats.js';
 import { maxExtraDelayMs } from '../harness/network.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 
-export const dishes = ['pizza', 'bulgogi', 'tacos', 'sushi', 'curry', 'falafel', 'pho', 'paella'] as const;
+export const sampleValues = [
+  'pizza',
+  'bulgogi',
+  'tacos',
+  'sushi',
+  'curry',
+  'falafel',
+  'pho',
+  'paella',
+] as const;
 
 type BroadcastCluster = Pick<TestCluster, 'nodes' | 'random' | 'scheduleOptional'> & {
   request(node: string, body: { type: 'broadcast'; value: string }): string;
@@ -13,7 +22,7 @@ type BroadcastCluster = Pick<TestCluster, 'nodes' | 'random' | 'scheduleOptional
  * Returns a random broadcast request. There are only three values, so that broadcasts often share a value.
  */
 export function sampleBroadcast(random: RandomState) {
-  return { type: 'broadcast', value: pickRandom(random, dishes.slice(0, 3)) } as const;
+  return { type: 'broadcast', value: pickRandom(random, sampleValues.slice(0, 3)) } as const;
 }
 
 /** Schedules `count` broadcasts at random times within `durationMs`, from random nodes among `origins`. */

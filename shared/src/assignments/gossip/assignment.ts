@@ -6,7 +6,7 @@ import { type Assignment, type AssignmentTest, defineAssignment } from '../harne
 import { faultStages, runWithFaults } from '../harness/faults.js';
 import type { MessageOf } from '../harness/formats.js';
 import type { AssignmentsText } from '../languages.js';
-import { conditions, runOnBudget } from './budget.js';
+import { measurementConditions, runBudgetTest } from './budget.js';
 import { deadlineMs, formats, type GossipCluster } from './formats.js';
 
 export function createGossipAssignment({ gossip: text, broadcast, harness }: AssignmentsText): Assignment {
@@ -58,9 +58,9 @@ export function createGossipAssignment({ gossip: text, broadcast, harness }: Ass
       {
         id: 'budget',
         title: text.budget,
-        runs: conditions.runs,
-        nodeCounts: [conditions.nodeCount],
-        run: (cluster) => runOnBudget(cluster, text),
+        runs: measurementConditions.runs,
+        nodeCounts: [measurementConditions.nodeCount],
+        run: (cluster) => runBudgetTest(cluster, text),
       },
     ],
   });

@@ -3,12 +3,12 @@ import { seedRandom } from '../../core/index.js';
 import { mean } from '../../protocols/gossip/bench/experiment.js';
 import { type BroadcastStats, SimulatedGossipNetwork } from '../../protocols/gossip/bench/gossip-network.js';
 import { defaultOptions } from '../../protocols/gossip/options.js';
-import { builtInScores, conditions, sampleWorkload } from './budget.js';
+import { builtInScores, measurementConditions, sampleWorkload } from './budget.js';
 import { deadlineMs } from './formats.js';
 
 /** Runs the built-in protocol with the same network, requests and counting window as the `budget` test. */
 function measureBuiltIn(seed: number) {
-  const { nodeCount, latencyMs, broadcasts, intervalMs, warmUpMs, minWindowMs } = conditions;
+  const { nodeCount, latencyMs, broadcasts, intervalMs, warmUpMs, minWindowMs } = measurementConditions;
   const network = new SimulatedGossipNetwork({
     nodes: nodeCount,
     seed,
@@ -40,7 +40,7 @@ function measureBuiltIn(seed: number) {
 }
 
 it('shows the scores that the built-in protocol achieves with the default seeds', () => {
-  const results = Array.from({ length: conditions.runs }, (_, i) => measureBuiltIn(i + 1));
+  const results = Array.from({ length: measurementConditions.runs }, (_, i) => measureBuiltIn(i + 1));
   expect(builtInScores).toEqual({
     messages: Math.round(mean(results.map(({ messages }) => messages))),
     latencyMs: Math.round(mean(results.map(({ latencyMs }) => latencyMs))),

@@ -5,7 +5,7 @@ import type { AssignmentsText } from '../languages.js';
 import { deadlineMs, type GossipCluster } from './formats.js';
 
 /** The conditions under which a program and the built-in protocol are measured. */
-export const conditions = {
+export const measurementConditions = {
   runs: 3,
   nodeCount: 25,
   latencyMs: 50,
@@ -27,16 +27,16 @@ export const builtInScores = { messages: 109, latencyMs: 635 };
 
 /** Returns the requests in order, each with the index of the node that receives it. */
 export function sampleWorkload(random: RandomState) {
-  return Array.from({ length: conditions.broadcasts }, () => ({
-    index: nextInt(random, 0, conditions.nodeCount - 1),
+  return Array.from({ length: measurementConditions.broadcasts }, () => ({
+    index: nextInt(random, 0, measurementConditions.nodeCount - 1),
     request: sampleBroadcast(random),
   }));
 }
 
-export function runOnBudget(cluster: GossipCluster, text: AssignmentsText['gossip']): void {
-  const { broadcasts, intervalMs, warmUpMs, minWindowMs } = conditions;
+export function runBudgetTest(cluster: GossipCluster, text: AssignmentsText['gossip']): void {
+  const { broadcasts, intervalMs, warmUpMs, minWindowMs } = measurementConditions;
   const workload = sampleWorkload(cluster.random);
-  cluster.network.latencyMs = { min: conditions.latencyMs, max: conditions.latencyMs };
+  cluster.network.latencyMs = { min: measurementConditions.latencyMs, max: measurementConditions.latencyMs };
   cluster.start();
   cluster.runFor(warmUpMs);
   const sent = limitMessages(cluster, text);
@@ -68,7 +68,7 @@ export function runOnBudget(cluster: GossipCluster, text: AssignmentsText['gossi
 /** Counts the messages between nodes from now on, and fails as soon as they exceed the budget. */
 function limitMessages(cluster: GossipCluster, text: AssignmentsText['gossip']) {
   const sent = { Gossip: 0, Digest: 0 };
-  const maxMessages = budget.messages * conditions.broadcasts;
+  const maxMessages = budget.messages * measurementConditions.broadcasts;
   cluster.onStep(({ node, actions, timeMs }) => {
     for (const { to, message, line } of listSends(actions)) {
       if (to !== node) sent[message.type] += 1;
@@ -76,7 +76,7 @@ function limitMessages(cluster: GossipCluster, text: AssignmentsText['gossip']) 
       const report = text.overBudget(
         node,
         maxMessages,
-        timeMs - conditions.warmUpMs,
+        timeMs - measurementConditions.warmUpMs,
         sent.Gossip,
         sent.Digest,
       );

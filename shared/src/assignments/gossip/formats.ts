@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { broadcastRequest, deliverOutput, itemFields } from '../common/broadcast.js';
+import { broadcastItemFields, broadcastRequest, deliverOutput } from '../common/broadcast.js';
 import { defineFormat } from '../harness/formats.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 
@@ -11,7 +11,7 @@ const maxItems = 500;
 
 export const formats = {
   messages: [
-    defineFormat('Gossip', { items: v.pipe(v.array(v.object(itemFields)), v.maxLength(maxItems)) }),
+    defineFormat('Gossip', { items: v.pipe(v.array(v.object(broadcastItemFields)), v.maxLength(maxItems)) }),
     defineFormat('Digest', { ids: v.array(v.string()) }),
   ],
   requests: [broadcastRequest],

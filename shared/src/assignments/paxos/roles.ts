@@ -1,6 +1,6 @@
 /* The tests of a single role. Only n1 runs the user's program, and the test plays four correct peers. */
 import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
-import { dishes, expectCompletion } from '../common/workload.js';
+import { expectCompletion, sampleValues } from '../common/workload.js';
 import { getOwner, type PaxosCluster, type PaxosMessage, type Proposal } from './formats.js';
 import { deadlineMs } from './schedules.js';
 
@@ -12,7 +12,7 @@ export function testAcceptor(cluster: PaxosCluster, { restarts }: { restarts: bo
   const [slots, slotMs] = [16, 50];
   for (const peer of peers) cluster.scripted.set(peer, () => undefined);
   for (const [i, ballot] of [2, 3, 4, 5, 7, 8, 9, 10, 12, 13].entries()) {
-    const value = pickRandom(random, dishes);
+    const value = pickRandom(random, sampleValues);
     for (const message of [
       { type: 'Prepare', ballot },
       { type: 'Accept', ballot, value },
@@ -49,7 +49,7 @@ const promiseOrders = [
  * a majority.
  */
 export function testProposer(cluster: PaxosCluster): void {
-  const [own = '', older = '', newer = ''] = shuffled(cluster.random, dishes);
+  const [own = '', older = '', newer = ''] = shuffled(cluster.random, sampleValues);
   const order = pickRandom(cluster.random, promiseOrders);
   const acceptors = new ScriptedAcceptors(
     cluster,

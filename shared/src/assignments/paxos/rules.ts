@@ -1,6 +1,6 @@
 import { evictOldest } from '../../core/index.js';
 import { NodeHistory } from '../common/history.js';
-import { checkEmitted, quote, type Report } from '../common/rules.js';
+import { checkEmitted, quote, type ViolationText } from '../common/rules.js';
 import type { NodeRules, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { getMajority, getOwner, type PaxosMessage, type PaxosStep, type Proposal } from './formats.js';
@@ -95,18 +95,18 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     return ballot > maxExactBallot || getOwner(ballot, this.nodes) === this.node;
   }
 
-  private checkOwner(ballot: number): Report | null {
+  private checkOwner(ballot: number): ViolationText | null {
     if (!this.mayOwn(ballot)) return this.text.foreignBallot(this.node, ballot, getOwner(ballot, this.nodes));
     this.history.add(['tried'], String(ballot));
     return null;
   }
 
-  private checkValue(value: string): Report | null {
+  private checkValue(value: string): ViolationText | null {
     if (!this.history.isComplete || this.history.get(['values']).has(value)) return null;
     return this.text.invalidValue(this.node, quote(value));
   }
 
-  private checkProposalExists({ ballot, value }: Proposal): Report | null {
+  private checkProposalExists({ ballot, value }: Proposal): ViolationText | null {
     if (this.mayOwn(ballot)) return this.checkValue(value);
     if (!this.history.isComplete || this.history.get(['ballots', value]).has(String(ballot))) return null;
     return this.text.unknownProposal(this.node, ballot, quote(value));
@@ -116,7 +116,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
    * Records a promise that the node sends. Checks that the proposal that it reports exists, and that the node
    * has not accepted a ballot between the reported one and the promised one.
    */
-  private checkPromise(ballot: number, accepted: Proposal | null): Report | null {
+  private checkPromise(ballot: number, accepted: Proposal | null): ViolationText | null {
     const { incarnation } = this.history;
     const reported = accepted?.ballot ?? 0;
     if (!this.promises.has(ballot)) this.promises.set(ballot, { reported, incarnation });
@@ -127,7 +127,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     return accepted && this.checkProposalExists(accepted);
   }
 
-  private checkAccepted(proposal: Proposal): Report | null {
+  private checkAccepted(proposal: Proposal): ViolationText | null {
     const { ballot } = proposal;
     this.acceptances.set(ballot, this.history.incarnation);
     evictOldest(this.acceptances, maxRememberedBallots);
@@ -137,7 +137,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     return this.checkProposalExists(proposal);
   }
 
-  private checkAccept(proposal: Proposal): Report | null {
+  private checkAccept(proposal: Proposal): ViolationText | null {
     const { ballot, value } = proposal;
     const [earlier] = this.history.get(['proposed', ballot]);
     if (earlier === value) return null;
@@ -154,7 +154,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
    * Checks that phase 1 allows the node to propose this value. A majority must have promised the ballot
    * without reporting a proposal newer than the latest one known to have this value.
    */
-  private checkPhaseOne({ ballot, value }: Proposal): Report | null {
+  private checkPhaseOne({ ballot, value }: Proposal): ViolationText | null {
     const { history, node, majority, text } = this;
     if (!history.isComplete) return null;
     const voters = this.listVoters('promisedBy', ballot);
@@ -173,7 +173,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     return text.wrongValue(node, ballot, quote(value), ignored.join(', '));
   }
 
-  private checkDecision(value: string): Report | null {
+  private checkDecision(value: string): ViolationText | null {
     const { history, node, majority } = this;
     if (!history.isComplete || history.get(['decided']).has(value)) return null;
     // Faulty peers can acknowledge one of the node's ballots before it has sent the Accept.

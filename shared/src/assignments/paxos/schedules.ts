@@ -1,7 +1,7 @@
 /* The tests in which every node runs the user's program. */
 import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
 import { listSends } from '../common/rules.js';
-import { dishes, expectCompletion } from '../common/workload.js';
+import { expectCompletion, sampleValues } from '../common/workload.js';
 import { type RandomFaultKind, runWithFaults } from '../harness/faults.js';
 import type { Envelope } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
@@ -11,7 +11,7 @@ export const deadlineMs = 30_000;
 
 /** Returns a function that sends a node a request, with the next of several values. */
 function createClient(cluster: PaxosCluster): (node: string) => void {
-  const values = shuffled(cluster.random, dishes);
+  const values = shuffled(cluster.random, sampleValues);
   let count = 0;
   return (node) => cluster.request(node, { type: 'propose', value: values[count++] ?? `dish ${count}` });
 }

@@ -4,9 +4,9 @@ import {
   BroadcastChecker,
   type BroadcastOptions,
   BroadcastRules,
+  broadcastItemFields,
   broadcastRequest,
   deliverOutput,
-  itemFields,
 } from '../common/broadcast.js';
 import { listSends, quote } from '../common/rules.js';
 import { expectCompletion, sampleBroadcast, scheduleBroadcasts } from '../common/workload.js';
@@ -18,7 +18,7 @@ import type { Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 
 const formats = {
-  messages: [defineFormat('Data', itemFields), defineFormat('Ack', { id: v.string() })],
+  messages: [defineFormat('Data', broadcastItemFields), defineFormat('Ack', { id: v.string() })],
   requests: [broadcastRequest],
   outputs: [deliverOutput],
   timers: null,

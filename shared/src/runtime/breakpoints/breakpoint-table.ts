@@ -13,7 +13,7 @@ import {
   type BreakpointEvent,
   type BreakpointHit,
   type BreakpointWithId,
-  isMilestone,
+  isPauseTriggerEvent,
 } from './breakpoint.js';
 
 /** An outgoing message of the server, before it is mutated, signed and framed. */
@@ -158,7 +158,7 @@ export class BreakpointTable {
     if (server === undefined) return;
     for (const { id, breakpoint } of this.entries) {
       const { on } = breakpoint;
-      if (!isMilestone(on) || this.detectors.has(id)) continue;
+      if (!isPauseTriggerEvent(on) || this.detectors.has(id)) continue;
       const condition = { milestone: on.event, committed: on.afterIndex ?? 0 };
       this.detectors.set(id, new PauseTriggerDetector(condition, self, server.observe(), protocol));
     }

@@ -74,6 +74,8 @@ export type BreakpointWithId = { readonly id: string; readonly breakpoint: Break
 export type BreakpointHit = { readonly id: string; readonly action: 'pause' | 'crash' };
 
 /** Returns whether the event is one that every protocol reports: a candidacy, vote, new leader or commit. */
-export function isMilestone(on: BreakpointEvent): on is Extract<BreakpointEvent, { event: PauseTrigger }> {
+export function isPauseTriggerEvent(
+  on: BreakpointEvent,
+): on is Extract<BreakpointEvent, { event: PauseTrigger }> {
   return pauseTriggers.some((milestone) => milestone === on.event);
 }

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { Display } from '../api.js';
 import {
   type HandlerResult,
-  isShallow,
+  isWithinDepthLimit,
   type NodeAction,
   type NodeInput,
   type NodeState,
@@ -44,7 +44,7 @@ const durableSchema = v.pipe(
     `node.durable may hold at most ${programLimits.durableLength} characters of JSON.`,
   ),
   v.check(
-    (json) => json.startsWith('{') && isShallow(JSON.parse(json)),
+    (json) => json.startsWith('{') && isWithinDepthLimit(JSON.parse(json)),
     `node.durable must be an object with at most ${programLimits.valueDepth} levels.`,
   ),
 );
@@ -60,7 +60,7 @@ const displaySchema = v.fallback(
   {},
 );
 const stateSchema = v.fallback(
-  v.custom<unknown>((state) => isShallow(state)),
+  v.custom<unknown>((state) => isWithinDepthLimit(state)),
   '(too deep to display)',
 );
 const thrownSchema = v.object({ name: v.string(), message: v.string(), stack: v.optional(v.string(), '') });

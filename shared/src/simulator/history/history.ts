@@ -195,7 +195,7 @@ export function rewindBranch({ actions }: Branch, nowMs: number): Branch {
  * Returns the first action of each gesture that a user can undo. A gesture is one user interaction, which may
  * produce several actions. Passive actions, such as pausing, are left out.
  */
-export function listGestures(actions: readonly TimedAction[]): readonly TimedAction[] {
+export function listUndoableActions(actions: readonly TimedAction[]): readonly TimedAction[] {
   return actions
     .filter(({ action }) => !isPassiveAction(action))
     .filter((each, i, all) => !isSameGesture(each, all[i - 1]));
@@ -203,7 +203,7 @@ export function listGestures(actions: readonly TimedAction[]): readonly TimedAct
 
 /** Returns the branch as it was just before the last undoable user interaction, or null if there is none. */
 export function undoLastAction({ actions }: Branch): Branch | null {
-  const undone = listGestures(actions).at(-1);
+  const undone = listUndoableActions(actions).at(-1);
   if (undone === undefined) return null;
   return { actions: actions.slice(0, actions.indexOf(undone)), nowMs: undone.atMs };
 }

@@ -22,7 +22,7 @@ import {
 import type { Formats } from '@quorate/shared/assignments';
 import type { LineMark } from '../failure/failure-replay.js';
 import type { EditorText } from '../text/en.js';
-import { completeProtocol } from './completion.js';
+import { getProtocolCompletions } from './completion.js';
 import { readOnly } from './read-only.js';
 import { codeTheme } from './theme.js';
 import { indentedWrapping } from './wrapping.js';
@@ -59,7 +59,7 @@ export class CodeView {
       autocompletion({ icons: false }),
       javascript({ typescript: true }),
       typescriptLanguage.data.of({
-        autocomplete: (context: CompletionContext) => completeProtocol(context, formats),
+        autocomplete: (context: CompletionContext) => getProtocolCompletions(context, formats),
       }),
       keymap.of([
         { key: 'Mod-Enter', run },

@@ -2,7 +2,7 @@ import { CompletionContext } from '@codemirror/autocomplete';
 import { EditorState } from '@codemirror/state';
 import { defineFormat, naturalNumber } from '@quorate/shared/assignments';
 import { expect, it } from 'vitest';
-import { completeProtocol } from './completion.js';
+import { getProtocolCompletions } from './completion.js';
 
 const formats = {
   messages: [defineFormat('Vote', { term: naturalNumber })],
@@ -25,5 +25,5 @@ it.each([
   ['other.', undefined],
 ])('completes %j', (doc, labels) => {
   const context = new CompletionContext(EditorState.create({ doc }), doc.length, false);
-  expect(completeProtocol(context, formats)?.options.map(({ label }) => label)).toEqual(labels);
+  expect(getProtocolCompletions(context, formats)?.options.map(({ label }) => label)).toEqual(labels);
 });

@@ -14,7 +14,10 @@ const contextLength = 200;
  * Returns autocomplete suggestions for the protocol API and an assignment's message formats. It recognises
  * variables only by the names `node`, `message` and `request`.
  */
-export function completeProtocol(context: CompletionContext, formats: Formats): CompletionResult | null {
+export function getProtocolCompletions(
+  context: CompletionContext,
+  formats: Formats,
+): CompletionResult | null {
   const from = context.matchBefore(/\w*/)?.from ?? context.pos;
   const before = context.state.sliceDoc(Math.max(0, from - contextLength), from);
   if (from === context.pos && !context.explicit && !/[.'"]$/.test(before)) return null;

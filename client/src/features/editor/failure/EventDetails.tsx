@@ -11,7 +11,7 @@ import { useState } from 'preact/hooks';
 import { editorText, harnessText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import { describeNode } from './ClusterPicture.js';
-import { type ClusterState, narrowChange } from './cluster-state.js';
+import { type ClusterState, listChangedElements } from './cluster-state.js';
 import { formatMs } from './EventList.js';
 import type { FailureReplay } from './failure-replay.js';
 import { SourceLine } from './SourceLine.js';
@@ -81,7 +81,7 @@ function StepCalls({ workspace, event: { actions, after } }: Omit<Props<StepEven
 function StateTable({ replay, event: { node, before, after } }: Omit<Props<StepEvent>, 'workspace'>) {
   const text = editorText.value;
   const rows = compareStates(before, after)
-    .flatMap((field) => narrowChange(field).map((row) => ({ ...row, field: field.name })))
+    .flatMap((field) => listChangedElements(field).map((row) => ({ ...row, field: field.name })))
     .sort((a, b) => Number(b.hasChanged) - Number(a.hasChanged));
   if (rows.length === 0) return null;
   return (

@@ -57,7 +57,7 @@ function crash(node: ReplayedNode): void {
 const shortValueLength = 60;
 
 /** Reduces a change in a long array or object, such as a log, to the elements that changed. */
-export function narrowChange(field: StateField): StateField[] {
+export function listChangedElements(field: StateField): StateField[] {
   const { name, before, after, hasChanged } = field;
   if (!hasChanged || !(before instanceof Object && after instanceof Object)) return [field];
   if ([before, after].every((value) => formatValue(value).length <= shortValueLength)) return [field];

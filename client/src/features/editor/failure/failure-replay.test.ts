@@ -1,6 +1,6 @@
 import type { Failure, StepEvent } from '@quorate/shared/assignments';
 import { expect, it } from 'vitest';
-import { getClusterState, narrowChange } from './cluster-state.js';
+import { getClusterState, listChangedElements } from './cluster-state.js';
 import { FailureReplay } from './failure-replay.js';
 
 const state = (term: number) => ({ durable: { term }, volatile: { votes: 1 }, display: {} });
@@ -76,7 +76,7 @@ it('discards the timers and the volatile state of a crashed node', () => {
 
 it('shows only the entry that was removed from a long log', () => {
   const log = Array.from({ length: 9 }, (_, term) => ({ term }));
-  expect(narrowChange({ name: 'log', before: log, after: log.slice(0, 8), hasChanged: true })).toEqual([
-    { name: 'log[8]', before: { term: 8 }, after: undefined, hasChanged: true },
-  ]);
+  expect(listChangedElements({ name: 'log', before: log, after: log.slice(0, 8), hasChanged: true })).toEqual(
+    [{ name: 'log[8]', before: { term: 8 }, after: undefined, hasChanged: true }],
+  );
 });

@@ -11,7 +11,7 @@ import { CodeEditor } from '../code/CodeEditor.js';
 import { editorText } from '../text/index.js';
 import type { Pane, Workspace } from '../workspace.js';
 import { AssignmentHeading } from './AssignmentHeading.js';
-import { ApiPane, StatementPane } from './ReadingPanes.js';
+import { ApiPane, ProblemStatementPane } from './ReadingPanes.js';
 import { TestsPane } from './TestsPane.js';
 import { Toolbar } from './Toolbar.js';
 import './editor-page.css';
@@ -65,7 +65,7 @@ export function EditorPage({ workspace }: Props) {
           />
           {pane !== 'code' && (
             <section key={pane} class="editor-pane" tabindex={0} aria-label={text.panes[pane]}>
-              {pane === 'statement' && <StatementPane workspace={workspace} />}
+              {pane === 'statement' && <ProblemStatementPane workspace={workspace} />}
               {pane === 'tests' && <TestsPane workspace={workspace} />}
               {pane === 'api' && <ApiPane />}
             </section>

@@ -12,7 +12,7 @@ import './panes.css';
 
 type Props = { readonly workspace: Workspace };
 
-export function StatementPane({ workspace }: Props) {
+export function ProblemStatementPane({ workspace }: Props) {
   const { summary, statement, formats } = workspace.assignment.value;
   const { missingFunction } = workspace.starter.value;
   return (

@@ -15,7 +15,7 @@ import {
   untilNonePending,
   untilStarted,
 } from '../set-up.js';
-import { type Spread, text } from './text.js';
+import { type BroadcastSpread, text } from './text.js';
 
 /** With a fan-out of ln N + 4, at least 98% of broadcasts reach every node. */
 const fanOutGossip = { variant: 'fan-out', fanOutExtra: 4 };
@@ -90,7 +90,7 @@ export const gossip = defineLesson({
  * Broadcasts a message, and waits until the sender's direct receivers have delivered it. Their attempts to
  * forward it are held back.
  */
-async function runFirstRound(stage: Stage, sender: NodeId, message: string): Promise<Spread> {
+async function runFirstRound(stage: Stage, sender: NodeId, message: string): Promise<BroadcastSpread> {
   const since = stage.status.traceCursor;
   const firstCopies = await stage.hold(dataMessages, [sender]);
   await stage.resume();
@@ -127,7 +127,7 @@ async function buildTree(stage: Stage, message: string): Promise<NodeId> {
 }
 
 /** Broadcasts a message, and pauses once every running node has delivered it. */
-async function broadcastToAll(stage: Stage, sender: NodeId, message: string): Promise<Spread> {
+async function broadcastToAll(stage: Stage, sender: NodeId, message: string): Promise<BroadcastSpread> {
   const since = stage.status.traceCursor;
   await stage.resume();
   await stage.submit(sender, message);
@@ -136,7 +136,7 @@ async function broadcastToAll(stage: Stage, sender: NodeId, message: string): Pr
   return measureSpread(stage, sender, message, since);
 }
 
-function measureSpread(stage: Stage, sender: NodeId, message: string, since: number): Spread {
+function measureSpread(stage: Stage, sender: NodeId, message: string, since: number): BroadcastSpread {
   const events = stage.events(since);
   const others = without(listRunningNodes(stage), sender);
   const deliverers = listDeliverers(events, message);

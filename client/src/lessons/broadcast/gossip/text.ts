@@ -1,7 +1,7 @@
 import { defineText } from '../../../ui/text/language.js';
 
 /** How far a broadcast has spread. */
-export type Spread = {
+export type BroadcastSpread = {
   /** Number of running nodes other than the sender. */
   others: number;
   /** Number of those nodes that have delivered the message. */
@@ -11,7 +11,7 @@ export type Spread = {
 };
 /** The number of peers that each node has, and how many of them it sends each message to. */
 type FanOut = { peers: number; fanOut: number };
-type FirstRound = Spread & { sender: string; pizza: string };
+type FirstRound = BroadcastSpread & { sender: string; pizza: string };
 
 export const text = defineText('gossipLesson', {
   title: 'Gossip',
@@ -48,10 +48,10 @@ export const text = defineText('gossipLesson', {
         },
       },
     }),
-    spread: ({ pizza, reached, others }: Spread & { pizza: string }) => ({
+    spread: ({ pizza, reached, others }: BroadcastSpread & { pizza: string }) => ({
       body: `${reached} of the ${others} running nodes have delivered ${pizza}. The message spreads like an epidemic, in about log N rounds for N nodes. A fan-out of ln(N) + 4 reaches every node with high probability, but not with certainty. Even for 1,000 nodes, that is only 11 peers.`,
     }),
-    redundancy: ({ reached, copies, peers, fanOut }: Spread & FanOut) => ({
+    redundancy: ({ reached, copies, peers, fanOut }: BroadcastSpread & FanOut) => ({
       body: `The price is redundancy: ${copies} copies, where ${reached} would have been enough. Nodes discard the duplicates. ${
         fanOut < peers
           ? `Flooding every peer would take about ${peers * peers} copies.`
@@ -61,7 +61,9 @@ export const text = defineText('gossipLesson', {
     tree: ({ root, tea, kimbap }: { root: string; tea: string; kimbap: string }) => ({
       body: `This new run uses Plumtree, in which each node keeps a few neighbours. ${root}’s first broadcast, ${tea}, used all their links. Each link that carried a duplicate was pruned, and is now dashed. That leaves a [spanning tree](spanningTree) of solid links. Next, ${root} will broadcast ${kimbap}.`,
     }),
-    conclusion: (facts: Spread & { treeOthers: number; treeReached: number; treeCopies: number }) => ({
+    conclusion: (
+      facts: BroadcastSpread & { treeOthers: number; treeReached: number; treeCopies: number },
+    ) => ({
       body: 'Gossip tolerates crashes because it is redundant. Plumtree removes most of the redundant copies: it sends the message along the tree, and only its ID along the dashed links. If a crash breaks the tree, a node that receives only the ID requests the message, which repairs the tree.',
       table: [
         ['', 'Nodes reached', 'Copies sent'],

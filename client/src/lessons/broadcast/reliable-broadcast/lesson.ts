@@ -7,7 +7,7 @@ import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
   letMessagesArrive,
-  listNodesWithOppositeSuspicion,
+  listNodesYetToUpdateSuspicion,
   listRunningNodes,
   startBroadcastRun,
   textbookReliableBroadcast,
@@ -66,7 +66,7 @@ export const reliableBroadcast = defineLesson({
 /** Runs until every node suspects the crashed node, and pauses. */
 async function runUntilSuspected(stage: Stage, crashed: NodeId): Promise<void> {
   await stage.runFor(probeMs);
-  if (listNodesWithOppositeSuspicion(stage, crashed).length === 0) return;
+  if (listNodesYetToUpdateSuspicion(stage, crashed).length === 0) return;
   // If its tab was reopened for a moment, the detectors wait for a timeout, which takes minutes in slow motion.
   await stage.setSpeed(1);
   await stage.resume();

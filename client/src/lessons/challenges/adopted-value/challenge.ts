@@ -1,7 +1,7 @@
 import { type Nodes, takeNodes } from '../../stage/nodes.js';
 import type { Challenge } from '../challenge.js';
 import { findLastEvent } from '../common/find-events.js';
-import { isolate, slowMotion, startProtocol } from '../common/set-up.js';
+import { challengeSlowMotionSpeed, isolate, startProtocol } from '../common/set-up.js';
 import { interruptProposal } from './script.js';
 import { text } from './text.js';
 
@@ -25,7 +25,7 @@ export const adoptedValueChallenge: Challenge<Nodes<5>> = {
       5,
       await startProtocol(stage, 'paxos', { askMs }),
     );
-    await stage.setSpeed(slowMotion);
+    await stage.setSpeed(challengeSlowMotionSpeed);
     await interruptProposal(stage, { value: red, proposer, acceptor, promisers: [one, other, last] });
     await stage.setFaults(stage.isolationFaults(proposer, acceptor));
     await stage.crash(acceptor);

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { type Nodes, takeNodes, without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import type { AttemptDecidingEvent } from '../challenge.js';
-import { slowMotion, startProtocol } from './set-up.js';
+import { challengeSlowMotionSpeed, startProtocol } from './set-up.js';
 
 /** Minimum election timeout. A node that has received a leader's message within this time refuses to vote. */
 const minElectionTimeoutMs = 150;
@@ -45,7 +45,7 @@ export async function setUpRaftWithCrashedLeader(
     const soonMs = minElectionTimeoutMs + remainingTimeoutMs;
     if (waitsMs(first) > soonMs && waitsMs(second) > waitsMs(first) + minTimeoutGapMs) {
       await stage.runFor(waitsMs(first) - remainingTimeoutMs);
-      await stage.setSpeed(slowMotion);
+      await stage.setSpeed(challengeSlowMotionSpeed);
       return rest;
     }
     await stage.resume();

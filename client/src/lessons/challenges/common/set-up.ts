@@ -38,18 +38,18 @@ export async function startPbft(stage: Stage): Promise<Nodes<4>> {
 /**
  * Opens each node's client session by committing a greeting, so that later log entries contain only commands.
  */
-export async function greet(stage: Stage, ...nodes: readonly NodeId[]): Promise<void> {
+export async function openClientSessions(stage: Stage, ...nodes: readonly NodeId[]): Promise<void> {
   for (const node of nodes) await stage.submit(node, exampleValues.peek().hello);
   await stage.sleep(1_000);
 }
 
 /** A speed at which messages are visibly in flight. */
-export const slowMotion = 1 / 20;
+export const challengeSlowMotionSpeed = 1 / 20;
 
 /** Submits a message at the leader, and pauses with the entry in its log and in flight to its followers. */
 export async function appendAtLeaderOnly(stage: Stage, leader: NodeId, message: string): Promise<void> {
-  await greet(stage, leader);
-  await stage.setSpeed(slowMotion);
+  await openClientSessions(stage, leader);
+  await stage.setSpeed(challengeSlowMotionSpeed);
   await stage.runTo({ event: 'send', minEntries: 1 }, [leader], () => stage.beginSubmit(leader, message));
   await stage.releaseAll();
 }

@@ -3,7 +3,12 @@ import { electRival, replicateToMajority, replicateToS2 } from '../../raft/figur
 import type { Nodes } from '../../stage/nodes.js';
 import type { Challenge } from '../challenge.js';
 import { findFirstDelivery } from '../common/find-events.js';
-import { forceElectionTimeout, greet, slowMotion, startWithLeader } from '../common/set-up.js';
+import {
+  challengeSlowMotionSpeed,
+  forceElectionTimeout,
+  openClientSessions,
+  startWithLeader,
+} from '../common/set-up.js';
 import { text } from './text.js';
 
 /**
@@ -28,8 +33,8 @@ export const raftFigure8Challenge: Challenge<Nodes<5>> = {
   setUp: async (stage, { pizza }) => {
     const nodes = await startWithLeader(stage, 'raft', options);
     const [leader, second, third, fourth, last] = nodes;
-    await greet(stage, leader);
-    await stage.setSpeed(slowMotion);
+    await openClientSessions(stage, leader);
+    await stage.setSpeed(challengeSlowMotionSpeed);
     const run = await replicateToS2(stage, nodes, pizza);
     await electRival(stage, run);
     const { unsent, toS4 } = await replicateToMajority(stage, run);

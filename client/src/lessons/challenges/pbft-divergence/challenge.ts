@@ -3,7 +3,7 @@ import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import type { Challenge } from '../challenge.js';
 import { findFirstDelivery, findLastDelivery } from '../common/find-events.js';
-import { greet, startPbft } from '../common/set-up.js';
+import { openClientSessions, startPbft } from '../common/set-up.js';
 import { text } from './text.js';
 
 /**
@@ -16,7 +16,7 @@ export const pbftDivergenceChallenge: Challenge<Nodes<4>> = {
   shows: 'deliveries',
   setUp: async (stage) => {
     const actors = await startPbft(stage);
-    await greet(stage, ...stage.status.voters);
+    await openClientSessions(stage, ...stage.status.voters);
     await stage.crash(actors[1]);
     await stage.sleep(1_000);
     return actors;

@@ -1,7 +1,7 @@
 import type { Nodes } from '../../stage/nodes.js';
 import type { Challenge } from '../challenge.js';
 import { findFirstDelivery, findLastCrash, findLastDelivery } from '../common/find-events.js';
-import { greet, startPbft } from '../common/set-up.js';
+import { openClientSessions, startPbft } from '../common/set-up.js';
 import { text } from './text.js';
 
 const faulty = 1;
@@ -15,7 +15,7 @@ export const primaryRotationChallenge: Challenge<Nodes<4>> = {
   nodeCount: 5,
   setUp: async (stage) => {
     const actors = await startPbft(stage);
-    await greet(stage, ...stage.clients);
+    await openClientSessions(stage, ...stage.clients);
     return actors;
   },
   moves: [

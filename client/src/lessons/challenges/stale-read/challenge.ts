@@ -1,12 +1,12 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import { lunch } from '../../scenarios/stale-read/script.js';
+import { exampleOverwrittenValue } from '../../scenarios/stale-read/script.js';
 import type { Nodes } from '../../stage/nodes.js';
 import type { Challenge, ChallengeVerdict } from '../challenge.js';
 import { findLastEvent } from '../common/find-events.js';
 import { isolate, startWithLeader } from '../common/set-up.js';
 import { text } from './text.js';
 
-const { path } = lunch;
+const { path } = exampleOverwrittenValue;
 /**
  * A clock rate so slow that the leader still considers its lease valid after it has expired for all other
  * nodes.

@@ -2,11 +2,11 @@ import type { NodeId } from '@quorate/shared/core';
 import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
 import { watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
-import { lunch } from '../../scenarios/stale-read/script.js';
+import { exampleOverwrittenValue } from '../../scenarios/stale-read/script.js';
 import { without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { choose, electionTimer, electLeader, startMultiPaxos } from '../set-up.js';
+import { electionTimer, electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import { text } from './text.js';
 
 /** How long an acceptor's grant lasts. It is also the minimum election timeout. */
@@ -38,7 +38,7 @@ export const leases = defineLesson({
   },
   async *play(stage) {
     const { pizza, bulgogi } = exampleValues.value;
-    const { path } = lunch;
+    const { path } = exampleOverwrittenValue;
     const voters = await startMultiPaxos(stage, options);
     const [leader, successor] = voters;
     const majority = without(voters, leader);
@@ -50,7 +50,7 @@ export const leases = defineLesson({
 
     await stage.setSpeed(watchingSpeed);
     await electLeader(stage, leader);
-    await choose(stage, leader, { op: 'put', path, value: pizza }, voters);
+    await submitUntilLearned(stage, leader, { op: 'put', path, value: pizza }, voters);
     await untilLeaseExtended(stage, leader);
     await untilLeaseExtended(stage, leader);
     yield { step: 'lease', facts: { leader, grantMs } };
@@ -65,7 +65,7 @@ export const leases = defineLesson({
     yield { step: 'drift', facts: { leader, slowdown } };
 
     await electLeader(stage, successor);
-    const entry = await choose(stage, successor, { op: 'put', path, value: bulgogi }, majority);
+    const entry = await submitUntilLearned(stage, successor, { op: 'put', path, value: bulgogi }, majority);
     yield { step: 'predict', facts: { leader, successor, pizza, bulgogi }, entry };
 
     await stage.resume();

@@ -1,10 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import { watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
-import { startPaxos, untilEach } from '../../paxos/set-up.js';
+import { startPaxos, untilEachStateMatches } from '../../paxos/set-up.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { choose, electLeader, startMultiPaxos } from '../set-up.js';
+import { electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import { type Cost, compareCosts, measureCost } from './cost.js';
 import { text } from './text.js';
 
@@ -46,21 +46,21 @@ export const stableLeader = defineLesson({
     const plain = await measure(stage, proposer, async () => {
       await stage.resume();
       await stage.submit(proposer, pizza);
-      await untilEach(stage, acceptors, ({ chosen }) => chosen !== null);
+      await untilEachStateMatches(stage, acceptors, ({ chosen }) => chosen !== null);
     });
     yield { step: 'plain', facts: { proposer, ...plain } };
 
     const voters = await startMultiPaxos(stage, withoutHeartbeats);
     const [leader] = voters;
     await electLeader(stage, leader);
-    const slot = await choose(stage, leader, pizza, voters);
+    const slot = await submitUntilLearned(stage, leader, pizza, voters);
     yield { step: 'leader', facts: { leader, pizza, slot }, entry: slot };
     yield { step: 'predict', facts: { leader, tea, slot: slot + 1 } };
 
-    await choose(stage, leader, tea, voters);
+    await submitUntilLearned(stage, leader, tea, voters);
     yield { step: 'skipped', facts: { leader, tea } };
 
-    const multi = await measure(stage, leader, () => choose(stage, leader, bulgogi, voters));
+    const multi = await measure(stage, leader, () => submitUntilLearned(stage, leader, bulgogi, voters));
     yield { step: 'conclusion', facts: { bulgogi, ...compareCosts(plain, multi) }, entry: slot + 2 };
   },
 });

@@ -1,7 +1,7 @@
 import { closeUpSpeed, showMessagesInFlight } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import { exampleValues } from '../../text.js';
-import { sendHeldMessages, sendPrepare, startPaxos, untilEach, untilPhase } from '../set-up.js';
+import { sendHeldMessages, sendPrepare, startPaxos, untilEachStateMatches, untilPhase } from '../set-up.js';
 import { text } from './text.js';
 
 /** Time for an Accepted message to arrive, so that the first step does not show it in flight. */
@@ -31,8 +31,8 @@ export const acceptedValueSurvives = defineLesson({
     await stage.hold({ event: 'send', kind: 'Accept', exceptTo: [holder] }, [first]);
     stage.beginSubmit(first, pizza);
     const earlier = await untilPhase(stage, first, 2);
-    await untilEach(stage, [unknown, empty], ({ promised }) => promised === earlier);
-    await untilEach(stage, [holder], ({ accepted }) => accepted !== null);
+    await untilEachStateMatches(stage, [unknown, empty], ({ promised }) => promised === earlier);
+    await untilEachStateMatches(stage, [holder], ({ accepted }) => accepted !== null);
     await stage.runFor(deliveryMs);
     yield { step: 'partial', facts: { first, holder, pizza, earlier } };
     yield {
@@ -51,12 +51,12 @@ export const acceptedValueSurvives = defineLesson({
     yield { step: 'adopted', facts: { next, holder, empty, pizza, earlier, ballot } };
 
     await stage.resume();
-    await untilEach(stage, [holder, empty], ({ accepted }) => accepted?.ballot === ballot);
+    await untilEachStateMatches(stage, [holder, empty], ({ accepted }) => accepted?.ballot === ballot);
     await sendHeldMessages(stage, acceptances);
     yield { step: 'reason', facts: { next, holder, unknown, pizza, tea } };
 
     await stage.resume();
-    await untilEach(stage, [next, holder, empty], ({ chosen }) => chosen !== null);
+    await untilEachStateMatches(stage, [next, holder, empty], ({ chosen }) => chosen !== null);
     yield { step: 'conclusion', facts: { holder, pizza, tea } };
   },
 });

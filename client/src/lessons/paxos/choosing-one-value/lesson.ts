@@ -2,7 +2,7 @@ import { closeUpSpeed, showMessagesInFlight } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import { without } from '../../stage/nodes.js';
 import { exampleValues } from '../../text.js';
-import { sendHeldMessages, sendPrepare, startPaxos, untilEach } from '../set-up.js';
+import { sendHeldMessages, sendPrepare, startPaxos, untilEachStateMatches } from '../set-up.js';
 import { text } from './text.js';
 
 /** Each phase needs a majority of the acceptors, but not the same one (Paxos Made Simple, section 2.2). */
@@ -44,12 +44,12 @@ export const choosingOneValue = defineLesson({
     yield { step: 'predict', facts: { proposer, both, late, pizza, ballot } };
 
     await stage.resume();
-    await untilEach(stage, [both, late], ({ accepted }) => accepted !== null);
+    await untilEachStateMatches(stage, [both, late], ({ accepted }) => accepted !== null);
     await sendHeldMessages(stage, acceptances);
     yield { step: 'chosen', facts: { both, late, pizza } };
 
     await stage.resume();
-    await untilEach(stage, without(voters, early), ({ chosen }) => chosen !== null);
+    await untilEachStateMatches(stage, without(voters, early), ({ chosen }) => chosen !== null);
     yield { step: 'conclusion', facts: { pizza } };
   },
 });

@@ -3,7 +3,14 @@ import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { retryTimer, sendHeldMessages, sendPrepare, startPaxos, untilEach, untilPhase } from '../set-up.js';
+import {
+  retryTimer,
+  sendHeldMessages,
+  sendPrepare,
+  startPaxos,
+  untilEachStateMatches,
+  untilPhase,
+} from '../set-up.js';
 import { text } from './text.js';
 
 /** A ballot that every acceptor has promised, and the breakpoint that holds back its Accept messages. */
@@ -60,7 +67,7 @@ export const competingProposers = defineLesson({
     await stage.setSpeed(closeUpSpeed);
     await fourth.accepts.release();
     await stage.resume();
-    await untilEach(stage, voters, ({ chosen }) => chosen !== null);
+    await untilEachStateMatches(stage, voters, ({ chosen }) => chosen !== null);
     yield { step: 'conclusion', facts: { winner, loser, pizza } };
   },
 });
@@ -76,7 +83,7 @@ async function completePhase1(
   await startBallot();
   await stage.resume();
   const ballot = await untilPhase(stage, proposer, 2);
-  await untilEach(stage, acceptors, ({ promised }) => promised === ballot);
+  await untilEachStateMatches(stage, acceptors, ({ promised }) => promised === ballot);
   return { ballot, accepts };
 }
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { findSlot, listExecuted } from '../queries.js';
+import { findSlot, listExecutedCommands } from '../queries.js';
 import { byzantinePrimary } from './lesson.js';
 
 testLesson(
@@ -35,9 +35,9 @@ testLesson(
     const { facts, events, observe } = at('conclusion');
     for (const node of backups) {
       expect(at('viewChange').observe(node)?.role).toBe('view-change');
-      expect(listExecuted(at('viewChange').events, node)).toEqual([]);
+      expect(listExecutedCommands(at('viewChange').events, node)).toEqual([]);
       expect(observe(node)).toMatchObject({ epoch: 1, leader: facts.successor });
-      expect(listExecuted(events, node)).toEqual([pizza, tea]);
+      expect(listExecutedCommands(events, node)).toEqual([pizza, tea]);
     }
   },
 );

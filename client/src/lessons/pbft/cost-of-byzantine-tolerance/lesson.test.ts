@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { listExecuted, listViolated } from '../queries.js';
+import { listExecutedCommands, listViolatedInvariants } from '../queries.js';
 import { costOfByzantineTolerance } from './lesson.js';
 
 testLesson(
@@ -11,15 +11,15 @@ testLesson(
     const { tea } = at('predictRaft').facts;
     for (const step of ['violated', 'survived'] as const) {
       const { facts, events } = at(step);
-      const executed = [...facts.others, facts.victim].map((node) => listExecuted(events, node));
+      const executed = [...facts.others, facts.victim].map((node) => listExecutedCommands(events, node));
       expect(executed, step).toEqual([[pizza, tea], [pizza, tea], [pizza]]);
     }
-    expect(listViolated(at('predictRaft').safety)).toEqual([]);
-    expect(listViolated(at('violated').safety)).toEqual(['state-machine-safety']);
+    expect(listViolatedInvariants(at('predictRaft').safety)).toEqual([]);
+    expect(listViolatedInvariants(at('violated').safety)).toEqual(['state-machine-safety']);
 
     const { facts, observe, safety } = at('survived');
     expect(observe(facts.victim)?.slots?.shown.at(-1)).toMatchObject({ isNull: true, phase: 'pre-prepared' });
-    expect(listViolated(safety)).toEqual([]);
+    expect(listViolatedInvariants(safety)).toEqual([]);
 
     // Among n nodes, Raft sends 2(n - 1) messages and PBFT sends 2n(n - 1).
     expect(at('pbft').facts).toMatchObject({ prePrepares: 3, prepares: 9, commits: 12 });

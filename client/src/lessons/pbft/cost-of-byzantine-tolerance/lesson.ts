@@ -6,7 +6,7 @@ import { commit, electionTimeout, electLeader, untilCommitted } from '../../raft
 import { takeNodes, without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { listExecuted, listViolated, splitByBatch } from '../queries.js';
+import { listExecutedCommands, listViolatedInvariants, splitByBatch } from '../queries.js';
 import {
   type HeldProposal,
   proposeFirst,
@@ -50,10 +50,13 @@ export const costOfByzantineTolerance = defineLesson({
     yield { step: 'predictRaft', facts: { leader, tea }, entry: index + 1 };
 
     const followers = without(voters, leader);
-    const findVictims = () => followers.filter((node) => !listExecuted(stage.events(), node).includes(tea));
+    const findVictims = () =>
+      followers.filter((node) => !listExecutedCommands(stage.events(), node).includes(tea));
     await stage.resume();
     await untilCommitted(stage, leader, voters);
-    await stage.until(() => findVictims().length === 1 && listViolated(stage.cluster.safety()).length > 0);
+    await stage.until(
+      () => findVictims().length === 1 && listViolatedInvariants(stage.cluster.safety()).length > 0,
+    );
     const [victim] = takeNodes(1, findVictims());
     yield { step: 'violated', facts: { victim, others: without(followers, victim), tea } };
 

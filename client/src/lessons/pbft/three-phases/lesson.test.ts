@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { findSlot, listExecuted } from '../queries.js';
+import { findSlot, listExecutedCommands } from '../queries.js';
 import { threePhases } from './lesson.js';
 
 testLesson('a request commits in three phases, even if one backup is silent', threePhases, (at) => {
@@ -15,8 +15,8 @@ testLesson('a request commits in three phases, even if one backup is silent', th
   const correct = observe(primary)?.voters?.filter((node) => node !== silent) ?? [];
   expect(correct).toHaveLength(3);
   for (const node of correct) {
-    expect(listExecuted(at('predict').events, node)).toEqual([pizza]);
-    expect(listExecuted(events, node)).toEqual([pizza, tea]);
+    expect(listExecutedCommands(at('predict').events, node)).toEqual([pizza]);
+    expect(listExecutedCommands(events, node)).toEqual([pizza, tea]);
     expect(findSlot(observe(node), sequence)).toMatchObject({ epoch: 0, prepares: 3, commits: 3 });
   }
   const senders = events.flatMap((event) =>

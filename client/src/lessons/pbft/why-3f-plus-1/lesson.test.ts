@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { listExecuted, listViolated } from '../queries.js';
+import { listExecutedCommands, listViolatedInvariants } from '../queries.js';
 import { whyThreeFPlusOne } from './lesson.js';
 
 testLesson(
@@ -9,9 +9,9 @@ testLesson(
   (at) => {
     const { onlyA, onlyB, pizza, tea } = at('predict').facts;
     const executedAt = (step: 'predict' | 'violated') =>
-      [...onlyA, ...onlyB].map((node) => listExecuted(at(step).events, node));
+      [...onlyA, ...onlyB].map((node) => listExecutedCommands(at(step).events, node));
     expect(executedAt('predict')).toEqual([[], []]);
-    expect(listViolated(at('predict').safety)).toEqual([]);
+    expect(listViolatedInvariants(at('predict').safety)).toEqual([]);
     expect(executedAt('violated')).toEqual([
       [pizza, tea],
       [tea, pizza],
@@ -22,6 +22,6 @@ testLesson(
     expect(lastSlots(facts.onlyA)).toMatchObject(Array(2).fill({ phase: 'pre-prepared', prepares: 4 }));
     expect(lastSlots(facts.onlyB)).toMatchObject(Array(3).fill({ phase: 'prepared', prepares: 5 }));
     expect(safety?.excluded.toSorted()).toEqual(facts.both.toSorted());
-    expect(listViolated(safety)).toEqual([]);
+    expect(listViolatedInvariants(safety)).toEqual([]);
   },
 );

@@ -3,7 +3,7 @@ import { defineLesson, type StudentTask } from '../../lesson.js';
 import { without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { findSlot, listViolated, splitByBatch } from '../queries.js';
+import { findSlot, listViolatedInvariants, splitByBatch } from '../queries.js';
 import { type HeldProposal, proposeBatch, runPrePreparePhase, startPbft, untilExecuted } from '../set-up.js';
 import { QuorumsFigure, VotesFigure } from './OverlapFigure.js';
 import { type Overlap, text } from './text.js';
@@ -41,7 +41,7 @@ export const whyThreeFPlusOne = defineLesson({
     await prepares.release();
     await stage.resume();
     await untilExecuted(stage, [third, fourth], amongFour.sequence);
-    await stage.until(() => listViolated(stage.cluster.safety()).includes('agreement'));
+    await stage.until(() => listViolatedInvariants(stage.cluster.safety()).includes('agreement'));
     yield { step: 'violated', facts: votes };
 
     const [a, b, c, d, e, f, g] = await startPbft(stage, 7);

@@ -3,7 +3,7 @@ import { startBroadcastRun, textbookReliableBroadcast, untilSuspected } from '..
 import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
-import { cut, hold, type Link, submit } from '../set-up.js';
+import { createOneWayCuts, hold, type Link, submit } from '../set-up.js';
 import { captureDelivery, captureRelay } from './situation.js';
 import { text } from './text.js';
 
@@ -26,7 +26,7 @@ const relayed = (from: NodeId, to: NodeId): Link => ({ kind: 'Relay', from, to }
 
 /** Broadcasts a value that one node misses, and waits until it is old enough for `retransmit` to resend it. */
 async function submitLost(stage: Stage, from: NodeId, to: NodeId, value: string): Promise<void> {
-  await stage.setFaults(cut(from, to));
+  await stage.setFaults(createOneWayCuts(from, to));
   await submit(stage, from, value);
   await stage.setFaults([]);
   await stage.runFor(options.retransmitMs);

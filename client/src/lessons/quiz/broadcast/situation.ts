@@ -2,7 +2,7 @@ import { assert, type MessageDisplayInfo, type NodeId } from '@quorate/shared/co
 import type { TraceEvent } from '@quorate/shared/trace';
 import { getSuspects } from '../../../protocols/reliable/view.js';
 import type { Stage } from '../../stage/stage.js';
-import { type Capture, capture, hasSent, type Link, nameOf } from '../set-up.js';
+import { type CapturedMessage, capture, hasSent, type Link, nameOf } from '../set-up.js';
 
 /** A broadcast. `origin` is the name of the node that broadcast it, and `sequence` counts that node's broadcasts. */
 export type Message = { readonly origin: string; readonly sequence: number; readonly value: string };
@@ -66,7 +66,7 @@ export async function captureRelay(stage: Stage, link: Link, cause: Cause): Prom
   };
 }
 
-function readArrival(stage: Stage, { kind, from, message }: Capture): Arrival {
+function readArrival(stage: Stage, { kind, from, message }: CapturedMessage): Arrival {
   return { message: readMessage(stage, message), relayedBy: kind === 'Relay' ? nameOf(stage, from) : null };
 }
 

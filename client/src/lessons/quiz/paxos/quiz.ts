@@ -2,7 +2,7 @@ import { assert } from '@quorate/shared/core';
 import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
-import { hold, startWithPeers, student, submit } from '../set-up.js';
+import { hold, startWithPeers, studentNodeId, submit } from '../set-up.js';
 import { captureRequest, type ProposedValues, readProposal } from './situation.js';
 import { text } from './text.js';
 
@@ -26,7 +26,7 @@ async function setUp(stage: Stage, nextValue: NextValue): Promise<Roles> {
 /** The scripts that set up each question. None lets a proposal reach a quorum, so no value is ever chosen. */
 const scenarios = {
   higherBallot: async (stage, { peers: [a, b, c, d], valueFor }) => {
-    await hold(stage, 'Accept', a, student, b, c, d);
+    await hold(stage, 'Accept', a, studentNodeId, b, c, d);
     await submit(stage, a, valueFor(a));
     return captureRequest(stage, { kind: 'Prepare', from: b }, valueFor, () =>
       stage.beginSubmit(b, valueFor(b)),
@@ -42,9 +42,9 @@ const scenarios = {
   },
 
   missedPrepare: async (stage, { peers: [a, b, c, d], valueFor }) => {
-    await hold(stage, 'Accept', a, student, b, c, d);
+    await hold(stage, 'Accept', a, studentNodeId, b, c, d);
     await submit(stage, a, valueFor(a));
-    await hold(stage, 'Prepare', b, student);
+    await hold(stage, 'Prepare', b, studentNodeId);
     await hold(stage, 'Accept', b, a, c, d);
     return captureRequest(stage, { kind: 'Accept', from: b }, valueFor, () =>
       stage.beginSubmit(b, valueFor(b)),
@@ -55,7 +55,7 @@ const scenarios = {
     await hold(stage, 'Accept', a, b, c, d);
     await submit(stage, a, valueFor(a));
     // Keep the Prepare from the nodes that accepted the first value, because they would report it.
-    await hold(stage, 'Prepare', b, student, a);
+    await hold(stage, 'Prepare', b, studentNodeId, a);
     await hold(stage, 'Accept', b, a, c, d);
     return captureRequest(stage, { kind: 'Accept', from: b }, valueFor, () =>
       stage.beginSubmit(b, valueFor(b)),
@@ -63,25 +63,25 @@ const scenarios = {
   },
 
   lowerBallot: async (stage, { peers: [a, b, c, d], valueFor }) => {
-    const held = await hold(stage, 'Prepare', a, student);
-    await hold(stage, 'Accept', a, student, b, c, d);
-    await hold(stage, 'Accept', b, student, a, c, d);
+    const held = await hold(stage, 'Prepare', a, studentNodeId);
+    await hold(stage, 'Accept', a, studentNodeId, b, c, d);
+    await hold(stage, 'Accept', b, studentNodeId, a, c, d);
     await submit(stage, a, valueFor(a));
     await submit(stage, b, valueFor(b));
     return captureRequest(stage, { kind: 'Prepare', from: a }, valueFor, held.release);
   },
 
   supersededPromise: async (stage, { peers: [a, b, c, d], valueFor }) => {
-    const held = await hold(stage, 'Accept', a, student);
+    const held = await hold(stage, 'Accept', a, studentNodeId);
     await hold(stage, 'Accept', a, b, c, d);
-    await hold(stage, 'Accept', b, student, a, c, d);
+    await hold(stage, 'Accept', b, studentNodeId, a, c, d);
     await submit(stage, a, valueFor(a));
     await submit(stage, b, valueFor(b));
     return captureRequest(stage, { kind: 'Accept', from: a }, valueFor, held.release);
   },
 
   newerAccepted: async (stage, { peers: [a, b, c, d], valueFor }) => {
-    const held = await hold(stage, 'Accept', a, student);
+    const held = await hold(stage, 'Accept', a, studentNodeId);
     await hold(stage, 'Accept', a, b, c, d);
     await hold(stage, 'Accept', b, a, c, d);
     await submit(stage, a, valueFor(a));
@@ -91,9 +91,9 @@ const scenarios = {
 
   sameValue: async (stage, { peers: [a, b, c, d], valueFor }) => {
     await hold(stage, 'Accept', a, b, c, d);
-    const held = await hold(stage, 'Accept', b, student);
+    const held = await hold(stage, 'Accept', b, studentNodeId);
     await hold(stage, 'Accept', b, a, c, d);
-    await hold(stage, 'Accept', c, student, a, b, d);
+    await hold(stage, 'Accept', c, studentNodeId, a, b, d);
     // Without this promise, the second proposer's quorum must include a node that accepted the first value.
     await hold(stage, 'Promise', c, b);
     await submit(stage, a, valueFor(a));
@@ -103,15 +103,15 @@ const scenarios = {
   },
 
   highestValue: async (stage, { peers: [a, b, c, d], valueFor }) => {
-    await hold(stage, 'Accept', a, student, b, c, d);
-    await hold(stage, 'Accept', b, student, a, c, d);
-    await hold(stage, 'Accept', student, a, b, c, d);
+    await hold(stage, 'Accept', a, studentNodeId, b, c, d);
+    await hold(stage, 'Accept', b, studentNodeId, a, c, d);
+    await hold(stage, 'Accept', studentNodeId, a, b, c, d);
     // Keep the Prepare from the node that accepted the first value, because it would report it.
     await hold(stage, 'Prepare', b, a);
-    await hold(stage, 'Prepare', student, c, d);
+    await hold(stage, 'Prepare', studentNodeId, c, d);
     await submit(stage, a, valueFor(a));
     await submit(stage, b, valueFor(b));
-    await submit(stage, student, valueFor(student));
+    await submit(stage, studentNodeId, valueFor(studentNodeId));
     return readProposal(stage, valueFor);
   },
 } satisfies { readonly [name: string]: Scenario<Roles> };

@@ -1,6 +1,6 @@
 import { assert, type MessageDisplayInfo, type NodeId } from '@quorate/shared/core';
 import type { Stage } from '../../stage/stage.js';
-import { capture, type Link, nameOf, readReply, student } from '../set-up.js';
+import { capture, type Link, nameOf, readReply, studentNodeId } from '../set-up.js';
 
 /** Returns the value that a node proposes. Each node proposes a different value. */
 export type ProposedValues = (node: NodeId) => string;
@@ -41,7 +41,7 @@ export async function captureRequest(
   valueFor: ProposedValues,
   cause: () => Promise<void> | void,
 ): Promise<AcceptorSituation> {
-  const captured = await capture(stage, { ...link, to: student }, cause);
+  const captured = await capture(stage, { ...link, to: studentNodeId }, cause);
   const { promised, accepted, acceptedValue } = captured.stateBefore.detail;
   return {
     from: nameOf(stage, link.from),
@@ -56,7 +56,8 @@ export async function captureRequest(
 /** Reads the promises that the learner's node has received, and the value that it has proposed. */
 export function readProposal(stage: Stage, valueFor: ProposedValues): ProposerSituation {
   const reports = stage.events().flatMap((event) => {
-    if (event.type !== 'delivered' || event.node !== student || event.info.kind !== 'Promise') return [];
+    if (event.type !== 'delivered' || event.node !== studentNodeId || event.info.kind !== 'Promise')
+      return [];
     const value = readValue(event.info, valueFor);
     const ballot = Number(event.info.summary['accepted']);
     return value === null ? [] : { from: nameOf(stage, event.from), ballot, value };
@@ -64,9 +65,9 @@ export function readProposal(stage: Stage, valueFor: ProposedValues): ProposerSi
   // Sort by name, so that the order does not reveal the answer.
   const [first, second] = reports.sort((one, other) => one.from.localeCompare(other.from));
   assert(first !== undefined && second !== undefined, 'two promises must report a value');
-  const values = { own: valueFor(student), first: first.value, second: second.value };
+  const values = { own: valueFor(studentNodeId), first: first.value, second: second.value };
   // A proposer's own acceptor is the first to accept its proposal.
-  const { accepted, acceptedValue } = stage.observe(student)?.detail ?? {};
+  const { accepted, acceptedValue } = stage.observe(studentNodeId)?.detail ?? {};
   const answer = choices.find((choice) => values[choice] === acceptedValue);
   assert(answer !== undefined, "the learner's node must have proposed a value");
   return { ballot: Number(accepted), reports, values, answer };

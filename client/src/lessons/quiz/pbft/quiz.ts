@@ -4,7 +4,7 @@ import { startPbft } from '../../pbft/set-up.js';
 import { takeNodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
-import { cut, hold, settle, submit } from '../set-up.js';
+import { createOneWayCuts, hold, settle, submit } from '../set-up.js';
 import { captureMessage } from './situation.js';
 import { text } from './text.js';
 
@@ -69,7 +69,7 @@ async function stallPrimary(stage: Stage, { primary, a, b, me, client, nextValue
 
 const scenarios = {
   afterGap: async (stage, { primary, a, b, me, client, nextValue }) => {
-    await stage.setFaults(cut(primary, me));
+    await stage.setFaults(createOneWayCuts(primary, me));
     await stage.hold({ event: 'send', to: [me] }, [a, b]);
     await submit(stage, client, nextValue());
     await stage.setFaults([]);

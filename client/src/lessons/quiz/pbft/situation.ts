@@ -1,6 +1,6 @@
 import { assert, type MessageDisplayInfo, type NodeId } from '@quorate/shared/core';
 import type { Stage } from '../../stage/stage.js';
-import { type Capture, capture, hasSent, nameOf } from '../set-up.js';
+import { type CapturedMessage, capture, hasSent, nameOf } from '../set-up.js';
 
 /** The paper's names for the kinds of message in the trace. */
 const messageNames = {
@@ -36,7 +36,7 @@ export type PbftSituation = {
 const digestLength = 4;
 
 /** For each kind of message, whether the learner's node took the step that the message can trigger. */
-const hasAdvanced: { readonly [kind in Kind]: (captured: Capture) => boolean } = {
+const hasAdvanced: { readonly [kind in Kind]: (captured: CapturedMessage) => boolean } = {
   PrePrepare: ({ after }) => hasSent(after, 'Prepare'),
   Prepare: ({ after }) => hasSent(after, 'Commit'),
   Commit: ({ after }) => after.some(({ type }) => type === 'delivery'),

@@ -4,7 +4,7 @@ import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
 import { textbookRaft } from '../../../protocols/raft/options.js';
 import type { Stage } from '../../stage/stage.js';
 import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
-import { cut, hold, settle, startWithPeers, student, submit } from '../set-up.js';
+import { createOneWayCuts, hold, settle, startWithPeers, studentNodeId, submit } from '../set-up.js';
 import { LogComparisonTable } from './LogComparisonTable.js';
 import { captureRequest, type RaftSituation } from './situation.js';
 import { text } from './text.js';
@@ -66,63 +66,66 @@ const scenarios = {
   newTerm: (stage, { peers: [, a] }) => captureVoteRequest(stage, a),
 
   duplicateRequest: async (stage, { peers: [leader, a, b, c] }) => {
-    await stage.setFaults([...cut(a, leader, b, c), { kind: 'duplicate', from: a, to: student }]);
+    await stage.setFaults([
+      ...createOneWayCuts(a, leader, b, c),
+      { kind: 'duplicate', from: a, to: studentNodeId },
+    ]);
     await startElection(stage, a);
-    await stage.runTo({ event: 'receive', kind: 'RequestVote' }, [student]);
+    await stage.runTo({ event: 'receive', kind: 'RequestVote' }, [studentNodeId]);
     return captureRequest(stage, 'RequestVote', a);
   },
 
   longerLog: async (stage, { peers: [leader, a], values: [value] }) => {
-    await stage.setFaults(cut(leader, student));
+    await stage.setFaults(createOneWayCuts(leader, studentNodeId));
     await submit(stage, leader, value);
     return captureVoteRequest(stage, a);
   },
 
   newerLog: async (stage, { peers: [leader, a, b, c], values }) => {
-    await stage.setFaults(cut(leader, a, b, c));
+    await stage.setFaults(createOneWayCuts(leader, a, b, c));
     await submit(stage, leader, ...values);
-    await stage.setFaults([...stage.isolationFaults(leader), ...cut(a, student)]);
+    await stage.setFaults([...stage.isolationFaults(leader), ...createOneWayCuts(a, studentNodeId)]);
     await elect(stage, a);
     return captureVoteRequest(stage, b);
   },
 
   leaderStepsDown: async (stage, { peers: [, a] }) => {
-    await elect(stage, student);
+    await elect(stage, studentNodeId);
     return captureVoteRequest(stage, a);
   },
 
   nextEntry: (stage, { peers: [leader], values: [value] }) => captureEntry(stage, leader, value),
 
   otherValue: async (stage, { peers: [leader, a, b, c], values: [value] }) => {
-    await stage.setFaults(cut(leader, a, b, c));
+    await stage.setFaults(createOneWayCuts(leader, a, b, c));
     await submit(stage, leader, value);
     await stage.setFaults(stage.isolationFaults(leader));
     return captureNewLeader(stage, a);
   },
 
   otherWon: async (stage, { peers: [leader, a, b, c] }) => {
-    await stage.setFaults(createLinkCutFaults([student], [leader, b, c]));
-    await startElection(stage, student);
+    await stage.setFaults(createLinkCutFaults([studentNodeId], [leader, b, c]));
+    await startElection(stage, studentNodeId);
     return captureNewLeader(stage, a);
   },
 
   lateRequest: async (stage, { peers: [leader, a, b, c] }) => {
-    const held = await hold(stage, 'RequestVote', a, student);
-    await stage.setFaults([...cut(a, leader, b, c), ...cut(b, leader, a, c)]);
+    const held = await hold(stage, 'RequestVote', a, studentNodeId);
+    await stage.setFaults([...createOneWayCuts(a, leader, b, c), ...createOneWayCuts(b, leader, a, c)]);
     for (const candidate of [a, b, b]) await startElection(stage, candidate);
     await settle(stage);
     return captureRequest(stage, 'RequestVote', a, held.release);
   },
 
   votedAlready: async (stage, { peers: [leader, a, b, c] }) => {
-    await stage.setFaults([...cut(a, leader, b, c), ...cut(b, leader, a, c)]);
+    await stage.setFaults([...createOneWayCuts(a, leader, b, c), ...createOneWayCuts(b, leader, a, c)]);
     await startElection(stage, a);
     await settle(stage);
     return captureVoteRequest(stage, b);
   },
 
   shorterLog: async (stage, { peers: [leader, a], values: [value] }) => {
-    await stage.setFaults(cut(leader, a));
+    await stage.setFaults(createOneWayCuts(leader, a));
     await submit(stage, leader, value);
     return captureVoteRequest(stage, a);
   },
@@ -132,7 +135,7 @@ const scenarios = {
     await submit(stage, leader, ...values);
     await elect(stage, a);
     // The old leader learns the new term but does not receive the new leader's entries.
-    await stage.setFaults(createLinkCutFaults([leader], [a, c, student]));
+    await stage.setFaults(createLinkCutFaults([leader], [a, c, studentNodeId]));
     await hold(stage, 'AppendEntries', b, leader);
     await elect(stage, b);
     await stage.setFaults([]);
@@ -147,16 +150,16 @@ const scenarios = {
   },
 
   missingEntry: async (stage, { peers: [leader], values: [value, second] }) => {
-    await stage.setFaults(cut(leader, student));
+    await stage.setFaults(createOneWayCuts(leader, studentNodeId));
     await submit(stage, leader, value);
     await stage.setFaults([]);
     return captureEntry(stage, leader, second);
   },
 
   previousEntryMismatch: async (stage, { peers: [leader, a, b, c], values: [value] }) => {
-    await stage.setFaults(cut(leader, a, b, c));
+    await stage.setFaults(createOneWayCuts(leader, a, b, c));
     await submit(stage, leader, value);
-    await stage.setFaults([...stage.isolationFaults(leader), ...cut(a, student)]);
+    await stage.setFaults([...stage.isolationFaults(leader), ...createOneWayCuts(a, studentNodeId)]);
     await elect(stage, a);
     return captureNewLeader(stage, b);
   },

@@ -5,7 +5,7 @@ import {
   type Observation,
 } from '@quorate/shared/core';
 import type { Stage } from '../../stage/stage.js';
-import { capture, nameOf, readReply, student } from '../set-up.js';
+import { capture, nameOf, readReply, studentNodeId } from '../set-up.js';
 
 /** A log entry. Its value is null for the no-op entry of a new leader. */
 export type Entry = { readonly index: number; readonly term: number; readonly value: string | null };
@@ -43,7 +43,7 @@ export async function captureRequest(
   from: NodeId,
   cause?: () => Promise<void> | void,
 ): Promise<RaftSituation> {
-  const captured = await capture(stage, { kind, from, to: student }, cause);
+  const captured = await capture(stage, { kind, from, to: studentNodeId }, cause);
   const { epoch, role, lastIndex, detail } = captured.stateBefore;
   const count = Math.min(maxShownEntries, lastIndex);
   return {

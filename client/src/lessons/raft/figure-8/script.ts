@@ -3,7 +3,7 @@ import type { Nodes } from '../../stage/nodes.js';
 import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { campaign } from '../elections.js';
-import { commit, lateRetries, startRaft, untilAppended, untilStored } from '../set-up.js';
+import { commit, longRetryDelayOptions, startRaft, untilAppended, untilStored } from '../set-up.js';
 
 /* Parts (a) to (c) of Figure 8 in the Raft paper, which names the nodes S1 to S5. */
 
@@ -19,7 +19,11 @@ const appendEntries = { event: 'send', kind: 'AppendEntries' } as const;
 /** Part (a): starts a run in which S1 is the leader and has replicated a command only to S2. */
 export async function replicateToMinority(stage: Stage, command: string): Promise<Figure8Run> {
   // With one entry per message, an old entry can be replicated without the no-op that follows it.
-  const nodes = await startRaft(stage, { ...lateRetries, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
+  const nodes = await startRaft(stage, {
+    ...longRetryDelayOptions,
+    entriesPerMessageMax: 1,
+    inflightMessagesMax: 1,
+  });
   // The first command opens the client's session, which needs a majority.
   await commit(stage, nodes[0], exampleValues.value.tea, nodes);
   return replicateToS2(stage, nodes, command);

@@ -5,7 +5,7 @@ import { exampleValues } from '../../text.js';
 import { campaign, getTerm } from '../elections.js';
 import {
   commit,
-  lateRetries,
+  longRetryDelayOptions,
   startRaft,
   untilAppended,
   untilApplied,
@@ -34,7 +34,7 @@ export const networkPartition = defineLesson({
   },
   async *play(stage) {
     const { pizza, tea, bulgogi } = exampleValues.value;
-    const voters = await startRaft(stage, lateRetries);
+    const voters = await startRaft(stage, longRetryDelayOptions);
     const [oldLeader, follower, ...majority] = voters;
     const [newLeader] = majority;
     const minority = [oldLeader, follower];

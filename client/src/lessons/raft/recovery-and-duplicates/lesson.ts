@@ -3,7 +3,7 @@ import { defineLesson } from '../../lesson.js';
 import { without } from '../../stage/nodes.js';
 import { exampleValues } from '../../text.js';
 import { campaign } from '../elections.js';
-import { commit, lateRetries, startRaft, untilAppended, untilApplied } from '../set-up.js';
+import { commit, longRetryDelayOptions, startRaft, untilAppended, untilApplied } from '../set-up.js';
 import { text } from './text.js';
 
 /**
@@ -29,7 +29,7 @@ export const recoveryAndDuplicates = defineLesson({
   },
   async *play(stage) {
     const { pizza, tea, bulgogi } = exampleValues.value;
-    const voters = await startRaft(stage, lateRetries);
+    const voters = await startRaft(stage, longRetryDelayOptions);
     const [leader, follower, successor, client] = voters;
     await commit(stage, client, pizza, voters);
     yield { step: 'disk', facts: { follower }, task: { action: 'closeTab', nodes: [follower] } };

@@ -2,7 +2,7 @@ import { getProtocolKind, toleratesByzantine } from '../../../cluster/cluster.js
 import { submitPresetMessage } from '../../../features/polls/close-poll.js';
 import { getPollContext } from '../../../features/polls/poll-context.js';
 import { suggestPolls } from '../../../features/polls/templates/index.js';
-import { getRunProtocol, getRunText } from '../../../screens/run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../../screens/run-protocol.js';
 import type { Stores } from '../../../stores/index.js';
 import { without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
@@ -11,7 +11,7 @@ import type { Scenario } from '../scenario.js';
 
 export const leaderCrashScenario: Scenario = {
   name: 'crash',
-  label: ({ cluster }) => getRunText(cluster).wording.crashLeader,
+  label: ({ cluster }) => getRunProtocolText(cluster).wording.crashLeader,
   isAvailable: ({ cluster }) => getProtocolKind(cluster) !== 'broadcast',
   disabledReason: (stores) =>
     needsLeader(stores) ?? (submitsAtOtherNode(stores) ? needsHostOrCoHost(stores) : null),

@@ -1,6 +1,6 @@
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
-import { getRunText } from '../../../screens/run-protocol.js';
+import { getRunProtocolText } from '../../../screens/run-protocol.js';
 import { without } from '../../stage/nodes.js';
 import { getShownLeader, needsLeader, needsThreeNodes } from '../preconditions.js';
 import type { Scenario } from '../scenario.js';
@@ -39,12 +39,12 @@ export const leaderPartitionScenarios: readonly Scenario[] = [
   // The largest minority has floor((n - 1) / 2) nodes, including the leader.
   createLeaderPartition(
     'minority',
-    ({ cluster }) => getRunText(cluster).wording.partitionMinority,
+    ({ cluster }) => getRunProtocolText(cluster).wording.partitionMinority,
     (nodes) => Math.ceil(nodes / 2) - 2,
   ),
   createLeaderPartition(
     'isolation',
-    ({ cluster }) => getRunText(cluster).wording.isolateLeader,
+    ({ cluster }) => getRunProtocolText(cluster).wording.isolateLeader,
     () => 0,
   ),
 ];

@@ -7,7 +7,11 @@ import type { Stage } from '../../stage/stage.js';
 /** A key in the store, and the value that it has before and after the leader is partitioned. */
 export type OverwrittenValue = { readonly path: string; readonly before: string; readonly after: string };
 
-export const lunch: OverwrittenValue = { path: '/lunch', before: 'pizza', after: 'bulgogi' };
+export const exampleOverwrittenValue: OverwrittenValue = {
+  path: '/lunch',
+  before: 'pizza',
+  after: 'bulgogi',
+};
 
 /**
  * Prepares a stale read at the leader. Its clock is slowed and it is partitioned, so that its lease outlasts
@@ -16,7 +20,7 @@ export const lunch: OverwrittenValue = { path: '/lunch', before: 'pizza', after:
 export async function prepareStaleRead(
   stage: Stage,
   { leader, writer }: { readonly leader: NodeId; readonly writer: NodeId },
-  { path, before, after }: OverwrittenValue = lunch,
+  { path, before, after }: OverwrittenValue = exampleOverwrittenValue,
 ): Promise<void> {
   const { voters, pace } = stage.status;
   const majority = without(voters, leader);

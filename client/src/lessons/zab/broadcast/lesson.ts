@@ -1,7 +1,15 @@
 import { closeUpSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import { exampleValues } from '../../text.js';
-import { commit, getEpoch, getLastZxid, propose, putOnMenu, startZab, untilApplied } from '../set-up.js';
+import {
+  commit,
+  createExamplePutCommand,
+  getEpoch,
+  getLastZxid,
+  propose,
+  startZab,
+  untilApplied,
+} from '../set-up.js';
 import { KeyTree } from './KeyTree.js';
 import { text } from './text.js';
 
@@ -28,7 +36,7 @@ export const zabBroadcast = defineLesson({
     const [leader, ...followers] = nodes;
     const [fast, slow] = [followers.slice(0, 2), followers.slice(2)];
     const quorum = [leader, ...fast];
-    const entry = await commit(stage, leader, putOnMenu('lunch', pizza), nodes);
+    const entry = await commit(stage, leader, createExamplePutCommand('lunch', pizza), nodes);
     yield { step: 'tree', facts: { pizza } };
     const epoch = getEpoch(stage, leader);
     yield { step: 'zxid', facts: { leader, epoch, pizza, zxid: getLastZxid(stage, leader) }, entry };
@@ -36,10 +44,10 @@ export const zabBroadcast = defineLesson({
     const slowLinks = await stage.hold({ event: 'send', to: slow }, [leader]);
     const acks = await stage.hold({ event: 'send', kind: 'Ack' });
     await stage.setSpeed(closeUpSpeed);
-    const first = await propose(stage, leader, putOnMenu('drink', tea), quorum);
+    const first = await propose(stage, leader, createExamplePutCommand('drink', tea), quorum);
     yield { step: 'predict', facts: { leader, fast, slow, tea, bulgogi }, entry: first };
 
-    const second = await propose(stage, leader, putOnMenu('dinner', bulgogi), quorum);
+    const second = await propose(stage, leader, createExamplePutCommand('dinner', bulgogi), quorum);
     const zxid = getLastZxid(stage, leader);
     yield { step: 'pipelined', facts: { leader, tea, bulgogi, zxid }, entry: second };
 

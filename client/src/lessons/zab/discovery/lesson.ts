@@ -3,7 +3,15 @@ import { closeUpSpeed, showMessagesInFlight, watchingSpeed } from '../../common/
 import { defineLesson } from '../../lesson.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { commit, getEpoch, propose, putOnMenu, startZab, untilElected, untilPhase } from '../set-up.js';
+import {
+  commit,
+  createExamplePutCommand,
+  getEpoch,
+  propose,
+  startZab,
+  untilElected,
+  untilPhase,
+} from '../set-up.js';
 import { text } from './text.js';
 
 /** A node that has accepted a new epoch rejects the proposals of earlier ones (Zab, phase 1). */
@@ -28,9 +36,9 @@ export const zabDiscovery = defineLesson({
     const { nodes } = await startZab(stage);
     const [leader, ...others] = nodes;
     const oldEpoch = getEpoch(stage, leader);
-    await commit(stage, leader, putOnMenu('lunch', pizza), nodes);
+    await commit(stage, leader, createExamplePutCommand('lunch', pizza), nodes);
     const proposals = await stage.hold({ event: 'send', kind: 'Propose' }, [leader]);
-    const entry = await propose(stage, leader, putOnMenu('drink', tea), [leader]);
+    const entry = await propose(stage, leader, createExamplePutCommand('drink', tea), [leader]);
     yield { step: 'delayed', facts: { leader, oldEpoch, tea }, entry };
 
     const currentEpochs = await stage.hold({ event: 'send', kind: 'FollowerInfo' });

@@ -5,10 +5,10 @@ import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
   commit,
+  createExamplePutCommand,
   getEpoch,
   getLastZxid,
   propose,
-  putOnMenu,
   startZab,
   untilApplied,
   untilElected,
@@ -75,7 +75,7 @@ export const zabSynchronization = defineLesson({
     await newLeader.release();
     await stage.resume();
     await untilEstablished(stage, survivors);
-    const newest = await commit(stage, leader, putOnMenu('dinner', bulgogi), survivors);
+    const newest = await commit(stage, leader, createExamplePutCommand('dinner', bulgogi), survivors);
     const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
     yield {
       step: 'established',
@@ -117,10 +117,19 @@ async function makeHistoriesDiffer(
 ): Promise<{ shared: number; keep: string; entry: number }> {
   const { pizza, kimbap, tea } = exampleValues.value;
   const [leader, behind] = nodes;
-  await commit(stage, leader, putOnMenu('lunch', pizza), nodes);
+  await commit(stage, leader, createExamplePutCommand('lunch', pizza), nodes);
   await stage.hold({ event: 'send', kind: 'Propose', to: [behind] }, [leader]);
-  const shared = await commit(stage, leader, putOnMenu('snack', kimbap), without(nodes, behind));
+  const shared = await commit(
+    stage,
+    leader,
+    createExamplePutCommand('snack', kimbap),
+    without(nodes, behind),
+  );
   const keep = getLastZxid(stage, leader);
   await stage.hold({ event: 'send', kind: 'Propose' }, [leader]);
-  return { shared, keep, entry: await propose(stage, leader, putOnMenu('drink', tea), [leader]) };
+  return {
+    shared,
+    keep,
+    entry: await propose(stage, leader, createExamplePutCommand('drink', tea), [leader]),
+  };
 }

@@ -11,7 +11,7 @@ import type { EventTime, TimelineEvent } from '../../../model/timeline/timeline-
 import type { ViewState } from '../../../model/view-state/state.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
-import { combineText, type OwnText } from '../../protocol-text.js';
+import { combineText, type ProtocolSpecificText } from '../../protocol-text.js';
 import type { ExplainedSentence, NarratedRun, NodeStatus, ProtocolView } from '../../protocol-view.js';
 import { eventText } from '../text.js';
 import { DeliveriesPanel } from './DeliveriesPanel.js';
@@ -25,7 +25,7 @@ import { broadcastFamilyText, broadcastText, deliveriesText } from './text.js';
 const explanationDelayMs = 3_000;
 
 /** The text that a broadcast protocol must define. */
-export type BroadcastText = Omit<OwnText, 'diagramNote' | 'columns' | 'stateTitle'> & {
+export type BroadcastText = Omit<ProtocolSpecificText, 'diagramNote' | 'columns' | 'stateTitle'> & {
   readonly guarantee: string;
   /** Explains how a message from `sender` spreads. */
   readonly spreadsWhy: (sender: string) => string;

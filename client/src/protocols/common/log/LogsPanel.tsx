@@ -20,11 +20,11 @@ import {
   NodeRow,
 } from '../node-table.js';
 import {
-  describeHeldEntries,
+  describeEntriesAtIndex,
   type EntryRules,
-  findHeldEntries,
+  findEntriesAtIndex,
   formatEntryContent,
-  type HeldEntry,
+  type NodeLogEntry,
 } from './entry-text.js';
 import { getLabelledHeight, layOutTable } from './table-layout.js';
 import { logText } from './text.js';
@@ -268,7 +268,7 @@ function CellView(props: RowProps & { readonly column: LogColumn; readonly obser
   );
 }
 
-function Entry(props: RowProps & HeldEntry & { readonly isDivergent: boolean }) {
+function Entry(props: RowProps & NodeLogEntry & { readonly isDivergent: boolean }) {
   const { run, entries, observation, index, cell, isDivergent } = props;
   const text = logText.value.table;
   const { wording } = run.text;
@@ -294,9 +294,9 @@ function Entry(props: RowProps & HeldEntry & { readonly isDivergent: boolean }) 
   );
 }
 
-function findHolders({ members }: PanelProps['run'], index: number): readonly HeldEntry[] {
+function findHolders({ members }: PanelProps['run'], index: number): readonly NodeLogEntry[] {
   const logs = members.flatMap(({ node }) => node?.observation ?? []);
-  return findHeldEntries(logs, index);
+  return findEntriesAtIndex(logs, index);
 }
 
 /** The index above a column of the logs. Clicking it selects or deselects that entry. */
@@ -330,7 +330,7 @@ function SelectedEntryLine({ run }: PanelProps) {
         otherwise={<Idle run={run} />}
       />
     );
-  const description = describeHeldEntries(findHolders(run, index), {
+  const description = describeEntriesAtIndex(findHolders(run, index), {
     narration: run.state.narration,
     wording,
     nodeCount: run.members.length,

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { SubmittedCommand } from '../../../model/narration/command-entry.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
-import type { OwnText } from '../../protocol-text.js';
+import type { ProtocolSpecificText } from '../../protocol-text.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocol-view.js';
 import type { ConsensusText } from '../consensus.js';
 import { describeEquivocation } from '../describe-event.js';
@@ -12,7 +12,7 @@ import { logText } from './text.js';
 
 /** The text that a log-based protocol must define. `Step` is the union of its leader election steps. */
 export type LogText<Step extends string> = ConsensusText &
-  Required<Pick<OwnText, 'leaderPoll'>> & {
+  Required<Pick<ProtocolSpecificText, 'leaderPoll'>> & {
     /** Explains how a node became leader. `votes` counts only the votes that this tab has seen. */
     readonly electedWhy: (node: string, epoch: number, votes: number, of: number) => string;
     /** Explains how the next leader will be found. */

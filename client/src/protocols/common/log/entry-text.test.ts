@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { applyTraceEvent } from '../../../model/narration/narration.js';
 import { emptyNarration, type Narration } from '../../../model/narration/narration-state.js';
 import { raftView } from '../../raft/view.js';
-import { zabEntries } from '../../zab/view.js';
-import { describeHeldEntries, findHeldEntries, formatEntryContent } from './entry-text.js';
+import { zabEntryRules } from '../../zab/view.js';
+import { describeEntriesAtIndex, findEntriesAtIndex, formatEntryContent } from './entry-text.js';
 
 /** Returns the state of a node whose log has entries of these epochs. */
 function observe(epochs: readonly number[], commitIndex: number): Observation {
@@ -52,7 +52,9 @@ function narrate(): Narration {
 }
 
 function listContents(observation: Observation): readonly string[] {
-  const held = Array.from({ length: observation.lastIndex }, (_, i) => findHeldEntries([observation], i + 1));
+  const held = Array.from({ length: observation.lastIndex }, (_, i) =>
+    findEntriesAtIndex([observation], i + 1),
+  );
   return held.flat().map((entry) => formatEntryContent(narrate(), entry));
 }
 
@@ -66,8 +68,8 @@ test('shows the uncommitted command that a stale leader holds at a committed ind
 
 function describeIndex(index: number): string | null {
   const { wording } = raftView.text.value;
-  const held = findHeldEntries([staleLeader, leader, leader], index);
-  return describeHeldEntries(held, { narration: narrate(), wording, nodeCount: 3, ownCommand: undefined });
+  const held = findEntriesAtIndex([staleLeader, leader, leader], index);
+  return describeEntriesAtIndex(held, { narration: narrate(), wording, nodeCount: 3, ownCommand: undefined });
 }
 
 test('explains the purpose of no-op and session entries', () => {
@@ -92,7 +94,7 @@ test('reports the retry of a committed command, and describes its entry as a dup
 
 test('restarts the counter of a zxid in each epoch, and omits a zxid whose epoch began in the snapshot', () => {
   const history = observe([1, 1, 3, 3], 4);
-  const formatIds = (observation: Observation) => [2, 4].map((i) => zabEntries.formatId?.(observation, i));
+  const formatIds = (observation: Observation) => [2, 4].map((i) => zabEntryRules.formatId?.(observation, i));
   expect(formatIds(history)).toEqual(['(1, 2)', '(3, 2)']);
   const compacted = {
     ...history,

@@ -15,14 +15,14 @@ export type EntryRules = {
 };
 
 /** One entry of one node's log. */
-export type HeldEntry = {
+export type NodeLogEntry = {
   readonly observation: Observation;
   readonly index: Index;
   readonly cell: Extract<LogCell, { readonly kind: 'entry' }>;
 };
 
 /** Returns the entry at `index` in each log that has one. */
-export function findHeldEntries(logs: readonly Observation[], index: Index): readonly HeldEntry[] {
+export function findEntriesAtIndex(logs: readonly Observation[], index: Index): readonly NodeLogEntry[] {
   return logs.flatMap((observation) => {
     const cell = getLogCell(observation, index);
     return cell.kind === 'entry' ? { observation, index, cell } : [];
@@ -30,7 +30,7 @@ export function findHeldEntries(logs: readonly Observation[], index: Index): rea
 }
 
 /** Returns an entry's redacted command, or its kind if it has no command. */
-export function formatEntryContent(narration: Narration, { observation, index }: HeldEntry): string {
+export function formatEntryContent(narration: Narration, { observation, index }: NodeLogEntry): string {
   const content = findEntryContent(narration, observation, index);
   return typeof content === 'string' ? logText.value.contents[content] : redact(content.text);
 }
@@ -39,8 +39,8 @@ export function formatEntryContent(narration: Narration, { observation, index }:
  * Describes in one line what the logs of `nodeCount` nodes hold at one index, or returns null if they hold
  * nothing. If they conflict, it describes each side. `ownCommand` is this tab's command at that index.
  */
-export function describeHeldEntries(
-  held: readonly HeldEntry[],
+export function describeEntriesAtIndex(
+  held: readonly NodeLogEntry[],
   context: {
     readonly narration: Narration;
     readonly wording: Wording;
@@ -76,7 +76,7 @@ export function describeHeldEntries(
 }
 
 /** Explains the purpose of an entry such as a no-op. Returns null for a user's command. */
-function explainEntry(narration: Narration, { observation, index }: HeldEntry): string | null {
+function explainEntry(narration: Narration, { observation, index }: NodeLogEntry): string | null {
   const content = findEntryContent(narration, observation, index);
   return typeof content === 'string' ? logText.value.contentDescriptions[content] : null;
 }
@@ -87,9 +87,9 @@ function explainEntry(narration: Narration, { observation, index }: HeldEntry): 
  */
 function groupEqualEntries(
   narration: Narration,
-  held: readonly HeldEntry[],
-): readonly { readonly entry: HeldEntry; readonly count: number }[] {
-  const groups = new Map<string | number, { entry: HeldEntry; count: number }>();
+  held: readonly NodeLogEntry[],
+): readonly { readonly entry: NodeLogEntry; readonly count: number }[] {
+  const groups = new Map<string | number, { entry: NodeLogEntry; count: number }>();
   const bestFirst = held.toSorted(
     (a, b) => Number(b.cell.committed) - Number(a.cell.committed) || b.cell.epoch - a.cell.epoch,
   );

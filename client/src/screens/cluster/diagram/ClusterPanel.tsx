@@ -16,7 +16,7 @@ import type { DrawnMessage } from '../../draw/message-markers.js';
 import { isTrafficDense, paintRingAnimations } from '../../draw/message-markers.js';
 import { Slot } from '../../feature.js';
 import { type ClusterMember, describeMemberState } from '../../members.js';
-import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { ProtocolPanel } from '../../use-displayed-run.js';
 import { MessagePicker } from '../inspector/MessagePicker.js';
 import { messageText } from '../inspector/text.js';
@@ -147,7 +147,7 @@ function StatusLine({
     <p>
       {isTrafficDense(view)
         ? `${text.perSecond(view.traffic.perSecond)}, ${text.summarised}`
-        : getRunText(cluster).diagramNote}
+        : getRunProtocolText(cluster).diagramNote}
     </p>
   );
 }
@@ -181,7 +181,7 @@ function useClusterLayout(
 function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
   const cluster = useCluster();
   const { tableColumnsOf } = getRunProtocol(cluster);
-  const { columns, roles } = getRunText(cluster);
+  const { columns, roles } = getRunProtocolText(cluster);
   return (
     <div class="visually-hidden">
       <table>

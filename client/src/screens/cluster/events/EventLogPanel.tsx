@@ -6,7 +6,7 @@ import { Sentence } from '../../../ui/Sentence.js';
 import type { EventSentenceFormatters } from '../../../ui/text/event-sentences.js';
 import { formatNumber, markUpNodeName } from '../../../ui/text/sentence.js';
 import { Slot } from '../../feature.js';
-import { getRunText } from '../../run-protocol.js';
+import { getRunProtocolText } from '../../run-protocol.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 import { eventLogText } from './text.js';
@@ -18,7 +18,7 @@ const shown = 14;
 export function EventLogPanel() {
   const { cluster, viewStore, roster, timeline } = useStores();
   const text = eventLogText.value;
-  const { events } = getRunText(cluster);
+  const { events } = getRunProtocolText(cluster);
   const view = viewStore.panels.value;
   const jump = timeline.jumpedTo.value;
   // A recording of a simulation runs at full speed, so show milliseconds, as its transcript does.

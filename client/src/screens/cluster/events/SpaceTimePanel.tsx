@@ -12,7 +12,7 @@ import { computeMessageLineSampling, MessageLineCache } from '../../draw/lines.j
 import { computeVisibleWindowMs, paintSpaceTimeDiagram } from '../../draw/space-time-diagram.js';
 import { formatSpeed } from '../../frame/SpeedSlider.js';
 import { nodeStateText } from '../../lobby/text.js';
-import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { diagramText } from '../diagram/text.js';
 import { panelsText } from '../text.js';
 import { JumpBanner } from './JumpBanner.js';
@@ -30,7 +30,7 @@ export function SpaceTimePanel() {
   const [lines, setLines] = useState(0);
   const { clock } = viewStore.panels.value;
   const nodes = roster.nodes.value;
-  const { messageNames, legend } = getRunText(cluster);
+  const { messageNames, legend } = getRunProtocolText(cluster);
   const { step } = computeMessageLineSampling(lines);
   const nameOf = (id: string): string => roster.nameOf(id);
   const paint = (context: CanvasRenderingContext2D, frame: RenderFrame): void => {

@@ -17,7 +17,7 @@ import type { HeadlineText } from '../../feature.js';
 import { features, Slot } from '../../feature.js';
 import { formatSpeed } from '../../frame/SpeedSlider.js';
 import { useClusterMembers } from '../../members.js';
-import { getNarratedRun, getQuorumConfig, getRunProtocol, getRunText } from '../../run-protocol.js';
+import { getNarratedRun, getQuorumConfig, getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { UserText } from '../../UserText.js';
 import { partitionsText } from '../diagram/text.js';
 import { usePartitions } from '../diagram/use-partitions.js';
@@ -99,7 +99,7 @@ function ProtocolAndSpeed() {
   if (!isRunActive(cluster)) return null;
   return (
     <p class="protocol-and-speed">
-      <strong>{getRunText(cluster).name}</strong> · {formatSpeed(cluster.status.value.pace)}
+      <strong>{getRunProtocolText(cluster).name}</strong> · {formatSpeed(cluster.status.value.pace)}
     </p>
   );
 }
@@ -159,7 +159,7 @@ function usePartitionHeadline(): HeadlineText | null {
   if (leader === undefined || others.length > 0 || partition === undefined || partition.hasQuorum)
     return null;
   return {
-    text: getRunText(cluster).wording.leaderInMinority(
+    text: getRunProtocolText(cluster).wording.leaderInMinority(
       markUpNodeName(roster.nameOf(leader)),
       partition.up,
       voters.length,
@@ -199,7 +199,7 @@ function useViolationHeadline(): HeadlineText | null {
   if (safety === null || first === undefined || viewStore.past.shown.value !== null) return null;
   if (performance.now() - last.current.sinceMs >= alarmMs) return null;
   return {
-    text: summarizeViolation(getRunText(cluster).invariants, first),
+    text: summarizeViolation(getRunProtocolText(cluster).invariants, first),
     why: explainViolation(first, safety, stores),
     isViolation: true,
   };

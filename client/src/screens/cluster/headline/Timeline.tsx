@@ -12,7 +12,7 @@ import { useStores } from '../../../stores/index.js';
 import { rootFontPx } from '../../../ui/font.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { Slot } from '../../feature.js';
-import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { getPartitionLabel } from './describe-partition.js';
 import { narrationText } from './text.js';
 import './timeline.css';
@@ -99,7 +99,10 @@ export function getTimelineEventLabel(
   const { cluster, roster } = stores;
   if (timelineEvent === undefined) return '';
   if (timelineEvent.kind === 'cut') return getPartitionLabel(stores, timelineEvent.links);
-  return getEventLabel({ text: getRunText(cluster), nameOf: (node) => roster.nameOf(node) }, timelineEvent);
+  return getEventLabel(
+    { text: getRunProtocolText(cluster), nameOf: (node) => roster.nameOf(node) },
+    timelineEvent,
+  );
 }
 
 /**

@@ -7,7 +7,7 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
 import { ActionButton } from '../../actions/action.js';
 import { Slot } from '../../feature.js';
-import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { MessageMarker } from '../diagram/MessageMarker.js';
 import { diagramText } from '../diagram/text.js';
 import { type Field, FieldList, formatFieldValue } from './FieldList.js';
@@ -91,7 +91,7 @@ function listFields({ cluster, roster }: Stores, { info }: TrackedMessage): read
     getProtocolKind(cluster) !== 'broadcast' &&
     messageColourIndex(getRunProtocol(cluster).diagram, info) !== 0;
   if (hasEpoch && !['ballot', 'epoch', 'view'].some((name) => name in info.summary))
-    fields.push([getRunText(cluster).wording.epoch, formatNumber(info.epoch)]);
+    fields.push([getRunProtocolText(cluster).wording.epoch, formatNumber(info.epoch)]);
   if (info.answer !== undefined) fields.push([text.result, diagramText.value.markers[info.answer]]);
   for (const [name, value] of Object.entries(info.summary))
     fields.push([name, formatFieldValue(roster, value)]);

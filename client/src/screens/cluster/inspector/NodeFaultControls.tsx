@@ -11,9 +11,9 @@ import {
   crashOrRestart,
   cutLink,
   delayNodeMessages,
-  downReason,
   dropNodeMessages,
   isolateNode,
+  nodeDownDisabledReason,
   skewClock,
 } from './node-actions.js';
 import { faultsText, inspectorText } from './text.js';
@@ -34,7 +34,7 @@ export function NodeFaultControls({ member }: Props) {
   const [isSettingClock, setSettingClock] = useState(false);
   if (isSpectator(stores.room)) return null;
   const hostOnly = stores.commands.controlsDisabledReason();
-  const hint = crashDeniedReason(stores, member) ?? hostOnly ?? downReason(member);
+  const hint = crashDeniedReason(stores, member) ?? hostOnly ?? nodeDownDisabledReason(member);
   const others = stores.roster.nodes.value.filter((id) => id !== member.id);
   return (
     <div class="part faults">

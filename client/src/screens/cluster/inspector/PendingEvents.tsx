@@ -6,7 +6,7 @@ import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
 import { ActionButton, performAction } from '../../actions/action.js';
-import { getRunText } from '../../run-protocol.js';
+import { getRunProtocolText } from '../../run-protocol.js';
 import { MessageMarker } from '../diagram/MessageMarker.js';
 import { fireTimer, getMessageName, inspectMessage, stepMessage } from './node-actions.js';
 import { inspectorText } from './text.js';
@@ -77,7 +77,7 @@ function QueuedMessage({
   const { ballot } = info.summary;
   const payload =
     typeof ballot === 'number'
-      ? getRunText(stores.cluster).wording.epochLabel(ballot)
+      ? getRunProtocolText(stores.cluster).wording.epochLabel(ballot)
       : describePayload(info);
   const about = [sender, payload].filter((part) => part !== '').join(' · ');
   const content = (
@@ -120,7 +120,7 @@ function describePayload(info: MessageDisplayInfo): string {
 function Timers(props: { readonly node: string }) {
   const { cluster, viewStore } = useStores();
   usePeriodicRerender(200);
-  const labels = getRunText(cluster).timers;
+  const labels = getRunProtocolText(cluster).timers;
   const timers = Object.entries(viewStore.panels.value.nodes.get(props.node)?.timers ?? {});
   const nowMs = viewStore.displayedClusterMs();
   // Show durations in real time, as the user experiences them.

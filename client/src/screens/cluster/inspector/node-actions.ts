@@ -28,7 +28,7 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRun } from '../../actions/action.js';
 import type { ClusterMember } from '../../members.js';
-import { getRunText } from '../../run-protocol.js';
+import { getRunProtocolText } from '../../run-protocol.js';
 import { stepText } from '../playback/text.js';
 import { faultsText, inspectorText, messageText } from './text.js';
 
@@ -44,7 +44,7 @@ export function crashOrRestart(member: ClusterMember): Action {
     disabledReason: (stores) =>
       isRestart(stores)
         ? cannotRestartReason(member)
-        : (crashDeniedReason(stores, member) ?? downReason(member)),
+        : (crashDeniedReason(stores, member) ?? nodeDownDisabledReason(member)),
     perform: controlRun((control, _, stores) =>
       isRestart(stores) ? control.restart(member.id) : control.crash(member.id),
     ),
@@ -60,7 +60,7 @@ export function crashDeniedReason({ cluster, room, commands }: Stores, member: C
 }
 
 /** Returns the reason to show on a disabled button if the node has crashed or left, and null otherwise. */
-export function downReason({ look }: ClusterMember): string | null {
+export function nodeDownDisabledReason({ look }: ClusterMember): string | null {
   if (look === 'crashed') return faultsText.value.isCrashed;
   return look === 'left' ? faultsText.value.hasLeft : null;
 }
@@ -114,7 +114,7 @@ export function skewClock(member: ClusterMember, preset: ClockFaultPreset): Acti
   return {
     ...toggleFaults(findActive, (stores) => [create(stores)]),
     label: () => faultsText.value.clock[preset],
-    disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? downReason(member),
+    disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? nodeDownDisabledReason(member),
   };
 }
 
@@ -131,7 +131,7 @@ function toggleLinkFault(
     ...toggleFaults(findActive, () => createBidirectionalFaults(kind, member.id, other)),
     disabledReason: (stores) =>
       stores.commands.controlsDisabledReason() ??
-      (findActive(stores).length > 0 ? null : (downReason(member) ?? cannotAddReason(stores))),
+      (findActive(stores).length > 0 ? null : (nodeDownDisabledReason(member) ?? cannotAddReason(stores))),
   };
 }
 
@@ -169,7 +169,7 @@ export function submitFromNode(member: ClusterMember): Action {
   return {
     label: (stores) => inspectorText.value.submit(redact(getValue(stores))),
     isAvailable: ({ cluster }) => canControl(cluster) && getProtocolKind(cluster) !== 'custom',
-    disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? downReason(member),
+    disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? nodeDownDisabledReason(member),
     perform: controlRun((control, run, stores) =>
       getProtocolKind(stores.cluster) === 'decision'
         ? control.propose(member.id, getValue(stores), run)
@@ -228,13 +228,13 @@ export function toggleOneWayFault(kind: 'delay' | 'duplicate' | 'cut', { from, t
 
 export function fireTimer(node: string, timer: string): Action {
   const describe = ({ cluster }: Stores) =>
-    stepText.value.fireTitle(getOwn(getRunText(cluster).timers, timer) ?? timer);
+    stepText.value.fireTitle(getOwn(getRunProtocolText(cluster).timers, timer) ?? timer);
   return { ...step({ node, fire: timer }), label: () => stepText.value.fire, title: describe };
 }
 
 /** Returns the name of a message's type in the running protocol's terms. */
 export function getMessageName({ cluster }: Stores<'cluster'>, { info }: TrackedMessage): string {
-  return getOwn(getRunText(cluster).messageNames, info.kind) ?? info.kind;
+  return getOwn(getRunProtocolText(cluster).messageNames, info.kind) ?? info.kind;
 }
 
 /**
@@ -246,7 +246,7 @@ function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action
     isAvailable: ({ cluster }) => cluster.status.value.paused && canControl(cluster),
     disabledReason: (stores) =>
       stores.commands.controlsDisabledReason() ??
-      (message === undefined ? null : notNextReason(stores, message)),
+      (message === undefined ? null : outOfOrderDisabledReason(stores, message)),
     perform: controlRun((control, run) => control.step(request, run)),
   };
 }
@@ -255,6 +255,6 @@ function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action
  * Returns the reason to show on a disabled button if an earlier message on the same link must be handled
  * first, and null otherwise.
  */
-export function notNextReason({ viewStore }: Stores, message: TrackedMessage): string | null {
+export function outOfOrderDisabledReason({ viewStore }: Stores, message: TrackedMessage): string | null {
   return isNextMessageOnLink(viewStore.panels.value, message) ? null : errorsText.value['not-first'];
 }

@@ -2,7 +2,7 @@ import type { ProtocolKind } from '@quorate/shared/core';
 import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
 import { type Cluster, getProtocolKind, getRunId, requireControl } from '../../../cluster/cluster.js';
 import { useStores } from '../../../stores/index.js';
-import { getRunText } from '../../run-protocol.js';
+import { getRunProtocolText } from '../../run-protocol.js';
 import { stepText } from './text.js';
 
 const violationOption = 'break';
@@ -71,7 +71,7 @@ export function PauseConditionNote() {
  * vote`.
  */
 export function describePauseCondition(cluster: Cluster, milestone: PauseTrigger): string {
-  const { pauseAtCandidacy, pauseAtVote, pauseAtLead, pauseAtCommit } = getRunText(cluster).wording;
+  const { pauseAtCandidacy, pauseAtVote, pauseAtLead, pauseAtCommit } = getRunProtocolText(cluster).wording;
   return { candidacy: pauseAtCandidacy, vote: pauseAtVote, lead: pauseAtLead, commit: pauseAtCommit }[
     milestone
   ];

@@ -10,7 +10,7 @@ import { MessageStatusLine, PresetButtons } from '../../commands/MessageControls
 import { ProtocolInput } from '../../commands/ProtocolInput.js';
 import { commandText } from '../../commands/text.js';
 import { findPanel, getAvailablePanels, Slot } from '../../feature.js';
-import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { UserText } from '../../UserText.js';
 import { ProtocolPanel } from '../../use-displayed-run.js';
 import { narrationText } from '../headline/text.js';
@@ -108,7 +108,7 @@ const maxShown = 12;
 function CommittedCommands() {
   const { cluster, viewStore, roster } = useStores();
   const text = narrationText.value;
-  const { committedSoFar } = getRunText(cluster).wording;
+  const { committedSoFar } = getRunProtocolText(cluster).wording;
   const { committed } = viewStore.panels.value.narration;
   const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
   const texts = inOrder.map((entry) => entry.text);

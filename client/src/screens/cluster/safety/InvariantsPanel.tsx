@@ -12,7 +12,7 @@ import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { Slot } from '../../feature.js';
-import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { isPollPending } from '../playback/poll-pause.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 import { safetyText } from './text.js';
@@ -42,7 +42,9 @@ export function InvariantsPanel() {
         {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((result) => (
           <li key={result.invariant}>
             <Verdict invariant={result} />
-            <p class="muted">{describeInvariant(getRunText(cluster).invariants, result).description}</p>
+            <p class="muted">
+              {describeInvariant(getRunProtocolText(cluster).invariants, result).description}
+            </p>
           </li>
         ))}
         {getProtocolKind(cluster) === 'broadcast' && <BroadcastAgreement />}
@@ -70,7 +72,7 @@ function BroadcastAgreement() {
         <span aria-hidden="true">{glyphs[verdict]}</span> <strong>{text.name}</strong> {text.status(pending)}
       </span>
       <p class="muted">
-        {text.description} {showsRemark && text.notGuaranteed(getRunText(cluster).name)}
+        {text.description} {showsRemark && text.notGuaranteed(getRunProtocolText(cluster).name)}
       </p>
     </li>
   );
@@ -122,7 +124,12 @@ function describeExceededTolerance(
 ): string | null {
   const { voters } = cluster.status.value;
   if (excluded.length <= tolerated) return null;
-  return safetyText.value.tooMany(excluded.length, voters.length, getRunText(cluster).name, tolerated);
+  return safetyText.value.tooMany(
+    excluded.length,
+    voters.length,
+    getRunProtocolText(cluster).name,
+    tolerated,
+  );
 }
 
 type InvariantProps = {
@@ -152,7 +159,7 @@ function ViolatedInvariant(props: InvariantProps) {
 function Verdict(props: { readonly invariant: InvariantVerdict; readonly children?: ComponentChildren }) {
   const text = safetyText.value;
   const { verdict, description } = props.invariant;
-  const { name } = describeInvariant(getRunText(useCluster()).invariants, props.invariant);
+  const { name } = describeInvariant(getRunProtocolText(useCluster()).invariants, props.invariant);
   return (
     <span class={`verdict ${verdict}`}>
       <span aria-hidden="true">{glyphs[verdict]}</span> <strong title={description}>{name}</strong>{' '}
@@ -247,7 +254,7 @@ function reasonOf(
   const speakers = sides.map(({ nodes }) => nodes.map(name));
   const [first = [], second = []] = speakers;
   const me = name(one.event.node);
-  const { epoch } = getRunText(cluster).wording;
+  const { epoch } = getRunProtocolText(cluster).wording;
   switch (kind) {
     case 'leads':
       return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);

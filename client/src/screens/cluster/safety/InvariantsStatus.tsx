@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { type Stores, useStores } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
-import { getRunText } from '../../run-protocol.js';
+import { getRunProtocolText } from '../../run-protocol.js';
 import { summarizeViolation } from './describe-violation.js';
 import { getAccusedNodesAtDisplayedTime, getDisplayedSafetyReport } from './displayed-safety.js';
 import { safetyText } from './text.js';
@@ -31,7 +31,7 @@ export function ViolationAlert() {
   // The alert returns if another invariant is violated, or the same one in another run.
   const key = [cluster.status.value.run, ...violated.map(({ invariant }) => invariant)].join();
   if (key === dismissed || (violated.length === 0 && !hasEvidence(stores))) return null;
-  const summaries = violated.map((each) => summarizeViolation(getRunText(cluster).invariants, each));
+  const summaries = violated.map((each) => summarizeViolation(getRunProtocolText(cluster).invariants, each));
   // The invariants panel says the same in full, and needs the space.
   if (navigation.panel.value === 'invariants' && selection.inspected.value === null) return null;
   const showDetails = (): void => {

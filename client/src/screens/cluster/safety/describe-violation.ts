@@ -7,7 +7,7 @@ import type { Stores } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
-import { getRunText } from '../../run-protocol.js';
+import { getRunProtocolText } from '../../run-protocol.js';
 import { findAgreementViolation } from './displayed-safety.js';
 import { describeFirstConflict } from './InvariantsPanel.js';
 import { safetyText } from './text.js';
@@ -35,7 +35,7 @@ export function describeViolation(
   const { voters } = stores.cluster.status.value;
   const limit = toleratesByzantine(stores.cluster)
     ? text.limit(safety.byzantineTolerated)
-    : text.crashesOnly(getRunText(stores.cluster).name);
+    : text.crashesOnly(getRunProtocolText(stores.cluster).name);
   return { text: text.title, why: `${conflict} ${text.byzantine(byzantine, voters.length)} ${limit}` };
 }
 

@@ -27,7 +27,7 @@ import {
   scheduleImmediateResend,
   scheduleRetryTimerNoLaterThan,
 } from './requests.js';
-import { incarnationWrite, sendCommands, sendControls, sendLocalRead, targetServer } from './sending.js';
+import { incarnationWrite, sendAdminRequests, sendCommands, sendLocalRead, targetServer } from './sending.js';
 import {
   getServersToTry,
   isTrustedSender,
@@ -124,7 +124,7 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
   }
   renewSessionIfDue(step);
   sendCommands(step);
-  sendControls(step);
+  sendAdminRequests(step);
   return step.effects;
 }
 

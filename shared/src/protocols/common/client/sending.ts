@@ -66,7 +66,7 @@ function sendBatch(step: ClientStepContext, requests: readonly PendingClientRequ
  * Sends the administrative requests that are due, one per message. The request that has waited longest goes
  * first, so that retries of a stuck membership change cannot block the request that cancels it.
  */
-export function sendControls(step: ClientStepContext): void {
+export function sendAdminRequests(step: ClientStepContext): void {
   const { state } = step;
   const { self: client, configuration } = state;
   const controls = state.requests.filter(

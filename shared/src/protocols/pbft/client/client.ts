@@ -17,10 +17,10 @@ import {
   incarnationWriteId,
   type PbftClientStepContext,
 } from './client-state.js';
-import { enqueue, pendingOperations, refuse, toBeOrdered } from './queue.js';
+import { enqueue, pendingOperations, refuse, unassignedSequence } from './queue.js';
 import { onDeliver } from './replies.js';
 import { onPeerDown, onRetryTimeout } from './retries.js';
-import { sendWaiting } from './sending.js';
+import { sendQueuedOperations } from './sending.js';
 import { openSession, renewIfDue } from './session.js';
 import { findHighestConfirmedView } from './votes.js';
 
@@ -72,7 +72,7 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
       break;
   }
   renewIfDue(step);
-  sendWaiting(step);
+  sendQueuedOperations(step);
   return step.effects;
 }
 
@@ -110,7 +110,7 @@ function submitOperation(
   // A read-only request carries no watch events, so a client with ephemeral entries or watches has its reads
   // ordered.
   const isOrdered = mode === 'read' && state.ownership.sessionMs > 0;
-  enqueue(step, request, mode, operation, isOrdered ? toBeOrdered : 0);
+  enqueue(step, request, mode, operation, isOrdered ? unassignedSequence : 0);
   // A read-only request needs no session, but an ordered read needs one like any other command.
   const needsSession = mode === 'write' || isOrdered || !options.readOnlyOptimisation;
   if (needsSession && state.session === null && !state.isOpening) openSession(step);

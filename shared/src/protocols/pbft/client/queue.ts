@@ -33,12 +33,12 @@ export function refuse(step: PbftClientStepContext, request: RequestId, error: R
  * Placeholder sequence number for a read that must go through consensus like a write. The read gets its real
  * number when it is sent.
  */
-export const toBeOrdered = -1;
+export const unassignedSequence = -1;
 export function reply(step: PbftClientStepContext, { request }: PendingOperation, result: Uint8Array): void {
   if (request !== null) step.effects.push({ type: 'reply', request, result });
 }
 
-export function removeDone(state: ClientState): void {
+export function removeCompletedRequests(state: ClientState): void {
   const open = state.inFlight.filter(({ operations }) => operations.some((each) => each !== null));
   state.inFlight.splice(0, state.inFlight.length, ...open);
 }

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/index.js';
 import type { PbftMessage, ReadReplyMessage, ReplyMessage } from '../messages.js';
 import type { InFlightRequest, PbftClientStepContext, ReplicaReply } from './client-state.js';
-import { removeDone, reply, toBeOrdered } from './queue.js';
-import { onOpened, onResult, openSession } from './session.js';
+import { removeCompletedRequests, reply, unassignedSequence } from './queue.js';
+import { onOpenSessionResult, onResult, openSession } from './session.js';
 import { findAgreedResult } from './votes.js';
 
 export function onDeliver(step: PbftClientStepContext, from: NodeId, message: PbftMessage): void {
@@ -17,7 +17,7 @@ export function onDeliver(step: PbftClientStepContext, from: NodeId, message: Pb
   );
   if (sent === undefined) return;
   for (const { place, vote } of votesIn(message)) countReply(step, sent, from, place, vote);
-  removeDone(state);
+  removeCompletedRequests(state);
 }
 
 function votesIn(
@@ -51,9 +51,9 @@ function countReply(
   const result = findAgreedResult(state.group, votes, needsQuorum);
   if (result === null) return;
   // The result could reveal a change before its watch event is delivered, so the read must be ordered.
-  if (sent.request === null && state.ownership.sessionMs > 0) return orderRead(step, sent);
+  if (sent.request === null && state.ownership.sessionMs > 0) return retryReadThroughConsensus(step, sent);
   sent.operations[place] = null;
-  if (asked.mode === 'openSession') onOpened(step, result);
+  if (asked.mode === 'openSession') onOpenSessionResult(step, result);
   else if (sent.request === null) reply(step, asked, result);
   else onResult(step, asked, result);
 }
@@ -62,11 +62,11 @@ function countReply(
  * Requeues a failed read-only request so that it goes through consensus like a write. Such a request fails
  * when the replies differ or too few arrive.
  */
-export function orderRead(step: PbftClientStepContext, sent: InFlightRequest): void {
+export function retryReadThroughConsensus(step: PbftClientStepContext, sent: InFlightRequest): void {
   const { state } = step;
   state.inFlight.splice(state.inFlight.indexOf(sent), 1);
   for (const asked of sent.operations) {
-    if (asked !== null) state.waiting.push({ ...asked, sequence: toBeOrdered });
+    if (asked !== null) state.waiting.push({ ...asked, sequence: unassignedSequence });
   }
   if (state.session === null && !state.isOpening) openSession(step);
 }

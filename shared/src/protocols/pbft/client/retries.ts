@@ -6,8 +6,8 @@ import type {
   PbftClientStepContext,
   PendingOperation,
 } from './client-state.js';
-import { refuse, removeDone, scheduleRetry } from './queue.js';
-import { orderRead } from './replies.js';
+import { refuse, removeCompletedRequests, scheduleRetry } from './queue.js';
+import { retryReadThroughConsensus } from './replies.js';
 import { attemptsBeforeReissue, createRequest, transmit } from './sending.js';
 import { findAgreedResult, findHighestConfirmedView } from './votes.js';
 
@@ -21,7 +21,7 @@ export function onRetryTimeout(step: PbftClientStepContext): void {
   expireOperations(step);
   for (const sent of [...state.inFlight]) {
     if (sent.resendAt > now) continue;
-    if (sent.request === null) orderRead(step, sent);
+    if (sent.request === null) retryReadThroughConsensus(step, sent);
     else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);
   }
   for (const { deadlineAt } of state.waiting) scheduleRetry(step, deadlineAt);
@@ -82,7 +82,7 @@ function expireOperations(step: PbftClientStepContext): void {
       timeOut(step, asked);
     });
   }
-  removeDone(state);
+  removeCompletedRequests(state);
 }
 
 /**

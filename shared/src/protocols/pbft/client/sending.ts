@@ -25,7 +25,7 @@ import { findHighestConfirmedView } from './votes.js';
 export const attemptsBeforeReissue = 3;
 
 /** Sends queued operations, as far as the limits on requests in flight allow. */
-export function sendWaiting(step: PbftClientStepContext): void {
+export function sendQueuedOperations(step: PbftClientStepContext): void {
   const { state } = step;
   if (state.options.readOnlyOptimisation) sendReads(step);
   // Section 4.1: a client has one outstanding request at a time. Operations that arrive meanwhile are

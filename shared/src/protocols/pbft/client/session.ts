@@ -13,7 +13,15 @@ import {
   updateSessionRenewalForCommand,
 } from '../../common/client/index.js';
 import type { ClientState, PbftClientStepContext, PendingOperation } from './client-state.js';
-import { enqueue, isRenewal, pendingOperations, refuse, removeDone, reply, scheduleRetry } from './queue.js';
+import {
+  enqueue,
+  isRenewal,
+  pendingOperations,
+  refuse,
+  removeCompletedRequests,
+  reply,
+  scheduleRetry,
+} from './queue.js';
 
 /**
  * Renews the client's session when a renewal is due. Only a session with ephemeral keys or watches (as in
@@ -48,7 +56,7 @@ export function openSession(step: PbftClientStepContext): void {
   enqueue(step, null, 'openSession', encodeOpenSession(state.self, nonce));
 }
 
-export function onOpened(step: PbftClientStepContext, result: Uint8Array): void {
+export function onOpenSessionResult(step: PbftClientStepContext, result: Uint8Array): void {
   const { state } = step;
   const answer = tryDecodeAnswer(result);
   state.isOpening = false;
@@ -93,7 +101,7 @@ function expireSession(step: PbftClientStepContext): void {
       sent.operations[place] = null;
     });
   }
-  removeDone(state);
+  removeCompletedRequests(state);
   for (const { operation } of state.waiting) updateSessionRenewalForCommand(step, operation);
   if (!state.isOpening && state.waiting.length > 0) openSession(step);
 }

@@ -4,13 +4,13 @@ import { computeBatchDigest } from '../digests.js';
 import { createStatusMessage } from '../extensions/status.js';
 import { getSignedStatements, type SignedViewChange } from '../messages.js';
 import {
+  type InFlightPbftMessage,
   makeCertificate,
   makeNewView,
   makeProposal,
   makeRequest,
   makeViewChange,
   PbftCluster,
-  type PbftFlight,
 } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
@@ -76,7 +76,7 @@ describe('a forwarded VIEW-CHANGE', () => {
 describe('a batch that a NEW-VIEW re-proposes', () => {
   it('is executed by a replica that lacks the public key of its client', () => {
     const group = new PbftCluster();
-    const isVerifiable = ({ to, message }: PbftFlight): boolean =>
+    const isVerifiable = ({ to, message }: InFlightPbftMessage): boolean =>
       to !== 'r3' || getSignedStatements(message).every(({ signer }) => signer !== 'unknown');
     group.sendRequest('unknown', 'r0');
     group.settle(isVerifiable);

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
 import type { SignedCheckpoint } from '../messages.js';
 import {
+  type InFlightPbftMessage,
   makeNewView,
   makePrePrepare,
   makeRequest,
   makeSignedStatement,
   makeViewChange,
   PbftCluster,
-  type PbftFlight,
 } from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
@@ -48,7 +48,7 @@ describe('checkpoints (section 4.3)', () => {
 
   it('the primary stops proposing at the high watermark until a checkpoint becomes stable', () => {
     const group = new PbftCluster();
-    const noCheckpoint = ({ message }: PbftFlight): boolean => message.type !== 'checkpoint';
+    const noCheckpoint = ({ message }: InFlightPbftMessage): boolean => message.type !== 'checkpoint';
     group.orderRequests(12, 'r0', noCheckpoint);
     expect(group.executed()).toEqual([8, 8, 8, 8]);
     expect(group.state('r0').waiting).toHaveLength(4);
@@ -196,7 +196,8 @@ describe('a replica that receives CHECKPOINT messages', () => {
 });
 
 describe('a replica that lags behind a stable checkpoint', () => {
-  const isNoCommit = ({ to, message }: PbftFlight): boolean => to !== 'r3' || message.type !== 'commit';
+  const isNoCommit = ({ to, message }: InFlightPbftMessage): boolean =>
+    to !== 'r3' || message.type !== 'commit';
 
   it('waits three timer ticks for delayed messages before it requests a state transfer', () => {
     const group = new PbftCluster();
@@ -230,7 +231,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
     group.orderRequests(3, 'r0', isNoCommit);
     group.sendRequest('client', 'r0');
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
-    const toR3: PbftFlight[] = [];
+    const toR3: InFlightPbftMessage[] = [];
     for (const flight of group.inFlight.splice(0)) (flight.to === 'r3' ? toR3 : group.inFlight).push(flight);
     for (const flight of toR3) group.deliver(flight);
     const proof = ['r0', 'r1', 'r2'].map((signer) =>
@@ -246,7 +247,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
 
   it('requests no state transfer if it reaches the checkpoint by itself in time', () => {
     const group = new PbftCluster();
-    const late: PbftFlight[] = [];
+    const late: InFlightPbftMessage[] = [];
     group.orderRequests(4, 'r0', (flight) => {
       if (!isNoCommit(flight)) late.push(flight);
       return isNoCommit(flight);

@@ -4,8 +4,8 @@ import {
   createClientWithSession,
   encodeTestResult,
   getRequestOutcomes,
-  getSentCommands,
   getSentRequests,
+  getSentSequenceNumbers,
   getSessionSequenceNumbers,
   requestNumber,
   sessionOpenedResult,
@@ -33,7 +33,7 @@ describe('a client that receives no replies', () => {
     const effects = client.advanceTime(1);
     expect(getRequestOutcomes(effects)).toEqual([[2, 'timeout']]);
     // The second command is sent now.
-    expect(getSentCommands(effects)).toEqual([[1, 3, 3]]);
+    expect(getSentSequenceNumbers(effects)).toEqual([[1, 3, 3]]);
     expect(getRequestOutcomes(client.advanceTime(999))).toEqual([]);
     expect(getRequestOutcomes(client.advanceTime(1))).toEqual([[3, 'timeout']]);
     expect(client.advanceTime(60_000)).toEqual([]);
@@ -179,7 +179,7 @@ describe('a PBFT client that manages its session', () => {
     expect(getSessionSequenceNumbers(again?.request)).toEqual(['openSession']);
     expect(again?.request.body.number).toBe(requestNumber(2));
     client.receiveReply('r0', 2, sessionOpenedResult);
-    expect(getSentCommands(client.receiveReply('r1', 2, sessionOpenedResult))).toEqual([[1, 1, 1]]);
+    expect(getSentSequenceNumbers(client.receiveReply('r1', 2, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 
   it('opens a new session for the next command after an expiry, and restarts sequence numbers at 1', () => {
@@ -189,9 +189,9 @@ describe('a PBFT client that manages its session', () => {
     client.receiveReply('r0', 3, expired);
     const effects = client.receiveReply('r1', 3, expired);
     expect([getRequestOutcomes(effects), getSentRequests(effects)]).toEqual([[[2, 'session-expired']], []]);
-    expect(getSentCommands(client.write())).toEqual(['openSession']);
+    expect(getSentSequenceNumbers(client.write())).toEqual(['openSession']);
     client.receiveReply('r0', 4, sessionOpenedResult);
-    expect(getSentCommands(client.receiveReply('r1', 4, sessionOpenedResult))).toEqual([[1, 1, 1]]);
+    expect(getSentSequenceNumbers(client.receiveReply('r1', 4, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 });
 
@@ -227,7 +227,7 @@ describe('a PBFT client with read-only requests', () => {
   it('acknowledges earlier command results even while a read-only request is pending', () => {
     const client = reader();
     client.read();
-    expect(getSentCommands(client.write())).toEqual([[1, 2, 2]]);
+    expect(getSentSequenceNumbers(client.write())).toEqual([[1, 2, 2]]);
   });
 
   it('does not confuse replies to a command with replies to a read that has the same number', () => {
@@ -245,17 +245,17 @@ describe('a PBFT client with read-only requests', () => {
   it('opens a session when a read-only request has to fall back to consensus', () => {
     const client = new TestClient({ readOnlyOptimisation: true, retryMinMs: 100 });
     client.read();
-    expect(getSentCommands(client.advanceTime(100))).toEqual(['openSession']);
+    expect(getSentSequenceNumbers(client.advanceTime(100))).toEqual(['openSession']);
     client.receiveReply('r0', 1, sessionOpenedResult);
     const effects = client.receiveReply('r1', 1, sessionOpenedResult);
     expect(readsIn(effects)).toEqual([]);
-    expect(getSentCommands(effects)).toEqual([[1, 1, 1]]);
+    expect(getSentSequenceNumbers(effects)).toEqual([[1, 1, 1]]);
   });
 
   it('sends reads through consensus, like writes, when the read-only optimisation is off', () => {
     const client = createClientWithSession();
-    expect(getSentCommands(client.read())).toEqual([[1, 2, 2]]);
-    expect(getSentCommands(new TestClient().read())).toEqual(['openSession']);
+    expect(getSentSequenceNumbers(client.read())).toEqual([[1, 2, 2]]);
+    expect(getSentSequenceNumbers(new TestClient().read())).toEqual(['openSession']);
   });
 });
 

@@ -4,8 +4,8 @@ import {
   createClientWithSession,
   encodeTestResult,
   getRequestOutcomes,
-  getSentCommands,
   getSentRequests,
+  getSentSequenceNumbers,
   getSessionSequenceNumbers,
   requestNumber,
   sessionOpenedResult,
@@ -30,17 +30,17 @@ describe('PBFT client (section 4.1)', () => {
     expect(client.receiveReply('r0', 1, sessionOpenedResult).filter(({ type }) => type === 'send')).toEqual(
       [],
     );
-    expect(getSentCommands(client.receiveReply('r1', 1, sessionOpenedResult))).toEqual([[1, 1, 1]]);
+    expect(getSentSequenceNumbers(client.receiveReply('r1', 1, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 
   it('opens a session when given an empty operation', () => {
     const client = new TestClient();
     const effects = client.write(new Uint8Array());
-    expect(getSentCommands(effects)).toEqual(['openSession']);
+    expect(getSentSequenceNumbers(effects)).toEqual(['openSession']);
     expect(effects).toContainEqual({ type: 'reply', request: 1, result: new Uint8Array() });
     client.receiveReply(['r0', 'r1'], 1, sessionOpenedResult);
     expect(getSentRequests(client.write(new Uint8Array()))).toEqual([]);
-    expect(getSentCommands(client.write())).toEqual([[1, 1, 1]]);
+    expect(getSentSequenceNumbers(client.write())).toEqual([[1, 1, 1]]);
   });
 
   it('keeps opening a session for a later command after the first command times out', () => {
@@ -50,7 +50,7 @@ describe('PBFT client (section 4.1)', () => {
     client.write();
     expect(getRequestOutcomes(client.fire('retry', 1_000))).toEqual([[1, 'timeout']]);
     client.receiveReply('r0', 1, sessionOpenedResult);
-    expect(getSentCommands(client.receiveReply('r1', 1, sessionOpenedResult))).toEqual([[1, 1, 1]]);
+    expect(getSentSequenceNumbers(client.receiveReply('r1', 1, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 
   it('uses a new range of request numbers after each restart', () => {
@@ -153,7 +153,7 @@ describe('PBFT client (section 4.1)', () => {
       [3, 'session-expired'],
       [4, 'session-expired'],
     ]);
-    expect(getSentCommands(effects)).toEqual(['openSession']);
+    expect(getSentSequenceNumbers(effects)).toEqual(['openSession']);
   });
 
   it('stops counting a command as pending once it is answered, even if its request is incomplete', () => {

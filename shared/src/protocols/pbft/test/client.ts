@@ -93,7 +93,7 @@ export const getSessionSequenceNumbers = (request: Request | undefined): unknown
   });
 
 /** Returns the session sequence numbers of the first request that the effects send. */
-export const getSentCommands = (effects: readonly Effect<PbftMessage>[]): unknown[] =>
+export const getSentSequenceNumbers = (effects: readonly Effect<PbftMessage>[]): unknown[] =>
   getSessionSequenceNumbers(getSentRequests(effects)[0]?.request);
 
 /** Creates a test client that has opened its session and completed one command. */

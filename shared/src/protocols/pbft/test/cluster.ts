@@ -8,8 +8,8 @@ import type { PbftState } from '../state.js';
 import { PbftInvariantChecker } from '../verification/invariants.js';
 import { makeRequest, makeViewChange } from './message-builders.js';
 
-export type PbftFlight = InFlightMessage<PbftMessage>;
-type FlightOfType<Type> = PbftFlight & { readonly message: { readonly type: Type } };
+export type InFlightPbftMessage = InFlightMessage<PbftMessage>;
+type FlightOfType<Type> = InFlightPbftMessage & { readonly message: { readonly type: Type } };
 
 /**
  * A manually stepped cluster of the PBFT replicas `r0`, `r1` and so on, with `r0` as the first primary. Every
@@ -99,7 +99,7 @@ export class PbftCluster extends ManualCluster<PbftState, PbftMessage, Store> {
 }
 
 function filterByType<Type extends PbftMessage['type']>(
-  flights: readonly PbftFlight[],
+  flights: readonly InFlightPbftMessage[],
   type: Type,
 ): FlightOfType<Type>[] {
   return flights.filter((flight): flight is FlightOfType<Type> => flight.message.type === type);

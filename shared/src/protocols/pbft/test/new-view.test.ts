@@ -3,19 +3,19 @@ import { nullRequestDigest } from '../digests.js';
 import type { PbftMessage, SignedViewChange } from '../messages.js';
 import { computeNewViewContents } from '../new-view.js';
 import {
+  type InFlightPbftMessage,
   makeCertificate,
   makeNewView,
   makeProposal,
   makeRequest,
   makeViewChange,
   PbftCluster,
-  type PbftFlight,
 } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
 const isOf =
   (...types: readonly PbftMessage['type'][]) =>
-  ({ message }: PbftFlight): boolean =>
+  ({ message }: InFlightPbftMessage): boolean =>
     types.includes(message.type);
 
 describe('a replica that sends or receives a NEW-VIEW', () => {

@@ -4,12 +4,12 @@ import { pbftClient } from '../client/client.js';
 import type { PbftMessage } from '../messages.js';
 import { getLeadershipStatus, summarizePbftState } from '../observe.js';
 import { viewTimerName } from '../step.js';
-import { createClientWithSession, encodeTestResult, PbftCluster, type PbftFlight } from './index.js';
+import { createClientWithSession, encodeTestResult, type InFlightPbftMessage, PbftCluster } from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const only =
   (...types: readonly PbftMessage['type'][]) =>
-  ({ message }: PbftFlight): boolean =>
+  ({ message }: InFlightPbftMessage): boolean =>
     types.includes(message.type);
 
 it('a client’s state summary includes its presumed primary and its pending operations', () => {

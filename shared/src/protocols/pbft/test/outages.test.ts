@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
 import { computeBatchDigest } from '../digests.js';
 import {
+  type InFlightPbftMessage,
   makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
   PbftCluster,
-  type PbftFlight,
 } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
@@ -97,7 +97,8 @@ describe('recovery from crashes and message loss', () => {
   it('a replica recovers batches that were above its high watermark once the watermark advances', () => {
     const group = new PbftCluster(4, { pipelineMax: 16 });
     // r3 misses the other replicas' checkpoints, so its window ends at 8 while theirs ends at 12.
-    const toAll = ({ to, message }: PbftFlight): boolean => to !== 'r3' || message.type !== 'checkpoint';
+    const toAll = ({ to, message }: InFlightPbftMessage): boolean =>
+      to !== 'r3' || message.type !== 'checkpoint';
     group.orderRequests(9, 'r0', toAll);
     expect([group.state('r3').stable.sequence, group.state('r3').slots[9]]).toEqual([0, undefined]);
     group.advanceTime(1_000);

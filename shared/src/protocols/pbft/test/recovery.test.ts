@@ -4,13 +4,13 @@ import { parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
 import type { PbftState } from '../state.js';
 import {
+  type InFlightPbftMessage,
   makeCertificate,
   makePrePrepare,
   makeProposal,
   makeRequest,
   makeSignedStatement,
   PbftCluster,
-  type PbftFlight,
 } from './index.js';
 
 /** Extracts the state on which a replica's votes depend. A restart must not change it. */
@@ -122,7 +122,7 @@ describe('a restarted replica', () => {
 
   it('starts a state transfer if it is behind its stable checkpoint', () => {
     const group = new PbftCluster();
-    group.orderRequests(4, 'r0', ({ from, to }: PbftFlight) => from !== 'r3' && to !== 'r3');
+    group.orderRequests(4, 'r0', ({ from, to }: InFlightPbftMessage) => from !== 'r3' && to !== 'r3');
     group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     expect(restart(group, 'r3')).toMatchObject({

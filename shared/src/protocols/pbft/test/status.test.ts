@@ -5,13 +5,13 @@ import { createStatusMessage } from '../extensions/status.js';
 import type { StatusMessage } from '../messages.js';
 import {
   formatEffectsCompactly,
+  type InFlightPbftMessage,
   makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
   makeViewChange,
   PbftCluster,
-  type PbftFlight,
 } from './index.js';
 
 const withoutR3 = isolating('r3');
@@ -73,7 +73,7 @@ describe('a replica that periodically reports its progress in a status message',
   }
   const isNo =
     (...types: readonly string[]) =>
-    ({ message }: PbftFlight): boolean =>
+    ({ message }: InFlightPbftMessage): boolean =>
       !types.includes(message.type);
 
   it('broadcasts its status on every eighth timer tick when idle', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { decodeAnswer, encodeOpenSession } from '../../../store/index.js';
 import { computeBatchDigest } from '../digests.js';
-import { makePrePrepare, makeRequest, PbftCluster, type PbftFlight } from './index.js';
+import { type InFlightPbftMessage, makePrePrepare, makeRequest, PbftCluster } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
-const noCommit = ({ message }: PbftFlight): boolean => message.type !== 'commit';
+const noCommit = ({ message }: InFlightPbftMessage): boolean => message.type !== 'commit';
 const answersOf = (group: PbftCluster, id: string): readonly boolean[] =>
   group.replies.filter(({ from }) => from === id).map(({ message }) => message.tentative);
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
 import { encodeOperation } from '../../../store/index.js';
 import type { PbftMessage } from '../messages.js';
-import { PbftCluster, type PbftFlight, recordTranscript } from './index.js';
+import { type InFlightPbftMessage, PbftCluster, recordTranscript } from './index.js';
 
 /**
  * True if `QUORATE_REWRITE=1` is set, which makes the test overwrite the expected transcript files. Review
@@ -36,7 +36,7 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     const group = new PbftCluster(4, small);
     const lines = recordTranscript(group, 'r1');
     // The second batch prepares but the first does not, so the null request replaces the first.
-    const isFirst = ({ message }: PbftFlight): boolean =>
+    const isFirst = ({ message }: InFlightPbftMessage): boolean =>
       message.type === 'prePrepare' && message.prePrepare.body.sequence === 1;
     for (const client of ['a', 'b']) group.sendRequest(client, 'r0');
     group.settle((flight) => !isFirst(flight) && flight.message.type !== 'commit');

@@ -5,11 +5,11 @@ import { isolating } from '../../../../testing/index.js';
 import { computeStateDigest } from '../digests.js';
 import type { StateTransferMessage } from '../messages.js';
 import {
+  type InFlightPbftMessage,
   makeNewView,
   makeSignedStatement,
   makeViewChange,
   PbftCluster,
-  type PbftFlight,
   recordTranscript,
 } from './index.js';
 
@@ -42,7 +42,7 @@ describe('state transfer (section 4.3)', () => {
     group.sendFrom('r2', { type: 'checkpoint', checkpoints: [falseData] }, 'r3');
     group.orderRequests(5, 'r0', isolating('r3'));
     // Towards the other replicas r2 behaves correctly, so its statement is part of their proof.
-    const isWithheld = ({ from, to, message }: PbftFlight): boolean =>
+    const isWithheld = ({ from, to, message }: InFlightPbftMessage): boolean =>
       from === 'r2' && to === 'r3' && message.type === 'checkpoint' && message.checkpoints.length === 1;
     group.advanceTime(10_000, (flight) => !isWithheld(flight));
     expect(group.state('r3').executed).toBe(5);
@@ -50,7 +50,7 @@ describe('state transfer (section 4.3)', () => {
 
   it('trims a checkpoint proof with surplus signatures to exactly one quorum', () => {
     const group = new PbftCluster();
-    const isCheckpoint = ({ message }: PbftFlight): boolean => message.type === 'checkpoint';
+    const isCheckpoint = ({ message }: InFlightPbftMessage): boolean => message.type === 'checkpoint';
     group.orderRequests(4, 'r0', (flight) => !isCheckpoint(flight));
     // r3 has sent r1 a different digest, so r1 cannot count r3's statement and must use the forwarded proof.
     const falseData = makeSignedStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
@@ -81,7 +81,7 @@ describe('state transfer (section 4.3)', () => {
 
   const expectStateRejected = (
     group: PbftCluster,
-    change: (message: StateTransferMessage, data: Uint8Array) => PbftFlight,
+    change: (message: StateTransferMessage, data: Uint8Array) => InFlightPbftMessage,
   ): void => {
     group.advanceTime(4_000, ({ snapshot }) => snapshot === undefined);
     const { snapshot } = group.state('r0');
@@ -141,7 +141,7 @@ describe('state transfer (section 4.3)', () => {
     const group = new PbftCluster();
     group.orderRequests(4, 'r0', isolating('r3'));
     group.crash('r2');
-    const noProof = ({ message }: PbftFlight): boolean =>
+    const noProof = ({ message }: InFlightPbftMessage): boolean =>
       message.type !== 'checkpoint' || message.checkpoints.length < 3;
     // Batches 5 to 8 commit with r3's votes, although r3 has not executed 1 to 4. Checkpoint 8 cannot become
     // stable without r3.
@@ -157,7 +157,7 @@ describe('state transfer (section 4.3)', () => {
  * Returns the state transfer message that carries replica `from`'s latest snapshot to `r3`, without
  * delivering it.
  */
-function stateOf(group: PbftCluster, from = 'r0'): PbftFlight {
+function stateOf(group: PbftCluster, from = 'r0'): InFlightPbftMessage {
   group.sendFrom('r3', { type: 'fetch', sequence: 1 }, from);
   const [flight] = group.inFlightOfType('state');
   if (flight === undefined) throw new Error(`${from} has no proven state`);
@@ -351,9 +351,9 @@ describe('a replica that installs a transferred state', () => {
 
   it('does not install a state while the store is executing or taking a snapshot', () => {
     const group = new PbftCluster();
-    const isFourth = ({ to, message }: PbftFlight): boolean =>
+    const isFourth = ({ to, message }: InFlightPbftMessage): boolean =>
       to === 'r3' && message.type === 'commit' && message.sequence === 4;
-    const late: PbftFlight[] = [];
+    const late: InFlightPbftMessage[] = [];
     group.orderRequests(8, 'r0', (flight) => {
       if (isFourth(flight)) late.push(flight);
       return !isFourth(flight);
@@ -377,7 +377,7 @@ describe('a replica that installs a transferred state', () => {
     'executes no batches while a state is being installed (tentative execution: %s)',
     (tentative) => {
       const group = new PbftCluster(4, { tentativeExecution: tentative });
-      const late: PbftFlight[] = [];
+      const late: InFlightPbftMessage[] = [];
       group.orderRequests(5, 'r0', (flight) => {
         const isLate = flight.to === 'r3' && flight.message.type === 'commit';
         if (isLate) late.push(flight);

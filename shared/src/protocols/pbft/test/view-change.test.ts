@@ -4,6 +4,7 @@ import { computeBatchDigest, nullRequestDigest } from '../digests.js';
 import type { Batch } from '../messages.js';
 import type { PbftState } from '../state.js';
 import {
+  type InFlightPbftMessage,
   makeCertificate,
   makePrePrepare,
   makePrepare,
@@ -12,7 +13,6 @@ import {
   makeSignedStatement,
   makeViewChange,
   PbftCluster,
-  type PbftFlight,
 } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
@@ -68,7 +68,7 @@ describe('view change (section 4.4)', () => {
   it('doubles the view timeout after each failed view, up to a limit', () => {
     const group = new PbftCluster(7, { viewTimeoutMs: 100, viewTimeoutMaxMs: 300, statusMs: 50 });
     const waits: number[] = [];
-    const isNoNewView = ({ message }: PbftFlight): boolean => message.type !== 'newView';
+    const isNoNewView = ({ message }: InFlightPbftMessage): boolean => message.type !== 'newView';
     const others = group.ids.slice(1);
     group.crash('r0');
     group.sendRequest('client', ...others);
@@ -220,7 +220,7 @@ describe('view change (section 4.4)', () => {
   it('accepts a pre-prepare that arrived before its NEW-VIEW once the NEW-VIEW arrives', () => {
     const group = new PbftCluster();
     group.failFirstPrimary();
-    const late: PbftFlight[] = [];
+    const late: InFlightPbftMessage[] = [];
     group.settle((flight) => {
       const isLate = flight.to === 'r3' && flight.message.type === 'newView';
       if (isLate) late.push(flight);
@@ -236,7 +236,7 @@ describe('view change (section 4.4)', () => {
 
   it('does not write a stored batch to disk again in a new view', () => {
     const group = new PbftCluster();
-    const isAgreed = ({ message }: PbftFlight): boolean => message.type !== 'commit';
+    const isAgreed = ({ message }: InFlightPbftMessage): boolean => message.type !== 'commit';
     for (let i = 0; i < 8; i++) group.sendRequest('client', ...group.ids);
     group.settle(isAgreed);
     for (const id of backups) group.fire(id, 'view');
@@ -267,7 +267,7 @@ describe('view change (section 4.4)', () => {
       false,
       false,
     ]);
-    const isWithheld = ({ from, to, message }: PbftFlight): boolean =>
+    const isWithheld = ({ from, to, message }: InFlightPbftMessage): boolean =>
       (to === 'r2' && message.type === 'viewChange' && message.viewChange.signer === 'r0') ||
       (from === 'r3' && (message.type === 'batch' || message.type === 'prePrepare'));
     for (const id of ['r0', 'r2']) group.fire(id, 'view');
@@ -288,7 +288,7 @@ describe('view change (section 4.4)', () => {
     const group = new PbftCluster();
     group.sendRequest('a', 'r0');
     group.sendRequest('b', 'r0');
-    const isFirst = ({ message }: PbftFlight): boolean =>
+    const isFirst = ({ message }: InFlightPbftMessage): boolean =>
       message.type === 'prePrepare' && message.prePrepare.body.sequence === 1;
     group.settle((flight) => !isFirst(flight));
     expect(backups.map((id) => group.state(id).executed)).toEqual([0, 0, 0]);

@@ -167,7 +167,7 @@ export function abbreviateDigest(digest: Digest): string {
 }
 
 /** Checks that the view and the low watermark never decrease, and that all slots lie between the watermarks. */
-export function checkState(
+export function checkViewAndWatermarks(
   { window, checkpointInterval }: PbftOptions,
   memory: ReplicaHistory,
   { view, stable, slots }: PbftState,
@@ -184,7 +184,7 @@ export function checkState(
 }
 
 /** Checks that a replica tentatively executes only the next batch, and only with a durable certificate. */
-export function checkTentative(
+export function checkTentativeExecution(
   { window }: PbftOptions,
   memory: ReplicaHistory,
   { tentative, view, isActive, lastSubmitted, submittedIndex }: PbftState,

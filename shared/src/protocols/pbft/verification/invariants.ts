@@ -33,8 +33,8 @@ import {
   checkLogEntriesAreConsecutive,
   checkNewViewProposals,
   checkNoConflictingAccept,
-  checkState,
-  checkTentative,
+  checkTentativeExecution,
+  checkViewAndWatermarks,
   checkViewChangeSent,
   createReplicaHistory,
   getAcceptedDigestKey,
@@ -81,7 +81,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     recordStartedWrites(memory.mirror, effects);
     let found: InvariantFinding | null = null;
     for (const { key, value } of durable) found ??= this.checkDurable(node, memory, key, value);
-    found ??= checkState(this.options, memory, state);
+    found ??= checkViewAndWatermarks(this.options, memory, state);
     for (const effect of effects) found ??= this.checkEffect(node, memory, state, effect);
     found ??= this.checkExecuted(node, memory, state);
     recordReplicaProgress(memory, state);
@@ -162,7 +162,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
         return this.checkSend(node, memory, state, effect);
       case 'commit':
         return effect.isTentative
-          ? checkTentative(this.options, memory, state, effect.entries)
+          ? checkTentativeExecution(this.options, memory, state, effect.entries)
           : checkLogEntriesAreConsecutive(memory, effect.entries);
       case 'installSnapshot':
         return this.checkInstalled(effect.meta as CheckpointStateMetadata, state);

@@ -23,7 +23,7 @@ import { raftServer } from '../raft.js';
 import type { RaftState } from '../state.js';
 import { RaftInvariantChecker } from '../verification/invariants.js';
 
-export type RaftFlight = InFlightMessage<RaftMessage>;
+export type InFlightRaftMessage = InFlightMessage<RaftMessage>;
 
 /** A store whose result for each command or query is that command or query itself. */
 class EchoStore implements TestStore {

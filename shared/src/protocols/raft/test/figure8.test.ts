@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { RaftCluster, type RaftFlight } from './index.js';
+import { type InFlightRaftMessage, RaftCluster } from './index.js';
 
 const only =
   (...ids: readonly string[]) =>
-  ({ from, to }: RaftFlight) =>
+  ({ from, to }: InFlightRaftMessage) =>
     ids.includes(from) && ids.includes(to);
 
-const isAppend = ({ message }: RaftFlight) =>
+const isAppend = ({ message }: InFlightRaftMessage) =>
   message.type === 'appendEntries' || message.type === 'appendEntriesResponse';
 
 /**
@@ -15,7 +15,7 @@ const isAppend = ({ message }: RaftFlight) =>
  */
 const votesAndCopies =
   (voters: readonly string[], copies: readonly string[]) =>
-  (flight: RaftFlight): boolean =>
+  (flight: InFlightRaftMessage): boolean =>
     only(...(isAppend(flight) ? copies : voters))(flight);
 
 /** Makes server `id` run elections until it wins exactly `term`, to match Figure 8 of the Raft paper. */
@@ -23,7 +23,7 @@ const electIn = (
   cluster: RaftCluster,
   term: number,
   id: string,
-  reaches: (flight: RaftFlight) => boolean,
+  reaches: (flight: InFlightRaftMessage) => boolean,
 ): void => {
   while (cluster.state(id).currentTerm < term - 1) {
     cluster.fire(id, 'election');
@@ -41,7 +41,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
    * S3 and S4, and appends a different entry at index 2. (c) S1 restarts, wins term 4 and resumes
    * replication, subject to the filter `copies`.
    */
-  const upToC = (copies: (flight: RaftFlight) => boolean) => {
+  const upToC = (copies: (flight: InFlightRaftMessage) => boolean) => {
     const cluster = new RaftCluster(5, { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
     electIn(cluster, 1, 's1', () => true);
     cluster.crash('s1');
@@ -52,7 +52,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.crash('s5');
     expect(cluster.ids.map((id) => termsOf(cluster, id))).toEqual([[1, 2], [1, 2], [1], [1], [1, 3]]);
     cluster.restart('s1');
-    const reaches = (flight: RaftFlight) =>
+    const reaches = (flight: InFlightRaftMessage) =>
       only('s1', 's2', 's3', 's4')(flight) && (!isAppend(flight) || copies(flight));
     electIn(cluster, 4, 's1', reaches);
     // A heartbeat detects the entries that were dropped earlier.
@@ -60,7 +60,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.settle(reaches);
     return cluster;
   };
-  const old = (flight: RaftFlight) =>
+  const old = (flight: InFlightRaftMessage) =>
     only('s1', 's2', 's3')(flight) &&
     (flight.message.type !== 'appendEntries' || flight.message.entries.every(({ term }) => term < 4));
 

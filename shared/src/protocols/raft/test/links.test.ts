@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createClusterWithLeader, RaftCluster, type RaftFlight } from './index.js';
+import { createClusterWithLeader, type InFlightRaftMessage, RaftCluster } from './index.js';
 
 const numberOf = (node: string): number => Number(node.slice(1));
 
 describe('elections with partial connectivity', () => {
-  it.each<[string, (flight: RaftFlight) => boolean]>([
+  it.each<[string, (flight: InFlightRaftMessage) => boolean]>([
     ['a chain', ({ from, to }) => Math.abs(numberOf(from) - numberOf(to)) === 1],
     ['a hub', ({ from, to }) => from === 's3' || to === 's3'],
   ])('five nodes connected as %s elect a stable leader', (_what, reaches) => {

@@ -10,13 +10,13 @@ import {
   getConfigurationsInLog,
   getSentMessages,
   getTraceNotes,
+  type InFlightRaftMessage,
   makeAppendSuccess,
   makeJointConfiguration,
   makeReconfigureRequest,
   makeStableConfiguration,
   makeVoteResponse,
   type RaftCluster,
-  type RaftFlight,
   type TestServer,
   testNowMs,
 } from './index.js';
@@ -174,7 +174,7 @@ describe('joint consensus', () => {
   it('a leader steps down if only the old voters respond', () => {
     const cluster = createClusterWithLeader(5, {}, { voterCount: 3 });
     cluster.reconfigure('s1', 's1', 's4', 's5');
-    const oldOnly = (flight: RaftFlight): boolean =>
+    const oldOnly = (flight: InFlightRaftMessage): boolean =>
       cluster.state('s1').configuration.incoming === null || isolating('s4', 's5')(flight);
     cluster.advanceTime(1_000, oldOnly);
     expect(cluster.nodesThatNoted('stepped-down')).toContain('s1');

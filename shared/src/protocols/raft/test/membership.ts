@@ -3,7 +3,7 @@ import type { Epoch, NodeId } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { LogEntry } from '../log.js';
 import type { RaftMessage } from '../messages.js';
-import type { RaftCluster, RaftFlight } from './cluster.js';
+import type { InFlightRaftMessage, RaftCluster } from './cluster.js';
 import { makeAppendEntries } from './message-builders.js';
 import { createServer, type TestServer } from './server.js';
 
@@ -52,7 +52,7 @@ export function getConfigurationsInLog(cluster: RaftCluster, id: NodeId): readon
  * A message filter that drops every AppendEntries containing the final configuration of a membership change
  * (C_new in the Raft paper).
  */
-export const dropFinalConfigurationEntries = ({ message }: RaftFlight): boolean =>
+export const dropFinalConfigurationEntries = ({ message }: InFlightRaftMessage): boolean =>
   message.type !== 'appendEntries' ||
   !message.entries.some(
     (held) =>

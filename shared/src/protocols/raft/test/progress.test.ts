@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
 import { lastIndex } from '../log.js';
 import type { RaftFollowerProgress } from '../state.js';
-import { createClusterWithLeader, type RaftCluster, type RaftFlight } from './index.js';
+import { createClusterWithLeader, type InFlightRaftMessage, type RaftCluster } from './index.js';
 
 function progress(cluster: RaftCluster, node: string): RaftFollowerProgress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');
@@ -10,7 +10,11 @@ function progress(cluster: RaftCluster, node: string): RaftFollowerProgress | un
 }
 
 /** Proposes `count` commands. After each one, it delivers the messages for which `reaches` returns true. */
-function write(cluster: RaftCluster, count: number, reaches?: (flight: RaftFlight) => boolean): void {
+function write(
+  cluster: RaftCluster,
+  count: number,
+  reaches?: (flight: InFlightRaftMessage) => boolean,
+): void {
   for (let i = 0; i < count; i++) {
     cluster.propose(cluster.leader() ?? '', `${i}`);
     cluster.settle(reaches);

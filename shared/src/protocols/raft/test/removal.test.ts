@@ -5,11 +5,11 @@ import {
   createServer,
   dropFinalConfigurationEntries,
   electAsLeader,
+  type InFlightRaftMessage,
   makeAppendSuccess,
   makeJointConfiguration,
   makeReconfigureRequest,
   makeStableConfiguration,
-  type RaftFlight,
   testNowMs,
 } from './index.js';
 
@@ -40,7 +40,7 @@ describe('removing servers', () => {
   it('a removed leader steps down after an election timeout if the transfer fails', () => {
     const cluster = createClusterWithLeader(3, { checkQuorum: false });
     cluster.reconfigure('s1', 's2', 's3');
-    const noTimeoutNow = ({ message }: RaftFlight): boolean => message.type !== 'timeoutNow';
+    const noTimeoutNow = ({ message }: InFlightRaftMessage): boolean => message.type !== 'timeoutNow';
     cluster.advanceTime(1_500, noTimeoutNow);
     expect(cluster.state('s1').role.name).toBe('follower');
     expect(['s2', 's3']).toContain(cluster.leader());

@@ -8,11 +8,11 @@ import {
   electAsLeader,
   getSentMessages,
   getTraceNotes,
+  type InFlightRaftMessage,
   makeAppendEntries,
   makeAppendSuccess,
   makeConfigurationEntry,
   makeStableConfiguration,
-  type RaftFlight,
   type TestServer,
   testNowMs,
 } from './index.js';
@@ -90,7 +90,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   it('aborts the transfer after an election timeout and resumes accepting writes', () => {
     const cluster = createClusterWithLeader(3);
     const request = cluster.transfer('s1', 's2');
-    const silent = ({ from, to }: RaftFlight): boolean => from !== 's2' && to !== 's2';
+    const silent = ({ from, to }: InFlightRaftMessage): boolean => from !== 's2' && to !== 's2';
     cluster.advanceTime(cluster.options.electionTimeoutMaxMs + cluster.options.heartbeatMs, silent);
     expect(cluster.responses).toContainEqual({ request, status: 'refused', reason: 'not-transferred' });
     const [next] = cluster.propose('s1', 'x');

@@ -146,7 +146,7 @@ function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
 }
 
 /** Checks the configuration entries that a leader appends. Followers only copy them. */
-export function checkChanges(
+export function checkConfigurationChanges(
   state: RaftState,
   entered: readonly ConfigurationTransition[],
 ): InvariantFinding | null {

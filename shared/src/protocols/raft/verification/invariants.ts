@@ -14,7 +14,7 @@ import type { RaftState } from '../state.js';
 import {
   type ConfigurationTracker,
   type ConfigurationTransition,
-  checkChanges,
+  checkConfigurationChanges,
   checkCurrentConfiguration,
   createConfigurationTracker,
   getLatestTrackedConfiguration,
@@ -98,7 +98,7 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
       checkTermAndVote(history, state) ??
       checkVote(state, event, effects) ??
       this.checkElection(node, history, state) ??
-      checkChanges(state, entered) ??
+      checkConfigurationChanges(state, entered) ??
       checkCurrentConfiguration(history.seen, state, effects) ??
       checkAppendOnly(history, state, effects) ??
       checkDurableBeforeSend(history.mirror, effects) ??
