@@ -120,6 +120,18 @@ test('shows a node as running before it went down and as crashed afterwards', ()
   expect(recording.viewAt(clock, endMs + 6).down.size).toBe(0);
 });
 
+test('shows a closed tab as crashed after it briefly seemed to be present again', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
+  recording.add(clock, events);
+  const { node, wallMs } = events.at(-1) ?? expect.fail('there are no events');
+  for (const [i, down] of [[node], [], [node]].entries())
+    recording.addDown(clock, wallMs + 1 + i, new Set(down));
+  const { narration } = recording.viewAt(clock, wallMs + 10);
+  expect(narration.members.get(node)?.isUp).toBe(false);
+  expect(narration.events.at(-1)).toMatchObject({ kind: 'crashed', nodes: [node] });
+});
+
 test('dates a crash at the node’s last trace event, even if that event arrives late', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);

@@ -45,6 +45,8 @@ export class TraceRecording {
   /** The cached view states, oldest first. The first is the state at the start of the recording. */
   #checkpoints: ViewCheckpoint[];
   readonly #gone = new Map<NodeId, RecordedItem>();
+  /** When each node last became reachable again. Its next crash cannot be earlier. */
+  readonly #returnedMs = new Map<NodeId, number>();
   /** The clock offset of each machine that was used to timestamp the latest items. */
   #offsets: DisplayClock['offsets'] = new Map();
   /** Whether all stored items were timestamped with `#offsets`. */
@@ -131,6 +133,7 @@ export class TraceRecording {
     for (const node of [...this.#gone.keys()]) {
       if (down.has(node)) continue;
       this.#gone.delete(node);
+      this.#returnedMs.set(node, localMs);
       this.#insert(clock, [{ localMs, what: { node, isGone: false } }]);
     }
     return isLate;
@@ -147,7 +150,8 @@ export class TraceRecording {
     // Ignore events of later incarnations, because the room may learn of a restart late.
     const incarnation = before && this.#lastOf(node, this.#items.indexOf(before))?.incarnation;
     const lastMs = this.#lastOf(node, this.#items.length, incarnation)?.localMs;
-    const localMs = this.#missedMs(node, lastMs ?? 0) ?? lastMs ?? otherwiseMs;
+    const estimatedMs = this.#missedMs(node, lastMs ?? 0) ?? lastMs ?? otherwiseMs;
+    const localMs = Math.max(estimatedMs, this.#returnedMs.get(node) ?? estimatedMs);
     if (before !== undefined) {
       if (before.localMs === localMs) return false;
       const index = this.#items.indexOf(before);

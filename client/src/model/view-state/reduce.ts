@@ -144,7 +144,9 @@ class ViewStateDraft {
     const atMs = localToClusterTime(this.#state.clock, this.#nowMs);
     for (const id of down) {
       const node = this.#node(id);
-      if (this.#state.down.has(id) || node === undefined || node.nodeState !== 'running') continue;
+      if (this.#state.down.has(id) || node === undefined) continue;
+      // A node that became reachable again is up in the narration before it has reported anything.
+      if (node.nodeState !== 'running' && this.#state.narration.members.get(id)?.isUp !== true) continue;
       this.#goDown({ node: id, incarnation: node.incarnation }, 'crashed', atMs);
       const logItem = { atMs, node: id, epoch: 0, code: 'crashed', data: {} };
       const narration = markNodeCrashed(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
