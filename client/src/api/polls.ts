@@ -48,7 +48,7 @@ export type PollInfo = Required<PollInput> & {
   readonly ownAnswer: number | null;
   /** The choice that this tab has sent but that has not been acknowledged yet, or null if there is none. */
   readonly pending: number | null;
-  /** The number of present participants. `answered` is how many of them have answered. */
+  /** The number of participants who are present or have answered. `answered` counts the latter. */
   readonly participants: number;
   readonly answered: number;
   /** The answer counts. Only the tab that opened the poll sees them until the outcome is revealed. */
@@ -75,7 +75,7 @@ export interface PollsApi {
    * them.
    */
   discuss(): Promise<void>;
-  /** Stops accepting answers and resumes the run. */
+  /** Stops accepting answers and resumes the run, unless it was already paused before a custom poll. */
   close(): Promise<void>;
   /** Reveals the correct choice (null if there is none) and the answer counts to everyone. */
   reveal(correctChoice: number | null): Promise<void>;

@@ -138,8 +138,14 @@ export class RoomComponents {
   }
 
   pollInfo(): PollInfo | null {
-    return this.answers.info(() =>
-      this.presence.roster.list().filter(({ id }) => this.links.isPresent(id) && !this.isRemoved(id)),
+    return this.answers.info(
+      () =>
+        this.presence.roster
+          .list()
+          .filter(
+            ({ id }) => (this.links.isPresent(id) || this.presence.isVerified(id)) && !this.isRemoved(id),
+          ),
+      (id) => this.links.isPresent(id),
     );
   }
 

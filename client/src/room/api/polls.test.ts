@@ -90,6 +90,33 @@ test('a tab opened only to add a node does not count as a poll participant until
   expect(currentPoll(host)).toMatchObject({ participants: 2, answered: 1 });
 });
 
+test('a student who answers and then leaves is still counted', async () => {
+  const sim = createSimulatedRoom(4, 9);
+  const [ada, jun] = [sim.tab(1), sim.tab(2)];
+  const screens = [sim.host, sim.openWatcher()];
+  await sim.waitFor(sim.host.quorate.polls.open(lunch));
+  sim.advanceUntil(() => ada.quorate.room().poll !== null);
+  await sim.waitFor(ada.quorate.polls.answer(1));
+  sim.advanceUntil(() => screens.every(({ room }) => room.info().poll?.answered === 1));
+  for (const tab of [ada, jun]) {
+    tab.close();
+    sim.advanceUntil(() => screens.every(({ room }) => !room.links.isPresent(tab.id)), 60_000);
+  }
+  for (const tab of screens) expect(currentPoll(tab)).toMatchObject({ participants: 2, answered: 1 });
+});
+
+test('a run that was already paused stays paused after a custom poll, but not after a built-in one', async () => {
+  const sim = createSimulatedRoom(3, 9);
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.start({ protocol: 'raft' }));
+  await sim.waitFor(quorate.pause());
+  for (const topic of ['own', 'next-leader']) {
+    await sim.waitFor(quorate.polls.open({ ...lunch, topic }));
+    await sim.waitFor(quorate.polls.reveal(null));
+    expect(quorate.status().paused).toBe(topic === 'own');
+  }
+});
+
 test('every tab shows the reason for a pause until the run resumes', async () => {
   const sim = createSimulatedRoom(4, 6);
   const { tabs, host } = sim;

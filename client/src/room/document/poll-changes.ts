@@ -19,14 +19,16 @@ export function openPoll(document: RoomDocument, content: PollContent, by: NodeI
     outcome: null,
   };
   if (content.run === null) return { poll, runs: document.runs };
-  if (findActiveRun(document, content.run) === null)
-    throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
-  return { poll, runs: updateRun(document.runs, content.run, { paused: true }) };
+  const run = findActiveRun(document, content.run);
+  if (run === null) throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
+  // A built-in poll always resumes the run, because the run determines its answer.
+  const keepsRunPaused = content.topic === 'own' && run.paused;
+  return { poll: { ...poll, keepsRunPaused }, runs: updateRun(document.runs, content.run, { paused: true }) };
 }
 
 /**
  * Returns the document fields after moving the poll to a later phase; it never moves back. The run resumes
- * when the poll stops accepting answers.
+ * when the poll stops accepting answers, unless `keepsRunPaused` is set.
  */
 export function advancePoll(
   document: RoomDocument,
@@ -38,7 +40,7 @@ export function advancePoll(
   if (pollPhases.indexOf(phase) <= pollPhases.indexOf(poll.phase))
     throw new QuorateError('no-poll', 'The poll has already reached that phase.');
   const isOver = !isPollAcceptingAnswers({ ...poll, phase });
-  const resumesRun = isOver && isPollAcceptingAnswers(poll);
+  const resumesRun = isOver && isPollAcceptingAnswers(poll) && poll.keepsRunPaused !== true;
   return {
     poll: { ...poll, phase, outcome },
     runs: document.runs.map((run) => (resumesRun && run.id === poll.run ? resumeRun(run) : run)),

@@ -66,6 +66,8 @@ export const PollSchema = v.object({
   serial: CounterSchema,
   /** The tab that opened the poll. Answers are sent only to that tab. */
   by: NodeIdSchema,
+  /** True if closing the poll does not resume its run. */
+  keepsRunPaused: v.exactOptional(v.boolean()),
   phase: v.picklist(pollPhases),
   /** The published result, or null until it is revealed. */
   outcome: v.nullable(PollOutcomeSchema),

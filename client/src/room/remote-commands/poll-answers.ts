@@ -163,27 +163,28 @@ export class PollAnswers {
 
   /**
    * Returns the poll's state for display. `people` lists the tabs from which the participants are counted.
+   * An absent tab counts only if it has answered.
    */
-  info(people: () => readonly TabRecord[]): PollInfo | null {
+  info(people: () => readonly TabRecord[], isPresent: (node: NodeId) => boolean): PollInfo | null {
     const poll = this.#context.poll();
     if (poll === null) return null;
-    const { outcome, ...rest } = poll;
+    const { outcome, keepsRunPaused: _, ...rest } = poll;
     // The poll's owner has the answers themselves; other tabs have only the unsigned records.
     const received = new Set(this.#current()?.choices.map(({ node }) => node));
     const hasAnswered = ({ id, answered }: TabRecord): boolean =>
       poll.by === this.#context.self ? received.has(id) : answered === poll.serial;
     const tabs = people();
-    const participants = tabs.filter(
-      (tab) => !tab.watching && tab.id !== poll.by && (tab.extra !== true || hasAnswered(tab)),
+    const eligible = tabs.filter((tab) => !tab.watching && tab.id !== poll.by);
+    const participants = eligible.filter(
+      (tab) => hasAnswered(tab) || (isPresent(tab.id) && tab.extra !== true),
     );
     const reported = tabs.find(({ id }) => id === poll.by && id !== this.#context.self)?.answerCount;
-    const reportedCount =
-      reported?.serial === poll.serial ? Math.min(reported.count, participants.length) : 0;
+    const reportedCount = reported?.serial === poll.serial ? Math.min(reported.count, eligible.length) : 0;
     return {
       ...rest,
       ownAnswer: this.ownAnswer,
       pending: this.#current()?.pending ?? null,
-      participants: participants.length,
+      participants: Math.max(participants.length, reportedCount),
       answered: Math.max(participants.filter(hasAnswered).length, reportedCount),
       counts: outcome ?? this.counts(),
       correctChoice: outcome?.correctChoice ?? null,
