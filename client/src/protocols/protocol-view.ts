@@ -35,6 +35,8 @@ export type ProtocolView = {
    * them.
    */
   readonly headline?: HeadlineRules;
+  /** Counts a run's nodes by role if only some count towards a quorum. Returns null if all do. */
+  readonly describeRoles?: (voters: readonly NodeId[], options: unknown) => string | null;
   /** Shows all nodes' logs merged into one. */
   readonly History?: FunctionComponent<PanelProps>;
   /** Shows a remark above the cluster diagram. */

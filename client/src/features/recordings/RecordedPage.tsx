@@ -9,7 +9,7 @@ import { ContentsLink } from '../../screens/frame/ContentsLink.js';
 import { Overlay } from '../../screens/frame/Overlay.js';
 import { PreferenceButtons } from '../../screens/frame/PreferenceButtons.js';
 import { topBarText } from '../../screens/frame/text.js';
-import { getRunProtocolText } from '../../screens/run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../../screens/run-protocol.js';
 import { type Stores, StoresProvider, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
@@ -52,7 +52,10 @@ export function RecordedPage({ runs }: Props) {
         {recorded !== null && (
           <span class="chip run">
             <strong>{getProtocolName(recorded.protocol)}</strong>{' '}
-            <span>{topBarText.value.voters(recorded.voters.length)}</span>
+            <span>
+              {getRunProtocol(stores.cluster).describeRoles?.(recorded.voters, recorded.options) ??
+                topBarText.value.voters(recorded.voters.length)}
+            </span>
           </span>
         )}
         <span class="space" />

@@ -101,6 +101,7 @@ export const paxos: typeof paxosText.value = {
 };
 
 export const paxosBallots: typeof ballotsText.value = {
+  roleCounts: (proposers, acceptors) => `제안자 ${proposers}개 · 수락자 ${acceptors}개`,
   promised: '약속',
   accepted: '수락',
   chosen: '학습한 값',

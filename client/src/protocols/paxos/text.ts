@@ -105,6 +105,8 @@ export const paxosText = defineText('paxos', {
 
 /** Text for the table of ballots and for the headline. */
 export const ballotsText = defineText('paxosBallots', {
+  roleCounts: (proposers: number, acceptors: number) =>
+    `${formatCount(proposers, 'proposer')} · ${formatCount(acceptors, 'acceptor')}`,
   promised: 'promised',
   accepted: 'accepted',
   chosen: 'learned',

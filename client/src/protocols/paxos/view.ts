@@ -1,4 +1,6 @@
 import { computed } from '@preact/signals';
+import { assignRoles } from '@quorate/shared/protocols/paxos';
+import * as v from 'valibot';
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
 import { createPhaseGetters, describeVoter } from '../common/consensus.js';
@@ -7,7 +9,7 @@ import type { ProtocolView } from '../protocol-view.js';
 import { BallotsPanel, OwnBallots } from './BallotsPanel.js';
 import { getPaxosNodeState, getPaxosNodeStates } from './ballots.js';
 import { describeOutcome, describePaxos, summariseBallots } from './describe.js';
-import { paxosText } from './text.js';
+import { ballotsText, paxosText } from './text.js';
 import { paxosTraceRules } from './trace-rules.js';
 
 const { ofNode, ofCluster } = createPhaseGetters([['preparing', 'proposing']], (observation) => {
@@ -46,6 +48,13 @@ export const paxosView: ProtocolView = {
     ],
   },
   describeRun: describePaxos,
+  describeRoles: (voters, options) => {
+    if (!v.is(v.object({ proposers: v.number() }), options)) return null;
+    const { proposers, acceptors } = assignRoles(voters, options);
+    return acceptors.length < voters.length
+      ? ballotsText.value.roleCounts(proposers.length, acceptors.length)
+      : null;
+  },
   describeNode: (member) => ({
     ...describeVoter(paxosText.value, member),
     canVote: getPaxosNodeStates([member]).every(({ isAcceptor }) => isAcceptor),

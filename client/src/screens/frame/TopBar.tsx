@@ -27,7 +27,7 @@ import { Slot, useIsPageReplaced } from '../feature.js';
 import { getInviteQuery } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
-import { getRunProtocolText } from '../run-protocol.js';
+import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { ContentsLink, EditorLink } from './ContentsLink.js';
 import { formatSpeed, SpeedSlider } from './SpeedSlider.js';
 import { topBarText, viewsText } from './text.js';
@@ -118,9 +118,10 @@ function RunChip() {
  * including non-voters.
  */
 export function describeRunSize(cluster: Cluster, nonVoters: number): string {
-  const { length } = cluster.status.value.voters;
+  const { voters, options } = cluster.status.value;
   const text = topBarText.value;
-  return getProtocolKind(cluster) === 'broadcast' ? text.nodes(length + nonVoters) : text.voters(length);
+  if (getProtocolKind(cluster) === 'broadcast') return text.nodes(voters.length + nonVoters);
+  return getRunProtocol(cluster).describeRoles?.(voters, options) ?? text.voters(voters.length);
 }
 
 export function RunSummary({ parts }: { readonly parts: readonly (string | false)[] }) {

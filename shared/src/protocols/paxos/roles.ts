@@ -8,7 +8,10 @@ export type PaxosRoles = { readonly proposers: readonly NodeId[]; readonly accep
  * Splits the voting nodes into proposers and acceptors. By default, every node has both roles. If the
  * `proposers` option is set, that many nodes propose and the rest (at least one) accept.
  */
-export function assignRoles(voters: readonly NodeId[], { proposers }: PaxosOptions): PaxosRoles {
+export function assignRoles(
+  voters: readonly NodeId[],
+  { proposers }: Pick<PaxosOptions, 'proposers'>,
+): PaxosRoles {
   const dedicatedProposers = Math.min(proposers, voters.length - 1);
   if (dedicatedProposers <= 0) return { proposers: voters, acceptors: voters };
   return { proposers: voters.slice(0, dedicatedProposers), acceptors: voters.slice(dedicatedProposers) };
