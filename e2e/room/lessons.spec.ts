@@ -54,6 +54,12 @@ async function chooseFromMenu(teacher: Page, name: string): Promise<void> {
   await teacher.getByRole('button', { name }).click();
 }
 
+/** Returns the text of the file that an action downloads. */
+async function readDownload(page: Page, action: () => Promise<void>): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), action()]);
+  return readFile(await download.path(), 'utf8');
+}
+
 for (const entry of course)
   test(`${entry.id} runs to its conclusion on real tabs @full`, async ({ context, server }) => {
     const { nodeCount, steps } = entry.lesson;
@@ -106,9 +112,7 @@ test('in election-restriction, a student closes their tab and another answers, w
 
   await teacher.reload();
   await expect(teacher.getByText('The page that ran the lesson was reloaded')).toBeVisible();
-  const download = teacher.waitForEvent('download');
-  await chooseFromTopBarMenu(teacher, 'Save poll results');
-  const csv = await readFile(await (await download).path(), 'utf8');
+  const csv = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save poll results'));
   expect(csv).toContain('"No. The others refuse to vote.",true,0,1');
   expect(csv).not.toMatch(new RegExp(names.join('|')));
 
@@ -117,6 +121,7 @@ test('in election-restriction, a student closes their tab and another answers, w
   const opened = context.waitForEvent('page');
   await teacher.getByRole('button', { name: 'Open 1 tab here' }).click();
   await waitForJoin(await opened);
+  await expect(getNextButton(teacher)).toHaveText('Resume the lesson');
   await advanceTo(teacher, 4);
   await expect(projector.locator('.answer-count')).toHaveText(['1 → 0', '0 → 0', '0 → 1']);
   await chooseFromMenu(teacher, 'Leave the lesson');
@@ -168,7 +173,7 @@ test('the host saves the results of a co-host’s polls @full', async ({ browser
   await assistant.evaluate(() =>
     window.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'tea'] }),
   );
-  await expect(host.page.getByRole('button', { name: 'Discard poll' })).toBeVisible();
+  await expect(host.page.getByText('Discard poll…')).toBeVisible();
   await assistant.getByRole('button', { name: 'Close', exact: true }).click();
   await host.page.getByRole('button', { name: 'Done' }).click();
 
@@ -180,12 +185,52 @@ test('the host saves the results of a co-host’s polls @full', async ({ browser
   await expect(assistant.getByText('1 of 1 answered')).toBeVisible();
   await advanceTo(assistant, 4);
   await expect(host.page.getByText('Correct.')).toBeVisible(stepTimeout);
-  const download = host.page.waitForEvent('download');
-  await chooseFromTopBarMenu(host.page, 'Save poll results');
-  const csv = await readFile(await (await download).path(), 'utf8');
+  const csv = await readDownload(host.page, () => chooseFromTopBarMenu(host.page, 'Save poll results'));
   expect(csv).toContain('"Lunch?","pizza"');
   expect(csv).toContain('"Will Node 3 win the election?","No. The others refuse to vote.",true,,1');
   await otherContext.close();
+});
+
+test('the teacher saves a lesson’s recording, and the answers to unfinished polls after the room has ended @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, names.slice(0, 5));
+  const { page: teacher } = getHostTab(tabs);
+  const { page: student } = getItemOrThrow(tabs, 1);
+  await teacher.evaluate(() =>
+    window.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'tea'] }),
+  );
+  await student.getByRole('button', { name: 'tea' }).click();
+  await expect(teacher.getByText('1 of 4 answered')).toBeVisible();
+  await teacher.evaluate(() => window.quorate.polls.close());
+  await teacher.getByText('Discard poll…').click();
+  await expect(teacher.getByText('can be saved only in Prof’s browser')).toBeVisible();
+  await teacher.getByRole('button', { name: 'Discard for everyone' }).click();
+
+  const paxos = findLesson('choosing-one-value');
+  if (paxos === undefined) throw new Error('The course lacks the first Paxos lesson.');
+  await pickLesson(teacher, paxos);
+  await advanceTo(
+    teacher,
+    Object.values(paxos.lesson.steps).findIndex(({ answer }) => answer !== undefined) + 1,
+  );
+  await expect(teacher.getByRole('banner')).toContainText('2 proposers · 3 acceptors');
+  await student.locator('.lesson-poll').getByRole('button').last().click();
+  await expect(teacher.getByText('1 of 4 answered')).toBeVisible();
+  const recording = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save recording'));
+  for (const tab of tabs) expect(recording).toContain(`"node":"${await tab.id()}"`);
+  await chooseFromMenu(teacher, 'Leave the lesson');
+
+  await teacher.evaluate(() => window.quorate.endRoom());
+  await teacher.goto(server.url);
+  const csv = await readDownload(teacher, () =>
+    teacher.getByRole('button', { name: 'Save poll results' }).click(),
+  );
+  expect(csv.split('\n').filter((row) => row.endsWith(',,,1'))).toEqual([
+    expect.stringContaining('"Lunch?","tea"'),
+    expect.stringContaining(paxos.lesson.text.value.title),
+  ]);
 });
 
 test('a page recovers from a lesson that it cannot display @full', async ({ context, server }) => {

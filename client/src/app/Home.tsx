@@ -1,5 +1,6 @@
 import type { FunctionComponent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { ActionButton } from '../screens/actions/action.js';
 import { HomePage, InvitationPage } from '../screens/home/HomePage.js';
 import { homeText } from '../screens/home/text.js';
 import { requireConnection } from '../stores/connection.js';
@@ -11,15 +12,31 @@ const loadContents = async () => {
   const { TableOfContents } = await import('../lessons/contents/TableOfContents.js');
   return () => <TableOfContents base="playground/" />;
 };
+const loadSaveButton = async () => {
+  const { savePollResults } = await import('../features/polls/poll-results.js');
+  return () => <ActionButton action={savePollResults} />;
+};
 
 /** The page before a tab enters a room. A student with an invitation link downloads only the join form. */
 export function Home() {
   if (requireConnection(useConnection()).invitedTo !== null) return <InvitationPage />;
-  return <HomePage demo={<Lazy load={loadDemo} />} contents={<Lazy load={loadContents} />} />;
+  return (
+    <HomePage
+      demo={<Lazy load={loadDemo} />}
+      contents={<Lazy load={loadContents} />}
+      saveButton={<Lazy load={loadSaveButton} isQuiet />}
+    />
+  );
 }
 
-/** Renders a component from a lazily loaded chunk, or a message if the chunk fails to load. */
-function Lazy({ load }: { readonly load: () => Promise<FunctionComponent> }) {
+/** Renders a component from a lazily loaded chunk, or a message if the chunk fails to load. `isQuiet` omits the message. */
+function Lazy({
+  load,
+  isQuiet = false,
+}: {
+  readonly load: () => Promise<FunctionComponent>;
+  readonly isQuiet?: boolean;
+}) {
   const [loaded, setLoaded] = useState<{ readonly Content: FunctionComponent } | 'failed' | null>(null);
   useEffect(() => {
     Promise.all([load(), completeTranslations()]).then(
@@ -31,6 +48,7 @@ function Lazy({ load }: { readonly load: () => Promise<FunctionComponent> }) {
     );
   }, [load]);
   if (loaded !== null && loaded !== 'failed') return <loaded.Content />;
+  if (isQuiet) return null;
   return (
     <p class="muted" role="status">
       {loaded === null ? homeText.value.working : homeText.value.notLoaded}

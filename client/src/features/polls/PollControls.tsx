@@ -3,7 +3,8 @@ import type { PollInfo } from '../../api/types.js';
 import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { getTabs } from '../../stores/room.js';
-import { Button } from '../../ui/Button.js';
+import { Button, type ButtonKind } from '../../ui/Button.js';
+import { Menu } from '../../ui/Menu.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { closePollAndResume } from './close-poll.js';
 import { getPoll, isPollOwner } from './poll-state.js';
@@ -37,7 +38,11 @@ export function PollControls(props: { readonly question: PollInfo }) {
         </Button>
       )}
       {question.phase === 'open' && <ActionButton action={startDiscussion} />}
-      <ActionButton action={takesAnswers ? closePoll(question) : withdrawPoll(question)} />
+      {takesAnswers ? (
+        <ActionButton action={closePoll(question)} />
+      ) : (
+        <WithdrawButton poll={question} kind="main" />
+      )}
       {isOpen && <Counts question={question} />}
     </div>
   );
@@ -67,12 +72,19 @@ function closePoll(poll: PollInfo): Action {
   };
 }
 
-function withdrawPoll({ phase }: PollInfo): Action {
-  return {
-    label: () => pollsText.value[phase === 'revealed' ? 'done' : 'discardPoll'],
-    kind: () => (phase === 'revealed' ? 'main' : 'plain'),
-    perform: controlRoom(({ polls }) => polls.withdraw()),
-  };
+/** Removes a poll. It asks first, unless the poll has been revealed. `kind` styles the button for that case. */
+export function WithdrawButton({ poll, kind }: { readonly poll: PollInfo; readonly kind: ButtonKind }) {
+  const { roster } = useStores();
+  const text = pollsText.value;
+  const perform = controlRoom(({ polls }) => polls.withdraw());
+  if (poll.phase === 'revealed')
+    return <ActionButton action={{ label: () => text.done, kind: () => kind, perform }} />;
+  return (
+    <Menu key={poll.serial} title={text.discardPoll}>
+      <p class="discard-warning">{text.discardWarning(roster.nameOf(poll.by))}</p>
+      <ActionButton action={{ label: () => text.confirmDiscard, kind: () => 'fault', perform }} />
+    </Menu>
+  );
 }
 
 /** Shows how many students picked each choice, before and after the discussion. */

@@ -2,10 +2,11 @@ import type { PollInfo } from '../../api/types.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
 import { ProjectorPanes } from '../../screens/projector/ProjectorView.js';
 import { useStores } from '../../stores/index.js';
-import { canManageRoom, requireRoom } from '../../stores/room.js';
+import { canManageRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { WithdrawButton } from './PollControls.js';
 import { PollDiagram } from './PollDiagram.js';
 import { dismissedPoll, getPoll } from './poll-state.js';
 import type { PollText } from './poll-text.js';
@@ -17,7 +18,7 @@ import './polls.css';
 /** The full-screen page that students and projector views see during a poll. */
 export function PollPage() {
   const stores = useStores();
-  const { room, commands, navigation } = stores;
+  const { room, navigation } = stores;
   const question = getPoll(room);
   if (question === null) return null;
   const texts = getPollText(stores, question);
@@ -27,9 +28,9 @@ export function PollPage() {
       <Step question={question} texts={texts} />
       {/* A co-host can withdraw the poll, because its owner may have left. */}
       {canManageRoom(room) && (
-        <Button kind="quiet" onClick={() => commands.act(() => requireRoom(room).api.polls.withdraw())}>
-          {pollsText.value[question.phase === 'revealed' ? 'done' : 'discardPoll']}
-        </Button>
+        <div class="poll-withdraw">
+          <WithdrawButton poll={question} kind="quiet" />
+        </div>
       )}
     </>
   );

@@ -5,20 +5,33 @@ import { NewPollForm } from './NewPollForm.js';
 import { newPoll } from './PollButtons.js';
 import { PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';
+import { PollRecorder } from './PollRecorder.js';
 import { PollResolver } from './PollResolver.js';
 import { describePoll } from './poll-headline.js';
-import { PollRecorder, savePollResults } from './poll-results.js';
+import { areResultsStored, savePollResults } from './poll-results.js';
 import { getPoll, isPollFullScreen, isPollOwner, isResolvingPoll } from './poll-state.js';
+import { pollsText } from './text.js';
 
 /** Polls, in which the class predicts what the cluster will do next. */
 export const polls: Feature = {
   slots: {
     page: (stores) => isPollFullScreen(stores) && <PollPage />,
-    background: ({ room }) =>
-      isResolvingPoll(room) ? <PollResolver /> : canManageRoom(room) && <PollRecorder />,
+    background: ({ room }) => (
+      <>
+        {isResolvingPoll(room) && <PollResolver />}
+        {canManageRoom(room) && <PollRecorder />}
+      </>
+    ),
+    notices: ({ navigation }) =>
+      !areResultsStored.value &&
+      !navigation.isProjector && (
+        <p class="error notice" role="alert">
+          {pollsText.value.notStored}
+        </p>
+      ),
     dialog: (_, { name }) => name === 'new-poll' && <NewPollForm />,
     aboveLobby: () => <PollBar />,
-    menuItems: () => <ActionButton action={savePollResults} />,
+    menuItems: ({ room }) => room !== null && <ActionButton action={savePollResults} />,
     lobbyMenuItems: () => <ActionButton action={newPoll} />,
     headlineControls: ({ room }) => {
       const poll = getPoll(room);

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 
-const poll = { serial: 1, counts: { first: [2], last: [3] }, correctChoice: 0 };
+const poll = { serial: 1, phase: 'revealed' as const, counts: { first: [2], last: [3] }, correctChoice: 0 };
 const wording = { question: 'Which?', choices: ['pizza'] };
 
 /** Imports the module again, as a newly loaded page does. */
@@ -10,7 +10,7 @@ function loadPage() {
 }
 
 // The first import compiles the dependencies, which should not count towards a test's timeout.
-const { formatPollResults, recordPollResult } = await loadPage();
+const { areResultsStored, formatPollResults, recordPollResult } = await loadPage();
 
 beforeEach(() => {
   const items = new Map<string, string>();
@@ -34,4 +34,23 @@ it('keeps one result for each poll of a room across a reload', async () => {
   for (const code of ['room', 'room', 'other']) recordPollResult(code, poll, wording);
   const reloaded = await loadPage();
   expect(reloaded.formatPollResults('room').slice(1)).toEqual([expect.stringContaining('"pizza",true,2,3')]);
+});
+
+it('keeps an unfinished poll once it has answers, even if another tab of the browser lacks the counts', () => {
+  const open = { ...poll, phase: 'open', correctChoice: null } as const;
+  recordPollResult('room', open, wording);
+  recordPollResult('room', { ...open, counts: null }, wording);
+  recordPollResult('room', { ...open, serial: 2, counts: { first: null, last: [0] } }, wording);
+  expect(formatPollResults('room').slice(1)).toEqual([expect.stringContaining('"pizza",,2,3')]);
+});
+
+it('reports a full storage, and stores the result with the next one', () => {
+  vi.spyOn(localStorage, 'setItem').mockImplementationOnce(() => {
+    throw new DOMException('The storage is full.', 'QuotaExceededError');
+  });
+  recordPollResult('room', poll, wording);
+  expect(areResultsStored.value).toBe(false);
+  recordPollResult('other', poll, wording);
+  expect(areResultsStored.value).toBe(true);
+  expect(formatPollResults(undefined).slice(1)).toHaveLength(2);
 });

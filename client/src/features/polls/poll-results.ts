@@ -1,17 +1,13 @@
 import { signal } from '@preact/signals';
 import { quoteCsvField } from '@quorate/shared/core';
-import { useEffect } from 'preact/hooks';
 import * as v from 'valibot';
 import type { PollInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { loadPreference, savePreference } from '../../preferences.js';
 import type { Action } from '../../screens/actions/action.js';
-import { useStores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { saveLines } from '../../ui/platform/save.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
-import { getPoll } from './poll-state.js';
-import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
 
 /** A poll's question and choices, with students' names replaced by labels such as "Node 3". */
@@ -40,16 +36,20 @@ const storageKey = 'quorate.poll-results';
 /** Maximum number of results that a browser keeps, across all rooms. */
 const maxResults = 200;
 
-/** The results of the polls that were revealed while this browser was a host or co-host, oldest first. */
+/** The results of the polls that this browser has recorded as a host or co-host, oldest first. */
 const results = signal(loadResults());
+
+/** False if the browser refused to store the results, so that only this page has them. */
+export const areResultsStored = signal(true);
 
 function loadResults(): readonly PollResult[] {
   const stored = v.safeParse(StoredResultsSchema, loadPreference(storageKey));
   return stored.success ? stored.output : [];
 }
 
+/** Returns the results of one room, or of all rooms if `roomCode` is undefined. */
 function getRoomResults(roomCode: string | undefined): readonly PollResult[] {
-  return results.value.filter((result) => result.roomCode === roomCode);
+  return results.value.filter((result) => roomCode === undefined || result.roomCode === roomCode);
 }
 
 /**
@@ -61,37 +61,27 @@ export function getAnonymousName({ status, nodes }: Cluster, id: string): string
   return index < 0 ? undefined : pollsText.value.anonymousNode(index + 1);
 }
 
-/** Keeps a revealed poll's result for `savePollResults`. It replaces an earlier result of the same poll. */
+/** Returns a string that changes whenever a poll has to be recorded again. */
+export function getResultKey(cluster: Cluster, poll: PollInfo | null): string {
+  // After a reload, the voters may be known only after the poll. Their order determines the anonymous names.
+  return JSON.stringify([poll?.serial, poll?.phase, poll?.counts, cluster.status.value.voters]);
+}
+
+/**
+ * Keeps a poll's counts for `savePollResults`, replacing its earlier ones. Many actions remove a poll before it is
+ * revealed, so it is kept from the first answer on. Until it is revealed, only its owner has the counts.
+ */
 export function recordPollResult(
   roomCode: string,
-  { serial, counts, correctChoice }: Pick<PollInfo, 'serial' | 'counts' | 'correctChoice'>,
+  { serial, phase, counts, correctChoice }: Pick<PollInfo, 'serial' | 'phase' | 'counts' | 'correctChoice'>,
   wording: PollWording,
 ): void {
+  if (phase !== 'revealed' && !counts?.last.some((count) => count > 0)) return;
   // Another tab may have stored results since this page was loaded.
   const others = loadResults().filter((other) => other.roomCode !== roomCode || other.serial !== serial);
   const result = { ...wording, roomCode, serial, counts, correctChoice, date: formatLocalDate(new Date()) };
-  savePreference(storageKey, JSON.stringify([...others, result].slice(-maxResults)));
+  areResultsStored.value = savePreference(storageKey, JSON.stringify([...others, result].slice(-maxResults)));
   results.value = loadResults();
-}
-
-/** Records the current poll's result once it is revealed. Renders nothing. */
-export function PollRecorder() {
-  const { cluster, room, roster } = useStores();
-  const poll = getPoll(room);
-  const roomCode = getRoomInfo(room)?.code;
-  useEffect(() => {
-    if (roomCode === undefined || poll?.phase !== 'revealed') return;
-    const anonymous = {
-      tab: (id: string) => roster.tab(id),
-      nameOf: (id: string) => getAnonymousName(cluster, id) ?? '',
-    };
-    const { ask, choices } = getPollText({ cluster, roster: anonymous }, poll);
-    recordPollResult(roomCode, poll, {
-      question: ask,
-      choices: choices.map(({ text }) => text),
-    });
-  }, [poll]);
-  return null;
 }
 
 /** Returns a room's results as the lines of a CSV file (RFC 4180), with one row for each choice. */
@@ -125,6 +115,7 @@ function quoteCsvText(text: string): string {
   return quoteCsvField(stripMarkup(text));
 }
 
+/** Downloads the results of the current room or, outside a room, all results that this browser has. */
 export const savePollResults: Action = {
   label: () => pollsText.value.saveResults,
   title: () => pollsText.value.saveResultsTitle,

@@ -124,7 +124,10 @@ export const polls: typeof pollsText.value = {
   asleep: (names) => `절전 중인 탭: ${summarizeNames(names)}. 기다리거나 그대로 재개하세요.`,
   close: '닫기',
   done: '마치기',
-  discardPoll: '설문 폐기',
+  discardPoll: '설문 폐기…',
+  discardWarning: (owner) =>
+    `학생들에게 결과가 공개되지 않습니다. 지금까지 받은 응답은 ${owner} 님의 브라우저에서만 저장할 수 있습니다.`,
+  confirmDiscard: '모든 화면에서 폐기',
   showAnswers: '응답 보기',
   hideAnswers: '응답 숨기기',
   watchProjector: '프로젝터 화면을 보세요.',
@@ -142,5 +145,7 @@ export const polls: typeof pollsText.value = {
   newPoll: '설문 만들기…',
   saveResults: '설문 결과 저장',
   saveResultsTitle: '선택지별 응답 수를 이름 없이 CSV로 저장합니다.',
+  notStored:
+    '이 브라우저에 설문 결과를 보관할 수 없습니다. 페이지를 새로고침하거나 닫기 전에 ⋯ 메뉴에서 저장하세요.',
   anonymousNode: (number) => `노드 ${number}`,
 };

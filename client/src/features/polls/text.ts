@@ -151,7 +151,10 @@ export const pollsText = defineText('polls', {
     `${pluralize(names.length, 'Tab')} asleep: ${summarizeNames(names)}. Wait, or resume anyway.`,
   close: 'Close',
   done: 'Done',
-  discardPoll: 'Discard poll',
+  discardPoll: 'Discard poll…',
+  discardWarning: (owner: string) =>
+    `The class will not see the result. The answers so far can be saved only in ${owner}’s browser.`,
+  confirmDiscard: 'Discard for everyone',
   showAnswers: 'Show answers',
   hideAnswers: 'Hide answers',
   watchProjector: 'Watch the projector.',
@@ -170,5 +173,7 @@ export const pollsText = defineText('polls', {
   newPoll: 'New poll…',
   saveResults: 'Save poll results',
   saveResultsTitle: 'Saves the number of answers for each choice as CSV, without names.',
+  notStored:
+    'This browser can’t store the poll results. Save them from the ⋯ menu before you reload or close this page.',
   anonymousNode: (number: number) => `Node ${number}`,
 });

@@ -2,6 +2,7 @@ import { quorateVersion } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { isRunActive } from '../../cluster/cluster.js';
 import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
+import { type Action, ActionButton } from '../../screens/actions/action.js';
 import type { Stores } from '../../stores/index.js';
 import { useStores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
@@ -11,26 +12,34 @@ import { saveLines } from '../../ui/platform/save.js';
 import { recordingsText } from './text.js';
 import './recorded.css';
 
+export const saveRecording: Action = {
+  label: () => recordingsText.value.saveRun,
+  title: () => recordingsText.value.saveRunTitle,
+  isAvailable: ({ cluster }) => isRunActive(cluster),
+  perform: (stores) => {
+    const run = buildRecording(stores);
+    saveLines(`quorate-${run.protocol}.jsonl`, serialiseRecording(run));
+  },
+};
+
 /** Buttons that download the displayed run as a recording or as a ShiViz log. */
 export function SaveRunButtons() {
   const stores = useStores();
   const text = recordingsText.value;
   const [feedback, setFeedback] = useTransientText();
   if (!isRunActive(stores.cluster)) return null;
-  const save = (ending: string, linesOf: (run: RecordedRun) => readonly string[]): void => {
+  const saveLog = (): void => {
     const run = buildRecording(stores);
-    saveLines(`quorate-${run.protocol}.${ending}`, linesOf(run));
+    saveLines(`quorate-${run.protocol}.log`, toShiViz(run));
     // Messages are not recorded at real-time speed, because there are too many.
     const hasMessages = run.events.some(({ type }) => type === 'delivered');
-    if (linesOf === toShiViz && !hasMessages) setFeedback(text.noMessages);
+    if (!hasMessages) setFeedback(text.noMessages);
   };
   return (
     <div class="buttons save-run">
       <span class="muted">{text.save}</span>
-      <Button title={text.saveRunTitle} onClick={() => save('jsonl', serialiseRecording)}>
-        {text.saveRun}
-      </Button>
-      <Button title={text.saveLogTitle} onClick={() => save('log', toShiViz)}>
+      <ActionButton action={saveRecording} />
+      <Button title={text.saveLogTitle} onClick={saveLog}>
         {text.saveLog}
       </Button>
       {feedback !== null && (

@@ -1,5 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
+import { getResultKey } from '../../features/polls/poll-results.js';
 import { getChoiceLetter } from '../../features/polls/poll-text.js';
 import { pollsText } from '../../features/polls/text.js';
 import { usePollAnswer } from '../../features/polls/use-poll-answer.js';
@@ -63,15 +64,13 @@ export function LessonPollResult({ lesson }: Props) {
   return <Distribution poll={poll} text={getText(asked)} />;
 }
 
-/** Records a revealed poll in the browsers of the host and the co-hosts, whichever of them runs the lesson. */
+/** Records the lesson's poll in the browsers of the host and the co-hosts, whichever of them runs the lesson. */
 function useResultRecording(lesson: ClassLesson): void {
   const { cluster, room } = useStores();
   const roomCode = canManageRoom(room) ? getRoomInfo(room)?.code : undefined;
-  // After a reload, the voters may be known only after the poll. Their order determines the anonymous names.
-  const voters = cluster.status.value.voters.join();
   useEffect(() => {
     if (roomCode !== undefined) recordLessonPoll(roomCode, cluster, lesson);
-  }, [roomCode, voters, lesson.result?.poll]);
+  }, [roomCode, getResultKey(cluster, lesson.result?.poll ?? lesson.poll)]);
 }
 
 /** Shows how many students picked each choice, before and after the discussion, and marks the correct one. */

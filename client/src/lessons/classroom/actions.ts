@@ -134,7 +134,8 @@ function createNextAction(lesson: ClassLesson): Action {
   return {
     label: (stores) => {
       const move = getNextButtonEffect(lesson);
-      if (scene === undefined) return classroomText.value.start;
+      if (scene === undefined)
+        return classroomText.value[(latestTeachingSession.value?.step ?? 1) > 1 ? 'resume' : 'start'];
       if (move !== 'run') return classroomText.value[move];
       const pending = task === undefined ? [] : findPendingNodes(stores.cluster, task);
       if (task !== undefined && pending.length > 0)

@@ -39,11 +39,13 @@ export function resolveClassLesson(room: Pick<RoomInfo, 'lesson' | 'poll'> | nul
   };
 }
 
-/** Records the result of the previous step's poll, if any, without the students' names. */
-export function recordLessonPoll(roomCode: string, cluster: Cluster, { entry, result }: ClassLesson): void {
-  if (result === null) return;
-  const text = getStepText(entry.lesson, result.asked, (id) => getAnonymousName(cluster, id));
-  recordPollResult(roomCode, result.poll, {
+/** Records the poll of the current or the previous step, if any, without the students' names. */
+export function recordLessonPoll(roomCode: string, cluster: Cluster, lesson: ClassLesson): void {
+  const { entry, scene, result } = lesson;
+  const { asked, poll } = result ?? { asked: scene, poll: lesson.poll };
+  if (asked === undefined || poll === null) return;
+  const text = getStepText(entry.lesson, asked, (id) => getAnonymousName(cluster, id));
+  recordPollResult(roomCode, poll, {
     lesson: entry.lesson.text.peek().title,
     question: text.question ?? '',
     choices: Object.values(text.choices ?? {}).map(({ label }) => label),

@@ -13,10 +13,12 @@ type Props = {
   readonly demo: ComponentChildren;
   /** The table of contents of the course. */
   readonly contents: ComponentChildren;
+  /** The button that saves the poll results of earlier classes. */
+  readonly saveButton: ComponentChildren;
 };
 
 /** The home page, where a user hosts a class, joins one, or starts learning alone. */
-export function HomePage({ demo, contents }: Props) {
+export function HomePage({ demo, contents, saveButton }: Props) {
   const stores = useStores();
   const text = homeText.value;
   const hostName = loadHostName();
@@ -54,6 +56,7 @@ export function HomePage({ demo, contents }: Props) {
         {!isStaticSite && <a href="check/?host=1">{text.check}</a>}
         <a href="playground/?grade">{text.grade}</a>
         <a href={text.urls.docs}>{text.docs}</a>
+        {saveButton}
       </p>
       <div class="landing-contents">{contents}</div>
     </main>
