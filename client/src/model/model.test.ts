@@ -7,7 +7,7 @@ import { getNodeAppearance, isNodeIsolated } from './layout/node-appearance.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,
-  moveOwnTabToEnd,
+  placeOwnTabLastAmongVoters,
   rotateVoters,
   suggestVoters,
 } from './membership/voters.js';
@@ -116,8 +116,8 @@ describe('node appearance', () => {
 
 describe('voter selection', () => {
   it('puts the tab that starts the run last among the voters, so that it is not the first leader', () => {
-    expect(moveOwnTabToEnd(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
-    expect(moveOwnTabToEnd(['a', 'b'], undefined)).toEqual(['a', 'b']);
+    expect(placeOwnTabLastAmongVoters(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
+    expect(placeOwnTabLastAmongVoters(['a', 'b'], undefined)).toEqual(['a', 'b']);
   });
 
   it('suggests an odd number of voters, preferring well-connected tabs that joined first', () => {

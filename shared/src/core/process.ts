@@ -232,7 +232,7 @@ export type Effect<Message> =
   | { readonly type: 'connect' | 'disconnect'; readonly peer: NodeId }
   /**
    * Takes a snapshot of the store and writes it to disk. The same atomic write stores the protocol's metadata
-   * (`meta`) and compacts the log (`ops`).
+   * (`meta`) and applies `ops`, the disk operations that compact the log.
    */
   | {
       readonly type: 'takeSnapshot';

@@ -31,9 +31,8 @@ const maxSenders = 1_024;
 type StoredClaim = { readonly claim: ReceivedClaim; isContradicted: boolean };
 
 /**
- * Detects equivocation in protocols without signatures. Each node reports in its trace the value that a
- * sender gave it for a subject (slot), such as a vote in one term. This class compares the first value
- * reported for each slot with all later ones.
+ * Detects equivocation in protocols without signatures. Each node reports what it received from each sender,
+ * such as a vote in some term. This class finds reports that contradict each other.
  */
 export class UnsignedEquivocationDetector {
   /**

@@ -53,7 +53,7 @@ export const maxLogEntriesPerEvent = 16;
 
 /** The kinds of log entry that hold no user command, but that the trace identifies. */
 export const internalEntryKinds = ['no-op', 'session', 'configuration'] as const;
-export type InternalEntryKind = (typeof internalEntryKinds)[number];
+export type InternalLogEntryKind = (typeof internalEntryKinds)[number];
 
 /** Maximum number of commands in one `proposed` event. */
 export const maxProposedCommandsPerEvent = 4;
@@ -170,7 +170,7 @@ export type TraceEventBody =
   | {
       readonly type: 'entryText';
       readonly entries: readonly (readonly [Index, Epoch, author: NodeId, text: string, request: string])[];
-      readonly internal?: readonly (readonly [Index, Epoch, InternalEntryKind])[];
+      readonly internal?: readonly (readonly [Index, Epoch, InternalLogEntryKind])[];
     }
   /**
    * The readable text of the commands that the leader proposed to this node for one sequence number. Emitted

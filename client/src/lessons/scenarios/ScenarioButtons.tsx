@@ -45,7 +45,7 @@ export function ScenarioButtons() {
   );
 }
 
-/** Returns whether the screen shows a fault. A secret Byzantine node does not count, or this would reveal it. */
+/** Returns whether the screen shows a fault. Byzantine nodes that are still secret do not count. */
 function useHasVisibleFaults(): boolean {
   const cluster = useCluster();
   const hasFaultyNode = useClusterMembers().some(

@@ -102,7 +102,10 @@ export function findVoterSelectionProblem(
  * Moves this tab to the end of the voter list, so that it is not the first primary. That keeps the host's
  * own node correct in scenarios that make the primary Byzantine.
  */
-export function moveOwnTabToEnd(voters: readonly string[], own: string | undefined): readonly string[] {
+export function placeOwnTabLastAmongVoters(
+  voters: readonly string[],
+  own: string | undefined,
+): readonly string[] {
   return [...voters.filter((id) => id !== own), ...voters.filter((id) => id === own)];
 }
 

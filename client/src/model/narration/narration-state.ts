@@ -1,5 +1,5 @@
 import type { Epoch, Index, NodeId, Observation } from '@quorate/shared/core';
-import type { InternalEntryKind, TraceEvent } from '@quorate/shared/trace';
+import type { InternalLogEntryKind, TraceEvent } from '@quorate/shared/trace';
 import type { CutLinks, TimelineEvent } from '../timeline/timeline-events.js';
 import type { CommandLogEntry } from './command-entry.js';
 import type { AcceptedProposals } from './proposals.js';
@@ -55,7 +55,7 @@ export type Narration = {
   /** Committed entries that repeat an earlier request and are therefore not executed, keyed by log index. */
   readonly duplicates: ReadonlyMap<Index, CommandLogEntry>;
   /** The kinds of the most recent entries without a command, keyed by log index and then by epoch. */
-  readonly internalEntries: ReadonlyMap<Index, ReadonlyMap<Epoch, InternalEntryKind>>;
+  readonly internalEntries: ReadonlyMap<Index, ReadonlyMap<Epoch, InternalLogEntryKind>>;
   /** The proposals that nodes have accepted from a leader, if the protocol reports them. */
   readonly proposals: AcceptedProposals;
   /** The most recent notes that the protocol has chosen to keep with `withNote`, oldest first. */

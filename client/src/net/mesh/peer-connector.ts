@@ -324,8 +324,8 @@ export class PeerConnector {
   }
 
   /**
-   * Ends the current connection attempt, if there is one. The peer is given the reason `goodbye`, and local
-   * listeners are given the reason `end`.
+   * Ends the current connection attempt, if there is one. The `goodbye` argument is the reason to send to the
+   * peer, and `end` is the reason to report to local listeners.
    */
   #endAttempt(
     goodbye: LinkDownReason,

@@ -4,8 +4,8 @@ import type { ViewState } from '../../model/view-state/state.js';
 import { findSkippedSequenceNumber } from './slots.js';
 
 /**
- * Returns the sequence number at which a PBFT replica is stuck, or null. The replica is stuck if it has
- * committed a later number but not this one, or if other replicas executed a different batch at this number.
+ * Returns the sequence number n at which a PBFT replica is stuck, or null. Either the replica has committed a
+ * later number but not n, or it holds a different batch for n than the one that other replicas executed.
  */
 export function findBlockingSequenceNumber(
   view: ViewState,

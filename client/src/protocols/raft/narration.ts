@@ -49,7 +49,7 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
   },
 };
 
-/** Returns whether `node` is one of a minority of nodes whose links to the newest leader are cut. */
+/** Returns whether `node` is in a minority that is partitioned from the newest leader. */
 function isCutOffFromLeader(narration: Narration, node: NodeId): boolean {
   const [leader] = findLeaders(narration);
   const cutOff = narration.cut.flatMap(([from, to]) => (to === leader ? from : []));

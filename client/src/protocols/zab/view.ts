@@ -35,7 +35,7 @@ const { ofNode, ofCluster } = createPhaseGetters(
   ({ detail: { phase } }) => (typeof phase === 'string' ? phase : null),
 );
 
-/** Describes a node. The label of a follower that is still joining its leader names its phase. */
+/** Returns a node's status. While a follower is joining its leader, the status includes the ZAB phase. */
 function describeNode(member: Member): NodeStatus {
   const { role, detail } = member.node?.observation ?? {};
   const phase = detail?.['phase'];

@@ -5,7 +5,7 @@ import {
   computeFaultTolerance,
   findVoterSelectionProblem,
   getMinVoterCount,
-  moveOwnTabToEnd,
+  placeOwnTabLastAmongVoters,
 } from '../../model/membership/voters.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { type Stores, useStores } from '../../stores/index.js';
@@ -130,7 +130,7 @@ const startRun: Action = {
     return problem && { none: text.votersNone, few, many: text.votersMany }[problem];
   },
   perform: (stores) => {
-    const voters = moveOwnTabToEnd(getVoterChoice(stores).voters, stores.roster.self?.id);
+    const voters = placeOwnTabLastAmongVoters(getVoterChoice(stores).voters, stores.roster.self?.id);
     return startRunAndShowCluster(stores, (choice) =>
       requireControl(stores.cluster).start({ ...choice, voters }),
     );

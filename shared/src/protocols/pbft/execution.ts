@@ -7,7 +7,7 @@ import {
   maxTrackedClients,
   type Request,
 } from './messages.js';
-import { completeRequests, sendTentativeReplies } from './requests.js';
+import { finishExecutedRequests, sendTentativeReplies } from './requests.js';
 import { isCommitted, isPrepared } from './slots.js';
 import type { PbftState } from './state.js';
 import { isPrimary, type PbftStepContext, sendToClient } from './step.js';
@@ -152,7 +152,7 @@ export function onExecuted(
     if (executing.results.length < executing.entries) continue;
     state.executing.shift();
     state.executed = executing.sequence;
-    completeRequests(step, executing.requests, executing.results, executing.isAnswered);
+    finishExecutedRequests(step, executing.requests, executing.results, executing.isAnswered);
     state.failedViews = 0;
   }
   takeCheckpointIfDue(step);

@@ -120,7 +120,7 @@ export function sendTentativeReplies(
  * Removes an executed batch's requests from the pending list and caches their results. Replies to the clients
  * unless tentative replies were already sent.
  */
-export function completeRequests(
+export function finishExecutedRequests(
   step: PbftStepContext,
   requests: Batch,
   results: readonly Uint8Array[],

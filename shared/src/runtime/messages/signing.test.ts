@@ -142,7 +142,7 @@ describe('a repeated statement', () => {
     expect(verified).toEqual(['n0', 'n1', 'n2']);
   });
 
-  it('is not verified if this node signed it', () => {
+  it('skips signature verification if this node signed it', () => {
     const { signing, check, verified } = signingOf('me');
     let signed: unknown = null;
     signing.sign([statement('me', 1)], (made) => {

@@ -1,7 +1,7 @@
 import { evictOldest, type WrittenEntry } from '../../core/index.js';
 import { decodeLogCommand, describeEntry } from '../../store/index.js';
 import {
-  type InternalEntryKind,
+  type InternalLogEntryKind,
   maxCommandTextLength,
   maxLogEntriesPerEvent,
   type TraceEventBody,
@@ -66,7 +66,7 @@ export class CommandReporter {
   }
 }
 
-function getInternalKind({ command }: WrittenEntry): InternalEntryKind | null {
+function getInternalKind({ command }: WrittenEntry): InternalLogEntryKind | null {
   if (typeof command === 'string') return command;
   return decodeLogCommand(command)?.kind === 'openSession' ? 'session' : null;
 }

@@ -30,7 +30,7 @@ export type StoreOwner = {
   readonly dispatch: (event: UntimedEvent) => void;
   /** Queues an event that the current step has caused, to be dispatched after it. */
   readonly enqueueFollowUp: (event: UntimedEvent) => void;
-  /** Runs `work` outside any step, and then dispatches the events that it has queued. */
+  /** Runs `work` between protocol steps, and then dispatches any events that `work` queued. */
   readonly runAndDrain: (work: () => void) => void;
 };
 

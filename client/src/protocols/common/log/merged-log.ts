@@ -1,5 +1,5 @@
 import { type Epoch, getEpochAtIndex, type Index, type NodeId, type Observation } from '@quorate/shared/core';
-import type { InternalEntryKind } from '@quorate/shared/trace';
+import type { InternalLogEntryKind } from '@quorate/shared/trace';
 import { type CommandLogEntry, isSameRequest } from '../../../model/narration/command-entry.js';
 import { getCommittedEntry } from '../../../model/narration/log-entries.js';
 import type { Narration, NodeStateForNarration } from '../../../model/narration/narration-state.js';
@@ -8,7 +8,7 @@ import type { Narration, NodeStateForNarration } from '../../../model/narration/
  * The kind of a log entry that holds no user command, such as a no-op. `internal` means that the kind is
  * unknown.
  */
-export type InternalContent = InternalEntryKind | 'internal';
+export type InternalContent = InternalLogEntryKind | 'internal';
 
 /**
  * Part of a log for display: either one entry with a user's command, or `count` consecutive internal entries

@@ -15,7 +15,12 @@ import {
   type StreamDigest,
 } from '../messages.js';
 import { isMissingIntegersOfOtherSet, rangesContain } from '../receipt/ranges.js';
-import { findStream, getSortedStreams, isIncarnationTooOld, trackIncarnation } from '../receipt/streams.js';
+import {
+  findStream,
+  getSortedStreams,
+  isIncarnationTooOld,
+  recordSenderIncarnation,
+} from '../receipt/streams.js';
 import type { MessageStore } from '../state.js';
 import {
   addJitter,
@@ -90,7 +95,7 @@ export function onDigest(step: OverlayStepContext, from: NodeId, digest: AntiEnt
   const { tree, store } = step.state;
   if (!isNeighbour(tree, from) || !tryConsumeReplyQuota(step, from, 'digests', maxDigestRepliesPerWindow))
     return;
-  for (const stream of digest.streams) trackIncarnation(store, stream);
+  for (const stream of digest.streams) recordSenderIncarnation(store, stream);
   const theirs = new Map(digest.streams.map((stream) => [getStreamKey(stream), stream.ranges]));
   const missed: MissedMessage[] = [];
   let bytes = 0;

@@ -48,7 +48,7 @@ export function markReceived(store: MessageStore, id: MessageId): StreamReceiveS
  * incarnations, and this makes them agree on which those are. Otherwise peers would keep resending messages
  * that this node discards.
  */
-export function trackIncarnation(store: MessageStore, streamId: SenderStreamId): void {
+export function recordSenderIncarnation(store: MessageStore, streamId: SenderStreamId): void {
   const isOfUse = incarnationsOf(store, streamId.origin) !== null && !isIncarnationTooOld(store, streamId);
   if (isOfUse && findStream(store, streamId) === null) openStream(store, streamId);
 }

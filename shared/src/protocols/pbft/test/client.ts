@@ -46,7 +46,7 @@ export class TestClient extends ProcessHarness<ClientState, PbftMessage> {
   }
 
   /**
-   * Delivers a reply to the client's `nth` request from one replica or from several. A numeric `result` is
+   * Simulates one or more replicas replying to the client's `nth` request. A numeric `result` is
    * encoded with `encodeTestResult`.
    */
   receiveReply(

@@ -87,7 +87,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
     expect(server.state.role).toMatchObject({ name: 'candidate', votes: {} });
   });
 
-  it('grants a vote to a candidate that is not in its own configuration (section 6)', () => {
+  it('grants a vote to a candidate that is not in the voter’s configuration (section 6)', () => {
     const server = createServer({ currentTerm: 1 });
     server.deliver('newcomer', makeVoteRequest(9));
     expect(server.state).toMatchObject({ currentTerm: 9, votedFor: 'newcomer' });

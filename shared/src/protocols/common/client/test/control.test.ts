@@ -183,7 +183,7 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
     expect(away.state.servers).toEqual(['s1', 's2', 's4']);
   });
 
-  it('also asks former servers when the only reachable server is the local one', () => {
+  it('tries servers of earlier configurations when it can reach no current server except its own', () => {
     const client = new Client();
     client.deliver('s2', servers(1, 7, 'z', 's3'));
     client.peerUp('s1');
