@@ -17,7 +17,7 @@ export const text = defineText('zabDiscoveryLesson', {
     }),
     elected: ({ leader, elected }: NamedFacts<'leader' | 'elected'>) => ({
       headline: 'A prospective leader is elected.',
-      body: `The other four lost contact with ${leader} and elected ${elected}. ${elected} is only a [prospective leader](prospectiveLeader), and must complete two phases before it may propose anything. The first is [discovery](discovery). Each follower reports the last epoch that it accepted (CEPOCH), which is the number in its circle.`,
+      body: `The other four lost contact with ${leader} and elected ${elected}. ${elected} is only a [prospective leader](prospectiveLeader), and must complete two phases before it may propose anything. The first is [discovery](discovery). Each follower reports the last epoch that it accepted (CEPOCH), which is the number in its circle in the diagram.`,
     }),
     newEpoch: ({ elected, oldEpoch, epoch }: NamedFacts<'elected', 'oldEpoch' | 'epoch'>) => ({
       headline: 'The followers accept a new epoch.',
