@@ -78,3 +78,21 @@ test.describe('at a width of 320 px', () => {
     });
   }
 });
+
+test.describe('on a small touch screen', () => {
+  test.use({ viewport: { width: 375, height: 667 }, hasTouch: true, reducedMotion: 'reduce' });
+
+  test('the definition of a term opens above the lesson’s buttons @full', async ({ page }) => {
+    await page.goto(`${offlineFile}?lesson=zab-discovery&step=6`);
+    await page.getByRole('button', { name: 'synchronization', exact: true }).tap();
+    const bottom = await page.getByRole('note').evaluate((note) => note.getBoundingClientRect().bottom);
+    const top = await page.locator('.lesson-buttons').evaluate((bar) => bar.getBoundingClientRect().top);
+    expect(bottom).toBeLessThanOrEqual(top);
+  });
+
+  test('a new log explains its entries without tooltips @full', async ({ page }) => {
+    await page.goto(`${offlineFile}?tabs=3`);
+    await page.getByRole('button', { name: 'Start Raft' }).tap();
+    await expect(page.getByText(/^no-op: /)).toBeVisible();
+  });
+});

@@ -4,6 +4,7 @@ import { ActionButton } from '../../screens/actions/action.js';
 import { openTabs } from '../../screens/lobby/open-tabs.js';
 import { type Stores, useStores } from '../../stores/index.js';
 import { canManageRoom, getTabs } from '../../stores/room.js';
+import { scrollIntoView } from '../common/scroll-into-view.js';
 import {
   createBecomeByzantineAction,
   createRepeatAction,
@@ -21,7 +22,6 @@ import {
   getCurrentTask,
   isLastStep,
 } from './class-lesson.js';
-import { scrollIntoView } from './scroll-into-view.js';
 import { classroomText } from './text.js';
 import './classroom.css';
 

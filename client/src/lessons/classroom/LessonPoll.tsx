@@ -7,11 +7,11 @@ import { usePollAnswer } from '../../features/polls/use-poll-answer.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { scrollIntoView } from '../common/scroll-into-view.js';
 import type { StepText } from '../lesson.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../player/StepView.js';
 import { isTeaching } from './actions.js';
 import { type ClassLesson, isPollOpen, recordLessonPoll } from './class-lesson.js';
-import { scrollIntoView } from './scroll-into-view.js';
 import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };

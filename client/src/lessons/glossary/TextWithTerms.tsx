@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { scrollIntoView } from '../common/scroll-into-view.js';
 import { parseTerms, type TextPiece } from './terms.js';
 import { type GlossaryEntry, glossaryText } from './text.js';
 import './glossary.css';
@@ -32,7 +33,7 @@ export function TextWithTerms({ text }: { readonly text: string }) {
         })}
       </p>
       {open !== undefined && (
-        <p class="glossary-definition" role="note">
+        <p key={openId} ref={scrollIntoView} class="glossary-definition" role="note">
           <strong>{open.term}</strong>: {open.definition}
         </p>
       )}

@@ -43,9 +43,25 @@ export function MergedLogView(props: PanelProps & { readonly pending?: JSX.Eleme
             </ul>
           )}
           {props.pending}
+          {props.pending === undefined && branches.length === 0 && <EntryLegend segments={commonPrefix} />}
         </>
       )}
     </section>
+  );
+}
+
+/** Explains the entries of a log that has no commands yet, for touch screens, which cannot show tooltips. */
+function EntryLegend({ segments }: { readonly segments: readonly LogSegment[] }) {
+  const { contents, contentDescriptions } = logText.value;
+  if (!segments.every((segment) => segment.kind === 'internal')) return null;
+  return (
+    <div class="entry-legend">
+      {[...new Set(segments.map(({ content }) => content))].map((content) => (
+        <p key={content}>
+          <strong>{contents[content]}</strong>: {contentDescriptions[content]}
+        </p>
+      ))}
+    </div>
   );
 }
 
