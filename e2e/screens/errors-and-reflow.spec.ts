@@ -90,6 +90,16 @@ test.describe('on a small touch screen', () => {
     expect(bottom).toBeLessThanOrEqual(top);
   });
 
+  test('the lesson’s buttons cover no choice, and come into view after an answer @full', async ({ page }) => {
+    await page.goto(`${offlineFile}?lesson=choosing-one-value&step=5`);
+    const choices = page.locator('.step-choices');
+    const buttons = page.locator('.lesson-buttons');
+    const bottom = await choices.evaluate((list) => list.getBoundingClientRect().bottom);
+    expect(await buttons.evaluate((bar) => bar.getBoundingClientRect().top)).toBeGreaterThanOrEqual(bottom);
+    await choices.getByRole('button').first().tap();
+    await expect(buttons).toBeInViewport();
+  });
+
   test('a new log explains its entries without tooltips @full', async ({ page }) => {
     await page.goto(`${offlineFile}?tabs=3`);
     await page.getByRole('button', { name: 'Start Raft' }).tap();
