@@ -111,7 +111,7 @@ export function addEventLogItem(rules: EventLogRules, before: ViewState, incomin
     (item) => item.node === incoming.data['leader'] && lifecycleCodes.has(item.code),
   );
   if (last?.code === 'crashed' && followsCrashedLeader(incoming, last)) return state;
-  const at = findMergeTarget(eventLog, incoming, rules.mergeRules?.[incoming.code], state.clock.timeScale);
+  const at = findMergeTarget(state, incoming, rules.mergeRules?.[incoming.code]);
   const like = at < 0 ? undefined : eventLog[at];
   if (like === undefined) {
     const key = Math.max(0, ...eventLog.map((item) => item.key)) + 1;
@@ -165,15 +165,19 @@ function hasNode(item: EventLogItem, node: string): boolean {
 }
 
 function findMergeTarget(
-  eventLog: readonly EventLogItem[],
+  { eventLog, clock, narration }: ViewState,
   incoming: EventLogInput,
   rule: MergeRule | undefined,
-  timeScale: number,
 ): number {
+  const change = narration.events.findLast(
+    ({ kind, atMs }) => (kind === 'cut' || kind === 'restarted') && atMs <= incoming.atMs,
+  );
   for (let i = eventLog.length - 1; i >= Math.max(0, eventLog.length - mergeLookback); i--) {
     const item = eventLog[i];
     if (item === undefined || item.code !== incoming.code) continue;
-    if (incoming.atMs - item.lastMs > mergeWindowOf(rule, timeScale)) continue;
+    if (incoming.atMs - item.lastMs > mergeWindowOf(rule, clock.timeScale)) continue;
+    // A merged line keeps its time, at which this node may still have been partitioned or down.
+    if (change !== undefined && item.atMs < change.atMs && item.node !== incoming.node) continue;
     // Extend a range only if it is the last item. Otherwise it would appear before events that preceded its
     // end.
     if (incoming.data['first'] !== undefined && i < eventLog.length - 1) continue;
