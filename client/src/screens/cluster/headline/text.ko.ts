@@ -14,7 +14,7 @@ export const narration: typeof narrationText.value = {
   gotIt: '확인',
   history: '복제 로그',
   commandCount: (count) => `명령 ${formatNumber(count)}개`,
-  nothingCommitted: '아직 없습니다.',
+  nothingCommitted: '아직 명령이 없습니다.',
   joinedCount: (count) => `${formatNumber(count)}명 참여`,
   now: '현재',
   past: '과거',

@@ -18,7 +18,7 @@ export const narrationText = defineText('narration', {
   gotIt: 'Got it',
   history: 'Replicated log',
   commandCount: (count: number) => formatCount(count, 'command'),
-  nothingCommitted: 'Nothing yet.',
+  nothingCommitted: 'No commands yet.',
   joinedCount: (count: number) => `${formatNumber(count)} joined`,
   now: 'now',
   past: 'past',
