@@ -22,7 +22,7 @@ import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import type { Stores } from '../../stores/index.js';
-import { requireRoom } from '../../stores/room.js';
+import { getPresets, requireRoom } from '../../stores/room.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
@@ -205,6 +205,14 @@ test('in the Byzantine scenario, the correct answer to the class poll is the equ
   await expectTimeline(stores, 'elected', 'committed', 'equivocation', 'committed');
 });
 
+test('the Byzantine scenario works in a room with a single preset word', async () => {
+  const stores = await openScreen('pbft', 4);
+  const { sim, quorate } = connectionOf(stores);
+  await sim.waitFor(quorate.setPresets({ ...getPresets(stores.room), values: ['pizza'] }));
+  press(stores, 'equivocation');
+  expect(await runPoll(stores, 'who-is-byzantine')).toBe(sim.host.id);
+});
+
 test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
   const stores = await openScreen('best-effort', 5);
   press(stores, 'mid-broadcast-crash');
@@ -245,6 +253,11 @@ test.each(isFull ? classScenarios : classScenarios.slice(0, 1))(
 test('the mid-broadcast crash is disabled for gossip in a room too large to trace every node', async () => {
   const stores = await openScreen('gossip', 13);
   expect(scenarioNamed('mid-broadcast-crash').disabledReason?.(stores)).toContain('gossip lesson');
+  connectionOf(stores).sim.tab(12).close();
+  await advanceTimeUntilFound(
+    'it is enabled',
+    () => scenarioNamed('mid-broadcast-crash').disabledReason?.(stores) === null,
+  );
 });
 
 test('stopping a run cancels a pending mid-broadcast crash, so the sender does not crash in the next run', async () => {

@@ -47,7 +47,8 @@ export async function closePollAndResume(
 export function submitPresetMessage(stores: PollStores, index = 0): void {
   const { cluster, room, roster, commands } = stores;
   const run = getRunId(cluster);
-  const value = getPresets(room).values[index];
+  const { values } = getPresets(room);
+  const value = values[index % values.length];
   if (value === undefined) return;
   // Query the current status, because the rendered one may predate a crash of this node.
   const { running, isMember, voters } = cluster.readStatus();

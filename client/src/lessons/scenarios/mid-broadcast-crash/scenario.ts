@@ -30,7 +30,7 @@ export const midBroadcastCrashScenario: Scenario = {
 function needsTracedNeighbours({ cluster, room, roster }: Stores): string | null {
   const isLarge =
     room !== null &&
-    roster.tabs.filter(({ presence }) => presence !== 'left').length > maxRoomSizeForClientTraces;
+    roster.tabs.filter(({ presence }) => presence === 'here').length > maxRoomSizeForClientTraces;
   return isLarge && cluster.status.value.protocol === 'gossip'
     ? text.value.tooManyTabs(maxRoomSizeForClientTraces)
     : null;

@@ -59,6 +59,6 @@ export function chooseReceivers(stage: Stage, sender: NodeId): readonly NodeId[]
   const { eager, lazy } = state.detail;
   const neighbours = eager === undefined ? others : `${eager} ${lazy}`.split(' ');
   const count = Math.ceil(others.filter((node) => stage.status.voters.includes(node)).length / 2);
-  const receivers = others.filter((node) => neighbours.includes(node)).slice(0, count);
+  const receivers = others.filter((node) => neighbours.includes(node)).slice(0, Math.max(1, count));
   return receivers.length === 0 ? undefined : receivers;
 }
