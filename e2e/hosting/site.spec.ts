@@ -117,6 +117,7 @@ test('the server serves accessible documentation that can be searched in both la
   await page.waitForURL(/\/docs\/$/);
   for (const [language, label, query, heading] of [
     ['', 'Search', 'settimer', 'setTimer'],
+    ['', 'Search', 'match index', 'match index'],
     ['ko/', '검색', '펜싱', '락과 펜싱 토큰'],
   ] as const) {
     await page.goto(`${server.url}/docs/${language}`);

@@ -25,15 +25,6 @@ function createNavigation(language) {
   };
 }
 
-/** On a phone, each definition goes below its term, because a third column would be off the screen. */
-const glossaryStyle = `@media (max-width: 640px) {
-  .vp-doc._glossary thead { display: none; }
-  .vp-doc._glossary tr { display: flex; flex-wrap: wrap; column-gap: 12px; padding: 8px; }
-  .vp-doc._glossary td { border: 0; padding: 0; }
-  .vp-doc._glossary td:first-child { font-weight: 600; }
-  .vp-doc._glossary td:last-child { width: 100%; }
-}`;
-
 const koreanLabels = {
   outline: { label: '이 문서의 내용' },
   docFooter: { prev: '이전', next: '다음' },
@@ -72,7 +63,6 @@ export default {
       { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(readSource('client/public/icon.svg'))}` },
     ],
     ['style', {}, 'body :lang(ko) { word-break: keep-all; text-autospace: no-autospace; }'],
-    ['style', {}, glossaryStyle],
   ],
   markdown: {
     html: false,

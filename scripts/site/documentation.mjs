@@ -54,7 +54,10 @@ async function writeSources(root) {
     const name = getSitePath(file);
     if (name.endsWith('.md')) {
       const source = readSource(file).replaceAll(/^<!-- generated: ([\w-]+) -->$/gm, getReference);
-      const { markdown, linkedFiles } = rewriteLinks(file, source);
+      const { markdown, linkedFiles } = rewriteLinks(
+        file,
+        file === 'docs/glossary.md' ? convertTermsToSections(source) : source,
+      );
       write(name, listed.includes(file) ? markdown : `---\nsearch: false\nnext: false\n---\n${markdown}`);
       for (const linked of linkedFiles) files.add(linked);
     } else if (name.endsWith('.txt')) {
@@ -62,4 +65,15 @@ async function writeSources(root) {
       write(`public/${name}`, `\ufeff${readSource(file)}`);
     } else cpSync(path.join(repositoryRoot, file), path.join(root, name));
   }
+}
+
+/**
+ * Turns each row of the glossary's tables into a section. The search then ranks a term's definition first, and the
+ * page fits a phone.
+ * @param {string} markdown
+ */
+function convertTermsToSections(markdown) {
+  return markdown
+    .replaceAll(/^\| (?:English|---) \|.*$/gm, '')
+    .replaceAll(/^\| (.+?) \| (.+?) \| (.+) \|$/gm, '### $1 · $2\n\n$3\n');
 }
