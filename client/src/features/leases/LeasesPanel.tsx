@@ -17,13 +17,15 @@ import './leases.css';
 
 /** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
 const minSpanMs = 1_200;
+/** A longer span would make the recent past unreadable, so long leases extend beyond the chart. */
+const defaultMaxSpanMs = 4_800;
 const passedShare = 0.6;
 
 /**
  * Charts the leases that each node holds and has granted. The time axis shows true time, not the nodes'
  * possibly skewed clocks.
  */
-export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: number }) {
+export function LeasesPanel({ maxSpanMs = defaultMaxSpanMs }: { readonly maxSpanMs?: number }) {
   const stores = useStores();
   const { viewStore } = stores;
   // Pointing out an outdated lease would give away the answer to the poll about a stale read.

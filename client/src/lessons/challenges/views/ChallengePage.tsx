@@ -26,12 +26,6 @@ import { SubmitSolution } from './SubmitSolution.js';
 import './challenge.css';
 
 /**
- * The time span of the lease chart in ms of cluster time, enough for a few of the user's moves. Longer leases
- * extend beyond the chart.
- */
-const leaseChartSpanMs = 4_800;
-
-/**
  * The page of a challenge (a puzzle in a simulated cluster): its goal, the cluster diagram and buttons for up
  * to four moves.
  */
@@ -80,7 +74,7 @@ function ChallengeLayout({ controls, challenge }: Props) {
             {challenge.shows === 'deliveries' && <DeliveredCommands />}
             {challenge.shows === 'leases' && (
               <>
-                <LeasesPanel maxSpanMs={leaseChartSpanMs} />
+                <LeasesPanel />
                 <div class="panel challenge-log">
                   <MergedLog />
                 </div>
