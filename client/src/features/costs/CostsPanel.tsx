@@ -123,7 +123,7 @@ function CostTable({ rows }: { readonly rows: readonly CommandCostMeasurement[] 
       <caption>{text.bytesHint}</caption>
       <thead>
         <tr>
-          <th scope="col">{text.protocol}</th>
+          <th scope="col">{text.perCommand}</th>
           <th scope="col">{text.messages}</th>
           <th scope="col">{text.bytes}</th>
           <th scope="col">{text.writes}</th>

@@ -11,7 +11,7 @@ export const costs: typeof costsText.value = {
   disturbed:
     '다른 엔트리가 끼어들었으니 다시 측정하세요. 접속 현황이나 락을 쓰고 있으면 세션이 계속 갱신되므로, 새로 시작해서 먼저 측정하세요.',
   empty: '아직 측정하지 않았습니다.',
-  protocol: '프로토콜',
+  perCommand: '명령당 비용',
   of: (protocol, nodes) => `${protocol}, 노드 ${nodes}개`,
   elsewhere: '다른 노드 경유',
   simulated: '시뮬레이션',

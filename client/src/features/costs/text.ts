@@ -12,7 +12,7 @@ export const costsText = defineText('costs', {
   disturbed:
     'Other entries interfered, so measure again. Presence and locks keep renewing their sessions: if they are in use, start a new run and measure first.',
   empty: 'Nothing measured yet.',
-  protocol: 'protocol',
+  perCommand: 'cost per command',
   of: (protocol: string, nodes: number) => `${protocol}, ${formatCount(nodes, 'node')}`,
   elsewhere: 'via another node',
   simulated: 'simulated',

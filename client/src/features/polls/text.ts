@@ -77,7 +77,7 @@ export const pollsText = defineText('polls', {
       why: ({ choice }) =>
         choice === 'no-answer'
           ? 'Its lease had expired, and it could not reach a quorum.'
-          : 'A stale read: by its slow clock, the lease had not expired.',
+          : 'By the old leader’s slow clock, its lease had not expired.',
     },
     'is-overwritten': {
       before: ([node, word]) =>
