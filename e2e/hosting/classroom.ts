@@ -14,6 +14,7 @@ import {
   launchFirefoxOnMachine,
   type NetworkMachine,
   openRoomOnLaptops,
+  type SimulatedLaptop,
 } from './machines.js';
 
 /**
@@ -55,6 +56,26 @@ async function serveOn(machine: NetworkMachine): Promise<() => Promise<void>> {
 }
 
 /**
+ * Opens a room in which a tab on the teacher's machine initiates a link to the other machine. Without signaling,
+ * a link that Firefox initiated does not follow the teacher to a new address; see the roadmap's known limitations.
+ * The tab with the lower id initiates, and ids are random, so one room in ten has to be replaced.
+ */
+async function openRoomWithTeacherOffer(
+  origin: string,
+  teacher: SimulatedLaptop,
+  student: SimulatedLaptop,
+): Promise<Tab[]> {
+  for (;;) {
+    const tabs = await openRoomOnLaptops(origin, teacher, student);
+    const ids = await Promise.all(tabs.map((tab) => tab.id()));
+    const teacherIds = ids.filter((_id, i) => i % 2 === 0);
+    const studentIds = ids.filter((_id, i) => i % 2 === 1);
+    if (teacherIds.some((own) => studentIds.some((other) => own < other))) return tabs;
+    for (const { page } of tabs) await page.close();
+  }
+}
+
+/**
  * Playwright test with a simulated classroom network. Requires root and the Debian packages nftables,
  * libnss3-tools and firefox-esr.
  */
@@ -85,7 +106,7 @@ export const test = base.extend<{ classroom: SimulatedClassroomNetwork }>({
           ...chromium,
           open: (url: string) => chromium.open(url.replace(teacher.address, 'localhost')),
         };
-        return openRoomOnLaptops(`http://${teacher.address}:3000`, own, firefox);
+        return openRoomWithTeacherOffer(`http://${teacher.address}:3000`, own, firefox);
       };
       await use({
         namespaces,

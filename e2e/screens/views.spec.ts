@@ -365,6 +365,9 @@ test('no panel moves or covers the command input, and the selected panel survive
   const input = page.locator('#command');
   const places = () => Promise.all([page.locator('.ring').boundingBox(), input.boundingBox()]);
   await expect(page.getByText('5 invariants hold')).toBeVisible();
+  // The legend grows as new kinds of message appear, which would also resize the diagram.
+  await page.evaluate(() => window.quorate.pause());
+  await expect(page.locator('.cluster .playback-indicator.paused')).toBeVisible();
   const before = await places();
   for (const label of ['Logs by node', 'Messages', 'Events', 'Membership', 'Costs', 'Safety']) {
     await selectPanel(page, label);

@@ -66,6 +66,7 @@ export async function freezePage(page: Page): Promise<() => Promise<void>> {
 /** Wraps a Puppeteer page in the subset of Playwright's page interface that `Tab` needs. */
 export function asPlaywrightPage(page: Page): PlaywrightPage {
   const driven = {
+    close: page.close.bind(page),
     evaluate: page.evaluate.bind(page),
     waitForFunction: (holds: (argument: unknown) => boolean, argument: unknown) =>
       page.waitForFunction(holds, { polling: 50, timeout: 0 }, argument),
