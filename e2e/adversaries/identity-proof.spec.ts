@@ -59,6 +59,8 @@ test('both tabs report it when the signaling server connects one of them to the 
   await page.goto(`${server.url}/?host=1&name=ada`);
   const ada = await waitForJoin(page);
   const eve = await openTab(context, `${server.url}/?room=${await ada.code()}&name=eve`);
+  // The expected value below is read only once, and the server may not have announced Eve yet.
+  await expect.poll(() => ids.made).not.toBe('');
   await expect
     .poll(() => authFailuresOf(ada))
     .toMatchObject([{ node: ids.made, problem: 'identity-mismatch', via: null }]);
