@@ -90,6 +90,20 @@ test.describe('on a small touch screen', () => {
     expect(bottom).toBeLessThanOrEqual(top);
   });
 
+  test('a lesson keeps a scroll position that is set as soon as the step appears @full', async ({ page }) => {
+    await page.addInitScript(() => {
+      new MutationObserver((_records, observer) => {
+        if (document.querySelector('.lesson-step') === null) return;
+        observer.disconnect();
+        scrollTo(0, 50);
+      }).observe(document, { childList: true, subtree: true });
+    });
+    await page.goto(`${offlineFile}?lesson=zab-discovery&step=6`);
+    // This attribute is set by a deferred effect, so the first render's effects have run once it exists.
+    await page.locator('html[data-screen=lesson] .lesson-step').waitFor();
+    expect(await page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  });
+
   test('the lesson’s buttons cover no choice, and come into view after an answer @full', async ({ page }) => {
     await page.goto(`${offlineFile}?lesson=choosing-one-value&step=5`);
     const choices = page.locator('.step-choices');

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { canControl } from '../cluster/cluster.js';
 import type { Action } from '../screens/actions/action.js';
 import { ActionButton } from '../screens/actions/action.js';
@@ -40,6 +40,8 @@ export function Root({ getActions, customPage, home }: RootProps) {
   const shown = customPage?.name ?? (isRoom ? view : isWrongHost ? 'error' : page);
   useEffect(() => {
     document.documentElement.dataset['screen'] = shown;
+  }, [shown]);
+  useLayoutEffect(() => {
     // On a phone, the button that starts a run is far down the previous screen.
     if (shown === 'cluster') scrollTo(0, 0);
   }, [shown]);

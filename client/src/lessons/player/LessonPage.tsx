@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { navigateTo } from '../../features/playground/playground-url.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { ContentsLink } from '../../screens/frame/ContentsLink.js';
@@ -30,7 +30,8 @@ export function LessonPage({ session, actions }: Props) {
   const [previous, scene] = [scenes.at(-2), scenes.at(-1)];
   const isRunning = session.isRunning.value;
   // On a phone, the learner may have scrolled down to a question, and the cluster is at the top.
-  useEffect(() => {
+  // `useEffect` runs after painting, so it could undo the learner's first scroll on the new step.
+  useLayoutEffect(() => {
     scrollTo({ top: 0 });
   }, [scene, isRunning]);
   if (scene === undefined) return null;

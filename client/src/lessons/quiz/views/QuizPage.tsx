@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { addVersionParam } from '../../../features/playground/url-version.js';
 import { ContentsLink } from '../../../screens/frame/ContentsLink.js';
 import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
@@ -53,7 +53,9 @@ function Attempt({ route, onChange }: Props) {
   useEffect(() => {
     if (isFinished) markCompleted(`quiz:${quiz}`);
   }, [isFinished]);
-  useEffect(() => scrollTo(0, 0), [at]);
+  useLayoutEffect(() => {
+    scrollTo(0, 0);
+  }, [at]);
   if (error !== null)
     return (
       <p class="error" role="alert">
