@@ -107,7 +107,7 @@ it('each Korean guide has the same sections, steps and table rows as its English
   expect(koreanGuides.map(getStructure)).toEqual(englishGuides.map(getStructure));
 });
 
-it('every label that the guides quote in bold is in the text of the screens', () => {
+it('every label that the guides quote in bold exists among the UI strings', () => {
   const screenText = all
     .filter((file) => /^client\/src\/.*\btext(?:\.ko)?\.ts$/.test(file))
     .map(read)

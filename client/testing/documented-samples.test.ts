@@ -49,7 +49,7 @@ test('the simulated cluster sample commits its broadcast', async () => {
   );
 });
 
-test('the staging sample pauses when only the leader has the entry', async () => {
+test('the documented example pauses the cluster before the leader replicates a new log entry', async () => {
   const result = `Object.entries(stage.status.nodes)
     .filter(([, { observation }]) => observation.lastIndex === stage.status.nodes[leader].observation.lastIndex)`;
   const variables = { SimulatedCluster, Stage };

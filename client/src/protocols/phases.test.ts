@@ -25,7 +25,7 @@ test('PBFT: follows a request through pre-prepare, prepare and commit', () => {
   expect(phaseOf('pbft').ofCluster([primary, replica('backup', 'prepared', 3)])).toBe('commit');
 });
 
-test('PBFT: a lagging replica does not keep the cluster shown as busy after the primary has executed the request', () => {
+test('PBFT: the cluster is shown as idle once the primary has executed the request, even if a replica lags', () => {
   const behind = replica('backup', 'pre-prepared', 2);
   expect(phaseOf('pbft').ofNode(behind)).toBe('prepare');
   expect(phaseOf('pbft').ofCluster([replica('primary', 'executed', 3), behind])).toBeNull();

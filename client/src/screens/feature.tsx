@@ -27,7 +27,7 @@ export type SlotProps = {
   notices: NoProps;
   /** For components that only run effects, on every screen of a room. */
   background: NoProps;
-  /** The content of the modal dialog, which is opened by setting `navigation.overlay` to a name. */
+  /** Props of the slot inside the modal dialog. Setting `navigation.overlay` to `name` opens the dialog. */
   dialog: { readonly name: string };
 
   aboveLobby: NoProps;

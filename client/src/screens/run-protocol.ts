@@ -25,7 +25,7 @@ export function getRunProtocol(cluster: Cluster): ProtocolView {
   return displayed === null ? idleView : getProtocolView(displayed.protocol);
 }
 
-/** Returns the text of the cluster's protocol in the current language. */
+/** Returns the UI strings for the running protocol, in the current language. */
 export function getRunProtocolText(cluster: Cluster): ProtocolText {
   return getRunProtocol(cluster).text.value;
 }

@@ -20,7 +20,7 @@ type MeasuredText = {
    * Whether this is SVG text that ends in an ellipsis. Truncated HTML text is detected with `clips` instead.
    */
   readonly isShortened: boolean;
-  /** The box of each line, without the space above and below the letters. */
+  /** The bounding box of each line of text, without the space above and below the letters. */
   readonly lines: readonly Box[];
   /**
    * The clipping boxes of the page and of the text's ancestors. Text outside any of them is hidden or needs

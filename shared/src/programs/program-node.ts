@@ -91,7 +91,7 @@ export class ProgramNode {
   private hasReceivedFromOtherCode = false;
   private nowMs = 0;
   private outputs: readonly string[] = [];
-  /** The displayed state, or null if a handler has run since it was read. */
+  /** Cached copy of the program's displayed state. Running a handler resets it to null. */
   private fields: Observation['detail'] | null = null;
   private error: ProgramError | null = null;
 

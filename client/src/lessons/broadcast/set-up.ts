@@ -13,7 +13,7 @@ export const textbookReliableBroadcast = { syncEveryMs: 0 };
 /** Matches the messages that carry a broadcast, as opposed to acknowledgements and other control messages. */
 export const dataMessages = { event: 'send', minEntries: 1 } as const;
 
-/** Cluster time for the nodes of a new run to connect to each other. */
+/** How long to wait for the nodes of a new run to connect to each other, in cluster time. */
 const connectMs = 1_000;
 /**
  * How long a lesson waits for a non-voter that makes no progress: `realMs` of real time plus `clusterMs` of

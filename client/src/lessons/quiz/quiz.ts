@@ -29,7 +29,7 @@ export type RuleText = { readonly statement: string; readonly source: string };
 type QuizOverview<Rule extends string = string> = {
   readonly task: string;
   readonly glossaryTitle: string;
-  /** Defines the terms that the questions use, without stating the rules. */
+  /** Defines the terms that the questions use, without giving the answers away. */
   readonly glossary: readonly string[];
   readonly rules: { readonly [rule in Rule]: RuleText };
 };

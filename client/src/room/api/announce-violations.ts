@@ -14,7 +14,7 @@ const catchUpMs = 15_000;
 
 /**
  * Makes the host's tab record in the room document whether agreement is violated in each run. That tab
- * receives every voter's trace anyway, whereas a phone downloads only its own.
+ * receives every voter's trace anyway, whereas a student's tab has only its own.
  */
 export function announceViolations(room: Room, getVerdict: (run: RunEntry) => SafetyReport | null): void {
   let isCaughtUp = false;

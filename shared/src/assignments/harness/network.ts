@@ -27,7 +27,7 @@ export class TestNetwork<Message extends { readonly type: string }> {
     private readonly recorder: RunRecorder,
   ) {}
 
-  /** Carries a message, and calls `deliver` each time that it arrives. */
+  /** Sends a message, which may be dropped or duplicated. Calls `deliver` for each copy that arrives. */
   send(envelope: Envelope<Message>, deliver: () => void): void {
     const { from, to } = envelope;
     if (from === to) {

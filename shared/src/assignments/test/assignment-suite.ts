@@ -42,7 +42,7 @@ export async function createTester(id: string, source: string, isGrading = true)
   return { tester, findFailure };
 }
 
-/** Tests that an assignment accepts correct programs, and rejects its starters and typical mistakes. */
+/** Tests that correct programs pass an assignment, and that its starter code and typical mistakes fail. */
 export function testAssignment(
   id: string,
   cases: {

@@ -44,7 +44,7 @@ describe('a silent node', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('is suspected later if its heartbeats were irregular', () => {
+  it('takes longer to be suspected if its heartbeats were irregular', () => {
     const noticedAfter = (everyMs: number): number => {
       const node = createSettled(['b', 'c', 'd'], { windowSize: 10 });
       for (let i = 0; i < 12; i++) {

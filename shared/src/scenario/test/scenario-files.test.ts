@@ -51,7 +51,7 @@ describe('scenario files', () => {
     expect(updateExpectedOutput(source, second.result)).toBe(updateExpectedOutput(source, first.result));
   });
 
-  test('the search of the source tree finds scenario files', () => {
+  test('the list of files under test is not empty', () => {
     expect(files.length).toBeGreaterThan(0);
   });
 });

@@ -17,7 +17,7 @@ import {
 import { SuspicionsPanel } from '../suspicions/SuspicionsPanel.js';
 import { text } from './text.js';
 
-/** Cluster time for one round of indirect probes, after which a node whose links have closed is suspected. */
+/** How long the failure detector takes to suspect a disconnected node: one round of indirect probes. */
 const probeMs = 2.5 * slowMotionTransitMs;
 
 /** Receivers relay the messages of a suspected sender (Cachin, Guerraoui and Rodrigues, section 3.3). */

@@ -116,7 +116,7 @@ const scenarios = {
   },
 } satisfies { readonly [name: string]: Scenario<Roles> };
 
-/** The learner delivers and relays messages under FIFO reliable broadcast (Cachin et al., sections 3.3 and 3.9). */
+/** A quiz in which the student plays a node in FIFO reliable broadcast (Cachin et al., sections 3.3 and 3.9). */
 export const broadcastQuiz = defineQuiz({
   text,
   setUp,
