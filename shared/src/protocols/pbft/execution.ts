@@ -187,7 +187,7 @@ export function takeCheckpointIfDue(step: PbftStepContext): void {
 
 /**
  * Records a request as its client's latest and returns true. Returns false instead if a newer request from
- * that client has been executed (section 4.1).
+ * that client has been executed (section 4.2).
  *
  * A stale request must not run. For example, a replayed `openSession` would end the client's current session.
  */

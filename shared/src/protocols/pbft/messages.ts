@@ -175,7 +175,7 @@ export type CheckpointStateMetadata = {
   readonly newest: readonly LatestExecutedRequest[];
 };
 /**
- * The number of a client's latest executed request (the paper's last timestamp, section 4.1). Older requests
+ * The number of a client's latest executed request (the paper's last timestamp, section 4.2). Older requests
  * from that client are no longer executed.
  */
 export type LatestExecutedRequest = { readonly client: NodeId; readonly number: number };

@@ -4,7 +4,7 @@ import type { NamedFacts } from '../../lesson.js';
 export const text = defineText('splitVoteLesson', {
   title: 'Split vote',
   summary: 'Several candidates in one term, first with equal and then with randomized election timeouts.',
-  source: 'Raft paper, sections 5.2 and 9.3',
+  source: 'Extended Raft paper, sections 5.2 and 9.3',
   keyTerms: {
     predict: ['Split vote'],
     tied: ['Randomized timeouts'],

@@ -3,7 +3,7 @@ import { type Epoch, maxCounter, type NodeId } from '../../../core/index.js';
 /**
  * Returns the proposer that owns a ballot number, or null for ballot 0. Ballots are assigned round-robin:
  * with five voters, the first owns 1, 6, 11 and the second 2, 7, 12. No two proposers therefore share one
- * ("Paxos Made Simple", section 2.2).
+ * ("Paxos Made Simple", sections 2.2 and 2.5).
  */
 export function getBallotOwner(ballot: Epoch, voters: readonly NodeId[]): NodeId | null {
   return voters[(ballot - 1) % voters.length] ?? null;

@@ -30,7 +30,7 @@ export function findPendingNeighbourRequest(
 
 /**
  * Adds a node to the active view, evicting a random neighbour if the view is full (addNodeActiveView in
- * Algorithm 1).
+ * the paper).
  */
 export function addToActiveView(step: OverlayStepContext, node: NodeId): void {
   const { self, membership, options } = step.state;
@@ -49,7 +49,7 @@ export function addToActiveView(step: OverlayStepContext, node: NodeId): void {
   step.changes.push({ node, up: true });
 }
 
-/** Evicts a random neighbour (dropRandomElementFromActiveView in Algorithm 1). */
+/** Evicts a random neighbour (dropRandomElementFromActiveView in the paper). */
 function dropRandom(step: OverlayStepContext): void {
   const { random, active } = step.state.membership;
   const chosen = pickRandomOrNull(random, active);
@@ -85,7 +85,7 @@ export function removeFromActiveView(
 }
 
 /**
- * Adds a node to the passive view (addNodePassiveView in Algorithm 1). If the view is full, it first evicts
+ * Adds a node to the passive view (addNodePassiveView in the paper). If the view is full, it first evicts
  * from `expendable`, the nodes just sent in a shuffle.
  */
 export function addToPassiveView(
