@@ -39,3 +39,17 @@ test('a returning student sees their name and the rejoin button without scrollin
   await enterCode();
   await expect(page.getByLabel('Your name')).toHaveValue('Minji');
 });
+
+test('the room code can be enlarged in a browser without the Fullscreen API @full', async ({ page }) => {
+  await page.addInitScript(() => {
+    Reflect.deleteProperty(Document.prototype, 'fullscreenEnabled');
+    Reflect.deleteProperty(Element.prototype, 'requestFullscreen');
+  });
+  await open(page, 'page=lobby&tabs=3');
+  const dialog = await openSettings(page);
+  const enlarge = dialog.getByRole('button', { name: 'Enlarge the code' });
+  await enlarge.click();
+  await expect(enlarge).toBeHidden();
+  await expect(dialog).toContainText('maple otter 42');
+  expect(await page.getByRole('alert').allTextContents()).toEqual([]);
+});

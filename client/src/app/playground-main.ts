@@ -139,7 +139,7 @@ async function recordedRuns() {
 function notice(text = ''): HTMLElement {
   const alert = document.createElement('p');
   alert.className = 'error notice';
-  alert.role = 'alert';
+  alert.setAttribute('role', 'alert');
   alert.textContent = text;
   return alert;
 }

@@ -110,7 +110,8 @@ const enlargeCode: Action = {
   label: () => lobbyText.value.enlargeCode,
   perform: async ({ navigation }) => {
     navigation.overlay.value = 'code';
-    await document.documentElement.requestFullscreen();
+    // Safari on the iPhone has no Fullscreen API.
+    if (document.fullscreenEnabled) await document.documentElement.requestFullscreen();
   },
 };
 
