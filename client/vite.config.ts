@@ -121,6 +121,7 @@ export default defineConfig({
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   worker: { format: 'es', plugins: () => [singleWasmCopy] },
   build: {
+    // Older than the README's versions, so that these browsers lose only some styling.
     target: ['chrome110', 'firefox115', 'safari16'],
     outDir: 'dist',
     // The Content-Security-Policy forbids data: and inline scripts.
