@@ -13,6 +13,8 @@ export const electionTimeout = { event: 'timeout', timer: 'election' } as const;
 /** Cluster time between two checks of an election's progress. */
 const electionCheckMs = 100;
 const maxElectionChecks = 200;
+/** Number of checks after which the missing messages of an election are considered lost. */
+const checksPerElection = 20;
 
 /**
  * Starts textbook Raft on five voters with equal logs, and returns them with the leader first. Leaves the run
@@ -34,6 +36,7 @@ export async function startRaft(stage: Stage, options: object = {}): Promise<Nod
  * must first suppress election timeouts with `stage.hold(electionTimeout)`.
  */
 export async function electLeader(stage: Stage, wanted: NodeId): Promise<void> {
+  let retryAtCheck = checksPerElection;
   for (let check = 0; check < maxElectionChecks; check++) {
     await stage.runFor(electionCheckMs);
     const running = stage.status.voters.filter((node) => stage.isUp(node));
@@ -42,12 +45,23 @@ export async function electLeader(stage: Stage, wanted: NodeId): Promise<void> {
       return state === undefined ? [] : { node, ...state };
     });
     const term = Math.max(...states.map(({ epoch }) => epoch));
-    if (states.length < running.length || states.some(({ epoch }) => epoch < term)) continue;
-    if (states.some(({ node, role }) => node === wanted && role === 'leader')) return;
+    if (states.length < running.length) continue;
+    const isSameTerm = states.every(({ epoch }) => epoch === term);
+    if (isSameTerm && stage.isLeader(wanted)) return;
+    // With election timeouts held, no node retries by itself after a lost vote request or response.
+    if ((!isSameTerm || isAwaitingVotes(states)) && check < retryAtCheck) continue;
     const candidate = chooseNextCandidate(states, wanted);
-    if (candidate !== undefined) await stage.fireTimer(candidate, electionTimeout.timer);
+    if (candidate === undefined) continue;
+    await stage.fireTimer(candidate, electionTimeout.timer);
+    retryAtCheck = check + checksPerElection;
   }
   throw new QuorateError('timeout', 'No leader was elected. Check that every tab is open, and try again.');
+}
+
+/** Returns whether there is no leader and a candidate still lacks a response from some node. */
+function isAwaitingVotes(states: readonly Observation[]): boolean {
+  if (states.some(({ role }) => role === 'leader')) return false;
+  return states.some(({ votes }) => votes !== undefined && Object.keys(votes).length < states.length);
 }
 
 /** Returns the node that should time out next, or undefined if messages must arrive first. */
@@ -55,10 +69,7 @@ function chooseNextCandidate(
   states: readonly (Observation & { readonly node: NodeId })[],
   wanted: NodeId,
 ): NodeId | undefined {
-  const awaitsVotes = ({ votes }: Observation): boolean =>
-    votes !== undefined && Object.keys(votes).length < states.length;
   const hasLeader = states.some(({ role }) => role === 'leader');
-  if (!hasLeader && states.some(awaitsVotes)) return undefined;
   const lastTermOf = ({ logEpochs }: Observation): number => logEpochs.at(-1)?.[1] ?? 0;
   const isWanted = ({ node }: { readonly node: NodeId }): number => Number(node === wanted);
   const [best] = states.toSorted(
