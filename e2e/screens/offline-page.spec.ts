@@ -368,7 +368,9 @@ test('a challenge can be solved on the offline page in WebKit @full', async () =
   const readVerdict = (): string | undefined => document.querySelector('.challenge-verdict')?.textContent;
   try {
     await safari.goto(`${file}?challenge=splitVote&moves=3.2.1`);
-    await expect.poll(() => safari.run(readVerdict)).toBeDefined();
+    const canMove = (): boolean =>
+      document.querySelector('.challenge-moves > [aria-disabled=false]') !== null;
+    await expect.poll(() => safari.run(canMove), { timeout: 30_000 }).toBe(true);
     await safari.run(() =>
       document.querySelector<HTMLElement>('.challenge-moves > .button:nth-of-type(1)')?.click(),
     );
