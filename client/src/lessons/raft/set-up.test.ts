@@ -24,3 +24,13 @@ test.each([
 
   expect(stage.isLeader(voters[0])).toBe(true);
 });
+
+test('electLeader waits for a partitioned follower without firing a timer at the leader', async () => {
+  const cluster = new SimulatedCluster({ names: ['Ada', 'Minji', 'Jun'], seed: 1 });
+  const stage = new Stage(cluster, cluster);
+  const [leader, follower] = await startRun(stage, 'raft', 3, textbookRaft);
+  await stage.hold(electionTimeout);
+  await stage.setFaults(stage.isolationFaults(follower));
+
+  await expect(electLeader(stage, leader)).rejects.toMatchObject({ code: 'timeout' });
+});

@@ -51,7 +51,7 @@ export async function electLeader(stage: Stage, wanted: NodeId): Promise<void> {
     // With election timeouts held, no node retries by itself after a lost vote request or response.
     if ((!isSameTerm || isAwaitingVotes(states)) && check < retryAtCheck) continue;
     const candidate = chooseNextCandidate(states, wanted);
-    if (candidate === undefined) continue;
+    if (candidate === undefined || stage.isLeader(candidate)) continue;
     await stage.fireTimer(candidate, electionTimeout.timer);
     retryAtCheck = check + checksPerElection;
   }
