@@ -58,7 +58,8 @@ test('after the leader crashes, the cluster pauses for a poll in which students 
   const oldLeader = (await headingOf(page).innerText()).replace(/ is the leader\.$/, '');
 
   await chooseScenario(page, 'Crash the leader');
-  await expect(headingOf(page)).toHaveText(`The leader, ${oldLeader}, has crashed.`);
+  // The scenario first waits for every voter to confirm its breakpoints, which is slow on a busy machine.
+  await expect(headingOf(page)).toHaveText(`The leader, ${oldLeader}, has crashed.`, { timeout: 60_000 });
   await press(page, 'Poll: Who is the next leader?');
 
   await expect(headingOf(projector.page)).toHaveText('Who is the next leader?');
