@@ -29,10 +29,9 @@ describe('a fault schedule', () => {
   });
 
   test('includes each fault kind in some seeds but not in all', () => {
+    const schedules = seeds.map((seed) => scheduleOf(seed));
     for (const kind of [...scheduledFaultKinds, 'lost-disks', 'left-down'] as const) {
-      const having = seeds.filter((seed) =>
-        scheduleOf(seed).some(({ id }) => id.startsWith(`${kind}-`)),
-      ).length;
+      const having = schedules.filter((faults) => faults.some(({ id }) => id.startsWith(`${kind}-`))).length;
       expect(having, kind).toBeGreaterThan(seeds.length / 20);
       expect(having, kind).toBeLessThan((seeds.length * 3) / 4);
     }
