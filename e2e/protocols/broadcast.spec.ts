@@ -14,6 +14,7 @@ import {
   mergePartitionMessages,
   type PartitionSides,
 } from '../support/broadcasts.js';
+import { setFaultsAndWait } from '../support/faults.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { getHostTab, getItemOrThrow, openRoom, type Tab, waitForFullMesh } from '../support/tabs.js';
 
@@ -73,20 +74,17 @@ for (const [protocol, options] of [
  * directions.
  */
 async function partition([left, right]: PartitionSides): Promise<void> {
-  const [few, many] = await Promise.all(
+  const [few = [], many = []] = await Promise.all(
     [left, right].map((side) => Promise.all(side.map((tab) => tab.id()))),
   );
-  await getHostTab(tabs).page.evaluate(
-    ([a = [], b = []]) =>
-      window.quorate.faults.set(
-        a.flatMap((one) =>
-          b.flatMap((other) => [
-            { kind: 'cut', from: one, to: other } as const,
-            { kind: 'cut', from: other, to: one } as const,
-          ]),
-        ),
-      ),
-    [few ?? [], many ?? []],
+  await setFaultsAndWait(
+    tabs,
+    few.flatMap((one) =>
+      many.flatMap((other) => [
+        { kind: 'cut', from: one, to: other } as const,
+        { kind: 'cut', from: other, to: one } as const,
+      ]),
+    ),
   );
 }
 

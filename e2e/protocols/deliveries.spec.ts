@@ -1,4 +1,5 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { setFaultsAndWait } from '../support/faults.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { chooseScenario, selectPanel } from '../support/screens/cluster-view.js';
 import { selectProtocol, setVoter } from '../support/screens/lobby.js';
@@ -79,14 +80,9 @@ test('best-effort broadcast: a node with a delayed link delivers two messages in
     getItemOrThrow(tabs, 3),
   ];
   const [from, to] = [await first.id(), await listener.id()];
-  await page.evaluate(
-    ([a, b]) => window.quorate.faults.set([{ kind: 'delay', from: a ?? '', to: b ?? '', ms: 8_000 }]),
-    [from, to],
-  );
-  await expect
-    .poll(() => first.page.evaluate(() => window.quorate.broadcast('one').then(() => 'said')))
-    .toBe('said');
-  await expect.poll(() => column(page, 'minji')).toEqual(['one']);
+  await setFaultsAndWait(tabs, [{ kind: 'delay', from, to, ms: 8_000 }]);
+  await first.page.evaluate(() => window.quorate.broadcast('one'));
+  for (const name of ['ada', 'jun', 'minji']) await expect.poll(() => column(page, name)).toEqual(['one']);
   await second.page.evaluate(() => window.quorate.broadcast('two'));
   await expect.poll(() => column(page, 'sora')).toEqual(['two', 'one']);
   for (const name of ['ada', 'jun', 'minji'])
