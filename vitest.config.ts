@@ -1,17 +1,43 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 
-const full = process.env['QUORATE_FULL'] === '1';
+// `shared/testing/suite.ts` gives tests the same two facts, but is not compiled yet when Vitest loads this file.
+const isSweep = Boolean(process.env['QUORATE_SWEEP_SEED']);
+const isFull = isSweep || process.env['QUORATE_FULL'] === '1';
+
+const readSource = (file: string) => readFileSync(path.join(import.meta.dirname, file), 'utf8');
+
+function listTests(folder: string): string[] {
+  return readdirSync(path.join(import.meta.dirname, folder), { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.test\.(?:tsx?|mjs)$/.test(name) && !/^(?:dist|node_modules)\b/.test(name))
+    .map((name) => normalizePath(path.join(folder, name)));
+}
+
+/** Whether a file imports `shared/testing/seeds.ts` or fast-check, directly or through test helpers. */
+function isSeeded(file: string, visited = new Set<string>()): boolean {
+  if (visited.has(file) || !existsSync(path.join(import.meta.dirname, file))) return false;
+  visited.add(file);
+  return [...readSource(file).matchAll(/ from '([^']+)';/g)].some(([, source = '']) => {
+    const imported = source.startsWith('.') ? path.posix.join(file, '..', source) : source;
+    if (/^fast-check$|shared\/testing\/seeds\b/.test(imported)) return true;
+    return /\/test(?:ing)?\//.test(imported) && isSeeded(imported.replace(/\.js$/, '.ts'), visited);
+  });
+}
+
+/** Returns patterns for the test files that this run omits. `shared/testing/seeds.ts` describes sweeps. */
+function listOmittedTests(): string[] {
+  if (!isSweep) return ['**/*.sweep.test.ts', ...(isFull ? [] : ['**/*.full.test.{ts,mjs}'])];
+  return ['shared', 'client', 'signaling-server', 'e2e', 'scripts']
+    .flatMap(listTests)
+    .filter((file) => !file.endsWith('.sweep.test.ts') && !isSeeded(file));
+}
 
 /** Returns the test files in a folder that replace modules or globals, directly or through `client/testing/live`. */
 function findTestsWithStubs(folder: string): string[] {
   const stubs = /vi\.(?:mock|doMock|resetModules|stubGlobal)\(|\/testing\/live\//;
-  return readdirSync(path.join(import.meta.dirname, folder), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.test\.tsx?$/.test(name))
-    .map((name) => normalizePath(path.join(folder, name)))
-    .filter((file) => stubs.test(readFileSync(path.join(import.meta.dirname, file), 'utf8')));
+  return listTests(folder).filter((file) => stubs.test(readSource(file)));
 }
 
 /**
@@ -56,7 +82,7 @@ export default defineConfig({
         test: {
           name: 'pure',
           include: [
-            'shared/{src,mutants,cli}/**/*.test.ts',
+            'shared/{src,mutants,cli,testing}/**/*.test.ts',
             'client/{src,testing}/**/*.test.{ts,tsx}',
             'e2e/bench/**/*.test.ts',
           ],
@@ -66,14 +92,15 @@ export default defineConfig({
       },
       { extends: true, test: { name: 'isolated', include: isolated } },
     ],
-    exclude: ['**/node_modules/**', '**/dist/**', ...(full ? [] : ['**/*.full.test.{ts,mjs}'])],
+    exclude: ['**/node_modules/**', '**/dist/**', ...listOmittedTests()],
     environment: 'node',
     // Node runs the compiled `shared` package about a third faster than Vitest's module runner runs its sources.
     globalSetup: 'scripts/vitest-setup.mjs',
+    setupFiles: 'scripts/vitest-properties.mjs',
     server: { deps: { external: [/\/shared\/dist\//] } },
     pool: 'threads',
     maxWorkers: 2,
-    testTimeout: full ? 600_000 : 60_000,
+    testTimeout: isFull ? 600_000 : 60_000,
     hookTimeout: 30_000,
     allowOnly: false,
     cache: false,
