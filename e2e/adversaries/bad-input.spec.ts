@@ -212,13 +212,13 @@ test.describe('invalid input in a room', () => {
         [`faults.add({ kind: 'drop', from: '*', to: '*', rate: 2 })`, 'bad-fault'],
         [`faults.add({ kind: 'delay', from: '*', to: '*', ms: -1 })`, 'bad-fault'],
         [`faults.remove('nope')`, 'bad-fault'],
-        ['pace.set(0)', 'bad-pace'],
-        ['pace.set(-1)', 'bad-pace'],
-        ['pace.set(1 / 1001)', 'bad-pace'],
-        ['pace.set(NaN)', 'bad-pace'],
-        ['pace.set(Infinity)', 'bad-pace'],
-        [`pace.set('fast')`, 'bad-pace'],
-        ['pace.set()', 'bad-pace'],
+        ['speed.set(0)', 'bad-speed'],
+        ['speed.set(-1)', 'bad-speed'],
+        ['speed.set(1 / 1001)', 'bad-speed'],
+        ['speed.set(NaN)', 'bad-speed'],
+        ['speed.set(Infinity)', 'bad-speed'],
+        [`speed.set('fast')`, 'bad-speed'],
+        ['speed.set()', 'bad-speed'],
         [`crash('nobody')`, 'unknown-node'],
         [`restart('nobody')`, 'unknown-node'],
         [`submitAt('nobody', { op: 'get', path: '/a' })`, 'unknown-node'],
@@ -226,7 +226,7 @@ test.describe('invalid input in a room', () => {
       ] as const;
       for (const [call, code] of cases)
         expect(await getHostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe(code);
-      expect(await getHostTab(tabs).status()).toMatchObject({ pace: 1, paused: false });
+      expect(await getHostTab(tabs).status()).toMatchObject({ speed: 1, paused: false });
     });
 
     test("a guest cannot control the run or other tabs' nodes", async () => {
@@ -237,7 +237,7 @@ test.describe('invalid input in a room', () => {
         'pause()',
         'resume()',
         'clearFaults()',
-        'pace.set(0.5)',
+        'speed.set(0.5)',
         `faults.set([{ kind: 'cut', from: '*', to: '*' }])`,
         `byzantine.add('${other}', 'silent')`,
         `faults.add({ kind: 'cut', from: '*', to: '*' })`,
@@ -248,7 +248,7 @@ test.describe('invalid input in a room', () => {
         `submitAt('${other}', { op: 'get', path: '/a' })`,
       ])
         expect(await getItemOrThrow(tabs, 2).errorCodeOf(`quorate.${call}`), call).toBe('not-host');
-      expect(await getHostTab(tabs).status()).toMatchObject({ running: true, pace: 1, paused: false });
+      expect(await getHostTab(tabs).status()).toMatchObject({ running: true, speed: 1, paused: false });
     });
 
     test('malformed data sent by one tab makes the receiver log a warning and does not disrupt the cluster', async () => {

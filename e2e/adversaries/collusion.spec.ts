@@ -44,7 +44,7 @@ test('the projector view shows an agreement violation when two students make the
   const voters = [...ids.slice(1), ...ids.slice(0, 1)];
   const options = { viewTimeoutMs: 16_000 };
   await laptop.evaluate((how) => window.quorate.start(how), { protocol: 'pbft', voters, options });
-  await laptop.evaluate(() => window.quorate.pace.set(1));
+  await laptop.evaluate(() => window.quorate.speed.set(1));
 
   for (const page of [ben, ana]) {
     await page.getByRole('button', { name: 'Choose…' }).click();

@@ -18,7 +18,7 @@ async function runWorkload(page: Page): Promise<number> {
       if (second % 5 === 0) ignoreErrors(sim.tab(1 + (second % 7)).quorate.broadcast(`word ${second}`));
       const { leader } = quorate.status();
       if (second % 100 === 50 && leader !== null) ignoreErrors(quorate.crash(leader));
-      if (second % 100 === 80) ignoreErrors(quorate.clearFaults().then(() => quorate.pace.set(1 / 20)));
+      if (second % 100 === 80) ignoreErrors(quorate.clearFaults().then(() => quorate.speed.set(1 / 20)));
       // Yield, so that the cluster view can process the new events between frames.
       await new Promise((resolve) => setTimeout(resolve, 5));
     }

@@ -78,7 +78,7 @@ test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops
   const voting = tabs.slice(0, voterCount);
   const watchers = tabs.slice(voterCount);
   const voters = await Promise.all(voting.map((tab) => tab.id()));
-  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.speed.set(1));
   await getHostTab(tabs).page.evaluate(
     (text) => window.quorate.start(JSON.parse(text)),
     JSON.stringify({ protocol: 'raft', voters, options: longTimeouts }),

@@ -30,7 +30,7 @@ async function startFromLobby(name: string): Promise<Page> {
   for (const tab of (await getHostTab(tabs).room()).tabs) await setVoter(page, tab.name, true);
   await page.getByRole('button', { name: `Start ${name}` }).click();
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
-  await page.evaluate(() => window.quorate.pace.set(1));
+  await page.evaluate(() => window.quorate.speed.set(1));
   return page;
 }
 

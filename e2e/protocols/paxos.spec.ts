@@ -15,7 +15,7 @@ test.afterEach(() => context.close());
 async function start(tabs: readonly Tab[]): Promise<void> {
   await getHostTab(tabs).page.evaluate(() => window.quorate.start({ protocol: 'paxos' }));
   for (const { page } of tabs) await page.waitForFunction(() => window.quorate.status().running);
-  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.speed.set(1));
 }
 
 function propose({ page }: Tab, value: string): Promise<ChosenValue> {

@@ -26,7 +26,7 @@ async function start(protocol: 'raft' | 'pbft', names: readonly string[], browse
   const given = { protocol, options: options[protocol] };
   await getHostTab(tabs).page.evaluate((how) => window.quorate.start(how), given);
   for (const { page } of tabs) await page.waitForFunction(() => window.quorate.status().running);
-  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.speed.set(1));
 }
 
 test.afterEach(() => context.close());

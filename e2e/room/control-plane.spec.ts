@@ -54,10 +54,10 @@ test.describe('the host', () => {
     await ada.close();
     await expect.poll(async () => (await jun.tabInfo(adaId))?.presence).toBe('crashed');
     await expectCallSucceeds(jun, 'pause()');
-    await expectCallSucceeds(jun, 'pace.set(1 / 2)');
+    await expectCallSucceeds(jun, 'speed.set(1 / 2)');
     await expectCallSucceeds(jun, 'resume()');
     await expectCallSucceeds(jun, `setStudentPermissions('nothing')`);
-    await expect.poll(async () => mia.status()).toMatchObject({ pace: 0.5, paused: false });
+    await expect.poll(async () => mia.status()).toMatchObject({ speed: 0.5, paused: false });
     await expect.poll(async () => (await mia.room()).studentPermissions).toBe('nothing');
     for (const call of [`members.appoint('${await mia.id()}')`, 'endRoom()'])
       expect(await jun.errorCodeOf(`quorate.${call}`), call).toBe('not-host');
@@ -67,7 +67,7 @@ test.describe('the host', () => {
     expect(await again.id()).toBe(adaId);
     await expect.poll(async () => (await again.room()).studentPermissions).toBe('nothing');
     expect(await again.room()).toMatchObject({ host: true, trust: 'own', rejectedUpdates: [] });
-    expect(await again.status()).toMatchObject({ pace: 0.5 });
+    expect(await again.status()).toMatchObject({ speed: 0.5 });
     await expectCallSucceeds(again, `members.dismiss('${await jun.id()}')`);
     await expect.poll(async () => (await jun.room()).coHost).toBe(false);
     expect(await jun.errorCodeOf('quorate.pause()')).toBe('not-host');

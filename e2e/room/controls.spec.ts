@@ -28,8 +28,8 @@ test.afterAll(() => context.close());
 
 test.afterEach(async () => {
   await getHostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
-  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
-  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 1);
+  await getHostTab(tabs).page.evaluate(() => window.quorate.speed.set(1));
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().speed === 1);
   await waitForLeader(tabs);
 });
 
@@ -41,8 +41,8 @@ function setFaults(faults: readonly Fault[]): Promise<readonly string[]> {
 function pausedAtMs(tab: Tab): Promise<number | null> {
   return tab.page.evaluate(() => {
     const self = window.quorate.nodeId();
-    const last = window.quorate.trace().findLast((event) => event.type === 'pace' && event.node === self);
-    return last?.type === 'pace' && last.paused ? last.atMs : null;
+    const last = window.quorate.trace().findLast((event) => event.type === 'speed' && event.node === self);
+    return last?.type === 'speed' && last.paused ? last.atMs : null;
   });
 }
 
@@ -120,7 +120,7 @@ test('pause() stops all clocks and messages, and resume() continues them', async
   const guest = await openTab(context, `${server.url}/?room=${await first.code()}&watch=1`);
   const lastSpeedEvent = (id: string) =>
     guest.page.evaluate(
-      (node) => window.quorate.trace().findLast((event) => event.type === 'pace' && event.node === node),
+      (node) => window.quorate.trace().findLast((event) => event.type === 'speed' && event.node === node),
       id,
     );
   for (const tab of tabs) {
@@ -137,8 +137,8 @@ test('pause() stops all clocks and messages, and resume() continues them', async
 
 test('slow motion slows cluster time and adds a transit delay to every message', async () => {
   const first = getHostTab(tabs);
-  await first.page.evaluate(() => window.quorate.pace.set(10));
-  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 0.1);
+  await first.page.evaluate(() => window.quorate.speed.set(10));
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().speed === 0.1);
   const id = await first.id();
   /**
    * Returns the cluster time and wall time of the latest trace event that this node recorded while the
@@ -148,9 +148,9 @@ test('slow motion slows cluster time and adds a transit delay to every message',
     first.page.evaluate((node) => {
       const events = window.quorate.trace().filter((event) => event.node === node);
       // The page learns of the new speed before the node's trace reports it, so ignore earlier speed changes.
-      const since = events.findLastIndex((event) => event.type === 'pace');
+      const since = events.findLastIndex((event) => event.type === 'speed');
       const change = events[since];
-      const isSlow = change?.type === 'pace' && change.timeScale === 0.1;
+      const isSlow = change?.type === 'speed' && change.speed === 0.1;
       const last = isSlow ? events.slice(since + 1).at(-1) : undefined;
       return last === undefined ? null : { atMs: last.atMs, wallMs: last.wallMs };
     }, id);
@@ -164,7 +164,7 @@ test('slow motion slows cluster time and adds a transit delay to every message',
   expect(ratio).toBeLessThan(11);
   const waits = await first.page.evaluate((node) => {
     const events = window.quorate.trace().filter((event) => event.node === node);
-    const since = events.findLastIndex((event) => event.type === 'pace');
+    const since = events.findLastIndex((event) => event.type === 'speed');
     return events
       .slice(since)
       .flatMap((event) => (event.type === 'arrived' ? [event.dueAtMs - event.atMs] : []));
@@ -180,8 +180,8 @@ test("at one-tenth speed, a follower's election timeout lasts ten times as long 
   const leader = await waitForLeader(tabs);
   const [others, id] = [getOtherTabs(tabs, leader), await leader.id()];
   const { epoch } = await leader.status();
-  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(0.1));
-  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 0.1);
+  await getHostTab(tabs).page.evaluate(() => window.quorate.speed.set(0.1));
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().speed === 0.1);
   await setFaults([{ kind: 'cut', from: id, to: '*' }]);
   const next = await waitForLeader(others);
   expect((await next.status()).epoch).toBeGreaterThan(epoch);

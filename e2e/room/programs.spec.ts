@@ -45,7 +45,7 @@ async function openClass(browser: Browser, url: string, assignment: string, draf
 function start({ page }: Tab, options: { assignment: string; source?: string }, voters: readonly string[]) {
   return page.evaluate(
     async (run) => {
-      await window.quorate.pace.set(0.1);
+      await window.quorate.speed.set(0.1);
       await window.quorate.start({ protocol: 'custom', ...run });
     },
     { options, voters },

@@ -13,7 +13,7 @@ async function startPbft(page: Page, role: 'primary' | 'backup'): Promise<void> 
     const self = window.quorate.nodeId() ?? '';
     const others = tabs.flatMap(({ id }) => (id === self ? [] : [id]));
     await host.quorate.start({ protocol: 'pbft', voters: isPrimary ? [self, ...others] : [...others, self] });
-    await host.quorate.pace.set(1);
+    await host.quorate.speed.set(1);
   }, role === 'primary');
   await expect(page.getByRole('heading', { name: new RegExp(`^You are .* ${role}$`) })).toBeVisible();
 }

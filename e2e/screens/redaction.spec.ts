@@ -164,7 +164,7 @@ test('no panel on the projector reveals a node that the host has secretly made B
     const { sim } = window.dev;
     const { quorate } = sim.host;
     await sim.waitFor(quorate.clearFaults());
-    await sim.waitFor(quorate.pace.set(1));
+    await sim.waitFor(quorate.speed.set(1));
     await sim.waitFor(quorate.byzantine.add(sim.tab(2).id, 'silent'));
     await sim.waitFor(quorate.resume());
     await sim.waitFor(quorate.submit({ op: 'put', path: '/lunch', value: 'soup' }));

@@ -169,7 +169,7 @@ function countPauses(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { quorate } = window;
     const self = quorate.nodeId();
-    return quorate.trace().filter((event) => event.type === 'pace' && event.node === self && event.paused)
+    return quorate.trace().filter((event) => event.type === 'speed' && event.node === self && event.paused)
       .length;
   });
 }
@@ -411,7 +411,7 @@ test('each arrow key press moves the speed slider to the next preset speed @full
   }
   await page.keyboard.press('End');
   await expect(slider).toHaveAttribute('aria-valuetext', 'real time');
-  await expect.poll(() => page.evaluate(() => window.quorate.status().pace)).toBe(1);
+  await expect.poll(() => page.evaluate(() => window.quorate.status().speed)).toBe(1);
 });
 
 test('the lobby starts the selected protocol with the selected voters', async ({ page }) => {

@@ -145,7 +145,7 @@ export type ClusterStatus = {
    * majority. Null if the run started empty.
    */
   readonly recoveredFrom: UnsafeRecoveryResult | null;
-  readonly pace: number;
+  readonly speed: number;
   readonly paused: boolean;
   /**
    * The kind of protocol event, such as a vote or a commit, at which the run will pause automatically. Null

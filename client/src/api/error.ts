@@ -29,7 +29,7 @@ export const quorateErrorCodes = [
   'not-transferred',
   'bad-fault',
   'bad-breakpoint',
-  'bad-pace',
+  'bad-speed',
   'bad-step',
   'not-paused',
   'not-pending',

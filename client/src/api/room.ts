@@ -202,7 +202,7 @@ export type GroupInfo = {
   /** The most recently decided commands, from the node that has decided the most. */
   readonly decided: readonly string[];
   readonly nodes: { readonly [node: string]: NodeSummary };
-  readonly pace: number;
+  readonly speed: number;
   readonly paused: boolean;
   readonly faults: readonly FaultWithId[];
   /** True if this tab's node is a member of the group. */

@@ -253,7 +253,7 @@ export interface RunControlApi {
    * Sets how fast the cluster runs: 1 is real time, and 1/40 is forty times slower. A value above 1 is read
    * as a slowdown factor, so 40 also means 1/40.
    */
-  readonly pace: { set(pace: number, run?: string): Promise<void> };
+  readonly speed: { set(speed: number, run?: string): Promise<void> };
   /** Pauses a run. Every screen displays `reason` as the cause of the pause. */
   pause(run?: string, reason?: PauseReason): Promise<void>;
   /** Resumes a paused run. */

@@ -96,12 +96,12 @@ export function validateVoters(
   return voters;
 }
 
-/** Returns a speed of at most 1. A value above 1 is read as a slowdown factor. Throws `bad-pace`. */
-export function parsePace(given: number): number {
-  const pace = given > 1 ? 1 / given : given;
-  if (typeof given === 'number' && pace >= minClusterSpeed) return pace;
+/** Returns a speed of at most 1. A value above 1 is read as a slowdown factor. Throws `bad-speed`. */
+export function parseSpeed(given: number): number {
+  const speed = given > 1 ? 1 / given : given;
+  if (typeof given === 'number' && speed >= minClusterSpeed) return speed;
   throw new QuorateError(
-    'bad-pace',
+    'bad-speed',
     'Use a speed from 1 (real time) down to 1/1000; 1/40 is forty times slower.',
   );
 }

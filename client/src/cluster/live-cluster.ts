@@ -74,6 +74,6 @@ function createControl({ api, info }: RoomSignals): ClusterControl {
     faults: api.faults,
     breakpoints: api.breakpoints,
     byzantine: api.byzantine,
-    pace: api.pace,
+    speed: api.speed,
   };
 }

@@ -198,7 +198,7 @@ describe('speed slider', () => {
   it('steps through the preset speeds from 1/1000 to real time', () => {
     expect(sliderPositionToSpeed(speedSteps.length - 1)).toBe(1);
     expect(slowdownFactor(sliderPositionToSpeed(0))).toBe(1000);
-    for (const pace of speedSteps) expect(sliderPositionToSpeed(speedToSliderPosition(pace))).toBe(pace);
+    for (const speed of speedSteps) expect(sliderPositionToSpeed(speedToSliderPosition(speed))).toBe(speed);
   });
 
   it('snaps a speed between two steps to the nearest step', () => {

@@ -39,7 +39,7 @@ export const idleStatus: ClusterStatus = {
   learners: [],
   nodes: {},
   recoveredFrom: null,
-  pace: 1,
+  speed: 1,
   paused: false,
   until: null,
   stoppedAt: null,

@@ -22,7 +22,7 @@ export class NodeSettings {
   readonly #byzantineSpecs = new Map<RunId, ByzantineSpec>();
   readonly #peers = new Set<NodeId>();
   readonly #publicKeys = new Map<NodeId, Uint8Array>();
-  #timeScale = { pace: 1, paused: false };
+  #playback = { speed: 1, paused: false };
   #hasTraceReaders = false;
   #administrators: readonly NodeId[] | null = [];
   #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
@@ -33,12 +33,12 @@ export class NodeSettings {
   }
 
   get isPaused(): boolean {
-    return this.#timeScale.paused;
+    return this.#playback.paused;
   }
 
   /** Posts all settings to a newly started worker. */
   replay(): void {
-    this.#post({ type: 'pace', ...this.#timeScale });
+    this.#post({ type: 'speed', ...this.#playback });
     this.#post({ type: 'traceLive', isLive: this.#hasTraceReaders });
     this.#post({ type: 'administrators', nodes: this.#administrators });
     if (this.#membership !== null) this.#post(this.#membership);
@@ -89,14 +89,14 @@ export class NodeSettings {
     this.#post({ type: 'setByzantine', run, spec });
   }
 
-  setTimeScale(pace: number, paused: boolean): void {
-    if (this.#timeScale.pace === pace && this.#timeScale.paused === paused) return;
-    this.#timeScale = { pace, paused };
-    this.#post({ type: 'pace', pace, paused });
+  setSpeed(speed: number, paused: boolean): void {
+    if (this.#playback.speed === speed && this.#playback.paused === paused) return;
+    this.#playback = { speed, paused };
+    this.#post({ type: 'speed', speed, paused });
   }
 
   pause(): void {
-    this.setTimeScale(this.#timeScale.pace, true);
+    this.setSpeed(this.#playback.speed, true);
   }
 
   /** Sets which nodes may request a membership change or a leadership transfer. Null allows every node. */

@@ -147,7 +147,7 @@ describe('malicious input from another tab', () => {
       encodeControlMessage({
         type: 'command',
         id: 2,
-        command: { type: 'change', change: { kind: 'pace', pace: 1 } },
+        command: { type: 'change', change: { kind: 'speed', speed: 1 } },
       }),
       encodeControlMessage({ type: 'summary', events: [{ type: 'note' }], touched: { fault: 1 } }),
       encodeControlMessage({ type: 'digest', document: 1, tabs: [2] }),

@@ -39,7 +39,7 @@ export const errors: typeof errorsText.value = {
   'not-first': '같은 노드가 먼저 보낸 메시지부터 전달해야 합니다.',
   'bad-breakpoint': '설정할 수 없는 중단점입니다.',
   'bad-fault': '설정할 수 없는 장애입니다.',
-  'bad-pace': '속도는 1/1000에서 1 사이여야 합니다.',
+  'bad-speed': '속도는 1/1000에서 1 사이여야 합니다.',
   'unknown-node': '그런 노드가 없습니다.',
   'unknown-protocol': '그런 프로토콜이 없습니다.',
   'unknown-room': '이 코드에 해당하는 방이 없습니다.',

@@ -41,7 +41,7 @@ export const errorsText = defineText('errors', {
   'not-first': 'An earlier message from the same sender must be delivered first.',
   'bad-breakpoint': 'That is not a valid breakpoint.',
   'bad-fault': 'That is not a valid fault.',
-  'bad-pace': 'The speed must be between 1/1000 and 1.',
+  'bad-speed': 'The speed must be between 1/1000 and 1.',
   'unknown-node': 'There is no such node.',
   'unknown-protocol': 'There is no such protocol.',
   'unknown-room': 'There is no room with this code.',

@@ -78,7 +78,7 @@ export class TimeTravel {
     // At real-time speed there are too many messages to display individually or to store.
     const isRecorded = (event: TraceEvent): boolean =>
       event.run === run &&
-      (clock.timeScale < 1 || event.type === 'note' || getTraceEventPriority(event) !== 'noise');
+      (clock.speed < 1 || event.type === 'note' || getTraceEventPriority(event) !== 'noise');
     const recorded = events.filter(isRecorded);
     const correctedClock = recorded.length > 0 ? recording.add(clock, recorded) : null;
     const bestClock = correctedClock ?? clock;

@@ -165,7 +165,7 @@ test('shows the current state of another run as soon as it is selected', async (
 });
 
 test('delays the next frame after a slow one at real-time speed, but not in slow motion', async () => {
-  for (const [timeScale, rests] of [
+  for (const [speed, rests] of [
     [1, true],
     [0.01, false],
   ] as const) {
@@ -174,7 +174,7 @@ test('delays the next frame after a slow one at real-time speed, but not in slow
     store.onFrame(() => {
       if (isSlow) vi.advanceTimersByTime(100);
     });
-    emit(good, { ...good, seq: 2, type: 'pace', timeScale, paused: false } as TraceEvent);
+    emit(good, { ...good, seq: 2, type: 'speed', speed, paused: false } as TraceEvent);
     await draw();
     isSlow = true;
     await draw();
@@ -198,7 +198,7 @@ test('draws a single frame for several redraw requests, and stops drawing while 
   }
   expect(new Set(painted.map(({ nowMs }) => nowMs)).size).toBe(painted.length);
   expect(painted).toHaveLength(8);
-  emit({ ...good, seq: 9, type: 'pace', timeScale: 1, paused: true } as TraceEvent);
+  emit({ ...good, seq: 9, type: 'speed', speed: 1, paused: true } as TraceEvent);
   // Let the last markers fade.
   for (let i = 0; i < 8; i += 1) await draw();
   const still = painted.length;

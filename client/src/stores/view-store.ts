@@ -215,10 +215,9 @@ export class ViewStore {
     }
     this.#isFrameScheduled = true;
     const paint = (): number => requestAnimationFrame(() => this.#paint());
-    const { timeScale } = this.#view.clock;
+    const { speed } = this.#view.clock;
     // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
-    const waitMs =
-      timeScale >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#budget.waitMs(timeScale);
+    const waitMs = speed >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#budget.waitMs(speed);
     if (waitMs > 0) setTimeout(paint, waitMs);
     else paint();
   }

@@ -45,8 +45,8 @@ export class FrameRateLimiter {
   }
 
   /** Returns how many ms to wait before drawing the next frame at the given speed, where 1 is real time. */
-  waitMs(timeScale: number): number {
-    const idleMs = Math.min(maxIdleMs, idleToDrawRatio * timeScale * (this.#endedMs - this.#beganMs));
+  waitMs(speed: number): number {
+    const idleMs = Math.min(maxIdleMs, idleToDrawRatio * speed * (this.#endedMs - this.#beganMs));
     return Math.max(0, this.#endedMs + idleMs - performance.now());
   }
 }

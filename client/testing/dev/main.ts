@@ -65,7 +65,7 @@ async function raft(sim: SimulatedRoom): Promise<void> {
     await sim.waitFor(Promise.all(Array.from({ length: 12 }, (_, value) => put(value))));
     await sim.waitFor(host.quorate.transferLeadership(leader.id));
   }
-  await sim.waitFor(host.quorate.pace.set(1 / number('slow', 40)));
+  await sim.waitFor(host.quorate.speed.set(1 / number('slow', 40)));
   const closed = number('closed', 0);
   for (const tab of closed === 0 ? [] : voters.slice(-closed)) tab.close();
   const commands = number('commands', 0.25);

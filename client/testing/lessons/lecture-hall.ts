@@ -55,7 +55,7 @@ export async function teachWithPolls(sim: SimulatedRoom, id: string): Promise<vo
 export async function startSlowRun(sim: SimulatedRoom, protocol: string, voterCount: number): Promise<void> {
   const host = sim.host.quorate;
   if (host.status().run !== null) await sim.waitFor(host.stop());
-  await sim.waitFor(host.pace.set(1 / 20));
+  await sim.waitFor(host.speed.set(1 / 20));
   await sim.waitFor(host.start({ protocol, voters: sim.tabs.slice(1, voterCount + 1).map(({ id }) => id) }));
   const { run } = host.status();
   for (const { quorate } of sim.tabs)

@@ -31,7 +31,7 @@ export type CollusionScenario = {
    */
   readonly submitter: number;
   readonly commands: number;
-  readonly pace: number;
+  readonly speed: number;
 };
 
 /**
@@ -80,7 +80,7 @@ export async function runCollusionScenario(scenario: CollusionScenario): Promise
     const known = tab === host && scenario.byHost !== 'neither' ? [roles[scenario.byHost].id] : [];
     expect(tab.room.info().byzantineNodes.map(({ node }) => node)).toEqual(known);
   }
-  await sim.waitFor(host.quorate.pace.set(scenario.pace));
+  await sim.waitFor(host.quorate.speed.set(scenario.speed));
   sim.advance(100);
   for (let i = 0; i < scenario.commands; i += 1)
     // After a violation a client may never get enough matching replies, so the outcome does not matter here.
@@ -95,7 +95,7 @@ export async function runCollusionScenario(scenario: CollusionScenario): Promise
       ({ sides }) => sides.filter(({ nodes }) => nodes.some((node) => correct.includes(node))).length === 2,
     );
   // Pending promises make progress only during `waitFor`.
-  for (let waitedMs = 0; waitedMs < 3_000 / scenario.pace && !haveCorrectDiverged(); waitedMs += 100) {
+  for (let waitedMs = 0; waitedMs < 3_000 / scenario.speed && !haveCorrectDiverged(); waitedMs += 100) {
     await sim.waitFor(Promise.resolve());
     sim.advance(100);
   }

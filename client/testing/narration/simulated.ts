@@ -42,7 +42,7 @@ type World = Parameters<NonNullable<SeedSimulationOptions['onTrace']>>[1];
  */
 const lagMs = 1;
 /** The simulation's speed relative to real time. It matches the slow motion used in lessons. */
-const timeScale = 1 / 20;
+const speed = 1 / 20;
 /**
  * The types of trace event that concern the network. They are irrelevant to the UI's account of a run, which
  * is built from the nodes' state changes.
@@ -89,7 +89,7 @@ export function checkNarrationInSimulations(
         else if (event.type === 'delivered' || event.type === 'lost') sentAtMs.delete(event.message);
       }
       if (events.every(({ type }) => networkEventTypes.has(type))) return;
-      const when = { atMs, seenMs: atMs / timeScale };
+      const when = { atMs, seenMs: atMs / speed };
       const nodes = statesOf(world);
       for (const event of events)
         narration = applyTraceEvent(getProtocolView(name).trace, narration, event, when);

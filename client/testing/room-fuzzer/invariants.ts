@@ -147,7 +147,7 @@ export function findUnconvergedState(
   // A paused or slowed run stays that way if no host or co-host is left, so its requests may never complete.
   const isStuck = ({ room }: VirtualTab): boolean =>
     room.run !== null &&
-    (room.run.paused || room.run.pace < 1) &&
+    (room.run.paused || room.run.speed < 1) &&
     present.every((tab) => !tab.room.isHost && !tab.room.info().coHost);
   const waiting = actionHistory.waiting.find(({ tab }) => !isStuck(tab));
   if (waiting !== undefined)

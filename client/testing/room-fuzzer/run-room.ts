@@ -330,14 +330,14 @@ export class RoomFuzzer {
       this.#perform(driver, { text, needs: 'control', call });
     };
     if (!document.signalingEnabled) press('resume signaling', (quorate) => quorate.resumeSignaling());
-    for (const { id, running, paused, faults, pace } of document.runs) {
+    for (const { id, running, paused, faults, speed } of document.runs) {
       // Restarting a node requires a direct link to it.
       const hasCrashed =
         !this.#nemesis.hasCuts &&
         open.some(({ room }) => room.nodeHandle?.alive === false && room.run?.id === id);
       if (running && (paused || faults.length > 0 || hasCrashed))
         press('clear faults and restart', (quorate) => quorate.clearFaults(id));
-      if (running && pace < 1) press('real time', (quorate) => quorate.pace.set(1, id));
+      if (running && speed < 1) press('real time', (quorate) => quorate.speed.set(1, id));
     }
     return isResumed;
   }

@@ -182,8 +182,8 @@ const weightedActions: readonly WeightedAction[] = [
   [
     1,
     ({ random }) => {
-      const pace = pickRandom(random, [1, 1 / 2, 1 / 40]);
-      return { text: `pace ${pace}`, needs: 'control', call: (quorate) => quorate.pace.set(pace) };
+      const speed = pickRandom(random, [1, 1 / 2, 1 / 40]);
+      return { text: `speed ${speed}`, needs: 'control', call: (quorate) => quorate.speed.set(speed) };
     },
   ],
   [

@@ -14,7 +14,7 @@ export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<
     recoveredFrom: null,
     options: {},
     running: true,
-    pace: 1,
+    speed: 1,
     paused: false,
     breakpoints: [],
     stoppedAt: null,

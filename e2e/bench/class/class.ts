@@ -40,7 +40,7 @@ export function measureSubmissions(
       students.slice(0, voterCount).map((page) => page.evaluate(() => window.quorate.nodeId())),
     );
     await teacher.evaluate(async (ids) => {
-      await window.quorate.pace.set(1 / 20);
+      await window.quorate.speed.set(1 / 20);
       await window.quorate.start({ protocol: 'raft', voters: ids });
     }, voters);
     for (const page of pages)

@@ -27,9 +27,9 @@ export class PlaygroundProbe {
   async runWorkload(minutes: number, speed: number): Promise<void> {
     await this.#page.waitForFunction(() => window.quorate !== undefined);
     await this.#page.evaluate(
-      async ([seconds, pace]) => {
+      async ([seconds, speed]) => {
         const quorate: SimulationApi = Reflect.get(window as object, 'quorate');
-        await quorate.pace.set(pace);
+        await quorate.speed.set(speed);
         await quorate.start({ protocol: 'raft' });
         for (let second = 0; second < seconds; second += 5) {
           const { leader } = quorate.status();

@@ -12,7 +12,7 @@ const nodes = 30;
  * Simulation speed relative to real time. It is slow enough that messages are animated and nodes trace every
  * event.
  */
-const timeScale = 0.1;
+const speed = 0.1;
 /** Interval between broadcasts, chosen so that the room emits about two thousand trace events per second. */
 const broadcastEveryMs = 130;
 const frameMs = 1_000 / 60;
@@ -53,7 +53,7 @@ async function record(seconds: number): Promise<number> {
       });
     });
   }
-  await sim.waitFor(host.quorate.pace.set(timeScale));
+  await sim.waitFor(host.quorate.speed.set(speed));
   for (let i = 0; clock.now() < fromMs + seconds * 1_000; i += 1) {
     tabs[i % nodes]?.quorate.broadcast(`word ${i}`).catch((error: unknown) => console.error(error));
     sim.advance(broadcastEveryMs);

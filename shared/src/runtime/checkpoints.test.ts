@@ -110,10 +110,10 @@ describe('a runtime restored from a checkpoint', () => {
   it('answers a request that was submitted during a pause', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.n1;
-    node.runtime.setTimeScale(1, true);
+    node.runtime.setSpeed(1, true);
     const operation = encodeOperation({ op: 'put', path: '/a', value: 1 });
     node.runtime.request(harnessRunId, 'propose', operation, ({ ok }) => node.indications.push(ok));
-    harness.scheduler.schedule(20, () => node.runtime.setTimeScale(1, false));
+    harness.scheduler.schedule(20, () => node.runtime.setSpeed(1, false));
     expectSameEndFromEveryCheckpoint(harness);
     expect(node.indications).toEqual([true]);
   });

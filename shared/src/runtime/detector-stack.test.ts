@@ -67,7 +67,7 @@ it('a protocol gets `suspect` from the failure detector when a peer crashes, and
 
 it('the failure detector suspects no running node when the cluster runs in slow motion', () => {
   const harness = startStack();
-  harness.setTimeScale(1 / 40, false);
+  harness.setSpeed(1 / 40, false);
   harness.run(120_000);
   for (const node of harness.nodes) expect(suspected(node)).toEqual([]);
   expect(harness.nodes.flatMap(({ failures, violations }) => [...failures, ...violations])).toEqual([]);

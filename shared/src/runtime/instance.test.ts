@@ -90,14 +90,14 @@ describe('the runner of one protocol process', () => {
     const node = harness.n1;
     node.boot();
     harness.startRun(node, { protocol: layeredToyProtocol, instances: ['detector', 'server', 'client'] });
-    node.runtime.setTimeScale(1, true);
+    node.runtime.setSpeed(1, true);
     for (const kind of ['propose', 'read'] as const) node.request(kind, new Uint8Array());
     harness.run(20);
     const received = (instance: string): string[] =>
       node.steps.flatMap((step) => (step.instance === instance ? [step.event.type] : []));
     expect(received('server')).toContain('suspect');
     expect(received('client')).not.toContain('propose');
-    node.runtime.setTimeScale(1, false);
+    node.runtime.setSpeed(1, false);
     harness.run(20);
     expect(received('client').slice(-4)).toEqual(expect.arrayContaining(['propose', 'read']));
   });

@@ -73,7 +73,7 @@ export class Run {
     this.signing = new MessageSigner({ crypto: ports.crypto, self, room, run, protocol, maxParts });
     this.tracer = new RunTracer(spec, context);
     const { trace, lost, onFaultHits } = this.tracer;
-    const transitMs = (fullMs: number): number => fullMs * Math.max(0, 1 - context.clock.timeScale);
+    const transitMs = (fullMs: number): number => fullMs * Math.max(0, 1 - context.clock.speed);
     const shared: RunServices = {
       runtime: context,
       spec,
@@ -250,7 +250,7 @@ export class Run {
    * nothing if an injected fault has made the clock too slow for leases to be safe. Otherwise pausing would
    * prevent the stale read that the fault is meant to demonstrate.
    */
-  timeScaleChanged(): void {
+  speedChanged(): void {
     if (!this.clockFaults.isSlowerThan(getClockDriftBound(this.spec))) this.clockJumped(0);
   }
 

@@ -92,7 +92,7 @@ describe('managing protocol runs', () => {
     node.runtime.setBreakpoints(harnessRunId, [
       { id: 'b', breakpoint: { action: 'pause', on: { event: 'commit' } } },
     ]);
-    node.runtime.setTimeScale(1, true);
+    node.runtime.setSpeed(1, true);
     const fire = { kind: 'fire', instance: 'server', timer: 't' } as const;
     expect(node.runtime.step(harnessRunId, fire)).toBe('not-pending');
   });

@@ -78,8 +78,8 @@ export class Runtime {
     return this.options.self;
   }
 
-  get timeScale(): number {
-    return this.clock.timeScale;
+  get speed(): number {
+    return this.clock.speed;
   }
 
   get paused(): boolean {
@@ -99,7 +99,7 @@ export class Runtime {
     if (this.runs.size === 1) this.sleepDetector.reset(true);
     // The speed is otherwise traced only when it changes, so a run that starts in slow motion would never
     // report it.
-    this.traceTimeScale(spec.run);
+    this.traceSpeed(spec.run);
     for (const peer of this.peersUp) run.peer(peer, true);
     run.start(ready);
   }
@@ -205,26 +205,26 @@ export class Runtime {
    * Sets the speed of cluster time: 1 is real time and 1/40 is forty times slower. While paused, no timer
    * fires and no message is delivered.
    */
-  setTimeScale(timeScale: number, paused: boolean): void {
-    const { timeScale: previousTimeScale, paused: wasPaused } = this.clock;
-    const isChanged = timeScale !== previousTimeScale || paused !== wasPaused;
-    if (isChanged) this.changeSpeed(timeScale, paused);
-    for (const run of this.runs.keys()) this.traceTimeScale(run);
+  setSpeed(speed: number, paused: boolean): void {
+    const { speed: previousSpeed, paused: wasPaused } = this.clock;
+    const isChanged = speed !== previousSpeed || paused !== wasPaused;
+    if (isChanged) this.changeSpeed(speed, paused);
+    for (const run of this.runs.keys()) this.traceSpeed(run);
     if (paused !== wasPaused) this.sleepDetector.reset(this.runs.size > 0);
     if (!isChanged || paused) return;
-    for (const run of this.runs.values()) run.timeScaleChanged();
+    for (const run of this.runs.values()) run.speedChanged();
   }
 
   /**
    * Applies a new speed and pause state, and notifies the protocol processes. The clock is stopped meanwhile,
    * so that they can adjust their deadlines before time passes at the new speed.
    */
-  private changeSpeed(timeScale: number, paused: boolean): void {
+  private changeSpeed(speed: number, paused: boolean): void {
     // Sleep is not detected while the clock is stopped.
     this.sleepDetector.check();
     this.clock.setPaused(true);
-    this.clock.setTimeScale(timeScale);
-    for (const run of this.runs.values()) notifyProtocolOfClockSpeed(run, { timeScale, paused });
+    this.clock.setSpeed(speed);
+    for (const run of this.runs.values()) notifyProtocolOfClockSpeed(run, { speed, paused });
     this.clock.setPaused(paused);
   }
 
@@ -242,7 +242,7 @@ export class Runtime {
 
   private stopAtBreakpoint(run: RunId, hit: BreakpointHit): void {
     if (this.closed) return;
-    if (hit.action === 'pause') this.setTimeScale(this.clock.timeScale, true);
+    if (hit.action === 'pause') this.setSpeed(this.clock.speed, true);
     else {
       // Flush first, so that the trace shows the step that hit the breakpoint.
       this.flushTrace();
@@ -267,7 +267,7 @@ export class Runtime {
           observation: instance.observe(),
           digest: instance.digest,
           timers: instance.timers(),
-          timeScale: this.clock.timeScale,
+          speed: this.clock.speed,
           paused: this.clock.paused,
         });
       }
@@ -312,9 +312,9 @@ export class Runtime {
     });
   }
 
-  private traceTimeScale(run: RunId): void {
-    const { timeScale, paused } = this.clock;
-    this.trace(run, '', { type: 'pace', timeScale, paused });
+  private traceSpeed(run: RunId): void {
+    const { speed, paused } = this.clock;
+    this.trace(run, '', { type: 'speed', speed, paused });
   }
 
   private trace(run: RunId, instance: InstanceName, body: TraceEventBody): void {

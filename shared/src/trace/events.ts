@@ -88,7 +88,7 @@ export type TraceEventBody =
       readonly observation: Observation | null;
       readonly digest: string | null;
       readonly timers: { readonly [timer: string]: RunningTimer };
-      readonly timeScale: number;
+      readonly speed: number;
       readonly paused: boolean;
     }
   | { readonly type: 'started'; readonly recovered: boolean }
@@ -214,7 +214,7 @@ export type TraceEventBody =
       readonly bytes: number;
     }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
-  | { readonly type: 'pace'; readonly timeScale: number; readonly paused: boolean }
+  | { readonly type: 'speed'; readonly speed: number; readonly paused: boolean }
   /**
    * The directed links between voters that injected partitions currently block, as far as this node knows.
    */

@@ -38,7 +38,7 @@ export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority 
       return body.reports > 0 ? 'report' : 'display';
     case 'keyframe':
     case 'state':
-    case 'pace':
+    case 'speed':
     case 'cuts':
     case 'breakpoint':
     case 'entryText':

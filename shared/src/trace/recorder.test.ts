@@ -58,7 +58,7 @@ describe('TraceRecorder', () => {
       observation: null,
       timers: {},
       digest: 'd1',
-      timeScale: 1,
+      speed: 1,
       paused: false,
     };
     recorder.record('r', 'server', 1, keyframe);
@@ -284,7 +284,7 @@ describe('TraceRecorder', () => {
   it('reports dropped events (`gap`) before it emits a full-state (`keyframe`) event', () => {
     const recorder = makeRecorder({ limits: atMost(0) });
     recorder.record('r', 'server', 0, note);
-    const nothing = { observation: null, digest: null, timers: {}, timeScale: 1, paused: false } as const;
+    const nothing = { observation: null, digest: null, timers: {}, speed: 1, paused: false } as const;
     recorder.record('r', 'server', 0, { type: 'keyframe', ...nothing });
     expect(recorder.flush(9)).toMatchObject([
       { type: 'gap', missing: 1, count: 1 },
@@ -298,7 +298,7 @@ describe('TraceRecorder', () => {
     expect(
       new Set(kinds('role', 'applied', 'delivery', 'started', 'stopped', 'crashed', 'evidence', 'claims')),
     ).toEqual(new Set(['report']));
-    expect(new Set(kinds('keyframe', 'state', 'pace', 'snapshot', 'gap'))).toEqual(new Set(['display']));
+    expect(new Set(kinds('keyframe', 'state', 'speed', 'snapshot', 'gap'))).toEqual(new Set(['display']));
     expect(
       new Set(
         kinds(

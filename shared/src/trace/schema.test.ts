@@ -61,7 +61,7 @@ const message = { message: 'n1:1:1', from: 'n1', info };
 const bodies: {
   readonly [Type in TraceEventBody['type']]: Extract<TraceEventBody, { readonly type: Type }>;
 } = {
-  keyframe: { type: 'keyframe', observation, digest: 'd', timers, timeScale: 1, paused: false },
+  keyframe: { type: 'keyframe', observation, digest: 'd', timers, speed: 1, paused: false },
   started: { type: 'started', recovered: true },
   stopped: { type: 'stopped' },
   crashed: { type: 'crashed', why: 'the disk is full' },
@@ -96,7 +96,7 @@ const bodies: {
   role: { type: 'role', role: 'leader', epoch: 2, leader: null },
   snapshot: { type: 'snapshot', phase: 'taken', index: 1, peer: null, bytes: 9 },
   peer: { type: 'peer', peer: 'n2', up: true },
-  pace: { type: 'pace', timeScale: 0.5, paused: true },
+  speed: { type: 'speed', speed: 0.5, paused: true },
   cuts: { type: 'cuts', links: [['n1', 'n2']] },
   note: {
     type: 'note',
@@ -192,7 +192,7 @@ describe('parseTraceEvent', () => {
     ['a text that is too long', { ...bodies.crashed, ...envelope, why: 'x'.repeat(5_000) }],
     ['a name that is too long', { ...bodies.timerFired, ...envelope, timer: 'x'.repeat(200) }],
     ['a message without info', { ...bodies.sent, ...envelope, info: null }],
-    ['a time scale of zero', { ...bodies.pace, ...envelope, timeScale: 0 }],
+    ['a speed of zero', { ...bodies.speed, ...envelope, speed: 0 }],
     ['an unknown loss reason', { ...bodies.lost, ...envelope, reason: 'because' }],
   ])('rejects an event with %s', (_, value) => {
     expect(parseTraceEvent(value)).toMatchObject({ kind: 'bad', why: expect.any(String) });

@@ -54,7 +54,7 @@ const commandText = v.pipe(v.string(), v.maxLength(maxCommandTextLength));
  * an endless loop.
  */
 const ms = v.pipe(v.number(), v.minValue(-maxCounter), v.maxValue(maxCounter));
-const timeScale = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
+const speed = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
 /**
  * Schema for an epoch number. It accepts any non-negative safe integer, because one Byzantine node can raise
  * the epochs of correct nodes arbitrarily.
@@ -156,7 +156,7 @@ const schemas = {
     observation: v.nullable(observation),
     digest: v.nullable(name),
     timers,
-    timeScale,
+    speed,
     paused: v.boolean(),
   }),
   started: event('started', { recovered: v.boolean() }),
@@ -242,7 +242,7 @@ const schemas = {
     bytes: CounterSchema,
   }),
   peer: event('peer', { peer: name, up: v.boolean() }),
-  pace: event('pace', { timeScale, paused: v.boolean() }),
+  speed: event('speed', { speed, paused: v.boolean() }),
   cuts: event('cuts', { links: v.pipe(v.array(v.tuple([name, name])), v.maxLength(maxQuorum * maxQuorum)) }),
   note: event('note', { code: name, data: plain, isReport: v.exactOptional(v.literal(true)) }),
   evidence: event('evidence', {

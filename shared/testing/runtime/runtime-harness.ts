@@ -272,8 +272,8 @@ export class RuntimeHarness {
     for (const node of this.nodes) node.setFaults(...faults);
   }
 
-  setTimeScale(timeScale: number, paused = false): void {
-    for (const { runtime } of this.nodes) runtime.setTimeScale(timeScale, paused);
+  setSpeed(speed: number, paused = false): void {
+    for (const { runtime } of this.nodes) runtime.setSpeed(speed, paused);
   }
 
   /** Advances virtual time. */

@@ -14,7 +14,7 @@ function sampleScenario(seed: number): CollusionScenario {
     byHost: pickRandom(random, ['neither', 'neither', 'primary', 'backup'] as const),
     submitter: nextInt(random, 0, 4),
     commands: nextInt(random, 1, 4),
-    pace: pickRandom(random, [1, 1 / 4, 1 / 20, 1 / 160]),
+    speed: pickRandom(random, [1, 1 / 4, 1 / 20, 1 / 160]),
   };
 }
 

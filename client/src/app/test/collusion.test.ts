@@ -18,7 +18,7 @@ const plain: CollusionScenario = {
   byHost: 'neither',
   submitter: 0,
   commands: 1,
-  pace: 1,
+  speed: 1,
 };
 
 describe('collusion between the primary and one backup of four PBFT replicas', () => {
@@ -26,7 +26,7 @@ describe('collusion between the primary and one backup of four PBFT replicas', (
     {},
     { seed: 2, first: 'backup', backup: 1, before: 'commit', submitter: 2 },
     { seed: 3, between: 'commit', submitter: 3, commands: 3 },
-    { seed: 4, before: 'view-change', pace: 1 / 20 },
+    { seed: 4, before: 'view-change', speed: 1 / 20 },
     { seed: 5, after: 'reload-colluders', byHost: 'backup' },
     { seed: 1, first: 'backup', before: 'view-change', between: 'reload-host' },
     { seed: 6, between: 'reload-host', byHost: 'primary', submitter: 1 },

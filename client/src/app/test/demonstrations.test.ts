@@ -155,7 +155,7 @@ test.each([textbookRaft, {}])(
     await sim.waitFor(next.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
     const overwritePoll = waitForPoll(sim, 'is-overwritten');
     sim.advance(traceDelayMs);
-    await sim.waitFor(host.quorate.pace.set(1 / 20));
+    await sim.waitFor(host.quorate.speed.set(1 / 20));
     await sim.waitFor(host.quorate.clearFaults());
     expect(actualAnswer(sim, overwritePoll)).toBe('overwritten');
     expect(actualAnswer(sim, waitForPoll(sim, 'retry-outcome'))).toBe('behind');
@@ -212,7 +212,7 @@ test('a command stays uncommitted without a majority, and commits once a node re
   await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
   const leader = waitForLeader(sim, tabs);
   await sim.waitFor(leader.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
-  await sim.waitFor(host.quorate.pace.set(1 / 20));
+  await sim.waitFor(host.quorate.speed.set(1 / 20));
   const gone = tabsExcept(tabs, leader).slice(0, 3);
   for (const { id } of gone) await sim.waitFor(host.quorate.crash(id));
   const pizza = leader.quorate.submit({ op: 'put', path: '/pizza', value: 'pizza' });
@@ -292,7 +292,7 @@ test('ZAB does not elect a node that lacks a committed entry', async () => {
     ),
   );
   await decide('pizza');
-  await sim.waitFor(host.quorate.pace.set(1 / 20));
+  await sim.waitFor(host.quorate.speed.set(1 / 20));
   await sim.waitFor(host.quorate.crash(leader.id));
   const question = waitForPoll(sim, 'next-leader');
   await sim.waitFor(host.quorate.faults.clear());
@@ -312,7 +312,7 @@ test.each([
     await sim.waitFor(host.quorate.start({ protocol }));
     const [sender, , ...rest] = tabsExcept(tabs, host);
     if (sender === undefined) throw new Error('expected five tabs');
-    await sim.waitFor(host.quorate.pace.set(1 / 20));
+    await sim.waitFor(host.quorate.speed.set(1 / 20));
     await sim.waitFor(
       host.quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut' as const, from: sender.id, to: id }))),
     );
@@ -339,7 +339,7 @@ test('a partitioned leader with a slow clock serves a stale read under its lease
   const { tabs, host } = sim;
   host.quorate.trace();
   await sim.waitFor(host.quorate.start({ protocol: 'multi-paxos' }));
-  await sim.waitFor(host.quorate.pace.set(1 / 20));
+  await sim.waitFor(host.quorate.speed.set(1 / 20));
   const leader = waitForLeader(sim, tabs);
   const others = tabsExcept(tabs, leader);
   const write = (value: string) =>

@@ -71,7 +71,7 @@ test('the on-screen headline keeps reporting an agreement violation after later 
 
 test('the on-screen commentary does not reveal that the primary equivocates while agreement still holds', async () => {
   const { app, stores, leader } = await start('pbft', 4);
-  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  await app.sim.waitFor(app.quorate.speed.set(1 / 20));
   await advanceTimeUntilFound(
     'the button is enabled',
     () => equivocationScenario.disabledReason?.(stores) === null,
@@ -104,7 +104,7 @@ test.each(['best-effort', 'reliable'])(
   '%s broadcast: the on-screen headline does not give away the outcome before students are asked to predict it',
   async (protocol) => {
     const { app, stores } = await start(protocol, 5);
-    await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+    await app.sim.waitFor(app.quorate.speed.set(1 / 20));
     stores.commands.act(() => startScenario(midBroadcastCrashScenario, stores));
     const seen = (await headlinesDuring(stores, 100)).join('\n');
     expect(seen).toMatch(/Ada (has )?crashed/);
@@ -123,7 +123,7 @@ test('a command that commits after its first log entry was overwritten is descri
   await advanceTimeUntilFound('a new leader is elected', () =>
     ids.includes(findLeaders(narrationOf(stores))[0] ?? ''),
   );
-  await sim.waitFor(quorate.pace.set(1 / 20));
+  await sim.waitFor(quorate.speed.set(1 / 20));
   await sim.waitFor(quorate.faults.clear());
   await advanceTimeUntilFound('the entry is overwritten', () => headline(stores).includes('is overwritten'));
   expect(headline(stores)).not.toContain('never');

@@ -26,7 +26,7 @@ async function openRun(protocol: string, options: Json = getChosenOptions(protoc
   loadedReducers.value = reducers;
   const cluster = new SimulatedCluster({ names: ['Kim', 'Ada', 'Jun', 'Minji', 'Sam'], seed: 11 });
   const stores = createStores({ cluster, room: null, connection: null });
-  await cluster.control.pace.set(1 / 20);
+  await cluster.control.speed.set(1 / 20);
   await cluster.control.start({ protocol, options });
   cluster.advance(10_000);
   vi.advanceTimersByTime(500);

@@ -56,7 +56,7 @@ async function openScreen(
   if (role === 'student') await app.sim.waitFor(quorate.setStudentPermissions('everything'));
   const voters = app.sim.tabs.slice(0, 5).map(({ id }) => id);
   await app.sim.waitFor(quorate.start({ protocol, voters, options: getChosenOptions(protocol) }));
-  await app.sim.waitFor(quorate.pace.set(1 / 20));
+  await app.sim.waitFor(quorate.speed.set(1 / 20));
   await advanceTimeUntilFound('all nodes are running', () =>
     voters.every((id) => narrationOf(stores).members.has(id)),
   );
@@ -118,7 +118,7 @@ test.each(isFull ? ['raft', 'multi-paxos', 'zab', 'pbft'] : ['raft'])(
   async (protocol) => {
     const stores = await openScreen(protocol, 4);
     const { sim, quorate } = connectionOf(stores);
-    await sim.waitFor(quorate.pace.set(1));
+    await sim.waitFor(quorate.speed.set(1));
     const stage = createRoomStage(sim, 3_000);
     const epochOf = (node: string): number => stage.observe(node)?.epoch ?? 0;
     const epoch = epochOf(await stage.untilLeader());

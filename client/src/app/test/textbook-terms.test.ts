@@ -37,7 +37,7 @@ test('PBFT: the on-screen headline reports a view change without revealing which
   const { app, stores, leader, others, waitForHeadline } = await start('pbft', 4);
   await waitForHeadline(/is the primary\. .*3f \+ 1/);
   await app.sim.waitFor(app.quorate.byzantine.add(leader, 'silent'));
-  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  await app.sim.waitFor(app.quorate.speed.set(1 / 20));
   stores.commands.act(() => app.quorate.submitAt(others[0] ?? '', { op: 'put', path: '/a', value: 1 }));
   const during = await waitForHeadline(/^View change: .* View 1 needs VIEW-CHANGE from a quorum \(3 of 4\)/);
   expect(during).not.toContain(stores.roster.nameOf(leader));
@@ -83,7 +83,7 @@ test('Raft: after agreement is violated, the UI neither mentions 3f + 1 nor tell
 
 test('Raft with CheckQuorum: the headline explains why a leader in a minority steps down', async () => {
   const { app, stores, leader, others, waitForHeadline } = await start('raft', 3, { checkQuorum: true });
-  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  await app.sim.waitFor(app.quorate.speed.set(1 / 20));
   await app.sim.waitFor(app.quorate.faults.set(createPartitionFaults([leader], others, [])));
   expect(await waitForHeadline(/lost contact with a quorum/)).toContain(stores.roster.nameOf(leader));
 });

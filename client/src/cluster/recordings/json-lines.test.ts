@@ -40,8 +40,20 @@ describe('JSON Lines recordings', () => {
     expect(parseRecording(source)).toEqual({ recorded, skippedLines: 0 });
   });
 
+  it('reads the speeds in a file that Quorate 1.0 wrote', () => {
+    const state = run.events.findLast((each) => each.type === 'state') ?? expect.fail('there is no state');
+    const keyframe = { ...state, type: 'keyframe', digest: 'd', speed: 0.05, paused: false } as const;
+    const current = [...lines, JSON.stringify(keyframe)].join('\n');
+    const source = current
+      .replace('"format":3', '"format":2')
+      .replaceAll('"type":"speed"', '"type":"pace"')
+      .replaceAll('"speed":', '"timeScale":');
+    expect(source).toContain('"type":"pace"');
+    expect(parseRecording(source)).toEqual(parseRecording(current));
+  });
+
   it('writes the format and application version in the header', () => {
-    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ quorate: 'run', format: 2, version: run.version });
+    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ quorate: 'run', format: 3, version: run.version });
   });
 
   it.each([
@@ -57,7 +69,7 @@ describe('JSON Lines recordings', () => {
     ['has an older format', '{"quorate":"run","format":1,"version":"0.1.0"}', { is: 'older' }],
     [
       'has a newer format',
-      '{"quorate":"run","format":3,"version":"9.1.0"}',
+      '{"quorate":"run","format":4,"version":"9.1.0"}',
       { is: 'newer', version: '9.1.0' },
     ],
     [

@@ -10,7 +10,9 @@ type RecordingEntry = RecordedRun['events'][number];
  * Version of the file format. Increase it when an older reader would display a new file incorrectly. New
  * event types need no increase, because older readers skip them.
  */
-const formatVersion = 2;
+const formatVersion = 3;
+/** The format that Quorate 1.0 wrote, which is the oldest that can be read. */
+const oldestFormatVersion = 2;
 
 /** Maximum number of lines in a recording file. It is enough for a one-hour lesson run in slow motion. */
 export const maxRecordingLines = 200_000;
@@ -61,6 +63,10 @@ const HeaderSchema = v.object({
     v.object({ invariant: v.nullable(name), description: text, reason: text, atMs: v.nullable(ms) }),
   ),
 });
+const LegacyEventSchema = v.looseObject({
+  type: v.picklist(['pace', 'keyframe']),
+  timeScale: v.optional(v.unknown()),
+});
 const PresenceSchema = v.object({ type: v.picklist(['gone', 'back']), node: name, wallMs: ms });
 
 /** Serialises a run as JSON Lines: a header, followed by one line per event. */
@@ -81,24 +87,25 @@ export type ParsedRecording = { readonly recorded: RecordedRun; readonly skipped
 export function parseRecording(source: string): ParsedRecording {
   const lines = source.split('\n');
   if (lines.length > maxRecordingLines) throw new UnreadableRecordingError({ is: 'too-large' });
-  const header = readHeader(lines[0] ?? '');
+  const { format, ...header } = readHeader(lines[0] ?? '');
   const events: RecordingEntry[] = [];
   let skippedLines = 0;
   for (const [at, line] of lines.entries()) {
     if (at === 0 || line.trim() === '') continue;
-    const read = parseEntry(line, header.run, at + 1);
+    const value = parse(line);
+    const read = parseEntry(format === oldestFormatVersion ? upgradeEntry(value) : value, header.run, at + 1);
     if (read === null) skippedLines += 1;
     else events.push(read);
   }
   return { recorded: { ...header, events: events.sort((a, b) => a.wallMs - b.wallMs) }, skippedLines };
 }
 
-function readHeader(line: string): Omit<RecordedRun, 'events'> {
+function readHeader(line: string): Omit<RecordedRun, 'events'> & { readonly format: number } {
   const value = parse(line);
   const any = v.safeParse(AnyHeaderSchema, value);
   if (!any.success) throw new UnreadableRecordingError({ is: 'no-recording' });
   const { format, version } = any.output;
-  if (format < formatVersion) throw new UnreadableRecordingError({ is: 'older' });
+  if (format < oldestFormatVersion) throw new UnreadableRecordingError({ is: 'older' });
   if (format > formatVersion) throw new UnreadableRecordingError({ is: 'newer', version });
   const header = v.safeParse(HeaderSchema, value, { abortEarly: true });
   if (!header.success) throw badLine(1, `its ${v.getDotPath(header.issues[0]) ?? 'header'} is invalid`);
@@ -107,16 +114,22 @@ function readHeader(line: string): Omit<RecordedRun, 'events'> {
     throw new UnreadableRecordingError({ is: 'newer', version });
   if (protocol === null) throw badLine(1, `there is no protocol ${header.output.protocol}`);
   try {
-    return { ...header.output, options: protocol.parseOptions(header.output.options) };
+    return { ...header.output, format, options: protocol.parseOptions(header.output.options) };
   } catch (error) {
     if (error instanceof OptionsError) throw badLine(1, error.message);
     throw error;
   }
 }
 
-/** Parses one event line. Returns null if its type is unknown to this version. */
-function parseEntry(line: string, run: RunId, at: number): RecordingEntry | null {
-  const value = parse(line);
+/** Converts an event of format 2, in which the type `speed` is named `pace` and the field `timeScale`. */
+function upgradeEntry(value: unknown): unknown {
+  if (!v.is(LegacyEventSchema, value)) return value;
+  const { type, timeScale, ...rest } = value;
+  return { ...rest, type: type === 'pace' ? 'speed' : type, speed: timeScale };
+}
+
+/** Validates the JSON value of one event line. Returns null if its type is unknown to this version. */
+function parseEntry(value: unknown, run: RunId, at: number): RecordingEntry | null {
   if (value === undefined) throw badLine(at, 'it is not JSON');
   const presence = v.safeParse(PresenceSchema, value, { abortEarly: true });
   if (presence.success) return presence.output;

@@ -118,7 +118,7 @@ test('fails the pending requests of a branch that the user leaves, and keeps the
 test('an encoded run replays to the same trace, and keeps running', async () => {
   const { simulation, pass, minji, jun } = await createHistory();
   const { control } = simulation.cluster;
-  await control.pace.set(1 / 10);
+  await control.speed.set(1 / 10);
   await control.restart(jun);
   await control.breakpoints.add({ action: 'hold', on: { event: 'send' }, nodes: [jun] });
   await control.byzantine.add(jun, 'silent');

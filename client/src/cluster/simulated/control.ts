@@ -22,7 +22,7 @@ import {
   parseBreakpoint,
   parseByzantineFaultOrThrow,
   parseFaultOrThrow,
-  parsePace,
+  parseSpeed,
   validateStepInput,
   validateVoters,
 } from '../../api/validation.js';
@@ -62,9 +62,9 @@ export function createControl(simulation: Simulation): ClusterControl {
       if ('until' in step) return perform({ type: 'runUntil', event: step.until }, run);
       return perform({ type: 'step', ...step, messageKind: 'kind' in next ? next.kind : undefined }, run);
     },
-    pace: {
+    speed: {
       set: async (given) => {
-        simulation.speed = parsePace(given);
+        simulation.speed = parseSpeed(given);
         if (simulation.active !== null) simulation.perform({ type: 'setSpeed', speed: simulation.speed });
       },
     },

@@ -76,7 +76,7 @@ export class RunObserver {
       running,
       nodes: this.#summaries(),
       recoveredFrom: cluster.recoveredFrom,
-      pace: cluster.speed,
+      speed: cluster.speed,
       paused: cluster.isPaused,
       ...this.#pauseStatus(),
       traceCursor,

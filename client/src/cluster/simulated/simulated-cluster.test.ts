@@ -130,9 +130,9 @@ test('starts another run with every node up and with a clock that does not go ba
   await control.stop();
   await expect(control.pause()).rejects.toMatchObject({ code: 'not-running' });
   const stoppedAtMs = cluster.nowMs();
-  await control.pace.set(20);
+  await control.speed.set(20);
   await control.start({ protocol: 'zab' });
   expect(cluster.nodes.value.map(({ nodeState }) => nodeState)).not.toContain('crashed');
-  expect(cluster.status.value).toMatchObject({ protocol: 'zab', pace: 1 / 20, voters: ids });
+  expect(cluster.status.value).toMatchObject({ protocol: 'zab', speed: 1 / 20, voters: ids });
   expect(cluster.nowMs()).toBe(stoppedAtMs);
 });

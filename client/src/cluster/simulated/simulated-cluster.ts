@@ -18,7 +18,7 @@ import { Simulation } from './simulation.js';
 /** Minimum virtual time between routine updates of the signals. Each one re-renders many components. */
 const updateIntervalMs = 250;
 /** Trace events that make the signals update at once. */
-const urgentEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['pace', 'started', 'crashed', 'stopped']);
+const urgentEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['speed', 'started', 'crashed', 'stopped']);
 /** Virtual time between two checks of the condition in `advanceUntil`. */
 const pollIntervalMs = 5;
 const defaultTimeoutMs = 60_000;

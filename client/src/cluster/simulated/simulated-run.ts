@@ -2,7 +2,7 @@ import type { AnyProtocol, NodeId, RunId } from '@quorate/shared/core';
 import { findProtocol } from '@quorate/shared/registry';
 import { ClusterHistory, createSimulatedIdentity, type SimulatedIdentity } from '@quorate/shared/simulator';
 import { QuorateError } from '../../api/error.js';
-import { checkProtocolOptions, parsePace, requireProtocol, validateVoters } from '../../api/validation.js';
+import { checkProtocolOptions, parseSpeed, requireProtocol, validateVoters } from '../../api/validation.js';
 
 /** The room code that simulated nodes include in the data that they sign. */
 export const simulatedRoomCode = 'simulation';
@@ -58,7 +58,7 @@ export class SimulatedRun {
       voters,
       servers: allowsObservers?.(options) === true ? ids : voters,
       seed,
-      speed: parsePace(setup.speed),
+      speed: parseSpeed(setup.speed),
       startWallMs: startMs,
       ...(isRewindable ? {} : { minCheckpointIntervalMs: Number.POSITIVE_INFINITY }),
     });

@@ -93,7 +93,7 @@ export class Simulation {
 
   status(): ClusterStatus {
     const traceCursor = this.#discardedEventCount + this.#events.length;
-    return this.active?.observer.status(traceCursor) ?? { ...idleStatus, pace: this.speed, traceCursor };
+    return this.active?.observer.status(traceCursor) ?? { ...idleStatus, speed: this.speed, traceCursor };
   }
 
   trace(since = 0): readonly TraceEvent[] {

@@ -32,7 +32,7 @@ function queuesOf({ cluster, commands, roster }: Stores<'cluster' | 'commands' |
     lock: new DistributedQueue(client, reservedQueuePaths.lock, restoredNode),
   };
   queues.set(client, made);
-  computed(() => status.value.pace).subscribe(() => {
+  computed(() => status.value.speed).subscribe(() => {
     for (const queue of Object.values(made)) commands.actInBackground(() => queue.onSpeedChange());
   });
   return made;

@@ -17,7 +17,7 @@ function slowStore() {
     return new Promise((resolve) => waiting.push(() => resolve({ ok: true, ...make() } as CommandResult)));
   };
   const quorate = {
-    status: () => ({ timeScale: 1 }),
+    status: () => ({ speed: 1 }),
     submit: (command: { readonly op: string; readonly path: string }) =>
       later(command.op, () => {
         if (command.op !== 'create') return { op: command.op, path: command.path, value: 'x', version: 1 };

@@ -162,7 +162,7 @@ export class DistributedQueue {
   }
 
   #sessionMs(): number {
-    return Math.max(minSessionMs, Math.round(sessionTimeoutMs * this.#client.status().pace));
+    return Math.max(minSessionMs, Math.round(sessionTimeoutMs * this.#client.status().speed));
   }
 
   async #ownerOf(path: string): Promise<string> {

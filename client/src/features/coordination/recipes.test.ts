@@ -209,7 +209,7 @@ test('client sessions do not expire when the cluster is slowed to 1/20 speed', a
   const sim = createSimulatedRoom(6, 1);
   const voters = sim.tabs.slice(0, 5).map(({ id }) => id);
   await sim.waitFor(sim.host.quorate.start({ protocol: 'multi-paxos', voters }));
-  await sim.waitFor(sim.host.quorate.pace.set(1 / 20));
+  await sim.waitFor(sim.host.quorate.speed.set(1 / 20));
   const queues = sim.tabs.map(({ quorate }) => new DistributedQueue(quorate, '/here'));
   const joined = Promise.all(queues.map((queue, i) => queue.join(sim.tab(i))));
   const counts = (): string => queues.map(({ entries }) => entries.value?.length).join();

@@ -21,7 +21,7 @@ test.each([
   async (protocol, where, cost) => {
     const sim = createSimulatedRoom(protocol === 'pbft' ? 4 : 3, 5);
     const { host, tabs } = sim;
-    await sim.waitFor(host.quorate.pace.set(1 / 20));
+    await sim.waitFor(host.quorate.speed.set(1 / 20));
     await sim.waitFor(host.quorate.start({ protocol }));
     const leader = waitForLeader(sim, tabs);
     const { quorate } = where === 'leader' ? leader : getTabByIndex(tabsExcept(tabs, leader), 0);

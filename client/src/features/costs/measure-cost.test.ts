@@ -5,7 +5,7 @@ import { measureCommandCostInCluster } from './measure-cost.js';
 test('abandons the cost measurement if other clients write to the log in the meantime', async () => {
   let index = 0;
   const client = {
-    status: () => ({ run: 'run', timeScale: 1, traceCursor: 0 }),
+    status: () => ({ run: 'run', speed: 1, traceCursor: 0 }),
     submit: async () => {
       // Every second entry belongs to another client.
       index += 2;

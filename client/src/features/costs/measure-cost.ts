@@ -25,11 +25,11 @@ export async function measureCommandCostInCluster(
   isViaFollower: boolean,
   onDone: (count: number) => void,
 ): Promise<CommandCost | MeasurementFailure> {
-  const { run, pace } = client.status();
+  const { run, speed } = client.status();
   /** Submits one command and resolves to its log index. */
   const put = async (): Promise<number> => {
     const result = await client.submit({ op: 'put', path: '/cost', value: 'one' });
-    await sleep(gapMs / pace);
+    await sleep(gapMs / speed);
     return 'index' in result ? result.index : 0;
   };
   // Do not measure the first command, because it may open a session.

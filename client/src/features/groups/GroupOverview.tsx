@@ -82,7 +82,7 @@ function GroupState({ group, members }: Props) {
   const text = groupsText.value;
   const protocol = getProtocolView(group.protocol);
   const { wording } = protocol.text.value;
-  const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
+  const speed = group.speed < 1 ? formatSpeed(group.speed) : '';
   const problems = <GroupFaults group={group} members={members} />;
   const kind = findManifest(group.protocol)?.kind;
   if (kind !== 'log') {
@@ -102,7 +102,7 @@ function GroupState({ group, members }: Props) {
           </p>
         )}
         <p class="muted">
-          {pace} {problems}
+          {speed} {problems}
         </p>
       </>
     );
@@ -125,7 +125,7 @@ function GroupState({ group, members }: Props) {
       </p>
       <RecentCommits group={group} />
       <p class="muted">
-        {[progress, pace].filter((each) => each !== '').join(' · ')} {problems}
+        {[progress, speed].filter((each) => each !== '').join(' · ')} {problems}
       </p>
     </>
   );

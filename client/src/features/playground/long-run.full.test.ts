@@ -11,7 +11,7 @@ test.each([1, 1 / 20])(
   async (speed) => {
     const { now } = await openPlayground(5);
     const { quorate } = now();
-    await quorate.pace.set(speed);
+    await quorate.speed.set(speed);
     await quorate.start({ protocol: 'raft' });
     quorate.advance(20_000);
     await quorate.crash(quorate.status().leader ?? '');

@@ -155,7 +155,7 @@ test('dropping a message at a past point of the run creates a new branch of the 
   const { now, pass } = await openPlayground(3);
   const { quorate, stores } = now();
   await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
-  await Promise.all([quorate.pace.set(1 / 20), pass(1_000)]);
+  await Promise.all([quorate.speed.set(1 / 20), pass(1_000)]);
   await Promise.all([quorate.broadcast('tea'), pass(8_000)]);
   const sent = stores.viewStore.now.value.completed.findLast(({ info }) => info.entries > 0);
   if (sent === undefined) throw new Error('expected a message with an entry');
@@ -269,11 +269,14 @@ test.each([
     const { quorate, stores } = now();
     stores.viewStore.onFrame(() => undefined);
     await Promise.all([quorate.start({ protocol: 'raft' }), pass(500)]);
-    await Promise.all([quorate.pace.set(1 / 20), pass(300)]);
+    await Promise.all([quorate.speed.set(1 / 20), pass(300)]);
     await Promise.all([quorate.crash(quorate.nodes().find(({ self }) => self === isSelf)?.id), pass(1_000)]);
     await Promise.all([quorate.stop(), pass(1_210)]);
     // The Start button makes the same two calls.
-    await Promise.all([quorate.pace.set(1 / 21).then(() => quorate.start({ protocol: 'zab' })), pass(1_000)]);
+    await Promise.all([
+      quorate.speed.set(1 / 21).then(() => quorate.start({ protocol: 'zab' })),
+      pass(1_000),
+    ]);
     expect(stores.viewStore.now.value.run).toBe(quorate.status().run);
     expect(stores.viewStore.now.value.narration.events).toEqual([]);
   },

@@ -14,7 +14,7 @@ export function buildFinishedRun(source: RecordedRun): FinishedRun {
   // Reconstructing the clock needs only the first event and the changes of speed.
   const clockEvents = events
     .filter(isTraceEvent)
-    .filter(({ type }, i) => i === 0 || type === 'pace' || type === 'keyframe');
+    .filter(({ type }, i) => i === 0 || type === 'speed' || type === 'keyframe');
   const { clock } = applyEventsToViewState(rules, emptyViewState(run), {
     run,
     events: clockEvents,

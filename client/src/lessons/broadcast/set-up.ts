@@ -52,7 +52,7 @@ export function listRunningNodes(stage: Stage): readonly NodeId[] {
  */
 export async function untilNonePending(stage: Stage, listPending: () => readonly NodeId[]): Promise<void> {
   const listRunning = () => listPending().filter((node) => stage.isUp(node));
-  const timeoutMs = stragglerTimeout.realMs + stragglerTimeout.clusterMs / stage.status.pace;
+  const timeoutMs = stragglerTimeout.realMs + stragglerTimeout.clusterMs / stage.status.speed;
   let previous = '';
   for (let idleMs = 0; idleMs < timeoutMs; idleMs += pollIntervalMs) {
     const pending = await stage.until(() => {

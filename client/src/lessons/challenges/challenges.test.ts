@@ -40,7 +40,7 @@ test('a challenge that began in Korean keeps its Korean commands after a switch 
 
 test('the trace shows the cluster as paused when an attempt begins', async () => {
   const { cluster } = await ChallengeAttempt.begin(createChallengeSetup(challenges.staleRead, 'Minji'));
-  expect(cluster.trace().findLast(({ type }) => type === 'pace')).toMatchObject({ paused: true });
+  expect(cluster.trace().findLast(({ type }) => type === 'speed')).toMatchObject({ paused: true });
 });
 
 test.each([

@@ -61,9 +61,9 @@ export class ClassStage extends Stage {
     await this.setSpeed(this.#speed);
   }
 
-  override setSpeed(timeScale: number): Promise<void> {
-    this.#speed = timeScale;
-    return super.setSpeed(this.#isFastForwarding ? Math.max(timeScale, fastForwardSpeed) : timeScale);
+  override setSpeed(speed: number): Promise<void> {
+    this.#speed = speed;
+    return super.setSpeed(this.#isFastForwarding ? Math.max(speed, fastForwardSpeed) : speed);
   }
 
   override start(options: StartOptions): Promise<void> {

@@ -21,7 +21,7 @@ export function createLessonSimulation(entry: CourseEntry, page: Stores): Lesson
 
 /**
  * Creates the `ClassStage` on which the teacher's tab runs a simulated lesson's script. It plays slow motion
- * in real time, to keep pace with the simulations that the pages display.
+ * in real time, to keep up with the simulations that the pages display.
  */
 export function createSimulatedStage({ lesson }: CourseEntry): ClassStage {
   const cluster = createLessonCluster(lesson);

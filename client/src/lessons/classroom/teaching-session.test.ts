@@ -147,7 +147,10 @@ describe('the teacher', () => {
     const { run } = quorate.status();
     first.session.end();
     const second = await teach(sim, sim.host, { step: first.session.step });
-    expect(quorate.status()).toMatchObject({ run: expect.not.stringMatching(run ?? ''), pace: closeUpSpeed });
+    expect(quorate.status()).toMatchObject({
+      run: expect.not.stringMatching(run ?? ''),
+      speed: closeUpSpeed,
+    });
     await second.next();
     expect(getShownLesson(sim, sim.host)?.result?.poll.counts?.last).toEqual([0, 1, 0]);
     expect(second.session.disturbedNodes).toEqual([]);

@@ -25,8 +25,8 @@ export class PlaybackClock implements StageClock {
   async advance(ms: number): Promise<void> {
     for (let leftMs = ms; leftMs > 0; leftMs -= frameMs) {
       const stepMs = Math.min(frameMs, leftMs);
-      const { paused, pace } = this.#cluster.status.peek();
-      if (this.isAnimated && !paused && pace < 1) await this.#waitInRealTime(stepMs);
+      const { paused, speed } = this.#cluster.status.peek();
+      if (this.isAnimated && !paused && speed < 1) await this.#waitInRealTime(stepMs);
       this.#cluster.advance(stepMs);
     }
   }

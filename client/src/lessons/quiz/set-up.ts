@@ -28,7 +28,7 @@ export const studentNodeId: NodeId = createSimulatedIdentity(studentName).id;
 const startMs = 100;
 /** Time for several round trips at full speed, in ms. */
 const roundTripsMs = 20;
-/** A time scale slow enough that nodes report their state after every round of messages. */
+/** A speed slow enough that nodes report their state after every round of messages. */
 const slowMotion = 1 / 20;
 /** Time for three round trips in slow motion, in cluster ms. */
 const slowRoundTripsMs = 160;

@@ -138,7 +138,7 @@ export class Stage {
 
   /** Waits until `find` returns something other than false or undefined, and returns that. */
   async until<Found>(find: () => Found | false | undefined): Promise<Found> {
-    const timeoutMs = Math.max(timeout.realMs, timeout.clusterMs / this.status.pace);
+    const timeoutMs = Math.max(timeout.realMs, timeout.clusterMs / this.status.speed);
     for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs += pollIntervalMs) {
       const found = find();
       if (found !== false && found !== undefined) return found;
@@ -164,7 +164,7 @@ export class Stage {
   /** Runs for `clusterMs` of cluster time, and pauses. The duration is exact only in virtual time. */
   async runFor(clusterMs: number): Promise<void> {
     await this.resume();
-    await this.sleep(clusterMs / this.status.pace);
+    await this.sleep(clusterMs / this.status.speed);
     await this.pause();
   }
 
@@ -250,8 +250,8 @@ export class Stage {
     await this.control((control, run) => control.resume(run));
   }
 
-  setSpeed(timeScale: number): Promise<void> {
-    return this.control((control, run) => control.pace.set(timeScale, run));
+  setSpeed(speed: number): Promise<void> {
+    return this.control((control, run) => control.speed.set(speed, run));
   }
 
   /** Crashes nodes. A node whose tab has closed, even if that has not been noticed yet, counts as crashed. */
@@ -380,7 +380,7 @@ export class Stage {
     const events = this.cluster.trace(this.#traceCursor);
     for (const event of events) {
       if (event.run !== this.#run) continue;
-      if (event.type === 'pace' || event.type === 'keyframe')
+      if (event.type === 'speed' || event.type === 'keyframe')
         this.#pausedNodes[event.paused ? 'add' : 'delete'](event.node);
       if (event.instance !== serverInstanceName) continue;
       if (event.type === 'started') {

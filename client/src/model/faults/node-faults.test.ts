@@ -13,8 +13,8 @@ test('slowing a leader’s clock stretches the rest of its lease to at least a m
     clockDriftPercent: 10,
   });
   const leftMs = lease - 2 * heartbeatMs;
-  for (const pace of speedSteps.filter((each) => each < 1)) {
-    const { rate = 1 } = createLeaseBreakingClockFault('ada', pace);
-    expect(leftMs / rate / pace).toBeGreaterThanOrEqual(60_000);
+  for (const speed of speedSteps.filter((each) => each < 1)) {
+    const { rate = 1 } = createLeaseBreakingClockFault('ada', speed);
+    expect(leftMs / rate / speed).toBeGreaterThanOrEqual(60_000);
   }
 });

@@ -21,9 +21,9 @@ const clockJumpMs = 8_000;
  * Returns the clock fault for a preset. The last argument is the run's speed, which converts a jump from real
  * time to cluster time.
  */
-export function createClockFault(preset: ClockFaultPreset, node: string, pace: number): ClockInput {
+export function createClockFault(preset: ClockFaultPreset, node: string, speed: number): ClockInput {
   if (preset === 'slow' || preset === 'fast') return { kind: 'clock', node, rate: clockRates[preset] };
-  return { kind: 'clock', node, clockOffsetMs: (preset === 'ahead' ? 1 : -1) * clockJumpMs * pace };
+  return { kind: 'clock', node, clockOffsetMs: (preset === 'ahead' ? 1 : -1) * clockJumpMs * speed };
 }
 
 /**
@@ -31,10 +31,10 @@ export function createClockFault(preset: ClockFaultPreset, node: string, pace: n
  * time. That is long enough for the others to elect a leader and change a value, and for the old leader to
  * serve a stale read.
  */
-export function createLeaseBreakingClockFault(node: string, pace: number): ClockInput {
+export function createLeaseBreakingClockFault(node: string, speed: number): ClockInput {
   // The lowest rate that still counts as clock drift.
   const slowest = 0.001;
-  return { kind: 'clock', node, rate: Math.max(slowest, Math.min(0.1, 0.0004 / pace)) };
+  return { kind: 'clock', node, rate: Math.max(slowest, Math.min(0.1, 0.0004 / speed)) };
 }
 
 /**

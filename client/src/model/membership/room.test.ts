@@ -24,7 +24,7 @@ const status: ClusterStatus = {
   learners: [],
   nodes: {},
   recoveredFrom: null,
-  pace: 1,
+  speed: 1,
   paused: false,
   until: null,
   stoppedAt: null,

@@ -7,10 +7,11 @@ export const speedSteps: readonly number[] = [1000, 320, 160, 80, 40, 20, 10, 5,
  * Returns the slider position whose speed is nearest by ratio, because a script may set a speed between two
  * steps.
  */
-export function speedToSliderPosition(pace: number): number {
+export function speedToSliderPosition(speed: number): number {
   let nearest = 0;
   for (const [i, each] of speedSteps.entries()) {
-    if (Math.abs(Math.log(each / pace)) < Math.abs(Math.log((speedSteps[nearest] ?? 1) / pace))) nearest = i;
+    if (Math.abs(Math.log(each / speed)) < Math.abs(Math.log((speedSteps[nearest] ?? 1) / speed)))
+      nearest = i;
   }
   return nearest;
 }
@@ -23,8 +24,8 @@ export function sliderPositionToSpeed(position: number): number {
  * Returns how many times slower than real time a speed is, rounded for display to values such as 1, 2, 40 or
  * 250.
  */
-export function slowdownFactor(pace: number): number {
-  const times = 1 / pace;
+export function slowdownFactor(speed: number): number {
+  const times = 1 / speed;
   if (times < 10) return Math.max(1, Math.round(times));
   const digit = 10 ** (Math.floor(Math.log10(times)) - 1);
   return Math.round(times / digit) * digit;

@@ -55,15 +55,15 @@ export function previousEventIndex(events: readonly TimelineEvent[], atMs: numbe
 export function computeReplayRange(
   events: readonly TimelineEvent[],
   index: number,
-  timeScale: number,
+  speed: number,
 ): ReplayRange | null {
   const event = events[index];
   if (event === undefined) return null;
-  const longestMs = (maxReplayMs / 2) * timeScale;
+  const longestMs = (maxReplayMs / 2) * speed;
   const before = events.slice(0, index).findLast(({ atMs }) => atMs < event.atMs)?.atMs ?? 0;
   const fromMs = Math.max(before, event.atMs - longestMs);
   const toMs = event.atMs + simultaneousEventToleranceMs;
-  return { fromMs, toMs, durationMs: Math.max(minReplayMs, ((toMs - fromMs) / timeScale) * 2) };
+  return { fromMs, toMs, durationMs: Math.max(minReplayMs, ((toMs - fromMs) / speed) * 2) };
 }
 
 export type ReplayRange = { readonly fromMs: number; readonly toMs: number; readonly durationMs: number };

@@ -16,7 +16,7 @@ type Segment = { readonly localMs: number; readonly clusterMs: number; readonly 
 export type DisplayClock = {
   readonly segments: readonly Segment[];
   readonly offsets: ReadonlyMap<NodeId, number>;
-  readonly timeScale: number;
+  readonly speed: number;
   readonly paused: boolean;
   /** True while the run's speed is only assumed, because no node has reported it yet. */
   readonly isGuessed: boolean;
@@ -36,7 +36,7 @@ const offsetToleranceMs = 300;
 const offsetResetMs = 5000;
 
 export function createDisplayClock(): DisplayClock {
-  return { segments: [], offsets: new Map(), timeScale: 1, paused: false, isGuessed: true };
+  return { segments: [], offsets: new Map(), speed: 1, paused: false, isGuessed: true };
 }
 
 /** Converts a time on this tab's clock to cluster time. Times before the first event are extrapolated. */
@@ -136,17 +136,17 @@ export function startClock(clock: DisplayClock, localMs: number): DisplayClock {
 export function recordSpeedChange(
   clock: DisplayClock,
   localMs: number,
-  timeScale: number,
+  speed: number,
   paused: boolean,
 ): DisplayClock {
   const last = clock.segments.at(-1);
-  if (!clock.isGuessed && clock.timeScale === timeScale && clock.paused === paused) return clock;
+  if (!clock.isGuessed && clock.speed === speed && clock.paused === paused) return clock;
   if (!clock.isGuessed && last !== undefined && localMs < last.localMs) return clock;
-  const segment = { localMs, clusterMs: localToClusterTime(clock, localMs), rate: paused ? 0 : timeScale };
+  const segment = { localMs, clusterMs: localToClusterTime(clock, localMs), rate: paused ? 0 : speed };
   const before = clock.isGuessed ? [] : clock.segments;
   return {
     ...clock,
-    timeScale,
+    speed,
     paused,
     isGuessed: false,
     segments: [...before, segment].slice(-maxSegments),

@@ -175,7 +175,7 @@ function findMergeTarget(
   for (let i = eventLog.length - 1; i >= Math.max(0, eventLog.length - mergeLookback); i--) {
     const item = eventLog[i];
     if (item === undefined || item.code !== incoming.code) continue;
-    if (incoming.atMs - item.lastMs > mergeWindowOf(rule, clock.timeScale)) continue;
+    if (incoming.atMs - item.lastMs > mergeWindowOf(rule, clock.speed)) continue;
     // A merged line keeps its time, at which this node may still have been partitioned or down.
     if (change !== undefined && item.atMs < change.atMs && item.node !== incoming.node) continue;
     // Extend a range only if it is the last item. Otherwise it would appear before events that preceded its
@@ -187,7 +187,7 @@ function findMergeTarget(
 }
 
 /** Returns how long after an item's last occurrence a repeat is still merged into it, in cluster ms. */
-function mergeWindowOf(rule: MergeRule | undefined, timeScale: number): number {
+function mergeWindowOf(rule: MergeRule | undefined, speed: number): number {
   switch (rule?.kind) {
     case 'reports':
       return multiNodeMergeWindowMs;
@@ -196,7 +196,7 @@ function mergeWindowOf(rule: MergeRule | undefined, timeScale: number): number {
       return Number.POSITIVE_INFINITY;
     case 'followers':
     case undefined:
-      return mergeWindowMs * timeScale;
+      return mergeWindowMs * speed;
   }
 }
 

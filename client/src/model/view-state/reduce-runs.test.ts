@@ -25,7 +25,7 @@ function event(run: string, node: string, step: number, seq: number): TraceEvent
     case 0:
       return { ...envelope, type: 'started', recovered: false };
     case 1:
-      return { ...envelope, type: 'pace', timeScale: 1 / (1 + step), paused: step % 2 === 0 };
+      return { ...envelope, type: 'speed', speed: 1 / (1 + step), paused: step % 2 === 0 };
     case 2:
       return { ...envelope, type: 'crashed', why: 'a test' };
     case 3:

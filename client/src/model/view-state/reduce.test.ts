@@ -54,12 +54,12 @@ function feed(
   return applyEventsToViewState(rules, state, { run: 'r1', events, nowMs });
 }
 
-const keyframe = (timeScale: number, paused = false): TraceEventBody => ({
+const keyframe = (speed: number, paused = false): TraceEventBody => ({
   type: 'keyframe',
   observation,
   digest: 'd',
   timers: {},
-  timeScale,
+  speed,
   paused,
 });
 
@@ -206,7 +206,7 @@ describe('applyEventsToViewState', () => {
   it('scales cluster time by the speed and stops it while paused', () => {
     const slow = feed(emptyViewState('r1'), [event('a', keyframe(0.1))]);
     expect(localToClusterTime(slow.clock, 1500) - localToClusterTime(slow.clock, 1000)).toBeCloseTo(50);
-    const pause = event('a', { type: 'pace', timeScale: 0.1, paused: true }, { wallMs: 2000 });
+    const pause = event('a', { type: 'speed', speed: 0.1, paused: true }, { wallMs: 2000 });
     const paused = feed(slow, [pause], 2000);
     expect(localToClusterTime(paused.clock, 9000)).toBe(localToClusterTime(paused.clock, 2000));
   });
@@ -529,9 +529,9 @@ test('shows a replica with a conflicting batch as divergent until it installs a 
 test('a page opened during a pause shows the correct remaining time on each timer, even if traces arrive late', () => {
   const timers = { election: { setAtMs: 0, dueAtMs: 300 } };
   const traceOf = (node: string) => [
-    event(node, { type: 'pace', timeScale: 0.1, paused: false }),
+    event(node, { type: 'speed', speed: 0.1, paused: false }),
     event(node, { type: 'state', observation, timers }),
-    event(node, { type: 'pace', timeScale: 0.1, paused: true }, { atMs: 100, wallMs: 2_000 }),
+    event(node, { type: 'speed', speed: 0.1, paused: true }, { atMs: 100, wallMs: 2_000 }),
   ];
   const { nodes, clock } = feed(feed(emptyViewState('r1'), traceOf('a'), 60_000), traceOf('b'), 62_000);
   const nowMs = localToClusterTime(clock, 63_000);

@@ -122,7 +122,7 @@ class ViewStateDraft {
     this.#tallies ??= new Map(this.#state.tallies);
     countTraceEvent(this.#tallies, event);
     const localMs = eventToLocalTime(this.#state.clock, event.node, event.wallMs);
-    this.#takeTimeScale(event, localMs);
+    this.#takeSpeed(event, localMs);
     const atMs = localToClusterTime(this.#state.clock, localMs);
     if (this.#takeMessage(event, atMs, localMs <= this.#historyBeforeMs ? localMs : this.#nowMs)) return;
     // The room may have reported the crash before the trace did.
@@ -173,10 +173,10 @@ class ViewStateDraft {
     };
   }
 
-  #takeTimeScale(event: TraceEvent, localMs: number): void {
+  #takeSpeed(event: TraceEvent, localMs: number): void {
     const clock = startClock(this.#state.clock, localMs);
-    const reportsSpeed = event.type === 'pace' || (event.type === 'keyframe' && clock.isGuessed);
-    const next = reportsSpeed ? recordSpeedChange(clock, localMs, event.timeScale, event.paused) : clock;
+    const reportsSpeed = event.type === 'speed' || (event.type === 'keyframe' && clock.isGuessed);
+    const next = reportsSpeed ? recordSpeedChange(clock, localMs, event.speed, event.paused) : clock;
     if (next !== this.#state.clock) this.#state = { ...this.#state, clock: next };
   }
 
@@ -230,7 +230,7 @@ class ViewStateDraft {
         this.#takeBatches(event.node, event.observation);
         this.#observe(event, atMs, { observation: event.observation });
         return;
-      case 'pace':
+      case 'speed':
         if (this.#node(event.node) !== undefined)
           this.#change(event, (node) => ({ ...node, pausedAtMs: event.paused ? event.atMs : undefined }));
         return;

@@ -64,7 +64,7 @@ export type ToWorkerMessage =
    * correct.
    */
   | { readonly type: 'setByzantine'; readonly run: RunId; readonly spec: ByzantineSpec | null }
-  | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
+  | { readonly type: 'speed'; readonly speed: number; readonly paused: boolean }
   /**
    * Sets which nodes may request a membership change or leadership transfer. Null allows all nodes. No node
    * is allowed until the worker has received this message.

@@ -282,9 +282,9 @@ export class NodeWorker {
         if (message.spec === null) this.#byzantineSpecs.delete(message.run);
         else this.#byzantineSpecs.set(message.run, message.spec);
         return runtime.setByzantine(message.run, message.spec);
-      case 'pace':
-        trace.setTimeScale(message.pace);
-        return runtime.setTimeScale(message.pace, message.paused);
+      case 'speed':
+        trace.setSpeed(message.speed);
+        return runtime.setSpeed(message.speed, message.paused);
       case 'administrators':
         this.#administrators = message.nodes;
         return;

@@ -172,7 +172,7 @@ test('neither a single burst nor load in slow motion delays the trace', () => {
   reporter.setLive(true);
   applyEntries(1, 200);
   applyEntries(9, 1);
-  reporter.setTimeScale(0.5);
+  reporter.setSpeed(0.5);
   applyEntries(10, 50);
   expect(chunks).toHaveLength(20);
 });

@@ -78,8 +78,8 @@ export class TraceReporter {
   }
 
   /** Adjusts the trace's detail to the cluster's speed, where 1 is real time. */
-  setTimeScale(timeScale: number): void {
-    this.#isSlowMotion = timeScale < 1;
+  setSpeed(speed: number): void {
+    this.#isSlowMotion = speed < 1;
     this.#consecutiveBusyBatches = 0;
     this.#configureTrace();
   }

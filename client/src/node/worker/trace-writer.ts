@@ -93,7 +93,7 @@ function isEssential(event: TraceEvent): boolean {
     event.type === 'proposed' || (event.type === 'state' && event.observation.slots !== undefined);
   return (
     getTraceEventPriority(event) === 'report' ||
-    event.type === 'pace' ||
+    event.type === 'speed' ||
     event.type === 'cuts' ||
     event.type === 'breakpoint' ||
     isCheckerInput

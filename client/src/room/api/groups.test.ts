@@ -101,7 +101,7 @@ describe('splitting a room', () => {
     ]);
     expect(requested[0]).toMatchObject({
       runs: [
-        { group: 1, protocol: 'raft', running: true, faults: [], pace: 1 },
+        { group: 1, protocol: 'raft', running: true, faults: [], speed: 1 },
         { group: 2, protocol: 'raft' },
       ],
     });

@@ -48,7 +48,7 @@ export class RoomGroupsApi implements GroupsApi {
           commitIndex,
           decided: seen?.decided() ?? [],
           nodes: seen?.nodes() ?? {},
-          pace: run.pace,
+          speed: run.speed,
           paused: run.paused,
           faults: run.faults,
           own: run.id === own,

@@ -31,7 +31,7 @@ export function buildNewRunEntry(
     recoveredFrom: null,
     options: parsed,
     running: true,
-    pace: document.pace,
+    speed: document.speed,
     paused: false,
     breakpoints: [],
     stoppedAt: null,

@@ -120,7 +120,7 @@ describe('controlling a room that is split into several clusters (groups)', () =
     await quorate.resume();
     await enter(0, 'run2').resume();
     await quorate.pause('run2');
-    await quorate.pace.set(0.5, 'run2');
+    await quorate.speed.set(0.5, 'run2');
     await quorate.faults.set([{ kind: 'cut', from: '*', to: '*' }], 'run2');
     expect(changes.map((change) => ('run' in change ? change.run : null))).toEqual([
       'run1',

@@ -24,7 +24,7 @@ import type {
   SuggestedCommandValues,
   UnsafeRecoveryResult,
 } from '../../api/types.js';
-import { parsePace, requireProtocol, validateStepInput } from '../../api/validation.js';
+import { parseSpeed, requireProtocol, validateStepInput } from '../../api/validation.js';
 import { ObservedRuns } from '../../monitor/observed-runs.js';
 import { getRunMembership } from '../../monitor/run-membership.js';
 import type { SafetyMonitor } from '../../monitor/safety-monitor.js';
@@ -79,7 +79,7 @@ export class Quorate implements QuorateApi {
   readonly breakpoints: BreakpointsApi = new RoomBreakpointsApi(this.#access);
   readonly groups: GroupsApi = new RoomGroupsApi(this.#access, () => this.#observed);
   readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#access);
-  readonly pace: QuorateApi['pace'] = { set: (pace, run) => this.#setPace(pace, run) };
+  readonly speed: QuorateApi['speed'] = { set: (speed, run) => this.#setSpeed(speed, run) };
   readonly members: MembersApi = {
     appoint: async (node) => {
       const { tabs } = this.#access.requireRoom().info();
@@ -380,13 +380,15 @@ export class Quorate implements QuorateApi {
     if (result instanceof QuorateError) throw result;
   }
 
-  async #setPace(given: number, runId?: string): Promise<void> {
-    const pace = parsePace(given);
+  async #setSpeed(given: number, runId?: string): Promise<void> {
+    const speed = parseSpeed(given);
     const { room } = this.#access.requireControl();
     const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
     await changeRoomDocument(
       room,
-      run === null || run.group === null ? { kind: 'pace', pace } : { kind: 'groupPace', run: run.id, pace },
+      run === null || run.group === null
+        ? { kind: 'speed', speed }
+        : { kind: 'groupSpeed', run: run.id, speed },
     );
   }
 }

@@ -23,7 +23,7 @@ export function readClusterStatus(room: Room | null, observed: ObservedRuns | nu
     running: run !== null && alive,
     ...membership,
     nodes: seen?.nodes() ?? {},
-    pace: run?.pace ?? room?.document?.pace ?? 1,
+    speed: run?.speed ?? room?.document?.speed ?? 1,
     paused: run?.paused ?? false,
     until: run && findNextMilestone(run),
     stoppedAt: run?.stoppedAt ?? null,

@@ -39,7 +39,7 @@ describe('reconfiguration', () => {
     const three = idsOf(tabs.slice(0, 3));
     await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: three }));
     waitForLeader(sim, tabs.slice(0, 3));
-    await sim.waitFor(host.quorate.pace.set(slow));
+    await sim.waitFor(host.quorate.speed.set(slow));
     const change = host.quorate.reconfigure(idsOf(tabs));
     sim.tab(3).kill();
     expect(await errorCodeOf(sim, change)).toBe('not-caught-up');
@@ -53,7 +53,7 @@ describe('reconfiguration', () => {
     const three = idsOf(tabs.slice(0, 3));
     await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: three }));
     waitForLeader(sim, tabs.slice(0, 3));
-    await sim.waitFor(host.quorate.pace.set(slow));
+    await sim.waitFor(host.quorate.speed.set(slow));
     await sim.waitFor(host.quorate.faults.set([{ kind: 'cut', from: '*', to: sim.tab(3).id }]));
     const change = host.quorate.reconfigure(idsOf(tabs));
     await waitUntil(sim, () => host.quorate.status().learners.length === 1);
@@ -72,12 +72,12 @@ describe('losing the majority during joint consensus', () => {
     await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: idsOf(tabs.slice(0, 3)) }));
     waitForLeader(sim, tabs.slice(0, 3));
     await sim.waitFor(host.quorate.submit({ op: 'put', path: '/a', value: 1 }));
-    await sim.waitFor(host.quorate.pace.set(slow));
+    await sim.waitFor(host.quorate.speed.set(slow));
     c.close();
     const change = errorCodeOf(sim, host.quorate.reconfigure(idsOf(tabs)), 600_000);
     await waitUntil(sim, () => host.quorate.status().incoming.length > 0);
     d.close();
-    await sim.waitFor(host.quorate.pace.set(1));
+    await sim.waitFor(host.quorate.speed.set(1));
     sim.advance(5_000);
     return { sim, host, change, c, d, left: tabs.slice(0, 2) };
   }

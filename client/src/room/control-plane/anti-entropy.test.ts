@@ -19,7 +19,7 @@ import type { ControlMessage } from './messages.js';
 const tab = (name: string, stamp: number) => createTabRecord(name.padEnd(26, 'a'), { name, stamp });
 const host = createSigner();
 const first = openTestRoom(host);
-const second = signChange(first, host, { kind: 'pace', pace: 0.5 });
+const second = signChange(first, host, { kind: 'speed', speed: 0.5 });
 
 /** Creates two linked tabs with different state. Messages are delivered immediately. */
 function pair(

@@ -30,9 +30,9 @@ test('the host can remove a student who floods it with requests to change settin
   const { sim, host, eve, flood } = await startRoom();
   await sim.waitFor(host.quorate.setStudentPermissions('everything'));
   const outcomes: string[] = [];
-  flood({ kind: 'pace', pace: 0.5 }, 80);
+  flood({ kind: 'speed', speed: 0.5 }, 80);
   for (let ms = 0; ms < 40; ms += 1) {
-    flood({ kind: 'pace', pace: 0.5 }, 10);
+    flood({ kind: 'speed', speed: 0.5 }, 10);
     sim.advance(1);
     if (ms >= 30)
       host.room.change({ kind: 'remove', node: eve.id }, (error) => outcomes.push(error?.code ?? 'ok'));

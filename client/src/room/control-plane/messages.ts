@@ -11,7 +11,7 @@ import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 18;
+export const controlPlaneVersion = 19;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;

@@ -28,7 +28,7 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
     removed: document.removed,
   });
   // Resume only after the breakpoints are set, because the very first event may hit one.
-  settings.setTimeScale(run.pace, run.paused || settings.isPaused);
+  settings.setSpeed(run.speed, run.paused || settings.isPaused);
   settings.joinRun({
     run: run.id,
     protocol: run.protocol,
@@ -39,7 +39,7 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
     breakpoints: listBreakpointsForNode(run, self),
     recoverFrom: run.recoveredFrom?.node === self ? run.recoveredFrom.run : null,
   });
-  settings.setTimeScale(run.pace, run.paused);
+  settings.setSpeed(run.speed, run.paused);
 }
 
 /**

@@ -105,7 +105,7 @@ test.each([
   async (protocol, options, instance, body) => {
     const { sim, run, outsider } = await startWithOutsider(protocol, options);
     const { host } = sim;
-    await sim.waitFor(host.quorate.pace.set(0.1));
+    await sim.waitFor(host.quorate.speed.set(0.1));
     host.quorate.trace();
     sim.advance(500);
     sendForgedMessage(outsider, host, run, body, instance);

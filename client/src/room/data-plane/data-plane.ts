@@ -138,7 +138,7 @@ export class DataPlane {
     const entry = run && findPendingBreakpoint(run, breakpoint, by);
     if (version === null || run === null || entry === null) return;
     if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
-      this.nodeHandle?.settings.setTimeScale(run.pace, true);
+      this.nodeHandle?.settings.setSpeed(run.speed, true);
     const signer = listSigners(version).find((node) => links.isPresent(node));
     // The report reaches only linked tabs, so a signer without a link needs a remote command.
     const needsCommand = by === self && signer !== undefined && !controlPlane.peers.has(signer);

@@ -18,7 +18,7 @@ async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
   const writer = getTabByIndex(tabsExcept(voters, leader), 0);
   await sim.waitFor(writer.quorate.submit({ op: 'put', path, value: 'old' }));
   await sim.waitFor(leader.quorate.submit({ op: 'get', path }));
-  await sim.waitFor(quorate.pace.set(1 / 20));
+  await sim.waitFor(quorate.speed.set(1 / 20));
   sim.advance(10_000);
   const { network } = sim;
   network.isCut = (one, other) => one === leader.id || other === leader.id;
@@ -42,7 +42,7 @@ test.each(['multi-paxos', 'raft'] as const)(
   '%s: speeding up the cluster does not make a partitioned lease holder serve a stale read',
   async (protocol) => {
     const { sim, quorate, readAfterWrite } = await withSilentLeader(protocol);
-    await sim.waitFor(quorate.pace.set(1));
+    await sim.waitFor(quorate.speed.set(1));
     expect(await readAfterWrite()).toBe('pending');
   },
 );

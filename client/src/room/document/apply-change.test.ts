@@ -40,12 +40,12 @@ const codeOf = (base: RoomDocumentVersion, change: DocumentChange): string | nul
 
 describe('applyDocumentChange', () => {
   test("each change advances the document's version number and counters", () => {
-    const { document } = applyDocumentChange(version, { kind: 'pace', pace: 0.5 }, host.node, 5);
+    const { document } = applyDocumentChange(version, { kind: 'speed', speed: 0.5 }, host.node, 5);
     expect(document).toMatchObject({
       version: 2,
       changedAtMs: version.document.changedAtMs,
       changes: [{ by: host.node, count: 2 }],
-      pace: 0.5,
+      speed: 0.5,
     });
   });
 
@@ -66,7 +66,7 @@ describe('applyDocumentChange', () => {
     const changedRun = after(
       [
         { kind: 'pause', run: 'one', paused: true, until: null },
-        { kind: 'pace', pace: 0.5 },
+        { kind: 'speed', speed: 0.5 },
         { kind: 'addServers', run: 'one', servers: [node(2), node(1)] },
         { kind: 'faults', run: 'one', end: [], add: ['a', 'b'].map((id) => ({ id, fault })) },
         { kind: 'faults', run: 'one', end: ['a'], add: [{ id: 'c', fault }] },
@@ -75,7 +75,7 @@ describe('applyDocumentChange', () => {
     );
     expect(currentRun(changedRun.document)).toMatchObject({
       paused: true,
-      pace: 0.5,
+      speed: 0.5,
       servers: [node(1), node(2)],
     });
     expect(currentRun(changedRun.document)?.faults.map(({ id }) => id)).toEqual(['b', 'c']);
@@ -135,14 +135,14 @@ describe('applyDocumentChange', () => {
     const ended = after([{ kind: 'start', run: run('one') }, { kind: 'end' }]);
     expect(ended.document).toMatchObject({ ended: true });
     expect(currentRun(ended.document)).toBeNull();
-    expect(codeOf(ended, { kind: 'pace', pace: 0.5 })).toBe('ended');
+    expect(codeOf(ended, { kind: 'speed', speed: 0.5 })).toBe('ended');
   });
 
   test("evicts a former co-host's change counter when the list of counters is full", () => {
     const others = Array.from({ length: maxDocumentSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
     const document = { ...version.document, changes: [...version.document.changes, ...others] };
     const full = { ...version, document, charter: { ...version.charter, coHosts: [node(0)] } };
-    const next = applyDocumentChange(full, { kind: 'pace', pace: 0.5 }, node(99), 1).document.changes;
+    const next = applyDocumentChange(full, { kind: 'speed', speed: 0.5 }, node(99), 1).document.changes;
     expect(next).toHaveLength(maxDocumentSigners);
     for (const by of [host.node, node(0), node(99)]) expect(next.map((entry) => entry.by)).toContain(by);
     expect(next.map((entry) => entry.by)).not.toContain(node(1));
@@ -211,7 +211,7 @@ describe('groups', () => {
     const fault = { id: 'a', fault: { kind: 'cut', from: '*', to: '*' } } as const;
     const changes: readonly DocumentChange[] = [
       { kind: 'faults', run: 'one', end: [], add: [fault] },
-      { kind: 'groupPace', run: 'one', pace: 0.5 },
+      { kind: 'groupSpeed', run: 'one', speed: 0.5 },
       { kind: 'pause', run: 'one', paused: true, until: null },
       { kind: 'addServers', run: 'one', servers: [node(7)] },
       { kind: 'retireServers', run: 'one', nodes: [node(1)] },
@@ -226,16 +226,16 @@ describe('groups', () => {
     }
     expect(entry(last, 'one')).toMatchObject({
       running: false,
-      pace: 0.5,
+      speed: 0.5,
       paused: true,
       servers: [2, 3, 7].map(node),
     });
-    expect(last.document.pace).toBe(1);
+    expect(last.document.speed).toBe(1);
   });
 
   test("changing the room's default speed does not affect running groups", () => {
-    const slower = after([split, { kind: 'pace', pace: 0.5 }]);
-    expect(slower.document).toMatchObject({ pace: 0.5, runs: [{ pace: 1 }, { pace: 1 }] });
+    const slower = after([split, { kind: 'speed', speed: 0.5 }]);
+    expect(slower.document).toMatchObject({ speed: 0.5, runs: [{ speed: 1 }, { speed: 1 }] });
   });
 
   test('a node that was removed from one group can join another', () => {

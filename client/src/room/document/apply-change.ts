@@ -99,10 +99,10 @@ function computeChangedFields(
       return { runs: changeBreakpoints(document, change) };
     case 'breakpointHit':
       return { runs: hitBreakpoint(document, change) };
-    case 'pace':
-      return { pace: change.pace, runs: setRoomPace(document.runs, change.pace) };
-    case 'groupPace':
-      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { pace: change.pace }) };
+    case 'speed':
+      return { speed: change.speed, runs: setRoomSpeed(document.runs, change.speed) };
+    case 'groupSpeed':
+      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { speed: change.speed }) };
     case 'faults':
       return { runs: changeFaults(document, change) };
     case 'reveal':
@@ -174,8 +174,8 @@ function recoverRun(document: RoomDocument, { run: id, next }: ChangeOf<'unsafeR
   return upsertRun(updateRun(document.runs, id, { running: false }), { ...next, group: run.group });
 }
 
-function setRoomPace(runs: Runs, pace: number): Runs {
-  return runs.map((run) => (run.running && run.group === null ? { ...run, pace } : run));
+function setRoomSpeed(runs: Runs, speed: number): Runs {
+  return runs.map((run) => (run.running && run.group === null ? { ...run, speed } : run));
 }
 
 function pauseOrResume(

@@ -88,8 +88,8 @@ export const DocumentChangeSchema = v.variant('kind', [
     node: NodeIdSchema,
   }),
   /** Sets the speed of the room-wide run, if there is one, and of future runs. */
-  v.object({ kind: v.literal('pace'), pace: RunSpeedSchema }),
-  v.object({ kind: v.literal('groupPace'), run: RunIdSchema, pace: RunSpeedSchema }),
+  v.object({ kind: v.literal('speed'), speed: RunSpeedSchema }),
+  v.object({ kind: v.literal('groupSpeed'), run: RunIdSchema, speed: RunSpeedSchema }),
   v.object({
     kind: v.literal('faults'),
     run: RunIdSchema,

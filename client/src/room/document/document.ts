@@ -80,7 +80,7 @@ export const RunEntrySchema = v.object({
   /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.unknown(),
   running: v.boolean(),
-  pace: RunSpeedSchema,
+  speed: RunSpeedSchema,
   paused: v.boolean(),
   breakpoints: v.optional(v.pipe(v.array(BreakpointEntrySchema), v.maxLength(maxBreakpoints)), []),
   /**
@@ -145,7 +145,7 @@ export const RoomDocumentSchema = v.object({
   /** True if the host has ended the room permanently. */
   ended: v.boolean(),
   /** The speed at which future runs start. */
-  pace: RunSpeedSchema,
+  speed: RunSpeedSchema,
   runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRunsInDocument)),
   /** False if all tabs must run without the signaling server. */
   signalingEnabled: v.optional(v.boolean(), true),
@@ -183,7 +183,7 @@ export function createRoomDocument(
     names: [],
     removed: [],
     ended: false,
-    pace: 1,
+    speed: 1,
     runs: [],
     signalingEnabled: true,
     poll: null,

@@ -86,7 +86,7 @@ async function deliver(
 }
 
 const restrict: DocumentChange = { kind: 'setStudentPermissions', permissions: 'nothing' };
-const slower: DocumentChange = { kind: 'pace', pace: 0.5 };
+const slower: DocumentChange = { kind: 'speed', speed: 0.5 };
 
 describe('receiving document versions', () => {
   test('adopts a newer signed version and ignores duplicates', async () => {
@@ -237,7 +237,7 @@ describe('arbitrary delivery order', () => {
       signChange(base, jun, slower),
       signChange(two, host, { kind: 'setStudentPermissions', permissions: 'everything' }),
       signChange(two, host, { kind: 'dismiss', node: ada.node }),
-      signChange(two, jun, { kind: 'pace', pace: 0.125 }),
+      signChange(two, jun, { kind: 'speed', speed: 0.125 }),
     ];
     const other = signAsOtherHost(1_000);
     const bad = [
@@ -283,7 +283,10 @@ describe('making a document change', () => {
   test('lets only the host and co-hosts sign changes', async () => {
     const byHost = tab(host, base);
     await change(byHost, slower);
-    expect(byHost.replica.version?.document).toMatchObject({ pace: 0.5, version: base.document.version + 1 });
+    expect(byHost.replica.version?.document).toMatchObject({
+      speed: 0.5,
+      version: base.document.version + 1,
+    });
     await change(tab(ada, base), slower);
     await expect(change(tab(eve, base), slower)).rejects.toMatchObject({ code: 'not-host' });
     await expect(change(tab(null, base), slower)).rejects.toMatchObject({ code: 'not-host' });
@@ -295,7 +298,7 @@ describe('making a document change', () => {
     await expect(change(byHost, slower, eve.node)).rejects.toMatchObject({ code: 'not-host' });
     await change(byHost, { kind: 'setStudentPermissions', permissions: 'everything' });
     await change(byHost, slower, eve.node);
-    expect(byHost.replica.version?.document.pace).toBe(0.5);
+    expect(byHost.replica.version?.document.speed).toBe(0.5);
     for (const wanted of [
       restrict,
       { kind: 'remove', node: jun.node },
@@ -322,7 +325,7 @@ describe('making a document change', () => {
       change(byHost, { kind: 'rename', node: eve.node, name: 'Eve' }),
     ]);
     expect(byHost.replica.version?.document).toMatchObject({
-      pace: 0.5,
+      speed: 0.5,
       studentPermissions: 'nothing',
       names: [{ node: eve.node, name: 'Eve' }],
     });
@@ -343,7 +346,7 @@ describe('making a document change', () => {
     if (again === undefined) throw new Error('the change was not reapplied');
     await deliver(byHost, ada.node, again);
     for (const { replica } of [byHost, byAda])
-      expect(replica.version?.document).toMatchObject({ pace: 0.5, studentPermissions: 'nothing' });
+      expect(replica.version?.document).toMatchObject({ speed: 0.5, studentPermissions: 'nothing' });
     expect(byHost.replica.version?.digest).toBe(byAda.replica.version?.digest);
   });
 
@@ -392,7 +395,7 @@ describe('making a document change', () => {
     await done;
     expect(byAda.replica.version?.document).toMatchObject({
       version: base.document.version + 2,
-      pace: 0.5,
+      speed: 0.5,
       studentPermissions: 'nothing',
     });
   });

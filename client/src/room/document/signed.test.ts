@@ -29,7 +29,7 @@ const [host, ada, eve] = [createSigner(), createSigner(), createSigner()];
 const first = openTestRoom(host);
 /** A version in which Ada is a co-host. */
 const appointed = signChange(first, host, { kind: 'appoint', node: ada.node });
-const byAda = signChange(appointed, ada, { kind: 'pace', pace: 0.5 });
+const byAda = signChange(appointed, ada, { kind: 'speed', speed: 0.5 });
 
 /** Returns whether a tab of this room would accept the version on first receiving it. */
 async function isAccepted(signed: SignedDocument): Promise<boolean> {
@@ -57,7 +57,7 @@ describe('version verification', () => {
   test('accepts versions signed by the host or an appointed co-host', async () => {
     for (const version of [first, appointed, byAda]) expect(await isAccepted(version.signed)).toBe(true);
     expect(byAda.signer).toBe(ada.node);
-    expect(byAda.document).toMatchObject({ host: host.node, pace: 0.5, version: 3 });
+    expect(byAda.document).toMatchObject({ host: host.node, speed: 0.5, version: 3 });
   });
 
   test('rejects a version with any bit flipped', async () => {
@@ -131,10 +131,10 @@ describe('compareDocumentVersions', () => {
       appointed,
       byAda,
       dismissed,
-      signChange(first, host, { kind: 'pace', pace: 0.25 }),
-      signChange(first, host, { kind: 'pace', pace: 0.25 }, 5_000),
-      signChange(appointed, host, { kind: 'pace', pace: 0.5 }),
-      signChange(byAda, ada, { kind: 'pace', pace: 0.1 }),
+      signChange(first, host, { kind: 'speed', speed: 0.25 }),
+      signChange(first, host, { kind: 'speed', speed: 0.25 }, 5_000),
+      signChange(appointed, host, { kind: 'speed', speed: 0.5 }),
+      signChange(byAda, ada, { kind: 'speed', speed: 0.1 }),
       signChange(byAda, host, { kind: 'end' }),
     ];
     const one = fc.constantFrom(...versions);
@@ -154,7 +154,7 @@ describe('compareDocumentVersions', () => {
   });
 
   test("ranks the host's version above a co-host's concurrent one", () => {
-    const byHost = signChange(appointed, host, { kind: 'pace', pace: 0.1 });
+    const byHost = signChange(appointed, host, { kind: 'speed', speed: 0.1 });
     expect(compareDocumentVersions(byHost, byAda)).toBeGreaterThan(0);
   });
 
@@ -162,13 +162,13 @@ describe('compareDocumentVersions', () => {
     const high = decodeDocumentVersion(forge(byAda, ada, { version: maxCounter }), testRoomCode);
     const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node });
     expect(compareDocumentVersions(dismissed, high)).toBeGreaterThan(0);
-    const next = signChange(dismissed, host, { kind: 'pace', pace: 0.1 });
+    const next = signChange(dismissed, host, { kind: 'speed', speed: 0.1 });
     expect(compareDocumentVersions(next, dismissed)).toBeGreaterThan(0);
   });
 
   test('lets the host continue after a co-host has exhausted the version numbers', () => {
     const last = decodeDocumentVersion(forge(byAda, ada, { version: maxCounter - 5 }), testRoomCode);
-    const byHost = signChange(last, host, { kind: 'pace', pace: 0.1 });
+    const byHost = signChange(last, host, { kind: 'speed', speed: 0.1 });
     expect(compareDocumentVersions(byHost, last)).toBeGreaterThan(0);
     expect(byHost.document.version).toBe(1);
   });
@@ -176,7 +176,7 @@ describe('compareDocumentVersions', () => {
   test('ranks the end of the room above every other version', () => {
     const ended = signChange(appointed, host, { kind: 'end' });
     let other = byAda;
-    for (let i = 0; i < 5; i += 1) other = signChange(other, ada, { kind: 'pace', pace: 0.5 });
+    for (let i = 0; i < 5; i += 1) other = signChange(other, ada, { kind: 'speed', speed: 0.5 });
     other = signChange(other, host, { kind: 'appoint', node: eve.node });
     expect(compareDocumentVersions(ended, other)).toBeGreaterThan(0);
   });

@@ -60,8 +60,26 @@ const BodySchema = v.object({
    * combined with another charter.
    */
   charter: bytesOf(32),
-  document: RoomDocumentSchema,
+  document: v.pipe(v.unknown(), v.transform(upgradeDocument), RoomDocumentSchema),
 });
+
+const LegacyDocumentSchema = v.looseObject({
+  pace: v.number(),
+  runs: v.array(v.looseObject({ pace: v.number() })),
+});
+
+/**
+ * Converts a document that Quorate 1.0 signed, in which `speed` is named `pace`. Returns any other value
+ * unchanged. Tabs store and forward the signed bytes, so the old name remains until the room's next change.
+ */
+function upgradeDocument(document: unknown): unknown {
+  if (!v.is(LegacyDocumentSchema, document)) return document;
+  return {
+    ...document,
+    speed: document.pace,
+    runs: document.runs.map((run) => ({ ...run, speed: run.pace })),
+  };
+}
 
 export type RoomDocumentVersion = {
   readonly signed: SignedDocument;

@@ -121,13 +121,13 @@ describe('commands from a permitted tab', () => {
   test('a document change is sent to the host for signing, or to a co-host while the host is away', () => {
     const version = permit('everything');
     const student = openTab(eve, version);
-    expect(change(student, { kind: 'pace', pace: 0.5 })).toBe('unreachable');
+    expect(change(student, { kind: 'speed', speed: 0.5 })).toBe('unreachable');
     openTab(ada, version);
-    expect(change(student, { kind: 'pace', pace: 0.5 })).toBe('ok');
-    expect(student.document.version).toMatchObject({ signer: ada.node, document: { pace: 0.5 } });
+    expect(change(student, { kind: 'speed', speed: 0.5 })).toBe('ok');
+    expect(student.document.version).toMatchObject({ signer: ada.node, document: { speed: 0.5 } });
     openTab(host, version).document.offer(ada.node, (student.document.version ?? version).signed, false);
-    expect(change(student, { kind: 'pace', pace: 0.25 })).toBe('ok');
-    expect(student.document.version).toMatchObject({ signer: host.node, document: { pace: 0.25 } });
+    expect(change(student, { kind: 'speed', speed: 0.25 })).toBe('ok');
+    expect(student.document.version).toMatchObject({ signer: host.node, document: { speed: 0.25 } });
   });
 
   test("crashes and then restarts another tab's node", () => {
@@ -216,7 +216,7 @@ describe('the receiving tab', () => {
     const receiver = openTab(host, base);
     const commands: RemoteCommand[] = [
       crash,
-      { type: 'change', change: { kind: 'pace', pace: 0.5 } },
+      { type: 'change', change: { kind: 'speed', speed: 0.5 } },
       { type: 'change', change: { kind: 'end' } },
     ];
     for (const given of commands) expect(answerTo(receiver, eve, given)).toBe('not-host');
@@ -230,7 +230,7 @@ describe('the receiving tab', () => {
     const receiver = openTab(host, base, (...given) => checks.push(() => verifyFakeSignature(...given)));
     receiver.document.offer(eve.node, permit('everything').signed);
     expect(answerTo(receiver, eve, crash)).toBe('no answer');
-    expect(answerTo(receiver, eve, { type: 'change', change: { kind: 'pace', pace: 0.5 } })).toBe(
+    expect(answerTo(receiver, eve, { type: 'change', change: { kind: 'speed', speed: 0.5 } })).toBe(
       'no answer',
     );
     for (let check = checks.shift(); check !== undefined; check = checks.shift()) check();

@@ -10,7 +10,7 @@ import { isRunMember, nodeRunsServer, type RunEntry } from '../document/document
 const maxBufferedWeight = 4_096;
 
 /** The types of trace event that come from a node's runtime itself rather than from a protocol. */
-const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'pace', 'crashed']);
+const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'speed', 'crashed']);
 
 /** The fields of a run that determine which nodes act as its servers. */
 export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 'servers' | 'observers'>;

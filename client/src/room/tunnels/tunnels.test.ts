@@ -18,7 +18,7 @@ async function startRoom(protocol = 'raft', voterCount = 1) {
   const sim = createSimulatedRoom(10, 1, { maxFullMeshTabs: 3, isFast: true });
   const { host } = sim;
   sim.advance(20_000);
-  await sim.waitFor(host.quorate.pace.set(1 / 4));
+  await sim.waitFor(host.quorate.speed.set(1 / 4));
   await sim.waitFor(
     host.quorate.start({ protocol, voters: sim.tabs.slice(0, voterCount).map(({ id }) => id) }),
   );

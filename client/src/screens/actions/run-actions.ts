@@ -49,7 +49,7 @@ export const stepBack: Action = {
 };
 
 /** A speed at which individual messages can be followed by eye. */
-const readableTimeScale = 1 / 20;
+const readableSpeed = 1 / 20;
 
 /**
  * Returns the time range to replay, which leads up to the displayed timeline event. Returns null if there is
@@ -60,8 +60,8 @@ function getReplayRange({ viewStore }: Stores<'viewStore'>): ReplayRange | null 
   const past = viewStore.past.shown.value;
   const last = narration.events.findLastIndex(({ atMs }) => past === null || atMs <= past.clusterMs);
   // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
-  const pace = viewStore.isFinished ? Math.min(clock.timeScale, readableTimeScale) : clock.timeScale;
-  return computeReplayRange(narration.events, last, pace);
+  const speed = viewStore.isFinished ? Math.min(clock.speed, readableSpeed) : clock.speed;
+  return computeReplayRange(narration.events, last, speed);
 }
 
 export const replaySlowly: Action = {

@@ -111,7 +111,7 @@ function* recent(frame: RenderFrame): Generator<TrackedMessage> {
     if (flight === undefined) break;
     const isFresh =
       flight.seenMs > since ||
-      (flight.endMs ?? 0) > frame.clusterMs - lostFadeMs * (clock.paused ? 1 : clock.timeScale);
+      (flight.endMs ?? 0) > frame.clusterMs - lostFadeMs * (clock.paused ? 1 : clock.speed);
     if (isFresh) yield flight;
   }
   yield* [...flights.values()].reverse();
@@ -125,7 +125,7 @@ export function computeMessageProgress(flight: TrackedMessage, frame: RenderFram
   const { clock } = frame.view;
   const seenForMs = frame.nowMs - flight.seenMs;
   if (flight.endMs === null) {
-    const isOverdue = (frame.clusterMs - flight.sentMs) / clock.timeScale > maxUnreportedMs;
+    const isOverdue = (frame.clusterMs - flight.sentMs) / clock.speed > maxUnreportedMs;
     return isOverdue ? null : 0.12 * (1 - Math.exp(-seenForMs / 400));
   }
   const quick = isQuick(flight, frame);
@@ -137,13 +137,13 @@ export function computeMessageProgress(flight: TrackedMessage, frame: RenderFram
     const isLate = flight.end === 'waiting' && (seenForMs < staleAfterMs || clock.paused);
     return isLate ? 1 : null;
   }
-  const sinceMs = quick ? seenForMs - minVisibleMs : (frame.clusterMs - flight.endMs) / clock.timeScale;
+  const sinceMs = quick ? seenForMs - minVisibleMs : (frame.clusterMs - flight.endMs) / clock.speed;
   return sinceMs > lostFadeMs ? null : 1 + Math.max(0, sinceMs) / lostFadeMs;
 }
 
 /** Returns whether a message travels too fast to be seen at the current speed. */
 function isQuick(flight: TrackedMessage, frame: RenderFrame): boolean {
-  return flight.endMs !== null && (flight.endMs - flight.sentMs) / frame.view.clock.timeScale < minVisibleMs;
+  return flight.endMs !== null && (flight.endMs - flight.sentMs) / frame.view.clock.speed < minVisibleMs;
 }
 
 function paintTimers(context: CanvasRenderingContext2D, frame: RenderFrame, scene: RingScene): void {

@@ -34,9 +34,9 @@ const marginEm = 3.4;
 const minNameEm = 4;
 
 /** Returns the span of cluster time that the diagram shows at the given speed and height in em. */
-export function computeVisibleWindowMs(timeScale: number, heightEm: number): number {
+export function computeVisibleWindowMs(speed: number, heightEm: number): number {
   const share = Math.min(1, Math.max(0.3, heightEm / fullHeightEm));
-  return Math.max(20, Math.min(maxWindowMs, windowRealMs * timeScale) * share);
+  return Math.max(20, Math.min(maxWindowMs, windowRealMs * speed) * share);
 }
 
 /**
@@ -101,7 +101,7 @@ function axesOf(frame: RenderFrame, scene: SpaceTimeScene): SpaceTimeAxes {
   const top = fontPx * (gap < fontPx * minNameEm ? 3 : 2);
   const bottom = height - fontPx * 1.5;
   const toMs = frame.clusterMs;
-  const fromMs = toMs - computeVisibleWindowMs(frame.view.clock.timeScale, (bottom - top) / fontPx);
+  const fromMs = toMs - computeVisibleWindowMs(frame.view.clock.speed, (bottom - top) / fontPx);
   const x = new Map(nodes.map((node, i) => [node, left + gap * (nodes.length > 1 ? i : 0.5)]));
   const y = (clusterMs: number): number => top + ((clusterMs - fromMs) / (toMs - fromMs)) * (bottom - top);
   return { top, bottom, x, y, fromMs, toMs };

@@ -14,16 +14,16 @@ import './bar.css';
 const pendingTimeoutMs = 2000;
 
 type Props = {
-  readonly pace: number;
-  readonly set: (pace: number) => void;
+  readonly speed: number;
+  readonly set: (speed: number) => void;
 };
 
 /** A slider that sets the run's speed in preset steps, from real time to a thousand times slower. */
 export function SpeedSlider(props: Props) {
   const text = topBarText.value;
-  const { pace } = props;
+  const { speed } = props;
   const [requested, setRequested] = useState<number | null>(null);
-  const isOn = requested !== null && speedToSliderPosition(pace) === requested;
+  const isOn = requested !== null && speedToSliderPosition(speed) === requested;
   useEffect(() => {
     if (requested === null) return undefined;
     // Keep a newer request that another key press has made in the meantime.
@@ -35,8 +35,8 @@ export function SpeedSlider(props: Props) {
     const timer = setTimeout(forget, pendingTimeoutMs);
     return () => clearTimeout(timer);
   }, [requested, isOn]);
-  const position = requested ?? speedToSliderPosition(pace);
-  const shown = formatSpeed(requested === null ? pace : sliderPositionToSpeed(requested));
+  const position = requested ?? speedToSliderPosition(speed);
+  const shown = formatSpeed(requested === null ? speed : sliderPositionToSpeed(requested));
   return (
     <label class="speed">
       <span>{text.speed}</span>
@@ -56,7 +56,7 @@ export function SpeedSlider(props: Props) {
 }
 
 /** Formats a speed for display, such as `real time` or `20× slower`. */
-export function formatSpeed(pace: number): string {
-  const times = slowdownFactor(pace);
+export function formatSpeed(speed: number): string {
+  const times = slowdownFactor(speed);
   return times === 1 ? topBarText.value.realTime : topBarText.value.slower(times);
 }

@@ -94,7 +94,7 @@ const showOwnNode: Action = {
 function RunChip() {
   const { cluster, roster } = useStores();
   if (!isRunActive(cluster) || cluster.status.value.protocol === null) return null;
-  const { voters, pace } = cluster.status.value;
+  const { voters, speed } = cluster.status.value;
   const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id)).length;
   const hasClients = others > 0 && needsQuorum(cluster);
   return (
@@ -105,7 +105,7 @@ function RunChip() {
           parts={[
             describeRunSize(cluster, others),
             hasClients && topBarText.value.clients(others),
-            !canControl(cluster) && formatSpeed(pace),
+            !canControl(cluster) && formatSpeed(speed),
           ]}
         />
       </Slot>
@@ -165,8 +165,8 @@ function RunSpeed() {
   const { cluster, commands } = useStores();
   return (
     <SpeedSlider
-      pace={cluster.status.value.pace}
-      set={(pace) => commands.act(() => requireControl(cluster).pace.set(pace, getRunId(cluster)))}
+      speed={cluster.status.value.speed}
+      set={(speed) => commands.act(() => requireControl(cluster).speed.set(speed, getRunId(cluster)))}
     />
   );
 }

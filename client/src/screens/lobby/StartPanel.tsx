@@ -14,7 +14,7 @@ import { type Action, ActionButton, controlRun } from '../actions/action.js';
 import { Slot } from '../feature.js';
 import { chooseProtocol, getChosenOptions, getLobbyProtocol, getLobbyText } from './protocol-choice.js';
 import { SettingsButton } from './SettingsButton.js';
-import { chosenTimeScale } from './speed-choice.js';
+import { chosenSpeed } from './speed-choice.js';
 import { lobbyText } from './text.js';
 import { getVoterChoice } from './voter-choice.js';
 import './lobby.css';
@@ -149,7 +149,7 @@ export async function startRunAndShowCluster(
   isStarting = true;
   const protocol = getLobbyProtocol(stores);
   try {
-    await requireControl(stores.cluster).pace.set(chosenTimeScale.peek());
+    await requireControl(stores.cluster).speed.set(chosenSpeed.peek());
     await start({ protocol, options: getChosenOptions(protocol) });
     stores.navigation.show('cluster');
   } finally {

@@ -209,8 +209,8 @@ function voteTallyOf(
 
 /** Returns the real time in ms until the cluster time `dueMs`, at the current speed. */
 function realMs(viewStore: ViewStore, dueMs: number): number {
-  const { timeScale } = viewStore.panels.value.clock;
-  return Math.max(0, dueMs - viewStore.displayedClusterMs()) / timeScale;
+  const { speed } = viewStore.panels.value.clock;
+  return Math.max(0, dueMs - viewStore.displayedClusterMs()) / speed;
 }
 
 const size = { width: 88, height: 96 };

@@ -99,7 +99,7 @@ describe('a hold breakpoint', () => {
     const { harness, one } = startWith(holdTimer);
     one.performEffects([setTimer]);
     harness.run(ms);
-    one.runtime.setTimeScale(1, true);
+    one.runtime.setSpeed(1, true);
     expect(one.runtime.step(harnessRunId, { kind: 'fire', instance: 'server', timer: 't' })).toBeNull();
     expect(one.eventsOfType('timeout')).toHaveLength(1);
   });
@@ -148,7 +148,7 @@ describe('a pause breakpoint', () => {
     const { hits, set, one } = startWith(breakpoint);
     one.performEffects([commitNoOps(1)]);
     set([breakpoint]);
-    one.runtime.setTimeScale(1, false);
+    one.runtime.setSpeed(1, false);
     one.performEffects([commitNoOps(2)]);
     expect([one.runtime.paused, hits.length]).toEqual([false, 1]);
   });

@@ -243,14 +243,14 @@ describe('exchanging signed messages as evidence of equivocation', () => {
       cluster.harness.run(ms);
       return cluster.frames.length;
     };
-    runtime.setTimeScale(1 / 40, false);
+    runtime.setSpeed(1 / 40, false);
     runtime.receive('n2', question);
     expect([answersAfter(20), answersAfter(40)]).toEqual([0, 1]);
-    runtime.setTimeScale(1, true);
+    runtime.setSpeed(1, true);
     runtime.receive('n2', question);
     expect(answersAfter(100)).toBe(1);
     runtime.setFaults(harnessRunId, [{ id: 'f', fault: { kind: 'cut', from: 'n2', to: 'n3' } }]);
-    runtime.setTimeScale(1, false);
+    runtime.setSpeed(1, false);
     expect(answersAfter(100)).toBe(1);
   });
 
@@ -264,16 +264,16 @@ describe('exchanging signed messages as evidence of equivocation', () => {
         encodeFrame({ kind: 'statementRequest', run: harnessRunId, slots: [['n1', slot]] }),
       );
     const answered = () => cluster.frames.map(({ to }) => to);
-    runtime.setTimeScale(1, true);
+    runtime.setSpeed(1, true);
     for (let i = 0; i < maxQueuedEvidenceFrames; i++) ask('n2', 'nothing');
     for (const node of ['n2', 'n4']) ask(node, 'a');
-    runtime.setTimeScale(1, false);
+    runtime.setSpeed(1, false);
     cluster.harness.run(20);
     expect(answered()).toEqual(['n4']);
-    runtime.setTimeScale(1, true);
+    runtime.setSpeed(1, true);
     ask('n2', 'a');
     runtime.stopRun(harnessRunId);
-    runtime.setTimeScale(1, false);
+    runtime.setSpeed(1, false);
     cluster.harness.run(20);
     expect(answered()).toEqual(['n4']);
   });

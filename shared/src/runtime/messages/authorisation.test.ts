@@ -40,10 +40,10 @@ describe('a message that only servers may send', () => {
   test('is dropped if its sender is removed from the room while the message waits for delivery', () => {
     const membership = { current: all };
     const harness = start(true, membership);
-    harness.n1.runtime.setTimeScale(1, true);
+    harness.n1.runtime.setSpeed(1, true);
     for (const from of ['n2', 'n3']) harness.n1.receive(from, encodeTestMessageFrame(say));
     membership.current = { ...all, removed: ['n2'] };
-    harness.n1.runtime.setTimeScale(1, false);
+    harness.n1.runtime.setSpeed(1, false);
     expect(acceptedSenders(harness)).toEqual(['n3']);
     expect(harness.n1.traced('lost')).toMatchObject([{ from: 'n2', reason: 'unauthorised' }]);
   });

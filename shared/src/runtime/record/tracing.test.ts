@@ -92,27 +92,27 @@ describe('runtime tracing', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.n1;
     node.performEffects([commitNoOps(1), { type: 'setTimer', timer: 't', afterMs: 500 }]);
-    node.runtime.setTimeScale(1 / 2, true);
+    node.runtime.setSpeed(1 / 2, true);
     node.runtime.emitKeyframes();
     harness.run(20);
     expect(node.traced('keyframe').find(({ instance }) => instance === 'server')).toMatchObject({
       observation: { role: 'toy', lastIndex: 1 },
       digest: node.server?.digest,
       timers: { t: { dueAtMs: expect.any(Number) } },
-      timeScale: 1 / 2,
+      speed: 1 / 2,
       paused: true,
     });
-    expect(node.traced('pace').at(-1)).toMatchObject({ timeScale: 1 / 2, paused: true, run: harnessRunId });
+    expect(node.traced('speed').at(-1)).toMatchObject({ speed: 1 / 2, paused: true, run: harnessRunId });
   });
 
   it('traces the speed of a run that starts in slow motion', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
     const node = harness.n1;
     node.boot();
-    node.runtime.setTimeScale(1 / 20, false);
+    node.runtime.setSpeed(1 / 20, false);
     harness.startRun(node);
     harness.run(20);
-    expect(node.traced('pace')).toMatchObject([{ timeScale: 1 / 20, paused: false, run: harnessRunId }]);
+    expect(node.traced('speed')).toMatchObject([{ speed: 1 / 20, paused: false, run: harnessRunId }]);
   });
 
   it('still traces every applied log entry when the rate limit drops other events', () => {

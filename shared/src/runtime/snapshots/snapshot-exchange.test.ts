@@ -100,10 +100,10 @@ describe('sending snapshots', () => {
     });
     const signed = sendSnapshot('n2', { type: 'claim', claim });
     harness.n1.performEffects([signed]);
-    harness.n1.runtime.setTimeScale(1, true);
+    harness.n1.runtime.setSpeed(1, true);
     harness.run(50);
     expect(chunks()).toEqual([]);
-    harness.n1.runtime.setTimeScale(1, false);
+    harness.n1.runtime.setSpeed(1, false);
     harness.run(5);
     expect([chunks().length, harness.n2.texts()]).toEqual([1, ['a claim']]);
     harness.n1.performEffects([sendSnapshot('n3', { type: 'claim', claim: { ...claim } })]);
@@ -129,13 +129,13 @@ describe('sending snapshots', () => {
 describe('receiving snapshots', () => {
   it('drops queued chunks when their link is cut, even if the link heals before they are due', () => {
     const { harness } = harnessWith();
-    harness.n2.runtime.setTimeScale(1, true);
+    harness.n2.runtime.setSpeed(1, true);
     harness.n1.performEffects([sendSnapshot('n2')]);
     harness.n2.receive('n3', encodeSnapshotChunk());
     harness.run(20);
     harness.n2.setFaults({ kind: 'cut', from: 'n1', to: 'n2' });
     harness.n2.setFaults();
-    harness.n2.runtime.setTimeScale(1, false);
+    harness.n2.runtime.setSpeed(1, false);
     harness.run(50);
     expect(arrived(harness.n2)).toEqual(['n3']);
     harness.run(snapshotRetryMs);
@@ -155,12 +155,12 @@ describe('receiving snapshots', () => {
     const node = harness.n2;
     const acknowledged = () =>
       frames.flatMap((frame) => (frame.kind === 'snapshotAck' ? [frame.received] : []));
-    harness.setTimeScale(1 / 40, false);
+    harness.setSpeed(1 / 40, false);
     node.receive('n1', encodeSnapshotChunk());
     harness.run(80);
     node.setFaults({ kind: 'cut', from: 'n1', to: 'n2' });
     node.setFaults();
-    harness.setTimeScale(1, false);
+    harness.setSpeed(1, false);
     const forged = { type: 'claim', claim: { ...claim, signature: Uint8Array.of(1) } };
     node.receive('n1', encodeSnapshotChunk({ transfer: 2, announcement: forged }));
     harness.run(20);
@@ -183,10 +183,10 @@ describe('receiving snapshots', () => {
 
   it('lets one sender fill at most half of the chunk queue while the cluster is paused', () => {
     const { harness, frames } = harnessWith();
-    harness.n2.runtime.setTimeScale(1, true);
+    harness.n2.runtime.setSpeed(1, true);
     for (let i = 0; i < maxQueuedSnapshotFrames; i++)
       harness.n2.receive('n3', encodeSnapshotChunk({ offset: 1, total: 2, announcement: null }));
-    harness.n2.runtime.setTimeScale(1, false);
+    harness.n2.runtime.setSpeed(1, false);
     harness.run(20);
     expect(frames).toHaveLength(maxQueuedSnapshotFrames / 2);
   });

@@ -248,12 +248,12 @@ describe('a snapshot transfer', () => {
 
   it('is delayed by a pause and dropped by a cut link', () => {
     const { harness } = transferHarness();
-    harness.n2.runtime.setTimeScale(1, true);
+    harness.n2.runtime.setSpeed(1, true);
     harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(500);
     expect(arrived(harness.n2)).toBe(0);
     harness.n2.setFaults({ kind: 'cut', from: 'n1', to: 'n2' });
-    harness.n2.runtime.setTimeScale(1, false);
+    harness.n2.runtime.setSpeed(1, false);
     harness.run(500);
     expect(arrived(harness.n2)).toBe(0);
   });
@@ -266,7 +266,7 @@ describe('a snapshot transfer', () => {
     const { harness, frames, offsets } = transferHarness(undefined, { transitMs: 5 });
     harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(12);
-    for (const number of paused) harness.node(number).runtime.setTimeScale(1, true);
+    for (const number of paused) harness.node(number).runtime.setSpeed(1, true);
     // Frames already in transit reach the other node, where they wait or are answered once.
     harness.run(10);
     const moved = frames.length;
@@ -278,7 +278,7 @@ describe('a snapshot transfer', () => {
     );
     expect(frames.slice(moved).filter(({ kind }) => kind === 'snapshotAck')).toEqual([]);
     expect(arrived(harness.n2)).toBe(0);
-    for (const number of paused) harness.node(number).runtime.setTimeScale(1, false);
+    for (const number of paused) harness.node(number).runtime.setSpeed(1, false);
     if (!paused.includes(1)) harness.n1.performEffects([sendSnapshot('n2')]);
     harness.run(500);
     expect(arrived(harness.n2)).toBe(1);
@@ -287,7 +287,7 @@ describe('a snapshot transfer', () => {
 
   it('slows down in slow motion', () => {
     const { harness } = transferHarness();
-    harness.setTimeScale(1 / 40, false);
+    harness.setSpeed(1 / 40, false);
     harness.n1.performEffects([sendSnapshot('n2')]);
     const begun = harness.n1.eventsOfType('snapshotSent').length;
     harness.run(40 * 25 + 40 * 6);
@@ -407,7 +407,7 @@ describe('unfinished snapshot transfers', () => {
 
   it("cannot start while the sender's previous snapshot awaits delivery", () => {
     const { harness, received } = ackHarness();
-    harness.n1.runtime.setTimeScale(1 / 40, false);
+    harness.n1.runtime.setSpeed(1 / 40, false);
     const whole = { total: 1, data: Uint8Array.of(1) };
     begin(harness, 'n2', { ...whole, transfer: 1 });
     harness.run(80);

@@ -200,7 +200,7 @@ describe.each(protocolNames)('ephemeral entries and watches under %s', (name) =>
     const cluster = new Cluster(name);
     cluster.createEphemeral(cluster.guest, '/mine');
     cluster.guest.crash();
-    for (const node of cluster.harness.nodes) if (node.isUp) node.runtime.setTimeScale(1 / 4, false);
+    for (const node of cluster.harness.nodes) if (node.isUp) node.runtime.setSpeed(1 / 4, false);
     cluster.harness.run(3 * sessionMs);
     expect(cluster.children()).toEqual(['/mine']);
     cluster.harness.run(5 * sessionMs);

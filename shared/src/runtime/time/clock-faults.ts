@@ -35,7 +35,7 @@ export class ClockFaults {
     this.applied = done;
     // An unbounded product can underflow to 0, or put timers outside the range of times that trace events allow.
     rate = Math.min(Math.max(rate, clockRateRange.min), clockRateRange.max);
-    if (rate !== this.rate) this.clock.setTimeScale(rate);
+    if (rate !== this.rate) this.clock.setSpeed(rate);
     this.rate = rate;
   }
 }

@@ -30,7 +30,7 @@ describe('ClusterClock', () => {
     const firedMs: number[] = [];
     clock.schedule(20, () => firedMs.push(scheduler.nowMs));
     run(10);
-    clock.setTimeScale(1 / 40);
+    clock.setSpeed(1 / 40);
     run(409);
     expect(firedMs).toEqual([]);
     run(411);
@@ -97,7 +97,7 @@ describe('ClusterClock', () => {
     clock.schedule(20, () => firedMs.push(scheduler.nowMs));
     clock.schedule(0, () => firedMs.push(scheduler.nowMs));
     clock.move(-500);
-    clock.setTimeScale(1 / 2);
+    clock.setSpeed(1 / 2);
     run(1_000);
     expect([clock.nowMs(), firedMs]).toEqual([100, [100]]);
     run(1_140);
@@ -107,7 +107,7 @@ describe('ClusterClock', () => {
   it("converts its own time to the parent clock's time", () => {
     const { clock, run } = setUp();
     run(100);
-    clock.setTimeScale(1 / 4);
+    clock.setSpeed(1 / 4);
     clock.move(-10);
     expect([clock.toParentMs(100), clock.toParentMs(125)]).toEqual([140, 240]);
   });
@@ -152,13 +152,13 @@ describe('ClusterClock', () => {
 
   it.each([0, -1, Number.NaN, Number.POSITIVE_INFINITY])('rejects a speed of %s', (value) => {
     const { clock } = setUp();
-    expect(() => clock.setTimeScale(value)).toThrow(RangeError);
+    expect(() => clock.setSpeed(value)).toThrow(RangeError);
   });
 
   it('never fires a timer early or goes backwards, under any sequence of speed changes and jumps', () => {
     const change = fc.record({
       afterMs: fc.double({ min: 0.01, max: 700, noNaN: true }),
-      pace: fc.constantFrom(1, 1 / 3, 1 / 7, 1 / 40, 1 / 41),
+      speed: fc.constantFrom(1, 1 / 3, 1 / 7, 1 / 40, 1 / 41),
       moveMs: fc.constantFrom(0, 0, 90, -90),
       paused: fc.boolean(),
     });
@@ -177,9 +177,9 @@ describe('ClusterClock', () => {
             fired += 1;
           });
         }
-        for (const { afterMs: waitMs, pace: timeScale, moveMs, paused } of changes) {
+        for (const { afterMs: waitMs, speed, moveMs, paused } of changes) {
           advance(scheduler, scheduler.nowMs + waitMs);
-          clock.setTimeScale(timeScale);
+          clock.setSpeed(speed);
           clock.move(moveMs);
           clock.setPaused(paused);
         }
@@ -192,7 +192,7 @@ describe('ClusterClock', () => {
 
   it('never reports a time earlier than a callback’s due time while that callback runs', () => {
     const { clock, run } = setUp();
-    clock.setTimeScale(1 / 3);
+    clock.setSpeed(1 / 3);
     let waits = 0;
     const dueMs = 0.7 + 0.1;
     const wait = (): void => {

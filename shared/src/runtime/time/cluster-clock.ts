@@ -24,7 +24,7 @@ export class ClusterClock {
    * The lowest time that the clock may return. After being set back, the clock stops until it has caught up.
    */
   private floorMs: number;
-  private speed = 1;
+  private currentSpeed = 1;
   private isPaused = false;
   private armed: { readonly dueMs: number; readonly cancel: CancelCallback } | null = null;
   private running = false;
@@ -37,8 +37,8 @@ export class ClusterClock {
     this.anchorRealMs = clock.nowMs();
   }
 
-  get timeScale(): number {
-    return this.speed;
+  get speed(): number {
+    return this.currentSpeed;
   }
 
   get paused(): boolean {
@@ -51,18 +51,18 @@ export class ClusterClock {
 
   /** Converts a time on this clock to the parent clock's time, at the current speed. */
   toParentMs(ms: number): number {
-    return this.anchorRealMs + (ms - this.anchorClusterMs) / this.speed;
+    return this.anchorRealMs + (ms - this.anchorClusterMs) / this.currentSpeed;
   }
 
   /**
    * Sets the speed: 1 is real time and 1/40 is forty times slower. Throws a `RangeError` unless it is above
    * 0. Use `setPaused` to stop the clock.
    */
-  setTimeScale(timeScale: number): void {
-    if (!(timeScale > 0 && Number.isFinite(timeScale)))
-      throw new RangeError(`invalid speed ${timeScale}: use a number above 0, or pause`);
+  setSpeed(speed: number): void {
+    if (!(speed > 0 && Number.isFinite(speed)))
+      throw new RangeError(`invalid speed ${speed}: use a number above 0, or pause`);
     this.change(() => {
-      this.speed = timeScale;
+      this.currentSpeed = speed;
     });
   }
 
@@ -99,7 +99,7 @@ export class ClusterClock {
 
   private computedMs(): number {
     if (this.isPaused) return this.anchorClusterMs;
-    return this.anchorClusterMs + (this.clock.nowMs() - this.anchorRealMs) * this.speed;
+    return this.anchorClusterMs + (this.clock.nowMs() - this.anchorRealMs) * this.currentSpeed;
   }
 
   private change(apply: () => void): void {
@@ -123,7 +123,7 @@ export class ClusterClock {
     // not create one each time.
     if (this.armed !== null && this.armed.dueMs <= dueMs) return;
     this.disarm();
-    const afterMs = dueMs <= this.floorMs ? 0 : Math.max(0, dueMs - this.computedMs()) / this.speed;
+    const afterMs = dueMs <= this.floorMs ? 0 : Math.max(0, dueMs - this.computedMs()) / this.currentSpeed;
     this.armed = { dueMs, cancel: this.clock.schedule(afterMs, () => this.fire()) };
   }
 

@@ -30,11 +30,11 @@ export class SleepDetector {
     const unseenMs = Math.max(0, dateMs - this.lastDateMs - passedMs);
     this.lastSeenMs = nowMs;
     this.lastDateMs = dateMs;
-    const { paused, timeScale } = this.clusterClock;
+    const { paused, speed } = this.clusterClock;
     if (paused) return;
     // In slow motion a missed second is little cluster time, too little to invalidate timing assumptions.
-    if (passedMs * timeScale <= sleepThresholdMs && unseenMs <= clockStallThresholdMs) return;
-    this.onSleep((passedMs + unseenMs) * timeScale);
+    if (passedMs * speed <= sleepThresholdMs && unseenMs <= clockStallThresholdMs) return;
+    this.onSleep((passedMs + unseenMs) * speed);
   }
 
   /**

@@ -17,8 +17,8 @@ export function getClockDriftBound({ protocol, options }: RunSpec): ClockAssumpt
  */
 export function notifyProtocolOfClockSpeed(
   run: ClockedRun,
-  { timeScale, paused }: { readonly timeScale: number; readonly paused: boolean },
+  { speed, paused }: { readonly speed: number; readonly paused: boolean },
 ): void {
   if (getClockDriftBound(run.spec) === null) return;
-  run.instance(serverInstanceName)?.dispatch({ type: 'speedChanged', speed: timeScale, isPaused: paused });
+  run.instance(serverInstanceName)?.dispatch({ type: 'speedChanged', speed, isPaused: paused });
 }

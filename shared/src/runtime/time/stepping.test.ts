@@ -9,7 +9,7 @@ const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as
 
 function paused(): RuntimeHarness {
   const harness = new RuntimeHarness({ nodes: 3 }).start();
-  harness.setTimeScale(1, true);
+  harness.setSpeed(1, true);
   return harness;
 }
 
@@ -36,7 +36,7 @@ describe('stepping a paused cluster', () => {
     harness.n2.injectMessage('n3', { type: 'say', text: 'b' });
     const [message = ''] = waiting(harness);
     expect(harness.n2.runtime.step(harnessRunId, { kind: 'lose', message })).toBeNull();
-    harness.n2.runtime.setTimeScale(1, false);
+    harness.n2.runtime.setSpeed(1, false);
     harness.run(1_000);
     expect(harness.n2.texts()).toEqual(['b']);
     expect(harness.n2.traced('lost')).toMatchObject([{ message, from: 'n1', reason: 'drop' }]);
@@ -47,7 +47,7 @@ describe('stepping a paused cluster', () => {
     for (const text of ['a', 'b']) harness.n2.injectMessage('n1', { type: 'say', text });
     const [message = ''] = waiting(harness);
     expect(harness.n2.runtime.step(harnessRunId, { kind: 'duplicate', message })).toBeNull();
-    harness.n2.runtime.setTimeScale(1, false);
+    harness.n2.runtime.setSpeed(1, false);
     harness.run(1_000);
     expect(harness.n2.texts()).toEqual(['a', 'a', 'b']);
   });
@@ -60,7 +60,7 @@ describe('stepping a paused cluster', () => {
     const [, message = ''] = waiting(harness);
     expect(n2.runtime.step(harnessRunId, { kind: 'delay', message })).toBeNull();
     n2.injectMessage('n1', { type: 'say', text: 'd' });
-    n2.runtime.setTimeScale(1, false);
+    n2.runtime.setSpeed(1, false);
     harness.run(messageStepDelayMs - 10);
     expect(n2.texts().toSorted()).toEqual(['a', 'other']);
     harness.run(20);
@@ -88,7 +88,7 @@ describe('stepping a paused cluster', () => {
       { type: 'setTimer', timer: 's', afterMs: 10 },
       { type: 'setTimer', timer: 't', afterMs: 5_000 },
     ]);
-    harness.n1.runtime.setTimeScale(1, true);
+    harness.n1.runtime.setSpeed(1, true);
     expect(harness.n1.runtime.step(harnessRunId, fire('t'))).toBeNull();
     expect(harness.n1.runtime.step(harnessRunId, fire('t'))).toBe('not-pending');
     harness.run(9_000);
@@ -99,7 +99,7 @@ describe('stepping a paused cluster', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.n1.performEffects([{ type: 'setTimer', timer: 't', afterMs: 5_000 }]);
     expect(harness.n1.runtime.step(harnessRunId, fire('t'))).toBe('not-paused');
-    harness.n1.runtime.setTimeScale(1, true);
+    harness.n1.runtime.setSpeed(1, true);
     expect(harness.n1.runtime.step('another', fire('t'))).toBe('not-pending');
     expect(harness.n1.eventsOfType('timeout')).toEqual([]);
   });
@@ -109,7 +109,7 @@ describe('stepping a paused cluster', () => {
     for (const text of ['a', 'b', 'c']) harness.n2.injectMessage('n1', { type: 'say', text });
     const [first] = waiting(harness);
     harness.n2.runtime.step(harnessRunId, { kind: 'deliver', message: first ?? '' });
-    harness.setTimeScale(1, false);
+    harness.setSpeed(1, false);
     harness.run(100);
     expect(harness.n2.texts()).toEqual(['a', 'b', 'c']);
   });

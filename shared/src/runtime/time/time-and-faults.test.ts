@@ -24,7 +24,7 @@ describe('cluster speed', () => {
 
   it('delays a message in slow motion and traces both its arrival and its delivery', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.setTimeScale(1 / 40);
+    harness.setSpeed(1 / 40);
     harness.n2.injectMessage('n1', { type: 'say', text: 'a' });
     harness.run(970);
     expect(harness.n2.texts()).toEqual([]);
@@ -39,7 +39,7 @@ describe('cluster speed', () => {
 
   it('does not shorten an injected message delay when the cluster runs faster than normal', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.setTimeScale(2);
+    harness.setSpeed(2);
     harness.setFaults({ kind: 'delay', from: 'n1', to: 'n2', ms: 20 });
     harness.n1.sendText(harness.n2, 'a');
     harness.run(8);
@@ -51,7 +51,7 @@ describe('cluster speed', () => {
   it('sends a `clockJumped` event to every process when the speed changes', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     for (let i = 0; i < 2; i++) {
-      harness.setTimeScale(1 / 2);
+      harness.setSpeed(1 / 2);
       expect(harness.n1.eventsOfType('clockJumped')).toMatchObject([{ byMs: 0 }]);
     }
     expect(harness.n1.eventsOfType('clockJumped', 'client')).toHaveLength(1);
@@ -63,12 +63,12 @@ describe('pausing', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.n1.performEffects([{ type: 'setTimer', timer: 't', afterMs: 30 }]);
     harness.run(20);
-    harness.setTimeScale(1, true);
+    harness.setSpeed(1, true);
     harness.n1.injectMessage('n2', { type: 'say', text: 'held' });
     harness.run(5_000);
     expect(harness.n1.eventsOfType('timeout')).toEqual([]);
     expect(harness.n1.texts()).toEqual([]);
-    harness.setTimeScale(1, false);
+    harness.setSpeed(1, false);
     harness.run(9);
     expect(harness.n1.texts()).toEqual(['held']);
     expect(harness.n1.eventsOfType('timeout')).toEqual([]);
@@ -79,12 +79,12 @@ describe('pausing', () => {
   it('runs no protocol code until the cluster is resumed, and then dispatches a `clockJumped` event', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const steps = harness.n1.steps.length;
-    harness.setTimeScale(1, true);
-    harness.setTimeScale(1 / 4, true);
+    harness.setSpeed(1, true);
+    harness.setSpeed(1 / 4, true);
     harness.sleep(5_000);
     harness.run(5_000);
     expect(harness.n1.steps.length).toBe(steps);
-    harness.setTimeScale(1 / 4, false);
+    harness.setSpeed(1 / 4, false);
     expect(harness.n1.steps.slice(steps).map(({ event }) => event.type)).toEqual([
       'clockJumped',
       'clockJumped',
@@ -93,10 +93,10 @@ describe('pausing', () => {
 
   it('delivers held messages in arrival order on resume', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.setTimeScale(1, true);
+    harness.setSpeed(1, true);
     for (const text of ['a', 'b', 'c']) harness.n1.injectMessage('n2', { type: 'say', text });
     harness.run(100);
-    harness.setTimeScale(1);
+    harness.setSpeed(1);
     harness.run(10);
     expect(harness.n1.texts()).toEqual(['a', 'b', 'c']);
   });
@@ -110,16 +110,16 @@ describe('the inbox', () => {
     const say = (count: number): void => {
       for (let i = 0; i < count; i++) harness.n1.injectMessage('n2', { type: 'say', text });
     };
-    harness.setTimeScale(1, true);
+    harness.setSpeed(1, true);
     say(half + 3);
     harness.n1.injectMessage('n2', { type: 'say', text: 'small' });
     harness.run(20);
     expect(harness.n1.traced('lost')).toMatchObject([1, 2, 3].map(() => ({ reason: 'overflow' })));
-    harness.setTimeScale(1, false);
+    harness.setSpeed(1, false);
     harness.run(20);
     expect(harness.n1.texts()).toHaveLength(half + 1);
     expect(harness.n1.texts().at(-1)).toBe('small');
-    harness.setTimeScale(1, true);
+    harness.setSpeed(1, true);
     say(half);
     harness.run(20);
     expect(harness.n1.traced('lost')).toHaveLength(3);
@@ -130,12 +130,12 @@ describe("local users' requests", () => {
   it('are queued while the cluster is paused and dispatched in order when it resumes', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.n1;
-    harness.setTimeScale(1, true);
+    harness.setSpeed(1, true);
     node.request('propose', Uint8Array.of(1));
     node.request('propose', Uint8Array.of(2));
     harness.run(500);
     expect(node.eventsOfType('propose', 'client')).toEqual([]);
-    harness.setTimeScale(1);
+    harness.setSpeed(1);
     harness.run(1);
     expect(node.eventsOfType('propose', 'client').map(({ operation }) => operation[0])).toEqual([1, 2]);
   });
@@ -146,10 +146,10 @@ describe("local users' requests", () => {
     node.boot();
     harness.startRun(node);
     node.request('propose', Uint8Array.of(1));
-    harness.setTimeScale(1, true);
+    harness.setSpeed(1, true);
     harness.run(500);
     expect(node.eventsOfType('propose', 'client')).toEqual([]);
-    harness.setTimeScale(1);
+    harness.setSpeed(1);
     harness.run(1);
     expect(node.eventsOfType('propose', 'client')).toHaveLength(1);
   });
@@ -200,7 +200,7 @@ describe('sleep detection', () => {
   ] as const)('reports sleep only for a gap longer than %s', (_what, speed, ms, how) => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.n1;
-    harness.setTimeScale(speed);
+    harness.setSpeed(speed);
     const jumpsAfter = (awayMs: number): (number | undefined)[] => {
       node.injectMessage('n2', { type: 'say', text: 'before' });
       node.steps = [];
@@ -273,12 +273,12 @@ describe('a cut link', () => {
 
   it('drops messages waiting in the inbox, even if healed before they are due', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    harness.setTimeScale(1, true);
+    harness.setSpeed(1, true);
     harness.n1.injectMessage('n2', { type: 'say', text: 'under way' });
     harness.n1.injectMessage('n3', { type: 'say', text: 'from elsewhere' });
     harness.setFaults({ kind: 'cut', from: 'n2', to: 'n1' });
     harness.setFaults();
-    harness.setTimeScale(1);
+    harness.setSpeed(1);
     harness.run(50);
     expect(harness.n1.texts()).toEqual(['from elsewhere']);
     expect(harness.n1.traced('lost')).toMatchObject([{ reason: 'cut', from: 'n2' }]);
@@ -288,10 +288,10 @@ describe('a cut link', () => {
 
 it('stopping a run discards the messages in its inbox', () => {
   const harness = new RuntimeHarness({ nodes: 1 }).start();
-  harness.setTimeScale(1, true);
+  harness.setSpeed(1, true);
   harness.n1.injectMessage('n2', { type: 'say', text: 'late' });
   harness.n1.runtime.stopRun(harnessRunId);
-  harness.setTimeScale(1);
+  harness.setSpeed(1);
   harness.run(50);
   expect(harness.n1.traced('delivered')).toEqual([]);
 });
@@ -364,11 +364,11 @@ describe('a Raft cluster', () => {
       });
     const before = epochs();
     expect(before.filter(([role]) => role === 'leader')).toHaveLength(1);
-    harness.setTimeScale(1 / 40);
+    harness.setSpeed(1 / 40);
     harness.run(20_000);
-    harness.setTimeScale(1 / 40, true);
+    harness.setSpeed(1 / 40, true);
     harness.run(20_000);
-    harness.setTimeScale(1);
+    harness.setSpeed(1);
     harness.run(3_000);
     expect(epochs()).toEqual(before);
   });
@@ -417,8 +417,8 @@ describe('clock faults', () => {
         20,
       );
       harness.setFaults({ kind: 'clock', node: 'n1', rate: 0.49 }, { kind: 'clock', node: 'n2', rate: 0.5 });
-      harness.setTimeScale(1, true);
-      harness.setTimeScale(1, false);
+      harness.setSpeed(1, true);
+      harness.setSpeed(1, false);
       return harness.nodes.map((node) => node.eventsOfType('clockJumped').length);
     };
     expect(resumesSeen(true)).toEqual([0, 1, 1]);

@@ -118,7 +118,7 @@ export class VirtualNode {
     if (this.liveRuntime !== null || this.isRemoved) return;
     this.runClock = this.options.startRun(this.boot())?.clock;
     if (this.clockOffsetMs > 0) this.clock?.move(this.clockOffsetMs);
-    if (this.clockRate !== 1) this.clock?.setTimeScale(this.clockRate);
+    if (this.clockRate !== 1) this.clock?.setSpeed(this.clockRate);
     this.options.onStartOrCrash();
   }
 
@@ -127,7 +127,7 @@ export class VirtualNode {
     this.startCount += 1;
     this.liveRuntime = new Runtime(this.options.configureRuntime(this.defaultRuntimeOptions()));
     this.isPausedAlone = false;
-    this.liveRuntime.setTimeScale(this.controls.speed, this.controls.isPaused);
+    this.liveRuntime.setSpeed(this.controls.speed, this.controls.isPaused);
     return this.liveRuntime;
   }
 
@@ -245,7 +245,7 @@ export class VirtualNode {
     this.controls = { speed, isPaused };
     const traceEveryMs = this.options.traceEveryMs?.(speed);
     if (traceEveryMs !== undefined) this.liveRuntime?.configureTrace(traceEveryMs, unlimitedTraceLimits);
-    this.machine.turn(() => this.liveRuntime?.setTimeScale(speed, isPaused || this.isPausedAlone));
+    this.machine.turn(() => this.liveRuntime?.setSpeed(speed, isPaused || this.isPausedAlone));
   }
 
   /**
@@ -268,7 +268,7 @@ export class VirtualNode {
     this.clockRate = rate;
     this.clockOffsetMs = offsetMs;
     this.driftsUntilMs = untilMs;
-    this.clock?.setTimeScale(rate);
+    this.clock?.setSpeed(rate);
     this.at(untilMs, (atMs) => {
       if (atMs === this.driftsUntilMs) this.resetClock();
     });
@@ -336,7 +336,7 @@ export class VirtualNode {
     this.machine.turn(() => {
       if (this.isPausedAlone === paused) return;
       this.isPausedAlone = paused;
-      this.liveRuntime?.setTimeScale(this.controls.speed, paused || this.controls.isPaused);
+      this.liveRuntime?.setSpeed(this.controls.speed, paused || this.controls.isPaused);
     });
   }
 
@@ -344,7 +344,7 @@ export class VirtualNode {
     this.clockOffsetMs = 0;
     if (this.clockRate === 1) return;
     this.clockRate = 1;
-    this.clock?.setTimeScale(1);
+    this.clock?.setSpeed(1);
   }
 
   private at(untilMs: number, callback: (untilMs: number) => void): void {

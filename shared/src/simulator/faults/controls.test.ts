@@ -217,7 +217,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
 
 describe('speed, pause and stop commands injected as faults', () => {
   const stateOf = ({ runtime }: VirtualNode): string =>
-    runtime === null ? 'stop' : runtime.paused ? 'pause' : runtime.timeScale < 1 ? 'speed' : 'normal';
+    runtime === null ? 'stop' : runtime.paused ? 'pause' : runtime.speed < 1 ? 'speed' : 'normal';
 
   test.each(['speed', 'pause', 'stop'] as const)(
     'a `%s` command at first reaches only some nodes, and the others catch up later',

@@ -86,7 +86,7 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
       flushMs: (random) => 0.5 + 2 * nextFloat(random),
       configureNode: (node) => ({
         ...node,
-        traceEveryMs: (timeScale) => (timeScale < 1 ? slowTraceEveryMs : realTimeTraceOptions.traceEveryMs),
+        traceEveryMs: (speed) => (speed < 1 ? slowTraceEveryMs : realTimeTraceOptions.traceEveryMs),
       }),
       configureRuntime: ({ ports, ...runtime }) => ({
         ...runtime,

@@ -58,7 +58,7 @@ export class TraceBuffer {
   append(events: readonly TraceEvent[]): void {
     const sortedCount = this.events.length;
     for (const event of events) {
-      if (event.type === 'pace') this.setRealTime(event.timeScale >= 1 && !event.paused);
+      if (event.type === 'speed') this.setRealTime(event.speed >= 1 && !event.paused);
       if (!messageEventTypes.has(event.type)) this.events.push(event);
       else if (this.isRealTime && !this.isEssential(event)) this.recentMessages.push(event);
       else this.keep(event);

@@ -162,7 +162,7 @@ export class ScriptedCluster {
     const { clock } = this.cluster.node(id);
     if (clock === undefined)
       throw new ImpossibleStepError(`${id} is down: restart it before slowing its clock`);
-    clock.setTimeScale(rate);
+    clock.setSpeed(rate);
   }
 
   setWriteDuration(id: NodeId, ms: number): void {

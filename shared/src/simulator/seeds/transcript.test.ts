@@ -46,7 +46,7 @@ describe('simulator transcripts', () => {
       observation,
       digest: null,
       timers: {},
-      timeScale: 1,
+      speed: 1,
       paused: false,
     } as const;
     expect(formatTraceEventLine(traced(keyframe))).toBeNull();
@@ -80,7 +80,7 @@ describe('simulator transcripts', () => {
     [{ type: 'started', recovered: true }, 'recovers from its disk'],
     [{ type: 'crashed', why: 'its disk could not write' }, 'crashes: its disk could not write'],
     [{ type: 'peer', peer: 'node2', up: false }, 'link to node2 is down'],
-    [{ type: 'pace', timeScale: 1, paused: true }, 'is paused'],
+    [{ type: 'speed', speed: 1, paused: true }, 'is paused'],
     [{ type: 'gap', missing: 7, reports: 0 }, '(7 events omitted, 0 of them reports)'],
   ])('formats the trace event %j as readable text', (body, text) => {
     expect(describeTraceEventBody(body)).toBe(text);

@@ -104,8 +104,8 @@ function lifecycleText(event: TraceEventBody): string | null {
       return `crashes: ${event.why}`;
     case 'peer':
       return `link to ${event.peer} ${event.up ? 'is up' : 'is down'}`;
-    case 'pace':
-      return event.paused ? 'is paused' : `runs at speed ${event.timeScale}`;
+    case 'speed':
+      return event.paused ? 'is paused' : `runs at speed ${event.speed}`;
     case 'gap':
       return `(${event.missing} events omitted, ${event.reports} of them reports)`;
     default:

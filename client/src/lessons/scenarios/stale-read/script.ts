@@ -22,12 +22,12 @@ export async function prepareStaleRead(
   { leader, writer }: { readonly leader: NodeId; readonly writer: NodeId },
   { path, before, after }: OverwrittenValue = exampleOverwrittenValue,
 ): Promise<void> {
-  const { voters, pace } = stage.status;
+  const { voters, speed } = stage.status;
   const majority = without(voters, leader);
   await stage.resume();
   await stage.submit(writer, { op: 'put', path, value: before });
   await stage.setFaults([
-    createLeaseBreakingClockFault(leader, pace),
+    createLeaseBreakingClockFault(leader, speed),
     ...createPartitionFaults([leader], majority, stage.clients),
   ]);
   await stage.untilLeader(majority);

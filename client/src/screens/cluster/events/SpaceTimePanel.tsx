@@ -35,7 +35,7 @@ export function SpaceTimePanel() {
   const nameOf = (id: string): string => roster.nameOf(id);
   const paint = (context: CanvasRenderingContext2D, frame: RenderFrame): void => {
     const jump = timeline.jumpedTo.peek();
-    const spanMs = computeVisibleWindowMs(frame.view.clock.timeScale, size.height / rootFontPx());
+    const spanMs = computeVisibleWindowMs(frame.view.clock.speed, size.height / rootFontPx());
     // After a jump, centre the diagram on the event, so that its consequences appear below it.
     const clusterMs = jump === null ? frame.clusterMs : Math.min(frame.clusterMs, jump.atMs + spanMs / 2);
     const drawn = paintSpaceTimeDiagram(
@@ -65,7 +65,7 @@ export function SpaceTimePanel() {
       <header>
         <h2>{panelsText.value.messages}</h2>
         <p>
-          {text.legend} · {text.clock(formatSpeed(clock.timeScale))}
+          {text.legend} · {text.clock(formatSpeed(clock.speed))}
           {step > 1 && ` · ${text.sampled(Math.round(lines / step), lines)}`}
         </p>
         <MissingEventsNote />

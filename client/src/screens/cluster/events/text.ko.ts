@@ -24,7 +24,7 @@ export const eventLog: typeof eventLogText.value = {
 };
 
 export const spaceTime: typeof spaceTimeText.value = {
-  clock: (pace) => `클러스터 시간, ${pace}`,
+  clock: (speed) => `클러스터 시간, ${speed}`,
   now: '현재',
   sampled: (shown, all) => `${formatNumber(all)}개 중 ${formatNumber(shown)}개 표시`,
   label: '최근 노드 사이의 메시지. 시간은 아래로 흐릅니다',

@@ -25,7 +25,7 @@ export const eventLogText = defineText('eventLog', {
 });
 
 export const spaceTimeText = defineText('spaceTime', {
-  clock: (pace: string) => `cluster time, ${pace}`,
+  clock: (speed: string) => `cluster time, ${speed}`,
   now: 'now',
   sampled: (shown: number, all: number) => `${formatNumber(shown)} of ${formatNumber(all)} shown`,
   label: 'Recent messages between the nodes; time runs downwards',

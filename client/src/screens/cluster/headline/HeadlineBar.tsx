@@ -99,7 +99,7 @@ function ProtocolAndSpeed() {
   if (!isRunActive(cluster)) return null;
   return (
     <p class="protocol-and-speed">
-      <strong>{getRunProtocolText(cluster).name}</strong> · {formatSpeed(cluster.status.value.pace)}
+      <strong>{getRunProtocolText(cluster).name}</strong> · {formatSpeed(cluster.status.value.speed)}
     </p>
   );
 }

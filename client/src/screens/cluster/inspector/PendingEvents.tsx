@@ -124,7 +124,7 @@ function Timers(props: { readonly node: string }) {
   const timers = Object.entries(viewStore.panels.value.nodes.get(props.node)?.timers ?? {});
   const nowMs = viewStore.displayedClusterMs();
   // Show durations in real time, as the user experiences them.
-  const { timeScale } = viewStore.panels.value.clock;
+  const { speed } = viewStore.panels.value.clock;
   return (
     <>
       {timers.map(([name, timer]) => {
@@ -146,8 +146,8 @@ function Timers(props: { readonly node: string }) {
               <span class="kind clip">{getOwn(labels, name) ?? name}</span>
               <span class="about clip">
                 {inspectorText.value.left(
-                  commonText.value.ms(leftMs / timeScale),
-                  commonText.value.ms(allMs / timeScale),
+                  commonText.value.ms(leftMs / speed),
+                  commonText.value.ms(allMs / speed),
                 )}
               </span>
             </span>

@@ -102,7 +102,7 @@ export function delayNodeMessages(member: ClusterMember): Action {
 
 /** Changes a node's clock. A changed rate can be switched off again, but a jump cannot be undone. */
 export function skewClock(member: ClusterMember, preset: ClockFaultPreset): Action {
-  const create = ({ cluster }: Stores) => createClockFault(preset, member.id, cluster.status.value.pace);
+  const create = ({ cluster }: Stores) => createClockFault(preset, member.id, cluster.status.value.speed);
   const findActive = (stores: Stores): readonly ActiveFault[] =>
     stores.cluster.faults.value.filter(
       ({ fault }) =>

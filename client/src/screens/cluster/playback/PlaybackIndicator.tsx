@@ -19,7 +19,7 @@ import './playback.css';
 export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren }) {
   const stores = useStores();
   const { cluster, room, viewStore, navigation } = stores;
-  const { paused, pace, stoppedAt } = cluster.status.value;
+  const { paused, speed, stoppedAt } = cluster.status.value;
   if (!isRunActive(cluster)) return null;
   if (viewStore.past.shown.value !== null)
     return (
@@ -42,7 +42,7 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
         {hint}
       </p>
     );
-  return navigation.isProjector ? <p class="playback-indicator">{formatSpeed(pace)}</p> : null;
+  return navigation.isProjector ? <p class="playback-indicator">{formatSpeed(speed)}</p> : null;
 }
 
 /** Describes why the run is paused, if a reason was given. */

@@ -13,7 +13,7 @@ import { SpeedSlider } from '../../frame/SpeedSlider.js';
 import { HostKey, toggleSignaling } from '../invite/InvitePanel.js';
 import { openTabs } from '../open-tabs.js';
 import { getLobbyProtocol, getLobbyText } from '../protocol-choice.js';
-import { chosenTimeScale } from '../speed-choice.js';
+import { chosenSpeed } from '../speed-choice.js';
 import { lobbyText, roomControlText } from '../text.js';
 import { chooseVoters, getVoterChoice } from '../voter-choice.js';
 import { LeaveButton } from '../WaitingPanel.js';
@@ -60,17 +60,17 @@ function RunSection() {
   const stores = useStores();
   const text = getLobbyText(stores);
   const { voters, isDivided, isSuggested, next } = getVoterChoice(stores);
-  const pace = chosenTimeScale.value;
+  const speed = chosenSpeed.value;
   return (
     <Section title={roomSettingsText.value.nextRun}>
       <SpeedSlider
-        pace={pace}
+        speed={speed}
         set={(chosen) => {
-          chosenTimeScale.value = chosen;
+          chosenSpeed.value = chosen;
         }}
       />
       {getProtocolView(getLobbyProtocol(stores)).election?.hasTimeout === true && (
-        <p class="hint">{text.electionTakes(commonText.value.ms(electionMs / pace))}</p>
+        <p class="hint">{text.electionTakes(commonText.value.ms(electionMs / speed))}</p>
       )}
       <Slot name="runSettings" />
       {!isDivided && (
