@@ -72,17 +72,6 @@ export type ByzantineNodeInfo = {
 };
 
 /**
- * Describes the log from which a cluster was restarted after losing its majority. `node` had the entries up
- * to `lastIndex`; it is unknown whether those after `committedIndex` were committed.
- */
-export type UnsafeRecoveryResult = {
-  readonly run: string;
-  readonly node: string;
-  readonly lastIndex: number;
-  readonly committedIndex: number;
-};
-
-/**
  * The latest state summary that a node sent to the room.
  *
  * - `applied`: the index of the last applied entry, and the store's digest at that index.
@@ -140,11 +129,6 @@ export type ClusterStatus = {
   readonly learners: readonly string[];
   /** The latest state summary that each node sent to the room, by node id. */
   readonly nodes: { readonly [node: string]: NodeSummary };
-  /**
-   * Set if this run was created by an unsafe recovery from one node's log after an earlier run lost its
-   * majority. Null if the run started empty.
-   */
-  readonly recoveredFrom: UnsafeRecoveryResult | null;
   readonly speed: number;
   readonly paused: boolean;
   /**

@@ -17,7 +17,6 @@ export const quorateErrorCodes = [
   'timeout',
   'busy',
   'stopped',
-  'majority-present',
   'session-expired',
   'too-large',
   'bad-command',

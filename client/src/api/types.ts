@@ -5,7 +5,7 @@ import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Breakpoint, InputRecording, PauseTrigger } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { ClusterStatus, PauseReason, SafetyReport, UnsafeRecoveryResult } from './cluster.js';
+import type { ClusterStatus, PauseReason, SafetyReport } from './cluster.js';
 import type { EquivocationEvidence } from './evidence.js';
 import type { LessonProgress } from './lessons.js';
 import type { PollsApi } from './polls.js';
@@ -226,12 +226,6 @@ export interface RunControlApi {
   reconfigure(voters: readonly string[], run?: string): Promise<void>;
   /** Transfers leadership to the given voter and resolves once it is the leader. Requires `canControl`. */
   transferLeadership(to: string, run?: string): Promise<void>;
-  /**
-   * UNSAFE: recovers from the permanent loss of a majority by stopping the run and starting a new one from
-   * the most advanced surviving log. Committed commands that are missing from that log are lost. Resolves to
-   * a description of the recovered log once the surviving nodes are voters. Requires `canControl`.
-   */
-  unsafeRecovery(run?: string): Promise<UnsafeRecoveryResult>;
   readonly faults: FaultsApi;
   readonly breakpoints: BreakpointsApi;
   readonly byzantine: ByzantineApi;

@@ -63,7 +63,6 @@ function createControl({ api, info }: RoomSignals): ClusterControl {
     stop: api.stop.bind(api),
     reconfigure: api.reconfigure.bind(api),
     transferLeadership: api.transferLeadership.bind(api),
-    unsafeRecovery: api.unsafeRecovery.bind(api),
     crash: api.crash.bind(api),
     restart: api.restart.bind(api),
     reveal: api.reveal.bind(api),

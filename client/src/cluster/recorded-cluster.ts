@@ -78,7 +78,7 @@ function finalStatus(
 
 function checkSafety(recorded: RecordedRun, events: readonly TraceEvent[]): SafetyReport | null {
   if (findManifest(recorded.protocol) === null) return null;
-  const run: MonitoredRun = { ...recorded, id: recorded.run, recoveredFrom: null };
+  const run: MonitoredRun = { ...recorded, id: recorded.run };
   const monitor = new SafetyMonitor();
   monitor.addEvents([], [run], () => events, 0);
   return monitor.verdict(run, recorded.byzantineNodes);

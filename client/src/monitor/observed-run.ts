@@ -38,7 +38,6 @@ export const idleStatus: ClusterStatus = {
   incoming: [],
   learners: [],
   nodes: {},
-  recoveredFrom: null,
   speed: 1,
   paused: false,
   until: null,
@@ -51,13 +50,6 @@ export const idleStatus: ClusterStatus = {
  * yet.
  */
 export type ObservedMembership = Pick<ClusterStatus, 'voters' | 'incoming' | 'learners'>;
-
-/** How far a node's log reaches, according to that node's latest report. */
-export type ReportedLogPosition = {
-  readonly node: string;
-  readonly lastIndex: number;
-  readonly committedIndex: number;
-};
 
 /**
  * The latest state that this tab has observed in one run: its own server's, the leader's, and every other
@@ -186,24 +178,6 @@ export class ObservedRun {
       incoming: reported?.incoming ?? [],
       learners: reported?.learners ?? [],
     };
-  }
-
-  /**
-   * Returns the node with the most up-to-date log (Raft §5.4.1), or null if none of these nodes has reported
-   * its log.
-   */
-  mostAdvanced(nodes: readonly string[]): ReportedLogPosition | null {
-    let best: { readonly epoch: number; readonly survivor: ReportedLogPosition } | null = null;
-    for (const node of nodes) {
-      const reported = this.#newest.get(node)?.observation;
-      if (reported === undefined) continue;
-      const epoch = reported.logEpochs.at(-1)?.[1] ?? 0;
-      const { lastIndex } = reported;
-      const isBetter =
-        best === null || epoch > best.epoch || (epoch === best.epoch && lastIndex > best.survivor.lastIndex);
-      if (isBetter) best = { epoch, survivor: { node, lastIndex, committedIndex: reported.commitIndex } };
-    }
-    return best?.survivor ?? null;
   }
 }
 

@@ -8,7 +8,7 @@ const voters = ['a', 'b', 'c', 'd'];
  * Returns how many Byzantine nodes the safety monitor says that this protocol tolerates with these options.
  */
 function toleratedBy(protocol: string, options: unknown): number | undefined {
-  const run = { id: 'run', protocol, voters, options, recoveredFrom: null };
+  const run = { id: 'run', protocol, voters, options };
   const runs = new SafetyMonitor();
   runs.addEvents([], [run], () => [], 0);
   return runs.verdict(run, [])?.byzantineTolerated;
@@ -27,7 +27,7 @@ describe('the number of tolerated Byzantine nodes', () => {
 
 describe('conflicting states at PBFT replicas c and d', () => {
   function agreement(byzantineNodes: readonly string[], removed: readonly string[]): string | undefined {
-    const run = { id: 'run', protocol: 'pbft', voters, options: {}, recoveredFrom: null };
+    const run = { id: 'run', protocol: 'pbft', voters, options: {} };
     const at = {
       run: 'run',
       instance: 'server',

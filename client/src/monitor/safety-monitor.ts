@@ -12,7 +12,6 @@ export type MonitoredRun = {
   readonly protocol: string;
   readonly voters: readonly NodeId[];
   readonly options: unknown;
-  readonly recoveredFrom: { readonly node: NodeId } | null;
 };
 
 type RunCheck = {
@@ -91,11 +90,8 @@ export class SafetyMonitor {
    * Starts checking a run with the events already stored, since some may have arrived before the run was
    * known.
    */
-  #open(
-    { id, protocol, voters, options, recoveredFrom }: MonitoredRun,
-    storedEvents: readonly TraceEvent[],
-  ): void {
-    const checker = new TraceInvariantChecker(listTraceInvariants(protocol, options), recoveredFrom?.node);
+  #open({ id, protocol, voters, options }: MonitoredRun, storedEvents: readonly TraceEvent[]): void {
+    const checker = new TraceInvariantChecker(listTraceInvariants(protocol, options));
     const assignment =
       protocol === 'custom' ? new AssignmentCheck(String(Object(options).assignment), voters) : null;
     for (const event of storedEvents.filter(({ run }) => run === id)) {

@@ -203,7 +203,6 @@ const run = {
   instances: ['server'],
   faults: [],
   breakpoints: [],
-  recoverFrom: null,
 };
 
 describe('the public key cache', () => {

@@ -23,7 +23,6 @@ export const errors: typeof errorsText.value = {
   timeout: '요청이 타임아웃되었습니다. 반영되었는지는 알 수 없습니다.',
   busy: '대기 중인 명령이 너무 많습니다. 잠시 뒤에 다시 시도하세요.',
   stopped: '실행이 종료되었습니다.',
-  'majority-present': '투표 노드의 과반수가 아직 접속해 있습니다.',
   'session-expired': '세션이 만료되었습니다. 명령이 반영되었는지는 알 수 없습니다.',
   'too-large': '너무 큽니다.',
   'bad-command': '올바른 명령이 아닙니다.',

@@ -25,7 +25,6 @@ export const errorsText = defineText('errors', {
   timeout: 'The request timed out. It may or may not have taken effect.',
   busy: 'Too many commands are pending. Try again in a moment.',
   stopped: 'The run was stopped.',
-  'majority-present': 'A majority of the voters is still online.',
   'session-expired': 'The session has expired. The command may or may not have taken effect.',
   'too-large': 'That is too large.',
   'bad-command': 'That is not a valid command.',

@@ -42,7 +42,6 @@ class TestCluster {
       instances: found === null ? [] : getProcessNamesForNode(found, true),
       faults: [],
       breakpoints: [],
-      recoverFrom: null,
     };
     for (const handle of this.handles.values()) {
       for (const { publicKey } of keys) handle.settings.addPublicKey(deriveNodeId(publicKey), publicKey);

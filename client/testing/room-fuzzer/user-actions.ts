@@ -293,7 +293,6 @@ const weightedActions: readonly WeightedAction[] = [
     },
   ],
   [1, createTransferLeadershipAction],
-  [1, () => ({ text: 'unsafe recovery', needs: 'control', call: (quorate) => quorate.unsafeRecovery() })],
   [1, () => ({ text: 'stop signaling', needs: 'control', call: (quorate) => quorate.stopSignaling() })],
   [2, () => ({ text: 'resume signaling', needs: 'control', call: (quorate) => quorate.resumeSignaling() })],
   [16, (actor) => clientRequestAction(actor, actor.tab.room.run?.protocol)],

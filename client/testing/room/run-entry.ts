@@ -11,7 +11,6 @@ export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<
     servers: voters,
     retired: [],
     observers: false,
-    recoveredFrom: null,
     options: {},
     running: true,
     speed: 1,

@@ -1,6 +1,6 @@
-import type { AcceptedCommandBatch, DiskContents, DiskOp, WrittenEntry } from './disk.js';
+import type { AcceptedCommandBatch, DiskOp, WrittenEntry } from './disk.js';
 import type { LazyClaim, SignedClaim } from './evidence.js';
-import type { Epoch, Index, InstanceName, NodeId } from './ids.js';
+import type { Epoch, InstanceName, NodeId } from './ids.js';
 import type { ProcessPlacement, ProtocolInstances } from './instances.js';
 import type { InvariantChecker } from './invariants.js';
 import type { MessageMutator } from './message-mutator.js';
@@ -32,19 +32,6 @@ export type MessageDisplayInfo = {
   readonly answer?: 'yes' | 'no';
   /** Selected fields for the message log, named as in the paper. */
   readonly summary: { readonly [name: string]: string | number | boolean | null };
-};
-
-/**
- * The result of recovering from a permanently lost quorum: the disk contents with which one surviving node
- * starts a new run, and where its log ends.
- */
-export type UnsafeRecoveryResult = {
-  /** The disk contents for the new run's only voter. The store's snapshot is carried over unchanged. */
-  readonly disk: DiskContents;
-  readonly lastIndex: Index;
-  readonly lastEpoch: Epoch;
-  /** The highest index known to be committed. Later entries may or may not have been committed. */
-  readonly committedIndex: Index;
 };
 
 /** The assumptions about clocks on which a protocol's safety depends. */
@@ -209,13 +196,6 @@ export interface Protocol<State, ClientState, Message, Options> {
    * equivocate implement this instead of `entryIn`.
    */
   proposalsIn?(writes: readonly DiskOp[]): readonly AcceptedCommandBatch[];
-  /**
-   * UNSAFE: converts the disk of `self` into the initial disk of a new run in which it is the only voter. Use
-   * it only when a quorum is permanently lost. Committed entries that never reached this node are lost, and
-   * uncommitted entries may become committed. Among several survivors, choose the highest `lastEpoch`, then
-   * `lastIndex`. Absent if unsupported.
-   */
-  unsafeRecovery?(disk: DiskContents, self: NodeId): UnsafeRecoveryResult;
   /** Mutates this protocol's messages for a Byzantine node. Absent if the protocol defines no mutations. */
   readonly mutator?: MessageMutator<Message>;
   readonly faultModel: FaultModel<Options>;

@@ -3,7 +3,6 @@ export { type PauseTrigger, pauseTriggers } from './breakpoints/breakpoint.js';
 export * from './disk/disk-area.js';
 export * from './disk/disk-error.js';
 export * from './disk/group-disk.js';
-export { recoverRunUnsafely } from './disk/unsafe-recovery.js';
 export type { EquivocationProof } from './evidence/statements.js';
 export { slowMotionTransitMs } from './limits.js';
 export { LinkRequests } from './links/link-requests.js';

@@ -159,24 +159,16 @@ describe('classroom scenarios', () => {
     sim.advanceUntil(() => waitForLeader(sim, tabs) === successor);
   });
 
-  test("the host can reconfigure and recover a group's cluster without being a member of it", async () => {
+  test("the host can reconfigure a group's cluster without being a member of it", async () => {
     const sim = createSimulatedRoom(6, 21);
     const { host, tabs } = sim;
     const members = tabsExcept(tabs, host).toReversed();
     const ids = members.map(({ id }) => id);
     const [run] = await sim.waitFor(host.quorate.groups.split([ids]));
     await sim.waitFor(host.quorate.reconfigure(ids.slice(0, 4), run));
-    for (const tab of members.slice(2, 4)) tab.close();
-    sim.advanceUntil(() => host.room.info().tabs.filter(({ presence }) => presence === 'here').length === 4);
     // The host learns of the new configuration from the voters' next summaries.
     sim.advanceUntil(() => host.quorate.status().voters.length === 4);
-    await sim.waitFor(host.quorate.unsafeRecovery(run));
-    const left = ids.slice(0, 2).toSorted().join();
-    sim.advanceUntil(() => getTabByIndex(members, 0).quorate.status().voters.toSorted().join() === left);
-    // The recovered run starts from the previous run's disk, whose entries must not count as missing events.
-    host.room.trace.setScope('run');
-    sim.advanceUntil(() => (host.quorate.safety()?.reporters ?? 0) > 0);
-    expect(host.quorate.safety()?.missing).toBe(0);
+    expect(host.quorate.status().voters.toSorted()).toEqual(ids.slice(0, 4).toSorted());
   });
 
   test('rejects unauthorised or invalid requests to reconfigure or to transfer leadership', async () => {

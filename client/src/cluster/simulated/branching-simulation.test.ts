@@ -93,17 +93,6 @@ test('rewinding to the middle of a scripted scenario removes the script’s brea
   expect(simulation.cluster.nodes.value[1]?.nodeState).toBe('running');
 });
 
-test('undoes an unsafe recovery', async () => {
-  const { simulation, pass, minji } = await createHistory();
-  const { control, status } = simulation.cluster;
-  const { run } = status.value;
-  await pass(control.crash(minji));
-  await pass(control.unsafeRecovery());
-  expect(status.value.run).not.toBe(run);
-  await simulation.undo();
-  expect(simulation.cluster.status.value).toMatchObject({ run, recoveredFrom: null });
-});
-
 test('fails the pending requests of a branch that the user leaves, and keeps the user’s own node', async () => {
   const { simulation, beforeCrashMs, minji } = await createHistory();
   const { control } = simulation.cluster;

@@ -26,7 +26,6 @@ import {
   validateStepInput,
   validateVoters,
 } from '../../api/validation.js';
-import { chooseRecoverySource } from '../../monitor/recovery-source.js';
 import type { ClusterControl } from '../cluster.js';
 import type { Simulation } from './simulation.js';
 
@@ -113,7 +112,7 @@ function getTarget(simulation: Simulation, node: NodeId, runId?: string): Reques
 
 function createMembershipMethods(
   simulation: Simulation,
-): Pick<ClusterControl, 'reconfigure' | 'transferLeadership' | 'unsafeRecovery'> {
+): Pick<ClusterControl, 'reconfigure' | 'transferLeadership'> {
   /** Returns the node that sends an administrator's request: the first one that is running. */
   const findRequester = (run?: string): NodeId =>
     simulation.requireActive(run).cluster.nodes.find(({ up }) => up)?.id ?? simulation.self;
@@ -129,13 +128,6 @@ function createMembershipMethods(
       throwIfFailed(
         await simulation.request({ type: 'transferLeadership', node, to: simulation.requireNode(to) }),
       );
-    },
-    unsafeRecovery: async (runId) => {
-      const { cluster, observer } = simulation.requireActive(runId);
-      const plan = chooseRecoverySource(observer.run, observer.observed, (node) => cluster.node(node).up);
-      const run = simulation.createId(observer.run.protocol);
-      throwIfFailed(await simulation.request({ type: 'recover', run, ...plan }));
-      return { ...plan.source, run: observer.run.id };
     },
   };
 }

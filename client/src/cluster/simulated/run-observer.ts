@@ -29,7 +29,7 @@ export class RunObserver {
   /** Observes the cluster's current run from the user's own node, `self`. */
   constructor(cluster: InteractiveCluster, self: NodeId) {
     const { run: id, protocol, protocolOptions: options, voters } = cluster.options;
-    this.run = { id, protocol: protocol.name, options, voters, recoveredFrom: cluster.recoveredFrom };
+    this.run = { id, protocol: protocol.name, options, voters };
     this.observed = new ObservedRun(id, self, (node) =>
       cluster.nodes.some((each) => each.id === node && each.up),
     );
@@ -75,7 +75,6 @@ export class RunObserver {
       isMember: true,
       running,
       nodes: this.#summaries(),
-      recoveredFrom: cluster.recoveredFrom,
       speed: cluster.speed,
       paused: cluster.isPaused,
       ...this.#pauseStatus(),

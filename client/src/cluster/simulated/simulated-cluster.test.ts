@@ -78,24 +78,6 @@ test('changes the voters and transfers leadership', async () => {
   expect(cluster.readStatus().voters).toHaveLength(5);
 });
 
-test('recovers unsafely from the loss of a majority, in a new run that keeps the surviving log', async () => {
-  const { cluster, control, ids, clientAt } = await start('raft', 5);
-  await cluster.waitFor(clientAt(0).submit(put));
-  cluster.advance(500);
-  await expect(control.unsafeRecovery()).rejects.toMatchObject({ code: 'majority-present' });
-  for (const node of ids.slice(2)) await control.crash(node);
-  const { run } = cluster.readStatus();
-  const recoveredFrom = await cluster.waitFor(control.unsafeRecovery());
-  cluster.advance(500);
-  const status = cluster.status.value;
-  expect([recoveredFrom.run, status.recoveredFrom]).toEqual([run, recoveredFrom]);
-  expect(status.run).not.toBe(run);
-  expect(status.voters.toSorted()).toEqual(ids.slice(0, 2).sort());
-  const read = clientAt(1).submit({ op: 'get', path: put.path });
-  expect(await cluster.waitFor(read)).toMatchObject({ value: 'pizza' });
-  expect(cluster.safety()?.invariants.map(({ verdict }) => verdict)).not.toContain('violated');
-});
-
 test('runs until the next commit, and reports why it paused', async () => {
   const { cluster, control, clientAt } = await start();
   await control.step({ until: 'commit' });

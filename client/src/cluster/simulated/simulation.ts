@@ -82,8 +82,7 @@ export class Simulation {
   get active(): ActiveRun | null {
     const cluster = this.#run?.history.cluster;
     if (cluster === undefined || cluster.isStopped) return null;
-    // An unsafe recovery replaces the run without replacing the simulator's cluster.
-    if (this.#observer?.run.id !== cluster.options.run) this.#observer = new RunObserver(cluster, this.self);
+    this.#observer ??= new RunObserver(cluster, this.self);
     return { cluster, observer: this.#observer };
   }
 
@@ -186,6 +185,7 @@ export class Simulation {
   #attach(run: SimulatedRun): void {
     const { history } = run;
     this.#run = run;
+    this.#observer = null;
     this.speed = history.cluster.speed;
     history.listeners = {
       onTrace: (events) => this.#addEvents(events),

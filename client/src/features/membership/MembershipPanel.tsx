@@ -8,7 +8,6 @@ import { getGroups } from '../../stores/room.js';
 import {
   addVoter,
   cancelChange,
-  recoverUnsafely,
   removeVoter,
   replaceVoter,
   rotateVotersTo,
@@ -60,12 +59,7 @@ export function MembershipPanel() {
       </div>
       {others.length === 0 && <p class="hint">{text.allVote}</p>}
       {withoutMajority !== null && (
-        <>
-          <p class="hint">
-            {text.majorityGone(withoutMajority.filter(isHere).length, withoutMajority.length)}
-          </p>
-          <ActionButton action={recoverUnsafely} />
-        </>
+        <p class="hint">{text.majorityGone(withoutMajority.filter(isHere).length, withoutMajority.length)}</p>
       )}
     </section>
   );

@@ -57,23 +57,19 @@ export function transferLeadership({ id, name, look }: ClusterMember): Action {
   };
 }
 
-export const recoverUnsafely: Action = {
-  label: () => membershipText.value.unsafeRecovery,
-  kind: () => 'fault',
-  perform: controlRun((control, run) => control.unsafeRecovery(run)),
-};
-
 /** Makes tabs voters again after they have lost their identity and rejoined as new nodes. */
 export const restoreVoters: Action = {
-  label: (stores) => membershipText.value[isMajorityAbsent(stores) ? 'restoreUnsafely' : 'restoreVoter'],
-  kind: (stores) => (isMajorityAbsent(stores) ? 'fault' : 'main'),
-  isAvailable: ({ cluster }) => canControl(cluster) && supportsReconfiguration(cluster),
+  label: () => membershipText.value.restoreVoter,
+  kind: () => 'main',
+  isAvailable: (stores) => canControl(stores.cluster) && canRestoreVoters(stores),
   perform: controlRoom((api, { cluster }) => restoreRejoinedVoters(api, getRunId(cluster))),
 };
 
-function isMajorityAbsent({ cluster, roster }: Stores): boolean {
+/** Returns whether the run can change its voters, which takes the protocol's support and a quorum. */
+export function canRestoreVoters({ cluster, roster }: Stores<'cluster' | 'roster'>): boolean {
+  const isHere = (id: string): boolean => roster.tab(id)?.presence === 'here';
   return (
-    findVoterSetWithoutMajority(cluster.status.value, (id) => roster.tab(id)?.presence === 'here') !== null
+    supportsReconfiguration(cluster) && findVoterSetWithoutMajority(cluster.status.value, isHere) === null
   );
 }
 
@@ -99,19 +95,10 @@ function changeInProgressReason({ cluster }: Stores): string | null {
   return incoming.length > 0 || learners.length > 0 ? membershipText.value.changing : null;
 }
 
-/**
- * Replaces absent voters with the new nodes under which they rejoined. If a majority is absent, it first
- * forces the cluster to continue without them, which can lose committed entries.
- */
-export async function restoreRejoinedVoters(quorate: QuorateApi, run: string | undefined): Promise<void> {
-  const { tabs } = quorate.room();
-  const status = quorate.status();
-  const rejoined = findRejoinedVoters(tabs, status.voters);
-  const isHere = (id: string): boolean => tabs.some((tab) => tab.id === id && tab.presence === 'here');
-  const next = status.voters.map((id) => rejoined.get(id)?.id ?? id);
-  if (findVoterSetWithoutMajority(status, isHere) === null) return quorate.reconfigure(next, run);
-  const { node } = await quorate.unsafeRecovery(run);
-  // Unsafe recovery starts a new run. With groups, find the one that replaced this group's run.
-  const recoveredGroup = quorate.groups.list().find(({ voters }) => voters.includes(node));
-  await quorate.reconfigure(next.filter(isHere), recoveredGroup?.run);
+/** Replaces absent voters with the new nodes under which they rejoined. */
+export function restoreRejoinedVoters(quorate: QuorateApi, run: string | undefined): Promise<void> {
+  const { voters } = quorate.status();
+  const rejoined = findRejoinedVoters(quorate.room().tabs, voters);
+  const next = voters.map((id) => rejoined.get(id)?.id ?? id);
+  return quorate.reconfigure(next, run);
 }

@@ -1,18 +1,13 @@
 import { canControl, isRunActive, supportsReconfiguration } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { MembershipPanel, ProjectedMembership } from './MembershipPanel.js';
-import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './recovery-notices.js';
+import { RejoinedVotersNotice } from './RejoinedVotersNotice.js';
 import { membershipText } from './text.js';
 
 /** Lets the host add and remove voters and transfer the leadership. */
 export const membership: Feature = {
   slots: {
-    aboveDiagram: () => (
-      <>
-        <UnsafeRecoveryWarning />
-        <RejoinedVotersNotice />
-      </>
-    ),
+    aboveDiagram: () => <RejoinedVotersNotice />,
   },
   panels: [
     {

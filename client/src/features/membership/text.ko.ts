@@ -1,6 +1,5 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
-import { formatEntryRange } from '../../ui/text/ranges.ko.js';
 import type { membershipText } from './text.js';
 
 export const membership: typeof membershipText.value = {
@@ -25,16 +24,9 @@ export const membership: typeof membershipText.value = {
   jointConsensus: '공동 합의(joint consensus): 이전 구성과 새 구성 양쪽의 과반수가 필요합니다.',
   allVote: '모든 탭이 투표 노드입니다. 나중에 들어온 탭은 여기에 표시됩니다.',
   majorityGone: (here, all) =>
-    `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없을 때만:`,
-  unsafeRecovery: '남은 노드로 강제 복구(위험)',
+    `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없다면 실행을 종료하고 다시 시작하세요. 새 실행은 빈 로그에서 시작합니다.`,
   rejoined: (who) =>
     `${appendKoreanParticle(summarizeNames(who), '은/는')} 오프라인인데, 같은 이름의 탭이 투표권 없이 들어와 있습니다. 같은 사람이라면 브라우저가 이전 노드를 저장하지 않은 것입니다.`,
   restoreVoter: '투표권 돌려주기',
-  restoreUnsafely: '접속 중인 노드로 강제 복구(위험)',
   stopFirst: '실행을 종료하고 다시 시작하면 모두 투표할 수 있습니다.',
-  recovered: (name, last, committed) =>
-    `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` +
-    (committed < last
-      ? `. ${appendKoreanParticle(formatEntryRange(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.`
-      : '.'),
 };

@@ -1,6 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
-import { formatEntryRange } from '../../ui/text/ranges.en.js';
 import { pluralize } from '../../ui/text/sentence.js';
 
 export const membershipText = defineText('membership', {
@@ -23,14 +22,9 @@ export const membershipText = defineText('membership', {
   jointConsensus: 'Joint consensus: decisions need a majority of both the old and the new voters.',
   allVote: 'Every tab is a voter. Tabs that join later are listed here.',
   majorityGone: (here: number, all: number) =>
-    `${here} of ${all} voters ${pluralize(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. Only if they are permanently lost:`,
-  unsafeRecovery: 'Recover from the remaining nodes (unsafe)',
+    `${here} of ${all} voters ${pluralize(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. If they are permanently lost, stop the run and start a new one, which begins with an empty log.`,
   rejoined: (who: readonly string[]) =>
     `${summarizeNames(who)}: offline, but a non-voter with the same name has joined. If it is the same person, their browser did not store the old node.`,
   restoreVoter: 'Restore as voter',
-  restoreUnsafely: 'Recover with the tabs that are online (unsafe)',
   stopFirst: 'Stop the run and start a new one to let every tab vote.',
-  recovered: (name: string, last: number, committed: number) =>
-    `Unsafe recovery: this run continues from ${name}’s log, which ended at entry ${last}. Any later commits are lost` +
-    (committed < last ? `, and ${formatEntryRange(committed + 1, last)} may not have been committed.` : '.'),
 });

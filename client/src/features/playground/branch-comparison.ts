@@ -41,9 +41,7 @@ export function compareWithPreviousBranch(
   const here = viewStore.now.value;
   // The view state has no run until it catches up with the trace, which takes one frame.
   if (trace === null || previous === undefined || isUnchanged || here.run === null) return null;
-  const text = branchesText.value.comparison;
   const name = markUpNodeName(getBranchLabel(stores, previous));
-  if (here.run !== trace.run) return { description: text.otherRun(name), position: null };
   const difference = findFirstBranchDifference(
     historyOfBranch(stores, here, cluster.nowMs()),
     historyOfBranch(stores, getFinalView(cluster, trace), trace.nowMs),

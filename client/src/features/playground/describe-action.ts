@@ -52,7 +52,6 @@ export function describeAction(stores: Stores<'cluster' | 'roster'>, action: Sim
     case 'reconfigure':
       return text.voters(action.voters.map((node) => roster.nameOf(node)));
     case 'clearFaults':
-    case 'recover':
     case 'stop':
       return text[action.type];
     case 'removeFaults':

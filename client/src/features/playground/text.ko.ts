@@ -24,8 +24,6 @@ export const branches: typeof branchesText.value = {
     other: (branch, here, there) => `첫 차이: 이 분기에서는 ${here}, “${branch}”에서는 ${there}.`,
     onlyHere: (branch, here) => `첫 차이: ${here}. 이 분기에만 있고 “${branch}”에는 없습니다.`,
     onlyThere: (branch, there) => `첫 차이: ${there}. “${branch}”에만 있고 이 분기에는 없습니다.`,
-    otherRun: (branch) =>
-      `강제 복구로 새 실행이 시작되어 ${appendKoreanParticle(`“${branch}”`, '과/와')} 비교할 수 없습니다.`,
     broadcast: (word) => `“${word}” 브로드캐스트됨`,
     anotherCommand: '다른 명령',
   },
@@ -83,7 +81,6 @@ export const branches: typeof branchesText.value = {
     correctAgain: '비잔틴 동작 해제',
     reveal: (name) => `${name}의 동작 공개`,
     voters: (names) => `투표 노드 변경(${summarizeNames(names)})`,
-    recover: '강제 복구',
     stop: '실행 중지',
     other: '기타 동작',
   },

@@ -26,8 +26,6 @@ export const branchesText = defineText('branches', {
       `First difference: ${here} in this branch, but not in “${branch}”.`,
     onlyThere: (branch: string, there: string) =>
       `First difference: ${there} in “${branch}”, but not in this branch.`,
-    otherRun: (branch: string) =>
-      `This branch can’t be compared with “${branch}”, because unsafe recovery started a new run.`,
     broadcast: (word: string) => `“${word}” is broadcast`,
     anotherCommand: 'another command',
   },
@@ -87,7 +85,6 @@ export const branchesText = defineText('branches', {
     correctAgain: 'a Byzantine behaviour ends',
     reveal: (name: string) => `${name}’s behaviour is revealed`,
     voters: (names: readonly string[]) => `the voters change to ${summarizeNames(names)}`,
-    recover: 'unsafe recovery',
     stop: 'the run is stopped',
     other: 'another action',
   },

@@ -23,7 +23,6 @@ const status: ClusterStatus = {
   incoming: [],
   learners: [],
   nodes: {},
-  recoveredFrom: null,
   speed: 1,
   paused: false,
   until: null,

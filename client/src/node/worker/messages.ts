@@ -30,11 +30,6 @@ export type RunConfig = {
   readonly instances: readonly InstanceName[];
   readonly faults: readonly FaultWithId[];
   readonly breakpoints: readonly BreakpointWithId[];
-  /**
-   * The id of an earlier run that lost its quorum, whose data on this node becomes the new run's initial
-   * state. Null for a run that starts empty.
-   */
-  readonly recoverFrom: RunId | null;
 };
 
 /** The messages that a page sends to its node worker. The first must be `open`. */

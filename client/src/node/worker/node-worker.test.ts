@@ -75,7 +75,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }, protocolNam
     const instances = getProcessNamesForNode(protocol, true);
     worker.receive({
       type: 'run',
-      run: { ...run, instances, faults: [], breakpoints: [], recoverFrom: null },
+      run: { ...run, instances, faults: [], breakpoints: [] },
     });
   }
   return { clock, slow, fast, requestBatchSizes };

@@ -222,10 +222,10 @@ export class NodeWorker {
 
   /** Starts a run. Other commands are queued until it has started. */
   #start(
-    { run, protocol, voters, options, instances, recoverFrom, faults, breakpoints }: RunConfig,
+    { run, protocol, voters, options, instances, faults, breakpoints }: RunConfig,
     node: NodeState,
   ): void {
-    const { registry, runtime, disk, ended } = node;
+    const { registry, runtime, ended } = node;
     if (ended.has(run)) return;
     this.#newestRun = run;
     const begin = (loaded: AnyProtocol): void => {
@@ -248,16 +248,7 @@ export class NodeWorker {
       return this.fail(
         new Error(`unknown protocol ${protocol}: this tab is older than the host's, so reload it`),
       );
-    if (recoverFrom === null) return begin(found);
-    this.#queuedCommands = [];
-    registry.recoverRunUnsafely(
-      { disk, protocol: found, from: recoverFrom, to: run, self: runtime.self },
-      (error) => {
-        if (error !== null) return this.fail(error);
-        begin(found);
-        this.#drainQueue();
-      },
-    );
+    begin(found);
   }
 
   #execute(message: PageCommand): void {

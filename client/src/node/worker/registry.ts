@@ -4,4 +4,4 @@
  */
 
 export { findProtocol } from '@quorate/shared/registry';
-export { createRun, Runtime, recoverRunUnsafely } from '@quorate/shared/runtime';
+export { createRun, Runtime } from '@quorate/shared/runtime';

@@ -3,7 +3,7 @@ import { checkProtocolOptions } from '../../api/validation.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 
-export function generateRunId({ document, page }: Room, protocol: string): string {
+function generateRunId({ document, page }: Room, protocol: string): string {
   const suffix = Math.floor(page.random() * 2 ** 32).toString(36);
   return `${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
 }
@@ -28,7 +28,6 @@ export function buildNewRunEntry(
     // In a group, only voters take part.
     retired: [],
     observers: group === null && protocol.voters.allowsObservers?.(parsed) === true,
-    recoveredFrom: null,
     options: parsed,
     running: true,
     speed: document.speed,

@@ -22,7 +22,6 @@ import type {
   StartOptions,
   StudentPermissions,
   SuggestedCommandValues,
-  UnsafeRecoveryResult,
 } from '../../api/types.js';
 import { parseSpeed, requireProtocol, validateStepInput } from '../../api/validation.js';
 import { ObservedRuns } from '../../monitor/observed-runs.js';
@@ -61,7 +60,6 @@ import { RoomApiPreconditions } from './room-access.js';
 import { changeVotersAndUpdateServers } from './server-rights.js';
 import { onReconfigurationStalled } from './stalled-reconfiguration.js';
 import { readClusterStatus } from './status.js';
-import { planUnsafeRecovery } from './unsafe-recovery.js';
 import { waitForLeader } from './wait-for-leader.js';
 import {
   changeRoomDocument,
@@ -219,18 +217,6 @@ export class Quorate implements QuorateApi {
   async transferLeadership(to: string, runId?: string): Promise<void> {
     const { room, run } = this.#access.requireRunControl(runId);
     await this.#control(room, run, { kind: 'transferLeadership', to });
-  }
-
-  async unsafeRecovery(runId?: string): Promise<UnsafeRecoveryResult> {
-    const { room, run } = this.#access.requireRunControl(runId);
-    const { next, survivors, recoveredFrom } = planUnsafeRecovery(
-      room,
-      run,
-      this.#observed?.of(run.id) ?? null,
-    );
-    await changeRoomDocument(room, { kind: 'unsafeRecovery', run: run.id, next });
-    if (survivors.length > 1) await this.#changeVoters(room, next, survivors);
-    return recoveredFrom;
   }
 
   safety(runId?: string): SafetyReport | null {

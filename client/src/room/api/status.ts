@@ -27,7 +27,6 @@ export function readClusterStatus(room: Room | null, observed: ObservedRuns | nu
     paused: run?.paused ?? false,
     until: run && findNextMilestone(run),
     stoppedAt: run?.stoppedAt ?? null,
-    recoveredFrom: run?.recoveredFrom ?? null,
     traceCursor: room?.trace.telemetry.totalCount ?? 0,
   };
   if (room === null || !base.running || seen === null) return { ...base, ...emptyObservedStatus };

@@ -79,7 +79,7 @@ describe('losing the majority during joint consensus', () => {
     d.close();
     await sim.waitFor(host.quorate.speed.set(1));
     sim.advance(5_000);
-    return { sim, host, change, c, d, left: tabs.slice(0, 2) };
+    return { sim, host, change, c, d };
   }
 
   test('completes the reconfiguration as soon as one missing voter returns', async () => {
@@ -89,25 +89,16 @@ describe('losing the majority during joint consensus', () => {
     expect(await sim.waitFor(host.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({ value: 1 });
   });
 
-  test('keeps the data when the host forces a recovery from a surviving node', async () => {
-    const { sim, host, left } = await startStuckReconfiguration(34);
+  test('reports the lost majority, and lets the host start a new run', async () => {
+    const { sim, host, c } = await startStuckReconfiguration(34);
     expect(getCommandWaitReason(host.quorate.status(), host.room.info().tabs)).toBe('no-majority');
-    await sim.waitFor(host.quorate.unsafeRecovery());
-    sim.advanceUntil(() => host.quorate.status().voters.toSorted().join() === idsOf(left).toSorted().join());
-    expect(await sim.waitFor(host.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({ value: 1 });
+    await sim.waitFor(host.quorate.stop());
+    c.open();
+    sim.advanceUntil(() => host.room.info().tabs.filter(({ presence }) => presence === 'here').length === 3);
+    await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+    const put = host.quorate.submit({ op: 'put', path: '/a', value: 2 });
+    expect(await sim.waitFor(put)).toMatchObject({ ok: true, version: 1 });
   });
-});
-
-test('unsafe recovery is rejected, and the run kept, under a protocol that cannot change its voters', async () => {
-  const sim = createSimulatedRoom(3, 1);
-  const { quorate } = sim.host;
-  await sim.waitFor(quorate.start({ protocol: 'zab' }));
-  waitForLeader(sim, sim.tabs);
-  const { run } = quorate.status();
-  for (const tab of sim.tabs.slice(1)) tab.close();
-  sim.advance(5_000);
-  expect(await errorCodeOf(sim, quorate.unsafeRecovery())).toBe('unsupported');
-  expect(quorate.status().run).toBe(run);
 });
 
 describe('a removed tab', () => {
@@ -177,30 +168,22 @@ describe('a PBFT replica that was partitioned for a few seconds', () => {
   });
 });
 
-describe('voters that lose their browser storage', () => {
-  test.each([1, 2])(
-    '%i of three voters rejoin as new nodes, and the host restores their votes in one step',
-    async (lost) => {
-      const sim = createSimulatedRoom(3, 37);
-      const { host, tabs } = sim;
-      await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
-      waitForLeader(sim, tabs);
-      await sim.waitFor(host.quorate.submit({ op: 'put', path: '/a', value: 1 }));
-      const back = tabs.slice(3 - lost);
-      for (const tab of back) {
-        tab.close();
-        tab.clearStorage();
-        tab.open();
-      }
-      const found = (): number =>
-        findRejoinedVoters(host.room.info().tabs, host.quorate.status().voters).size;
-      sim.advanceUntil(() => found() === lost);
-      await sim.waitFor(restoreRejoinedVoters(host.quorate, undefined));
-      sim.advanceUntil(() => tabs.every(({ id }) => host.quorate.status().voters.includes(id)));
-      expect(found()).toBe(0);
-      expect(await sim.waitFor(host.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({ value: 1 });
-    },
-  );
+test('the host restores the vote of a tab that lost its browser storage and rejoined as a new node', async () => {
+  const sim = createSimulatedRoom(3, 37);
+  const { host, tabs } = sim;
+  await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+  waitForLeader(sim, tabs);
+  await sim.waitFor(host.quorate.submit({ op: 'put', path: '/a', value: 1 }));
+  const back = sim.tab(2);
+  back.close();
+  back.clearStorage();
+  back.open();
+  const found = (): number => findRejoinedVoters(host.room.info().tabs, host.quorate.status().voters).size;
+  sim.advanceUntil(() => found() === 1);
+  await sim.waitFor(restoreRejoinedVoters(host.quorate, undefined));
+  sim.advanceUntil(() => tabs.every(({ id }) => host.quorate.status().voters.includes(id)));
+  expect(found()).toBe(0);
+  expect(await sim.waitFor(host.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({ value: 1 });
 });
 
 /** Advances virtual time, letting pending `window.quorate` calls progress, until the condition is true. */

@@ -12,12 +12,7 @@ import {
 /** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
 export function applyDocumentToNode(settings: NodeSettings, document: RoomDocument, self: NodeId): void {
   const run = findActiveRunForNode(document, self);
-  // Keep a run's data while a run recovered from it is active, because the source node may have to redo the
-  // recovery.
-  const recoverySources = new Set(
-    document.runs.flatMap(({ running, recoveredFrom }) => (running ? [recoveredFrom?.run] : [])),
-  );
-  for (const { id, running } of document.runs) if (!running && !recoverySources.has(id)) settings.endRun(id);
+  for (const { id, running } of document.runs) if (!running) settings.endRun(id);
   settings.leaveRunsExcept(run?.id ?? null);
   const protocol = run === null ? null : findSupportedProtocolManifest(run);
   if (run === null || protocol === null) return;
@@ -37,7 +32,6 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
     instances: getProcessNamesForNode(protocol, nodeRunsServer(run, self)),
     faults: run.faults,
     breakpoints: listBreakpointsForNode(run, self),
-    recoverFrom: run.recoveredFrom?.node === self ? run.recoveredFrom.run : null,
   });
   settings.setSpeed(run.speed, run.paused);
 }

@@ -87,21 +87,9 @@ describe('applyDocumentChange', () => {
       { kind: 'stop', run: 'one' },
       { kind: 'pause', run: 'one', paused: true, until: null },
       { kind: 'addServers', run: 'one', servers: [node(3)] },
-      { kind: 'unsafeRecovery', run: 'one', next: run('two') },
       { kind: 'faults', run: 'one', end: 'all', add: [] },
     ];
     for (const change of late) expect(codeOf(stopped, change), change.kind).toBe('not-running');
-  });
-
-  test('stops the old run and starts a new one on unsafe recovery', () => {
-    const recovered = after([
-      { kind: 'start', run: run('one') },
-      { kind: 'unsafeRecovery', run: 'one', next: run('two') },
-    ]);
-    expect(recovered.document.runs.map(({ id, running }) => [id, running])).toEqual([
-      ['one', false],
-      ['two', true],
-    ]);
   });
 
   test('enforces the limits on names, removed tabs, co-hosts and hidden words', () => {
@@ -183,10 +171,7 @@ describe('groups', () => {
     expect(codeOf(version, { kind: 'split', runs: [one, group('three', 3, 3)] })).toBe('in-another-group');
     expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(4)] })).toBe('in-another-group');
     expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(1), node(7)] })).toBeNull();
-    const next = group('next', 1, 1, 5);
-    expect(codeOf(begun, { kind: 'unsafeRecovery', run: 'one', next })).toBe('in-another-group');
     const free = after([{ kind: 'stop', run: 'two' }], begun);
-    expect(codeOf(free, { kind: 'unsafeRecovery', run: 'one', next })).toBeNull();
     expect(codeOf(free, over)).toBeNull();
   });
 
@@ -256,17 +241,6 @@ describe('groups', () => {
     const stopped = after([stop], begun);
     expect(activeIn(stopped)).toEqual([['three', 3]]);
     expect(codeOf(stopped, stop)).toBe('not-running');
-  });
-
-  test('a group keeps its number when it is restarted after losing its quorum (`unsafeRecovery`)', () => {
-    const recovered = after([
-      split,
-      { kind: 'unsafeRecovery', run: 'two', next: { ...group('next', 9, 4), group: null } },
-    ]);
-    expect(activeIn(recovered)).toEqual([
-      ['one', 1],
-      ['next', 2],
-    ]);
   });
 
   test('records which Byzantine strategies of a node have been made public', () => {

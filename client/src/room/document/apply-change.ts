@@ -91,8 +91,6 @@ function computeChangedFields(
       return { runs: addServers(document, change) };
     case 'retireServers':
       return { runs: retireServers(document, change) };
-    case 'unsafeRecovery':
-      return { runs: recoverRun(document, change) };
     case 'pause':
       return { runs: pauseOrResume(document, change) };
     case 'breakpoints':
@@ -166,12 +164,6 @@ function retireServers(document: RoomDocument, { run: id, nodes }: ChangeOf<'ret
   if (run.group !== null) return removeGroupMembers(document, run, nodes);
   const retired = run.servers.filter((node) => nodes.includes(node) || run.retired.includes(node));
   return updateRun(document.runs, id, { retired });
-}
-
-function recoverRun(document: RoomDocument, { run: id, next }: ChangeOf<'unsafeRecovery'>): Runs {
-  const run = requireRun(document, id);
-  if (run.group !== null) assertNotInOtherGroup(document, run, next.servers);
-  return upsertRun(updateRun(document.runs, id, { running: false }), { ...next, group: run.group });
 }
 
 function setRoomSpeed(runs: Runs, speed: number): Runs {

@@ -55,11 +55,6 @@ export const DocumentChangeSchema = v.variant('kind', [
    */
   v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServerIdListSchema }),
   /**
-   * Stops a run that has lost its quorum and starts a new one from a surviving node's log. Committed entries
-   * may be lost.
-   */
-  v.object({ kind: v.literal('unsafeRecovery'), run: RunIdSchema, next: RunEntrySchema }),
-  /**
    * Pauses or resumes a run. `until` is the protocol event, such as a commit, at which a resumed run pauses
    * again, or null for none.
    */

@@ -32,7 +32,6 @@ export const BreakpointEntrySchema = v.object({
   hitBy: v.nullable(NodeIdSchema),
 });
 
-const indexSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** The ids of the nodes that act as servers in a run, as opposed to being only clients. */
 export const ServerIdListSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxServers));
 /** One publicly revealed Byzantine strategy of a node. `ended` is true if the node has stopped using it. */
@@ -69,14 +68,6 @@ export const RunEntrySchema = v.object({
    * True if every participant that is not a voter also runs the protocol's server, as a non-voting observer.
    */
   observers: v.optional(v.boolean(), false),
-  /**
-   * Where this run's initial log came from, or null if it started empty. It is set when the run replaces an
-   * earlier `run` that lost its majority. The log is `node`'s, up to `lastIndex`, and is known to be
-   * committed up to `committedIndex`.
-   */
-  recoveredFrom: v.nullable(
-    v.object({ run: RunIdSchema, node: NodeIdSchema, lastIndex: indexSchema, committedIndex: indexSchema }),
-  ),
   /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.unknown(),
   running: v.boolean(),

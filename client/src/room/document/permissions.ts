@@ -19,7 +19,6 @@ const requiredRole: { readonly [Kind in DocumentChangeKind]: 'host' | 'co-host' 
   stopGroups: 'control',
   addServers: 'control',
   retireServers: 'control',
-  unsafeRecovery: 'control',
   pause: 'control',
   breakpoints: 'control',
   breakpointHit: 'owner',

@@ -144,7 +144,7 @@ describe('a non-voter that sends fabricated trace events in which it is the lead
   });
 
   test('does not cause an invariant violation', () => {
-    const run = { id: 'r', protocol: 'raft', voters, options: {}, recoveredFrom: null };
+    const run = { id: 'r', protocol: 'raft', voters, options: {} };
     const safety = new SafetyMonitor();
     safety.addEvents([], [run], () => receiveForgedEvents().events(), 0);
     expect(safety.verdict(run, [])?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);

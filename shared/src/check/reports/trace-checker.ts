@@ -28,14 +28,8 @@ export class TraceInvariantChecker {
   readonly #invariants: readonly TrackedInvariant[];
   readonly #tracks = new NodeProgressTracker();
   readonly #reads = new StaleReadDetector();
-  readonly #recoveredNode: NodeId | null;
 
-  /**
-   * Creates a checker for these invariants. `recoveredNode` is set if the cluster lost its majority and was
-   * restarted from that one node's log.
-   */
-  constructor(invariants: readonly TraceInvariant[], recoveredNode: NodeId | null = null) {
-    this.#recoveredNode = recoveredNode;
+  constructor(invariants: readonly TraceInvariant[]) {
     this.#invariants = invariants.map((invariant) => ({ invariant, claims: new ConflictingReportStore() }));
   }
 
@@ -47,8 +41,7 @@ export class TraceInvariantChecker {
     const track = this.#tracks.of(event);
     // A node without a server can still report that a message to its server was lost.
     if (event.instance === serverInstanceName && event.type !== 'lost') {
-      if (!track.hasServer && event.node !== this.#recoveredNode)
-        track.startedFromDisk = event.type === 'started' && event.recovered;
+      if (!track.hasServer) track.startedFromDisk = event.type === 'started' && event.recovered;
       track.hasServer = true;
     }
     if (event.type === 'gap') track.lost += event.reports;

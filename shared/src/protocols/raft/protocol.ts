@@ -6,7 +6,6 @@ import {
 } from '../common/client/index.js';
 import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../common/log/index.js';
 import { describeRaftMessage } from './describe.js';
-import { convertDiskForUnsafeRecovery } from './extensions/unsafe-recovery.js';
 import type { LogEntry } from './log.js';
 import { manifest } from './manifest.js';
 import { parseMessage, type RaftMessage } from './messages.js';
@@ -58,7 +57,6 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
       command: entry.kind === 'command' ? entry.command : kind,
     };
   },
-  unsafeRecovery: convertDiskForUnsafeRecovery,
   faultModel: {
     clocks: getLeaseClockAssumptions,
     // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a

@@ -90,8 +90,8 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   /** The random generator for `flushMs`. */
   private readonly diskRandom: RandomState;
   readonly nodes: readonly VirtualNode[];
-  monitor: InvariantMonitor;
-  options: VirtualClusterOptions<Network>;
+  readonly monitor: InvariantMonitor;
+  readonly options: VirtualClusterOptions<Network>;
   private readonly links: VirtualLinks | null;
   private readonly byId = new Map<NodeId, VirtualNode>();
   private readonly servers: NodeId[];
@@ -107,7 +107,13 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
     this.options = options;
     this.servers = [...servers];
     this.diskRandom = seedRandom(seed, 'disk');
-    this.monitor = this.createMonitor();
+    this.monitor = new InvariantMonitor({
+      ...options,
+      allowsStaleReads: options.allowsStaleReads ?? false,
+      nodes: () => this.nodes,
+      nowMs: () => scheduler.nowMs,
+      onViolation: (violation) => options.onViolation?.(violation),
+    });
     const isCut = (from: NodeId, to: NodeId): boolean => this.network.isCut?.(from, to) ?? false;
     this.links = reportsLinks
       ? new VirtualLinks(scheduler, seedRandom(seed, 'links'), () => [...this.byId.values()], isCut)
@@ -259,20 +265,6 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
     return this.servers.includes(id);
   }
 
-  /** Restarts the running nodes in a new run on the same disks, without faults, breakpoints or a pause. */
-  protected replaceRun(run: RunId, voters: readonly NodeId[], servers: readonly NodeId[]): void {
-    const running = this.nodes.filter(({ up }) => up);
-    for (const node of running) node.crash();
-    this.options = { ...this.options, run, voters };
-    this.monitor = this.createMonitor();
-    this.servers.splice(0, this.servers.length, ...servers);
-    this.byzantineSpecs.clear();
-    this.setFaults([]);
-    this.setBreakpoints([]);
-    this.setPlayback(this.speed, false);
-    for (const node of running) node.start();
-  }
-
   /** Creates a node that is down. `send` replaces the default way of sending its frames. */
   protected addNode(id: NodeId, seed: number, send?: VirtualNodeOptions['send']): VirtualNode {
     const { flushMs, configureNode = (defaults) => defaults } = this.options;
@@ -300,17 +292,6 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
     if (!this.byId.has(to)) return false;
     this.network.send(from, to, frame);
     return true;
-  }
-
-  private createMonitor(): InvariantMonitor {
-    const { options } = this;
-    return new InvariantMonitor({
-      ...options,
-      allowsStaleReads: options.allowsStaleReads ?? false,
-      nodes: () => this.nodes,
-      nowMs: () => this.scheduler.nowMs,
-      onViolation: (violation) => options.onViolation?.(violation),
-    });
   }
 
   private configureRuntime(defaults: RuntimeOptions): RuntimeOptions {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { CounterSchema, minClusterSpeed, unreachable } from '../../core/index.js';
+import { minClusterSpeed, unreachable } from '../../core/index.js';
 import { byzantineFaultSchema, faultSchema, maxFaults } from '../../faults/index.js';
 import {
   breakpointSchema,
@@ -25,12 +25,6 @@ export const simulationActionSchema = v.variant('type', [
   }),
   v.object({ type: v.literal('reconfigure'), node, voters: listOf(node) }),
   v.object({ type: v.literal('transferLeadership'), node, to: node }),
-  v.object({
-    type: v.literal('recover'),
-    run: name,
-    source: v.object({ node, lastIndex: CounterSchema, committedIndex: CounterSchema }),
-    survivors: listOf(node),
-  }),
   v.object({ type: v.picklist(['crash', 'restart', 'reveal']), node }),
   v.object({
     type: v.picklist(['addFaults', 'setFaults']),
@@ -119,12 +113,6 @@ function change(
     }
     case 'transferLeadership':
       return cluster.node(action.node).control({ kind: action.type, to: action.to }, run, onResult);
-    case 'recover': {
-      const { source, survivors: voters } = action;
-      return cluster.recover(action.run, source, voters, () =>
-        change(cluster, { type: 'reconfigure', node: source.node, voters }, onResult),
-      );
-    }
     case 'crash':
       if (cluster.node(action.node).up) cluster.crash(cluster.node(action.node));
       return;

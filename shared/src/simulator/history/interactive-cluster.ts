@@ -1,6 +1,6 @@
 import { type AnyProtocol, type NodeId, nextFloat, type RunId, seedRandom } from '../../core/index.js';
 import { type ByzantineStrategy, getSupportedStrategies } from '../../faults/index.js';
-import { type PauseTrigger, realTimeTraceOptions, recoverRunUnsafely } from '../../runtime/index.js';
+import { type PauseTrigger, realTimeTraceOptions } from '../../runtime/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { createIdealisedCrypto, type SimulatedIdentity } from '../cluster/crypto.js';
 import { perfectNetwork, VirtualNetwork } from '../cluster/network.js';
@@ -41,13 +41,6 @@ export type ByzantineBehaviour = {
   readonly ended: boolean;
 };
 
-/** The node whose log an unsafe recovery keeps, and how far that log reaches. */
-export type RecoverySource = {
-  readonly node: NodeId;
-  readonly lastIndex: number;
-  readonly committedIndex: number;
-};
-
 /**
  * A running cluster that resembles tabs on a good local network: links are ordered and lossless, and messages
  * and disk flushes take a millisecond or two. Unlike a tab, a node that crashes reports that in its trace.
@@ -57,8 +50,6 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
   /** The reason that was given for the current pause, if any. */
   pauseReason: string | null = null;
   behaviours: readonly ByzantineBehaviour[] = [];
-  /** The earlier run and the log from which this run was recovered, or null if it started empty. */
-  recoveredFrom: (RecoverySource & { readonly run: RunId }) | null = null;
   private readonly lastEvents = new Map<NodeId, TraceEvent>();
 
   constructor(
@@ -155,24 +146,6 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
     this.setBreakpoints([]);
     this.setPaused(false);
     for (const node of this.nodes) node.start();
-  }
-
-  /**
-   * UNSAFE: replaces the run with a new one, whose only voter starts with a copy of its own log. Calls
-   * `onStarted` once the copy is on disk and the new run has started.
-   */
-  recover(run: RunId, source: RecoverySource, servers: readonly NodeId[], onStarted: () => void): void {
-    const { protocol, run: from } = this.options;
-    const { disk, id: self } = this.node(source.node);
-    recoverRunUnsafely({ disk, protocol, from, to: run, self }, (error) => {
-      if (error !== null) throw error;
-      this.recoveredFrom = { ...source, run: from };
-      this.behaviours = [];
-      this.pauseReason = null;
-      this.flushTraces();
-      this.replaceRun(run, [self], servers);
-      onStarted();
-    });
   }
 
   /** Stops the protocol on every node. */

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { makeClientMessage, makeControlRequest } from '../../../../testing/index.js';
 import { type Epoch, emptyDisk } from '../../../core/index.js';
 import { getLeaseClockAssumptions } from '../../common/log/index.js';
-import { convertDiskForUnsafeRecovery } from '../extensions/unsafe-recovery.js';
 import type { RaftMessage, RequestVote } from '../messages.js';
 import {
   createServer,
@@ -245,13 +244,10 @@ describe('elections while an earlier leader’s read lease may still be valid', 
     expect(server.state.votedFor).toBe('b');
   });
 
-  it('a server recovered after quorum loss waits longer if the old leader’s clock was slowed down', () => {
+  it('a restarted server waits longer if the old leader’s clock was slowed down', () => {
     const values = { leaderSpeed: { epoch: 1, factor: 1 / 20, version: 1 } };
     const server = createServer({ voters: ['a'] }, leases);
-    server.step({
-      type: 'start',
-      disk: convertDiskForUnsafeRecovery({ ...emptyDisk, values }, 'a').disk,
-    });
+    server.step({ type: 'start', disk: { ...emptyDisk, values } });
     server.fireAt('election', testNowMs + 2_999);
     expect(server.state.role.name).toBe('follower');
     server.fireAt('election', testNowMs + 3_000);

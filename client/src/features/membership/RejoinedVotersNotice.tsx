@@ -1,10 +1,10 @@
-import { canControl, supportsReconfiguration } from '../../cluster/cluster.js';
+import { canControl } from '../../cluster/cluster.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import { restoreVoters } from './actions.js';
+import { canRestoreVoters, restoreVoters } from './actions.js';
 import { membershipText } from './text.js';
 import '../../screens/cluster/diagram/cluster.css';
 
@@ -22,25 +22,9 @@ export function RejoinedVotersNotice() {
     <div class="cluster-note" role="status">
       <p class="hint">
         <Sentence text={text.rejoined([...rejoined.values()].map(({ name }) => markUpNodeName(name)))} />{' '}
-        {canControl(cluster) && !supportsReconfiguration(cluster) && text.stopFirst}
+        {canControl(cluster) && !canRestoreVoters({ cluster, roster }) && text.stopFirst}
       </p>
       <ActionButton action={restoreVoters} />
     </div>
-  );
-}
-
-/**
- * A permanent warning to all users that the cluster was recovered without a majority of its voters, so
- * committed entries may have been lost.
- */
-export function UnsafeRecoveryWarning() {
-  const { cluster, roster } = useStores();
-  const { recoveredFrom } = cluster.status.value;
-  if (recoveredFrom === null) return null;
-  const { node, lastIndex, committedIndex } = recoveredFrom;
-  return (
-    <p class="unsafe" role="status">
-      {membershipText.value.recovered(roster.nameOf(node), lastIndex, committedIndex)}
-    </p>
   );
 }
