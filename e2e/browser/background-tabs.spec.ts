@@ -11,12 +11,12 @@ const observedMs = 5_000;
 
 const statusOf = (page: Page) => page.evaluate(() => window.quorate.status());
 
-/**
- * Returns the time, on the cluster's clock, at which the page's node last handled an input such as a message
- * or a timer.
- */
+/** Returns the time of the latest trace event of the page's own node, on the cluster's clock. */
 const clusterMs = (page: Page) =>
-  page.evaluate(async () => (await window.quorate.inputs()).events.at(-1)?.now ?? 0);
+  page.evaluate(() => {
+    const self = window.quorate.nodeId();
+    return window.quorate.trace().findLast(({ node }) => node === self)?.atMs ?? 0;
+  });
 
 test('a leader in a hidden tab stays leader, and hidden followers commit @full', async ({
   launchOptions,

@@ -32,7 +32,6 @@ const maxCorpusFrames = 400;
  * retained values. No input may push a part beyond it.
  */
 const maxRetained = 60_000;
-const recordInputs = { maxEvents: 512, maxBytes: 512 * 1024 };
 /** Virtual time within which the correct nodes must respond after the flood. */
 const responseTimeoutMs = 60_000;
 const hostileId: NodeId = 'n4';
@@ -88,7 +87,6 @@ export class FloodedCluster {
       passes: (from, to, frame) => this.#recordFrame(from, to, frame),
       runtime: {
         ...realTimeTraceOptions,
-        recordInputs,
         onTrace: (events) => this.#checkTrace(events),
         onIndicate: (_run, _instance, output) => {
           if (isDeliveredBroadcast(output)) this.#indicated += 1;

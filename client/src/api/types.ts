@@ -2,7 +2,7 @@ import type { HistoryLine } from '@quorate/shared/check';
 import type { BroadcastId } from '@quorate/shared/core';
 import type { ByzantineFaultInput, ByzantineStrategy, FaultInput } from '@quorate/shared/faults';
 import type { Submission } from '@quorate/shared/protocols/custom';
-import type { Breakpoint, InputRecording, PauseTrigger } from '@quorate/shared/runtime';
+import type { Breakpoint, PauseTrigger } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, PauseReason, SafetyReport } from './cluster.js';
@@ -44,7 +44,7 @@ export type WatchOptions = {
   readonly sessionMs?: number;
 };
 
-export type { Breakpoint, BroadcastId, ByzantineStrategy, Command, CommandResult, InputRecording, Json };
+export type { Breakpoint, BroadcastId, ByzantineStrategy, Command, CommandResult, Json };
 
 /**
  * An injected fault: a network fault, a clock fault or Byzantine behaviour (see `ByzantineApi`). A network fault
@@ -297,12 +297,6 @@ export interface QuorateApi extends ClientApi, RunControlApi {
    * consists only of two nodes' conflicting reports.
    */
   evidence(): readonly EquivocationEvidence[];
-  /**
-   * Returns the inputs, such as messages and timeouts, that a protocol state machine on this tab's node has
-   * received. They can be replayed to reproduce its behaviour. `instance` names the state machine and
-   * defaults to `server`.
-   */
-  inputs(instance?: string): Promise<InputRecording>;
   readonly groups: GroupsApi;
   readonly members: MembersApi;
   readonly polls: PollsApi;

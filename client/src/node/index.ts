@@ -8,7 +8,6 @@ export {
 export { forgetIdentity, listStoredIdentities } from './identity/stored-identities.js';
 export { deriveNodeId, verifySignature } from './keys/index.js';
 export {
-  type FetchInputsOutcome,
   NodeHandle,
   type NodeListener,
   type NodeWorkerCallbacks,

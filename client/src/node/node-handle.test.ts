@@ -2,12 +2,7 @@ import type { AdminAction } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../testing/net/virtual-network.js';
 import { createFakeKeyPair } from '../../testing/node/virtual-ports.js';
-import {
-  type FetchInputsOutcome,
-  NodeHandle,
-  type NodeWorkerCallbacks,
-  type RequestOutcome,
-} from './node-handle.js';
+import { NodeHandle, type NodeWorkerCallbacks, type RequestOutcome } from './node-handle.js';
 import { maxCachedPublicKeys } from './node-settings.js';
 import type { FromWorkerMessage, ToWorkerMessage, WorkerRequest } from './worker/messages.js';
 
@@ -140,34 +135,6 @@ test('`whenOpened` calls its callback once, when the worker has opened its disk 
   other.nodeHandle.whenOpened(() => observed.push('third'));
   other.nodeHandle.crash('its disk is gone');
   expect(observed).toEqual(['first', 'second', 'third']);
-});
-
-describe('fetching recorded inputs', () => {
-  const recording = { state: {}, events: [], end: {} };
-
-  const request = (nodeHandle: NodeHandle, instance: string): FetchInputsOutcome[] => {
-    const outcomes: FetchInputsOutcome[] = [];
-    nodeHandle.inputs('run1', instance, (outcome) => outcomes.push(outcome));
-    return outcomes;
-  };
-
-  test('routes each reply from the worker to the matching caller', () => {
-    const { nodeHandle, worker } = createIdleNode();
-    const [first, second] = [request(nodeHandle, 'server'), request(nodeHandle, 'client')];
-    const requests = worker().posted.filter((message) => message.type === 'inputs');
-    expect(requests).toMatchObject([{ instance: 'server' }, { instance: 'client' }]);
-    const [one, two] = requests.map(({ id }) => id);
-    worker().emit({ type: 'inputs', id: two ?? 0, recording: null });
-    worker().emit({ type: 'inputs', id: one ?? 0, recording });
-    expect([first, second]).toEqual([[recording], [null]]);
-  });
-
-  test('fails pending and later fetches with a `crashed` error after the node crashes', () => {
-    const { nodeHandle } = createIdleNode();
-    const requests = request(nodeHandle, 'server');
-    nodeHandle.crash('by button');
-    expect([requests, request(nodeHandle, 'server')]).toEqual([['crashed'], ['crashed']]);
-  });
 });
 
 describe('links requested by the worker', () => {

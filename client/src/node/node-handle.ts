@@ -1,11 +1,5 @@
-import type { AdminAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
-import type {
-  BreakpointHit,
-  InputRecording,
-  ManualStep,
-  ManualStepError,
-  RequestResult,
-} from '@quorate/shared/runtime';
+import type { AdminAction, NodeId, RunId } from '@quorate/shared/core';
+import type { BreakpointHit, ManualStep, ManualStepError, RequestResult } from '@quorate/shared/runtime';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../net/index.js';
 import type { StoredKeys } from './keys/index.js';
@@ -49,8 +43,6 @@ export type NodeWorkerCallbacks = {
 export type RequestOutcome = RequestResult | 'crashed';
 /** The result of single-stepping a paused node: null on success, otherwise the error. */
 export type ManualStepOutcome = ManualStepError | 'crashed' | null;
-/** A protocol instance's recorded input events, or null if the instance does not run on this node. */
-export type FetchInputsOutcome = InputRecording | 'crashed' | null;
 
 export type NodeListener = {
   onFrames(frames: readonly OutgoingFrame[]): void;
@@ -101,7 +93,6 @@ export class NodeHandle {
   );
   readonly #options: NodeHandleOptions;
   readonly #pending = new Map<number, (outcome: RequestOutcome) => void>();
-  readonly #pendingInputs = new Map<number, (outcome: FetchInputsOutcome) => void>();
   readonly #pendingSteps = new Map<number, (outcome: ManualStepOutcome) => void>();
   /**
    * The links that the worker has requested. They are released when it crashes, since it cannot do that
@@ -222,11 +213,6 @@ export class NodeHandle {
     return id;
   }
 
-  /** Fetches the input events that a protocol instance has recorded, as far back as they are retained. */
-  inputs(run: RunId, instance: InstanceName, done: (outcome: FetchInputsOutcome) => void): void {
-    this.#call(this.#pendingInputs, done, (id) => ({ type: 'inputs', id, run, instance }));
-  }
-
   /** Posts a message with a new id, and keeps `done` in `pending` until the worker replies or crashes. */
   #call<Done extends (outcome: 'crashed') => void>(
     pending: Map<number, Done>,
@@ -245,7 +231,7 @@ export class NodeHandle {
     this.#worker.terminate();
     this.#worker = null;
     this.#requestBatch = [];
-    const waiting = [this.#pending, this.#pendingInputs, this.#pendingSteps].flatMap((asked) => {
+    const waiting = [this.#pending, this.#pendingSteps].flatMap((asked) => {
       const answers = [...asked.values()];
       asked.clear();
       return answers;
@@ -335,8 +321,6 @@ export class NodeHandle {
         return;
       case 'notice':
         return this.watches.handleNotice(message.run, message.notice);
-      case 'inputs':
-        return popEntry(this.#pendingInputs, message.id)?.(message.recording);
       case 'stepped':
         return popEntry(this.#pendingSteps, message.id)?.(message.error);
       case 'breakpointHit':

@@ -248,13 +248,13 @@ test('a terminated worker sends no more messages and loses its pending disk writ
   time.advance(10);
   expect(received).toEqual(['opened']);
   worker.post({ type: 'end', run: 'run1' });
-  worker.post({ type: 'inputs', id: 1, run: 'run1', instance: 'server' });
+  worker.post({ type: 'sync', id: 1 });
   time.advance(3);
-  expect(received).toEqual(['opened', 'inputs']);
-  worker.post({ type: 'inputs', id: 2, run: 'run1', instance: 'server' });
+  expect(received).toEqual(['opened', 'stepped']);
+  worker.post({ type: 'sync', id: 2 });
   worker.terminate();
   time.advance(10_000);
-  expect(received).toEqual(['opened', 'inputs']);
+  expect(received).toEqual(['opened', 'stepped']);
   const areas: string[] = [];
   const again = disks.open(self, { mustExist: true }, (afterMs, callback) => time.after(afterMs, callback));
   if (again instanceof Error) throw again;

@@ -4,7 +4,6 @@ import type { Frame } from '../wire/index.js';
 import type { BreakpointHit } from './breakpoints/breakpoint.js';
 import type { EquivocationProof } from './evidence/statements.js';
 import type { Clock, Crypto, Disk, Network } from './ports.js';
-import type { InputRecordingLimits } from './record/input-recording.js';
 import type { Membership } from './run-spec.js';
 import type { ClusterClock } from './time/cluster-clock.js';
 
@@ -49,7 +48,6 @@ export type RuntimeContext = {
   readonly runForPeer: (from: NodeId, work: () => void) => void;
   /** Notifies every `Process` if the machine has slept. Called before any other event is dispatched. */
   readonly detectSleep: () => void;
-  readonly recordInputs: InputRecordingLimits | null;
   /** Returns whether a node may request a change of voters or leader. */
   readonly isAdministrator: (node: NodeId) => boolean;
   readonly membershipOf: (run: RunId) => Membership | null;

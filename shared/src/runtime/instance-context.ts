@@ -12,7 +12,6 @@ import type {
 } from '../core/index.js';
 import type { TraceEventBody } from '../trace/index.js';
 import type { Disk } from './ports.js';
-import type { InputRecordingLimits } from './record/input-recording.js';
 import type { SessionExpiryDependencies } from './store/session-expiry.js';
 import type { ClusterClock } from './time/cluster-clock.js';
 
@@ -85,8 +84,4 @@ export type InstanceContext = ProcessTraceHooks & {
   /** Stops the node, because a write failed or an internal assertion was violated. */
   readonly fail: (why: string, cause: Error) => void;
   readonly detectSleep: () => void;
-  /** Limits on recording the process's inputs for later replay. Null disables recording. */
-  readonly recordInputs: InputRecordingLimits | null;
-  /** Decodes the protocol message in the received bytes. */
-  readonly decode: (frame: Uint8Array) => unknown;
 };

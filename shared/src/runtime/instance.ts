@@ -18,7 +18,6 @@ import { maxEventsBeforeStart } from './limits.js';
 import { SendAfterWriteQueue } from './messages/held-sends.js';
 import type { EncodedDiskOp } from './ports.js';
 import { ProgramFailure } from './program-failure.js';
-import { InputRecorder, type InputRecording } from './record/input-recording.js';
 import { computeSnapshotDigest } from './snapshots/snapshot-digest.js';
 import { InstanceStore } from './store/instance-store.js';
 import { Timers } from './time/timers.js';
@@ -30,12 +29,8 @@ type AnyEffect = Effect<unknown>;
 /** A request from the node's local user or administrator. */
 type RequestBody = Extract<UntimedEvent, { type: 'propose' | 'read' | 'control' }>;
 type Send = Extract<AnyEffect, { type: 'send' }>;
-/** A queued event, with the frame that carried its message or the snapshot that accompanied it. */
-type QueuedEvent = {
-  readonly body: UntimedEvent;
-  readonly frame?: Uint8Array | null;
-  readonly snapshot?: Uint8Array | null;
-};
+/** A queued event, with the snapshot that accompanied it. */
+type QueuedEvent = { readonly body: UntimedEvent; readonly snapshot?: Uint8Array | null };
 
 /**
  * Runs one `Process` with its timers, disk area and store. Performs the effects of the process and feeds
@@ -55,7 +50,6 @@ export class Instance {
   private receivedSnapshot: Uint8Array | null = null;
   private state: unknown;
   private phase: 'opening' | 'running' | 'closed' = 'opening';
-  private readonly inputRecorder: InputRecorder | null;
   private draining = false;
   private role = '';
   /** The process's state as it was last written to the trace, as JSON. */
@@ -81,8 +75,7 @@ export class Instance {
         this.drain();
       },
     });
-    const { self, run, voters, options, seed, recordInputs, decode } = context;
-    this.inputRecorder = recordInputs === null ? null : new InputRecorder(recordInputs, decode);
+    const { self, run, voters, options, seed } = context;
     this.state = process.create({ self, run, voters, options, seed });
   }
 
@@ -128,11 +121,6 @@ export class Instance {
     if (serialised === this.lastTracedState) return null;
     this.lastTracedState = serialised;
     return body;
-  }
-
-  /** Returns the recorded inputs of the `Process`, or null if recording is off. */
-  inputs(): InputRecording | null {
-    return this.inputRecorder?.recording(this.state) ?? null;
   }
 
   /** Opens the disk area, recovers the store and dispatches `start` to the `Process`. */
@@ -198,8 +186,8 @@ export class Instance {
   }
 
   /** Passes an event to the `Process`, followed in order by any events that its effects cause. */
-  dispatch(body: UntimedEvent, frame: Uint8Array | null = null): void {
-    this.enqueue({ body, frame });
+  dispatch(body: UntimedEvent): void {
+    this.enqueue({ body });
   }
 
   private enqueue(queued: QueuedEvent): void {
@@ -246,10 +234,9 @@ export class Instance {
     }
   }
 
-  private step({ body, frame = null, snapshot = null }: QueuedEvent): void {
+  private step({ body, snapshot = null }: QueuedEvent): void {
     // `now` comes first because adding a field after a leading spread is slow (see docs/benchmarks.md).
     const event: AnyEvent = { now: this.context.localClock.nowMs(), ...body };
-    this.inputRecorder?.record(this.state, event, frame);
     if (event.type === 'clockJumped') this.store.sessionExpiry.reset();
     const effects = this.process.step(this.state, event);
     this.context.onStep?.(this.state, event, effects);

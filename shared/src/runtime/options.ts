@@ -3,7 +3,6 @@ import type { TraceEvent, TraceLimits } from '../trace/index.js';
 import type { BreakpointHit } from './breakpoints/breakpoint.js';
 import type { RuntimePlatformServices, StepObserver } from './context.js';
 import type { EquivocationProof } from './evidence/statements.js';
-import type { InputRecordingLimits } from './record/input-recording.js';
 import type { CreateRun } from './run.js';
 import type { Membership } from './run-spec.js';
 
@@ -47,8 +46,6 @@ export type RuntimeOptions = {
    */
   readonly onBreakpoint?: (run: RunId, hit: BreakpointHit) => void;
   readonly onStep?: StepObserver;
-  /** If set, each process's latest inputs are recorded, within these limits, so that they can be replayed. */
-  readonly recordInputs?: InputRecordingLimits;
   /** Returns whether another node may request a change of voters or leader. By default any node may. */
   readonly isAdministrator?: (node: NodeId) => boolean;
   /**

@@ -6,7 +6,6 @@ import {
   type ProtocolInstance,
   type RunId,
 } from '../core/index.js';
-import { decodeFrame } from '../wire/index.js';
 
 /**
  * The nodes that currently take part in a run. This is decided outside the protocol, by the host of the room.
@@ -54,11 +53,4 @@ export function getProcessDefinition(
   for (const below of Object.keys(definition.uses ?? {}))
     assert(instances[below] !== undefined, `this protocol has the instance ${below}, which ${name} uses`);
   return definition;
-}
-
-/** Decodes the protocol message in bytes that the process `name` received earlier. */
-export function parseFrameMessage(protocol: AnyProtocol, name: InstanceName, bytes: Uint8Array): unknown {
-  const frame = decodeFrame(bytes);
-  assert(frame.kind === 'message', 'a delivered frame is a message frame');
-  return protocol.parseMessage(frame.body, name);
 }

@@ -27,7 +27,7 @@ import { MessageSigner } from './messages/signing.js';
 import { Transmitter } from './messages/transmitter.js';
 import { RunTracer } from './record/run-tracer.js';
 import type { RunServices } from './run-services.js';
-import { getProcessDefinition, parseFrameMessage, type RunSpec } from './run-spec.js';
+import { getProcessDefinition, type RunSpec } from './run-spec.js';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { ClockFaults } from './time/clock-faults.js';
 import { ClusterClock } from './time/cluster-clock.js';
@@ -259,18 +259,18 @@ export class Run {
   }
 
   /**
-   * Handles a decoded frame of this run. `bytes` is its encoded form. Propagates errors from the protocol's
+   * Handles a decoded frame of this run. `bytes` is its encoded size. Propagates errors from the protocol's
    * `parseMessage`.
    */
-  receive(from: NodeId, frame: Frame, bytes: Uint8Array): void {
+  receive(from: NodeId, frame: Frame, bytes: number): void {
     if (!this.authorisation.permitsFrame(from, frame)) {
       if (frame.kind === 'message')
         this.tracer.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'unauthorised');
       return;
     }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
-      return this.snapshots.receive(from, frame, bytes.length);
-    if (frame.kind !== 'message') return this.equivocationDetector.receive(from, frame, bytes.length);
+      return this.snapshots.receive(from, frame, bytes);
+    if (frame.kind !== 'message') return this.equivocationDetector.receive(from, frame, bytes);
     if (this.instancesByName.get(frame.to)?.running === true) this.inbound.receiveMessage(from, frame, bytes);
     else this.tracer.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'no-instance');
   }
@@ -330,8 +330,6 @@ export class Run {
       holdTimer: (timer, ms) => name === serverInstanceName && this.breakpoints.holdTimer(timer, ms),
       fail: context.fail,
       detectSleep: context.detectSleep,
-      recordInputs: context.recordInputs,
-      decode: (frame) => parseFrameMessage(protocol, name, frame),
     });
     this.instancesByName.set(name, instance);
     this.inbound.open(name);
@@ -397,7 +395,7 @@ export class Run {
       });
     }
     if (name === serverInstanceName) this.outbound.observe(message);
-    this.instancesByName.get(name)?.dispatch({ type: 'deliver', from, message }, arrived.frame);
+    this.instancesByName.get(name)?.dispatch({ type: 'deliver', from, message });
   }
 }
 

@@ -7,7 +7,6 @@ import type { RuntimeContext } from './context.js';
 import type { Instance } from './instance.js';
 import { formatMessageId } from './messages/message-id.js';
 import type { RuntimeOptions } from './options.js';
-import type { InputRecording } from './record/input-recording.js';
 import type { Run } from './run.js';
 import type { RunSpec } from './run-spec.js';
 import { type CancelCallback, ClusterClock } from './time/cluster-clock.js';
@@ -68,7 +67,6 @@ export class Runtime {
       fail: (why, cause) => this.fail(why, cause),
       runForPeer: (from, work) => this.runForPeer(from, work),
       detectSleep: () => this.sleepDetector.check(),
-      recordInputs: options.recordInputs ?? null,
       isAdministrator: options.isAdministrator ?? (() => true),
       membershipOf: options.membershipOf ?? (() => null),
     };
@@ -124,14 +122,6 @@ export class Runtime {
   }
 
   /**
-   * Returns the recorded inputs of the named process, or null if recording is off or the process is not
-   * running.
-   */
-  inputs(id: RunId, name: InstanceName): InputRecording | null {
-    return this.runs.get(id)?.instance(name)?.inputs() ?? null;
-  }
-
-  /**
    * Submits a local user's request and calls `done` exactly once with the result. Returns the request's id.
    * Set `hasMore` if another request follows immediately. A write may then wait for that request.
    */
@@ -165,7 +155,7 @@ export class Runtime {
     this.runForPeer(from, () => {
       const frame = decodeFrame(bytes);
       const run = this.runs.get(frame.run);
-      if (run !== undefined) run.receive(from, frame, bytes);
+      if (run !== undefined) run.receive(from, frame, bytes.length);
       else this.dropStale(from, frame);
     });
   }

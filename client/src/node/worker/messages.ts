@@ -5,7 +5,6 @@ import type {
   BreakpointHit,
   BreakpointWithId,
   FramePriority,
-  InputRecording,
   ManualStep,
   ManualStepError,
   Membership,
@@ -89,13 +88,7 @@ export type ToWorkerMessage =
   | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: AdminAction }
   | { readonly type: 'keyframe' }
   /** Sets whether any tab is displaying this node's trace. If none is, the worker sends it less often. */
-  | { readonly type: 'traceLive'; readonly isLive: boolean }
-  | {
-      readonly type: 'inputs';
-      readonly id: number;
-      readonly run: RunId;
-      readonly instance: InstanceName;
-    };
+  | { readonly type: 'traceLive'; readonly isLive: boolean };
 
 /**
  * A request from this tab's user to the cluster. Requests from one event loop turn are posted to the worker
@@ -147,11 +140,6 @@ export type FromWorkerMessage =
   | { readonly type: 'stepped'; readonly id: number; readonly error: ManualStepError | null }
   /** Reports that a breakpoint has paused the node or closed its runtime. */
   | { readonly type: 'breakpointHit'; readonly run: RunId; readonly hit: BreakpointHit }
-  /**
-   * The reply to an `inputs` message: the events that a protocol process has received. `recording` is null if
-   * this node does not run that process.
-   */
-  | { readonly type: 'inputs'; readonly id: number; readonly recording: InputRecording | null }
   | {
       readonly type: 'summary';
       /**

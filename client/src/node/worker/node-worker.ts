@@ -19,12 +19,6 @@ import { TraceReporter } from './trace-reporter.js';
 import { WorkerChannels } from './worker-channels.js';
 
 /**
- * Limits on the input events recorded for each protocol process. They cover the last few seconds of a busy
- * cluster, or a few minutes of a quiet one.
- */
-const recordInputs = { maxEvents: 8_192, maxBytes: 8 * 1024 * 1024 } as const;
-
-/**
  * Maximum number of client requests in one batch. Longer bursts are split, so that one batch is replicated
  * while the next is being prepared.
  */
@@ -189,7 +183,6 @@ export class NodeWorker {
       wallMs,
       onTrace: (events) => trace.addEvents(events),
       ...realTimeTraceOptions,
-      recordInputs,
       onNotify: (run, notice) => {
         // Send earlier replies first, so that the notice does not overtake them.
         this.#postAnswers();
@@ -306,10 +299,6 @@ export class NodeWorker {
         return runtime.emitKeyframes();
       case 'traceLive':
         return trace.setLive(message.isLive);
-      case 'inputs': {
-        const { id, run, instance } = message;
-        return post({ type: 'inputs', id, recording: runtime.inputs(run, instance) });
-      }
     }
   }
 

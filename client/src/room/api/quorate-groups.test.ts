@@ -214,5 +214,4 @@ test('rejects requests with a `watching` error when the tab is in no group', asy
   const quorate = enter(7);
   expect(quorate.status()).toMatchObject({ run: 'run1', group: 'Group 1', isMember: false, role: null });
   await expect(quorate.submit({ op: 'get', path: '/a' })).rejects.toMatchObject({ code: 'watching' });
-  await expect(quorate.inputs()).rejects.toMatchObject({ code: 'watching' });
 });

@@ -107,7 +107,6 @@ export class Quorate implements QuorateApi {
   readonly broadcast: QuorateApi['broadcast'] = this.#requests.broadcast.bind(this.#requests);
   readonly propose: QuorateApi['propose'] = this.#requests.propose.bind(this.#requests);
   readonly history: QuorateApi['history'] = this.#requests.history.bind(this.#requests);
-  readonly inputs: QuorateApi['inputs'] = this.#requests.inputs.bind(this.#requests);
   readonly offerCode: QuorateApi['offerCode'] = this.#requests.offerCode.bind(this.#requests);
   #observed: ObservedRuns | null = null;
   #createSafetyMonitor: (() => SafetyMonitor) | null = null;

@@ -1,11 +1,9 @@
-import { type ProtocolKind, serverInstanceName } from '@quorate/shared/core';
+import { type ProtocolKind } from '@quorate/shared/core';
 import { type Submission, submissionSchema } from '@quorate/shared/protocols/custom';
-import type { InputRecording } from '@quorate/shared/runtime';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { type EncodedRequest, NodeClient, type RequestTarget } from '../../api/node-client.js';
 import { requireProtocol } from '../../api/validation.js';
-import type { FetchInputsOutcome } from '../../node/index.js';
 import { listActiveRuns } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { RoomApiPreconditions } from './room-access.js';
@@ -33,22 +31,6 @@ export class RoomRequests extends NodeClient {
     const parsed = v.safeParse(submissionSchema, given);
     if (!parsed.success) throw new QuorateError('bad-options', parsed.issues[0].message);
     await promisify((done) => room.offerCode(parsed.output, done));
-  }
-
-  async inputs(instance: string = serverInstanceName): Promise<InputRecording> {
-    const room = this.#access.requireRoom();
-    const { nodeHandle: handle, run } = room;
-    if (handle === null) throw new QuorateError('watching', 'This page is only an observer and has no node.');
-    if (run === null) throw noRunError(room);
-    const recording = await new Promise<FetchInputsOutcome>((done) => handle.inputs(run.id, instance, done));
-    if (recording === 'crashed')
-      throw new QuorateError('crashed', 'This node has crashed, and its recorded inputs were lost.');
-    if (recording === null)
-      throw new QuorateError(
-        'not-running',
-        `This node runs no ${instance} instance: it is not a voter, or there is no such instance.`,
-      );
-    return recording;
   }
 }
 

@@ -37,10 +37,7 @@ const forgeable = { ...(toyProtocol as unknown as Toy), mutator };
 
 /** Creates three nodes, the first of which is Byzantine. */
 function harnessWith(strategy: ByzantineStrategy): RuntimeHarness {
-  const harness = new RuntimeHarness({
-    nodes: 3,
-    runtime: { recordInputs: { maxEvents: 100, maxBytes: 100_000 } },
-  }).start({ protocol: forgeable });
+  const harness = new RuntimeHarness({ nodes: 3 }).start({ protocol: forgeable });
   const spec: ByzantineSpec = { strategies: [strategy], plan: 1, colluders: ['n1'] };
   harness.n1.runtime.setByzantine(harnessRunId, spec);
   return harness;
@@ -139,20 +136,17 @@ describe('a Byzantine node', () => {
 });
 
 describe('secrecy of Byzantine behaviour', () => {
-  it.each(byzantineStrategies)(
-    'does not reveal the strategy %s in the trace or the input recording',
-    (strategy) => {
-      const harness = harnessWith(strategy);
-      sendTruth(harness);
-      harness.n2.performEffects([sendStatement('n1', 'n2', 'it is')]);
-      harness.n1.runtime.emitKeyframes();
-      harness.run(3_000);
-      const exported = JSON.stringify([harness.n1.trace, harness.n1.runtime.inputs(harnessRunId, 'server')]);
-      // The toy protocol's own state has a key named `random`.
-      expect(exported).not.toMatch(new RegExp(`"${strategy}"(?!:)|adversary|colluders|byzantine`, 'i'));
-      expect(exported.length).toBeGreaterThan(100);
-    },
-  );
+  it.each(byzantineStrategies)('does not reveal the strategy %s in the trace', (strategy) => {
+    const harness = harnessWith(strategy);
+    sendTruth(harness);
+    harness.n2.performEffects([sendStatement('n1', 'n2', 'it is')]);
+    harness.n1.runtime.emitKeyframes();
+    harness.run(3_000);
+    const exported = JSON.stringify(harness.n1.trace);
+    // The toy protocol's own state has a key named `random`.
+    expect(exported).not.toMatch(new RegExp(`"${strategy}"(?!:)|adversary|colluders|byzantine`, 'i'));
+    expect(exported.length).toBeGreaterThan(100);
+  });
 });
 
 describe('snapshot digests', () => {

@@ -12,7 +12,7 @@ import { formatMessageId } from './message-id.js';
 export type MessageFrame = Extract<Frame, { kind: 'message' }>;
 /** An item in an inbox: a message, or a snapshot with the message that announced it. */
 export type InboundItem =
-  | { readonly message: unknown; readonly id: string; readonly snapshot: null; readonly frame: Uint8Array }
+  | { readonly message: unknown; readonly id: string; readonly snapshot: null }
   | { readonly message: unknown; readonly id: null; readonly snapshot: Uint8Array };
 
 type InboundPipelineDependencies = RunServices & {
@@ -52,10 +52,10 @@ export class InboundPipeline {
   }
 
   /**
-   * Queues a received message. `bytes` is its encoded frame. Propagates errors from the protocol's
+   * Queues a received message. `bytes` is the size of its frame. Propagates errors from the protocol's
    * `parseMessage`.
    */
-  receiveMessage(from: NodeId, frame: MessageFrame, bytes: Uint8Array): void {
+  receiveMessage(from: NodeId, frame: MessageFrame, bytes: number): void {
     const { runtime, spec, authorisation, links, signing, onFaultHits, lost, transitMs } = this.context;
     const { self, clock, recorder } = runtime;
     const id = formatMessageId(from, frame);
@@ -72,11 +72,11 @@ export class InboundPipeline {
     const delay = links.delay(from);
     onFaultHits(frame.to, id, delay.hits);
     const afterMs = delay.delayMs + transitMs(slowMotionTransitMs);
-    const arrived: InboundItem = { message, id, snapshot: null, frame: bytes };
+    const arrived: InboundItem = { message, id, snapshot: null };
     const inbox = this.inboxes.get(frame.to);
     if (afterMs > 0 || clock.paused)
       this.traceArrival(frame.to, from, arrived, inbox?.getDueMs(from, afterMs) ?? clock.nowMs());
-    const isTaken = inbox?.add(from, arrived, bytes.length, afterMs, signing.check(message));
+    const isTaken = inbox?.add(from, arrived, bytes, afterMs, signing.check(message));
     if (isTaken !== true) lost(frame.to, id, from, self, 'overflow');
   }
 
