@@ -14,7 +14,6 @@ const users = [
   ...workspaces.map((folder) => ({ name: folder, folder })),
   { name: 'tools', folder: '.' },
   { name: 'boundaries', folder: 'scripts/boundaries' },
-  { name: 'survivors', folder: 'scripts/survivors' },
 ];
 
 /**
@@ -60,9 +59,7 @@ describe('docs/dependencies.md', () => {
   });
 });
 
-const lockfiles = ['', 'scripts/boundaries/', 'scripts/survivors/'].map(
-  (folder) => `${folder}package-lock.json`,
-);
+const lockfiles = ['', 'scripts/boundaries/'].map((folder) => `${folder}package-lock.json`);
 
 describe.each(lockfiles)('the lockfile %s', (file) => {
   /**
