@@ -2,8 +2,8 @@ import process from 'node:process';
 import { defineConfig } from '@playwright/test';
 import { chromiumArgs } from './e2e/support/chromium.js';
 import { findInstalledChromium } from './scripts/setup.mjs';
+import { isFull, sweepSeed } from './shared/testing/suite.js';
 
-const full = process.env['QUORATE_FULL'] === '1';
 const executablePath = process.env['QUORATE_CHROMIUM'] ?? (await findInstalledChromium());
 // Tests that launch their own browser use the same executable.
 if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
@@ -18,9 +18,15 @@ const onePage =
  * The multi-tab tests that spend most of their time waiting. The full suite runs them in parallel with the
  * single-page tests, which provide CPU load.
  */
-const mostlyWaiting = full ? [/\/(?:browser-api-failures|garbage|lessons|staging)\.spec\.ts$/] : [];
+const mostlyWaiting = isFull ? [/\/(?:browser-api-failures|garbage|lessons|staging)\.spec\.ts$/] : [];
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
+
+/** `npm test` runs the untagged tests, the full suite adds `@full`, and a sweep can run any test. */
+function listOmittedTags(): RegExp[] {
+  if (sweepSeed !== null) return [];
+  return [isFull ? /^(?!.*@full).*@sweep/ : /@full|@sweep/];
+}
 
 export default defineConfig({
   testDir: './e2e',
@@ -51,14 +57,14 @@ export default defineConfig({
       snapshotPathTemplate: '{testDir}/screens/screenshots/{platform}/{arg}{ext}',
     },
   ],
-  ...(full ? {} : { grepInvert: /@full/ }),
+  grepInvert: listOmittedTags(),
   workers: 1,
   retries: 0,
   forbidOnly: true,
   // Catches a hung test, and is long enough for a busy machine.
-  timeout: full ? 300_000 : 120_000,
+  timeout: isFull ? 300_000 : 120_000,
   // Catches a hung run, and is long enough for a slow machine.
-  globalTimeout: full ? 0 : 18 * 60_000,
+  globalTimeout: isFull ? 0 : 18 * 60_000,
   // The default polling interval backs off to one second.
   expect: { timeout: 15_000, toPass: { intervals: [100] } },
   reporter: 'list',
@@ -68,7 +74,7 @@ export default defineConfig({
     // Without this, a click on a missing element waits until the test times out.
     actionTimeout: 60_000,
     // Trace only actions, console and network. Screenshots of five tabs cost more than the tabs themselves.
-    trace: { mode: full ? 'retain-on-failure' : 'off', screenshots: false, snapshots: false },
+    trace: { mode: isFull ? 'retain-on-failure' : 'off', screenshots: false, snapshots: false },
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),
       args: [...chromiumArgs],

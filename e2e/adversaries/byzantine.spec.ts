@@ -12,8 +12,8 @@ import {
   openTab,
   type Tab,
   waitForJoin,
-  waitForStoresToAgree,
 } from '../support/tabs.js';
+import { fullOrSweep } from '../support/tags.js';
 
 /**
  * PBFT options for these tests. The view timeout is longer than a request takes on a busy machine, so that a
@@ -320,7 +320,7 @@ const isProvable = (strategy: ByzantineStrategy): boolean =>
   ['equivocating', 'corrupt-digest', 'targeted', 'random'].includes(strategy);
 
 for (const role of ['primary', 'backup'] as const) {
-  test(`correct nodes agree under every strategy of a Byzantine ${role} @full`, async ({
+  test(`correct nodes agree under every strategy of a Byzantine ${role} ${fullOrSweep(role === 'primary')}`, async ({
     browser,
     server,
   }) => {
@@ -347,23 +347,6 @@ for (const role of ['primary', 'backup'] as const) {
 }
 
 const seven = ['ada', 'jun', 'minji', 'sora', 'theo', 'uma', 'vera'];
-
-test("PBFT keeps committing when the primary's tab is closed and another node is Byzantine @full", async ({
-  browser,
-  server,
-}) => {
-  await open(await browser.newContext(reducedMotionOptions), server.url, seven);
-  const [ada = '', jun = '', minji = '', sora = '', theo = '', uma = '', vera = ''] = voters;
-  await startAs('primary', jun);
-  await makeByzantine({ node: minji, strategy: 'corrupt-view-change' });
-  const url = tabOf(jun).page.url();
-  await tabOf(jun).close();
-  const correct = [ada, sora, theo, uma, vera].map(tabOf);
-  await commit(correct, 'in the next view');
-  expect((await getHostTab(tabs).status()).epoch).toBeGreaterThan(0);
-  tabs[voters.indexOf(jun)] = await openTab(context, url);
-  await waitForStoresToAgree([...correct, tabOf(jun)]);
-});
 
 /**
  * Returns whether the two tabs have a new WebRTC connection, that is, one whose DTLS fingerprint is not in

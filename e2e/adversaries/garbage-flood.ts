@@ -14,26 +14,23 @@ const framesPerBatch = 400;
 const requestEvery = 8;
 
 /**
- * Floods all other tabs with garbage frames from the hostile tab `eve`, and returns the number of frames
- * sent.
- * Meanwhile it calls `use` repeatedly to exercise the cluster. It stops after at least `until.ms`
- * milliseconds and `until.uses` calls.
+ * Floods all other tabs with garbage frames from the hostile tab `eve`. Meanwhile it calls `use` repeatedly to
+ * exercise the cluster. It stops after at least `flood.frames` frames and `flood.uses` calls.
  * The tabs in `correct` must be in the same run and have `recordDataChannels` installed.
  */
 export async function floodWithGarbage(
   eve: HostileTab,
   correct: readonly Tab[],
   protocol: string,
-  until: { readonly ms: number; readonly uses: number },
+  flood: { readonly seed: number; readonly frames: number; readonly uses: number },
   use: (count: number) => Promise<void>,
-): Promise<number> {
+): Promise<void> {
   const clients = await Promise.all([eve.tab, ...correct].map((tab) => tab.id()));
-  const garbage = new GarbageGenerator(protocol, clients);
+  const garbage = new GarbageGenerator(protocol, clients, flood.seed);
   // Capture Eve's valid frames first, because the garbage is recorded on the same channels.
   const own = await readSentFrames(eve.page);
-  const endsAt = Date.now() + until.ms;
   let [written, used] = [0, 0];
-  const isOver = () => Date.now() >= endsAt && used >= until.uses;
+  const isOver = () => written >= flood.frames && used >= flood.uses;
   const write = async () => {
     while (!isOver()) {
       const samples = (await Promise.all(correct.map(({ page }) => readSentFrames(page)))).flat();
@@ -46,7 +43,6 @@ export async function floodWithGarbage(
     for (; !isOver(); used += 1) await use(used);
   };
   await Promise.all([write(), runWorkload()]);
-  return written;
 }
 
 /**
@@ -58,10 +54,10 @@ class GarbageGenerator {
   readonly #clients: readonly string[];
   readonly #random: RandomState;
 
-  constructor(protocol: string, clients: readonly string[]) {
+  constructor(protocol: string, clients: readonly string[], seed: number) {
     this.#protocol = protocol;
     this.#clients = clients;
-    this.#random = seedRandom(1, `garbage ${protocol}`);
+    this.#random = seedRandom(seed, `garbage ${protocol}`);
   }
 
   /**

@@ -1,36 +1,33 @@
-import { type BrowserContext, expect } from '@playwright/test';
+import { expect } from '@playwright/test';
 import type { ProtocolKind } from '@quorate/shared/core';
 import type { ProtocolName } from '@quorate/shared/manifest';
 import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
+import { sweepSeed } from '../../shared/testing/suite.js';
 import { broadcast } from '../support/broadcasts.js';
 import { HostileTab, recordDataChannels } from '../support/hostile.js';
-import { reducedMotionOptions, test } from '../support/live.js';
+import { test } from '../support/live.js';
+import { useSharedRoom } from '../support/shared-room.js';
 import {
   getHostTab,
   getItemOrThrow,
   hasDeliveredMessages,
-  openRoom,
   type Tab,
   waitForFullMesh,
   waitForStoresToAgree,
 } from '../support/tabs.js';
 import { floodWithGarbage } from './garbage-flood.js';
 
-const minuteMs = 60_000;
-
-let context: BrowserContext;
-let correct: Tab[];
+const room = useSharedRoom(['ada', 'jun', 'minji'], (context) => context.addInitScript(recordDataChannels));
+const correct = room.tabs;
 let eve: HostileTab;
 
-test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(reducedMotionOptions);
-  await context.addInitScript(recordDataChannels);
-  correct = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  eve = await HostileTab.open(context, `${server.url}/?room=${await getHostTab(correct).code()}&name=eve`);
+test.beforeAll(async ({ server }) => {
+  eve = await HostileTab.open(room.context, `${server.url}/?room=${await room.host.code()}&name=eve`);
   await waitForFullMesh([...correct, eve.tab]);
 });
 
-test.afterAll(() => context.close());
+/** The full suite sends a short flood with a fixed seed, and a sweep sends a long one with a fresh seed. */
+const flood = { seed: sweepSeed ?? 1, frames: sweepSeed === null ? 2_000 : 40_000, uses: 10 };
 
 type Workload = (count: number) => Promise<void>;
 
@@ -74,7 +71,7 @@ for (const protocol of listProtocolNames()) {
   if (workload === undefined) throw new Error(`there is no workload for ${protocol}`);
   const options = optionsByProtocol[protocol] ?? {};
   const toleratesByzantine = findManifest(protocol)?.faultModel.maxByzantineNodes !== undefined;
-  test(`${protocol}: the cluster keeps working while one tab sends garbage for a minute @full`, async () => {
+  test(`${protocol}: the cluster keeps working while one tab sends garbage @full @sweep`, async () => {
     // Eve is a voter only if the protocol tolerates a Byzantine one.
     const tabs = toleratesByzantine ? [...correct, eve.tab] : correct;
     const voters = await Promise.all(tabs.map((tab) => tab.id()));
@@ -86,8 +83,7 @@ for (const protocol of listProtocolNames()) {
     await workload(0);
     // Eve's garbage is derived from her valid messages, so she sends a valid request first.
     if (workload === writeAndRead) await eve.tab.submit({ op: 'put', path: '/eve', value: 1 });
-    const written = await floodWithGarbage(eve, correct, protocol, { ms: minuteMs, uses: 10 }, workload);
-    expect(written).toBeGreaterThan(1_000);
+    await floodWithGarbage(eve, correct, protocol, flood, workload);
 
     for (const count of correct.keys()) await workload(count);
     if (workload === writeAndRead) await waitForStoresToAgree(correct);

@@ -1,6 +1,7 @@
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type APIRequestContext, expect } from '@playwright/test';
+import { sweepSeed } from '../../shared/testing/suite.js';
 import { test as base } from '../support/live.js';
 import {
   getHostTab,
@@ -15,8 +16,7 @@ import {
 import { ServerFuzzer } from './server-fuzzer/fuzzer.js';
 import { FuzzTargetServer } from './server-fuzzer/target.js';
 
-const seed = Number(process.env['QUORATE_FUZZ_SEED'] ?? 1);
-const durationMs = 1000 * Number(process.env['QUORATE_FUZZ_SECONDS'] ?? 60);
+const durationMs = 60_000;
 const maxResidentBytes = 512 * 1024 * 1024;
 
 const test = base.extend<{ serverArgs: string; target: FuzzTargetServer; fuzzer: ServerFuzzer }>({
@@ -29,7 +29,7 @@ const test = base.extend<{ serverArgs: string; target: FuzzTargetServer; fuzzer:
     expect({ isRunning, errors: target.errors }).toEqual({ isRunning: true, errors: [] });
   },
   fuzzer: async ({ target }, use) => {
-    const fuzzer = new ServerFuzzer(target, seed);
+    const fuzzer = new ServerFuzzer(target, sweepSeed ?? 1);
     await use(fuzzer);
     process.stdout.write(`${fuzzer.report()}\n`);
   },
@@ -77,7 +77,7 @@ async function linked(tab: Tab, peers: readonly Tab[]): Promise<void> {
 // With --origin, engine.io takes an asynchronous path through its CORS middleware.
 for (const [serverArgs, rounds, tag] of [
   ['--origin http://localhost', 20, ''],
-  ['--https --origin http://localhost', 40, ' @full'],
+  ['--https --origin http://localhost', 40, ' @full @sweep'],
 ] as const) {
   test.describe(`with ${serverArgs}`, () => {
     test.use({ serverArgs });
@@ -91,7 +91,7 @@ for (const [serverArgs, rounds, tag] of [
   });
 }
 
-test('a room keeps committing while tabs reload and join and the server is fuzzed @full', async ({
+test('a room keeps committing while tabs reload and join and the server is fuzzed @sweep', async ({
   target,
   fuzzer,
   context,

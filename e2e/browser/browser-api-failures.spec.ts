@@ -2,6 +2,7 @@ import { type Browser, chromium, expect, type LaunchOptions } from '@playwright/
 import { insecureHostname, insecureHostnameArg } from '../support/harness.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { openTab, waitForJoin } from '../support/tabs.js';
+import { fullOrSweep } from '../support/tags.js';
 import { type BrowserApiFailure, injectApiFailure } from './api-failures.js';
 
 /**
@@ -37,7 +38,7 @@ const workerApis = [
   'SubtleCrypto.prototype.sign',
   'SubtleCrypto.prototype.verify',
 ];
-const failureModes = ['once', 'always', 'never'] as const;
+const failureModes = { once: 'fails once', always: 'always fails', never: 'never returns' } as const;
 /** Number of cases that run concurrently. Each case starts a new browser context. */
 const concurrency = 2;
 
@@ -89,35 +90,36 @@ async function openRoomWithFailure(
 }
 
 for (const isPlain of [false, true])
-  test(`when any browser API fails ${isPlain ? 'on plain HTTP' : 'in a secure context'}, the page joins the room or explains why it cannot @full`, async ({
-    server,
-    launchOptions,
-  }) => {
-    test.setTimeout(20 * 60_000);
-    const browser = await chromium.launch(withPlainHost(launchOptions));
-    const address = new URL('/?host=1&name=ada', server.url);
-    if (isPlain) address.hostname = insecureHostname;
-    const refusals: BrowserApiFailure[] = failureModes.flatMap((mode) => [
-      ...[...requiredApis, ...optionalApis].map((call) => ({ call, mode })),
-      ...workerApis.map((call) => ({ call, mode, inWorker: true })),
-    ]);
-    const next = refusals[Symbol.iterator]();
-    const wrong: string[] = [];
-    const tryNext = async (): Promise<void> => {
-      for (const refusal of next) {
-        const { call, mode } = refusal;
-        const isNeeded = mode !== 'once' && refusal.inWorker !== true && requiredApis.includes(call);
-        const isDisk = isPlain && mode !== 'once' && refusal.inWorker === true && call.startsWith('IDB');
-        const expected = isNeeded || isDisk ? expectedFailureText(refusal) : /^in the room$/;
-        const outcome = await openRoomWithFailure(browser, address.href, refusal);
-        if (!expected.test(outcome))
-          wrong.push(`${refusal.inWorker ? 'in the worker, ' : ''}${call} ${mode}: ${outcome}`);
-      }
-    };
-    await Promise.all(Array.from({ length: concurrency }, tryNext));
-    await browser.close();
-    expect(wrong).toEqual([]);
-  });
+  for (const mode of ['once', 'always', 'never'] as const)
+    test(`when any browser API ${failureModes[mode]} ${isPlain ? 'on plain HTTP' : 'in a secure context'}, the page joins the room or explains why it cannot ${fullOrSweep(mode === 'always')}`, async ({
+      server,
+      launchOptions,
+    }) => {
+      test.setTimeout(10 * 60_000);
+      const browser = await chromium.launch(withPlainHost(launchOptions));
+      const address = new URL('/?host=1&name=ada', server.url);
+      if (isPlain) address.hostname = insecureHostname;
+      const refusals: BrowserApiFailure[] = [
+        ...[...requiredApis, ...optionalApis].map((call) => ({ call, mode })),
+        ...workerApis.map((call) => ({ call, mode, inWorker: true })),
+      ];
+      const next = refusals[Symbol.iterator]();
+      const wrong: string[] = [];
+      const tryNext = async (): Promise<void> => {
+        for (const refusal of next) {
+          const { call } = refusal;
+          const isNeeded = mode !== 'once' && refusal.inWorker !== true && requiredApis.includes(call);
+          const isDisk = isPlain && mode !== 'once' && refusal.inWorker === true && call.startsWith('IDB');
+          const expected = isNeeded || isDisk ? expectedFailureText(refusal) : /^in the room$/;
+          const outcome = await openRoomWithFailure(browser, address.href, refusal);
+          if (!expected.test(outcome))
+            wrong.push(`${refusal.inWorker ? 'in the worker, ' : ''}${call} ${mode}: ${outcome}`);
+        }
+      };
+      await Promise.all(Array.from({ length: concurrency }, tryNext));
+      await browser.close();
+      expect(wrong).toEqual([]);
+    });
 
 test('a browser that blocks storage can join as a spectator, and explains what to allow in order to join as a node', async ({
   browser,

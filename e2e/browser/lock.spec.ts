@@ -2,7 +2,8 @@ import { expect } from '@playwright/test';
 import { test } from '../support/live.js';
 import { selectPanel } from '../support/screens/cluster-view.js';
 import { expandRow } from '../support/screens/my-node.js';
-import { generousRaftTimeouts, getItemOrThrow, openRoom, startRun } from '../support/tabs.js';
+import { useSharedRoom } from '../support/shared-room.js';
+import { generousRaftTimeouts, getItemOrThrow, startRun } from '../support/tabs.js';
 
 const timeouts = {
   raft: generousRaftTimeouts,
@@ -11,12 +12,13 @@ const timeouts = {
   pbft: {},
 } as const;
 
+const room = useSharedRoom(['ada', 'jun', 'minji', 'sora']);
+const { tabs } = room;
+
+test.beforeEach(() => room.reset());
+
 for (const [protocol, options] of Object.entries(timeouts))
-  test(`${protocol}: when the lock holder closes its tab, the next waiter gets the lock with a higher fencing token @full`, async ({
-    context,
-    server,
-  }) => {
-    const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
+  test(`${protocol}: when the lock holder closes its tab, the next waiter gets the lock with a higher fencing token @full`, async () => {
     await startRun(tabs, protocol, options);
     const [{ page: sharedScreen }, holder, next] = [
       getItemOrThrow(tabs, 0),

@@ -7,11 +7,11 @@ import process from 'node:process';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { readExample } from '../../shared/testing/programs.js';
+import { isFull } from '../../shared/testing/suite.js';
 import { repositoryRoot } from '../support/root.js';
 import { openRoom } from '../support/tabs.js';
 
 const run = promisify(execFile);
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 /**
  * Command prefix that runs a command in a network namespace without interfaces. If namespaces are

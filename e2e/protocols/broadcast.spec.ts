@@ -1,4 +1,3 @@
-import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
 import {
   freezePage,
@@ -15,25 +14,14 @@ import {
   type PartitionSides,
 } from '../support/broadcasts.js';
 import { setFaultsAndWait } from '../support/faults.js';
-import { reducedMotionOptions, test } from '../support/live.js';
-import { getHostTab, getItemOrThrow, openRoom, type Tab, waitForFullMesh } from '../support/tabs.js';
+import { test } from '../support/live.js';
+import { useSharedRoom } from '../support/shared-room.js';
+import { getHostTab, getItemOrThrow, type Tab, waitForFullMesh } from '../support/tabs.js';
 
-let context: BrowserContext;
-let tabs: Tab[];
+const room = useSharedRoom(['ada', 'jun', 'minji', 'sora', 'tiger']);
+const { tabs } = room;
 
-test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(reducedMotionOptions);
-  tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora', 'tiger']);
-});
-
-test.afterAll(() => context.close());
-
-test.afterEach(async () => {
-  const { page } = getHostTab(tabs);
-  await page.evaluate(() => window.quorate.clearFaults());
-  await page.evaluate(() => window.quorate.stop());
-  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
-});
+test.beforeEach(() => room.reset());
 
 /**
  * Starts a broadcast protocol in all tabs. The first three tabs and the nodes in `more` are its core nodes,
@@ -46,27 +34,6 @@ async function start(protocol: string, options: string, ...more: readonly string
     { protocol, voters, options },
   );
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
-}
-
-for (const [protocol, options] of [
-  ['best-effort', '{}'],
-  ['reliable', '{"uniform": true, "fifo": true}'],
-] as const) {
-  test(`${protocol} broadcast delivers each message exactly once in every tab, whichever tab sends it`, async () => {
-    await start(protocol, options);
-    const [first, last] = [getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 3)];
-    const id = await broadcast(first, 'from a voter');
-    expect(id).toEqual({ origin: await first.id(), originIncarnation: 1, sequence: 1 });
-    await broadcast(last, 'from a tab without a vote');
-    for (const tab of tabs) {
-      await expect
-        .poll(async () => (await getDeliveredMessages(tab)).sort())
-        .toEqual(['from a tab without a vote', 'from a voter']);
-    }
-    expect(await first.errorCodeOf(`quorate.submit({ op: 'get', path: '/x' })`)).toBe('unsupported');
-    for (const given of ['undefined', '() => 1', 'NaN'])
-      expect(await first.errorCodeOf(`quorate.broadcast(${given})`)).toBe('bad-command');
-  });
 }
 
 /**

@@ -1,26 +1,15 @@
-import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { setFaultsAndWait } from '../support/faults.js';
-import { reducedMotionOptions, test } from '../support/live.js';
+import { test } from '../support/live.js';
 import { chooseScenario, selectPanel } from '../support/screens/cluster-view.js';
 import { selectProtocol, setVoter } from '../support/screens/lobby.js';
-import { getHostTab, getItemOrThrow, openRoom, type Tab } from '../support/tabs.js';
+import { useSharedRoom } from '../support/shared-room.js';
+import { getHostTab, getItemOrThrow } from '../support/tabs.js';
 
-let context: BrowserContext;
-let tabs: Tab[];
+const room = useSharedRoom(['ada', 'jun', 'minji', 'sora']);
+const { tabs } = room;
 
-test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(reducedMotionOptions);
-  tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
-});
-
-test.afterAll(() => context.close());
-
-test.afterEach(async () => {
-  const { page } = getHostTab(tabs);
-  await page.evaluate(() => window.quorate.clearFaults());
-  await page.evaluate(() => window.quorate.stop());
-  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
-});
+test.beforeEach(() => room.reset());
 
 /** Selects a protocol in the host's lobby and starts it with all four tabs. */
 async function startFromLobby(name: string): Promise<Page> {

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
-import process from 'node:process';
 import { type BrowserContext, expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
 import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
 import type { BasicStoreCommand } from '@quorate/shared/store';
 import type { Json } from '../../client/src/api/types.js';
+import { sweepSeed } from '../../shared/testing/suite.js';
 import { test } from '../support/live.js';
 import { HistoryRecorder } from '../support/recorder.js';
 import {
@@ -159,15 +159,11 @@ async function expectLinearizable({ lines }: HistoryRecorder, file: string): Pro
   expect(verdict, `The history was saved to ${file}.`).toEqual({ verdict: 'linearizable' });
 }
 
-test('the history is linearizable after 15 rounds of random tab kills @full', async ({
+test('the history is linearizable after rounds of random tab kills @full @sweep', async ({
   context,
   server,
 }, info) => {
-  const seed = Number(process.env['QUORATE_SEED'] ?? Date.now() % 1_000_000);
-  info.annotations.push({ type: 'seed', description: String(seed) });
-  console.log(`repeat with QUORATE_SEED=${seed}`);
   test.slow();
-  const recorder = await runWithKills(context, server.url, seed, 15);
-  console.log(`${recorder.lines.length} lines, ${recorder.acknowledged} operations acknowledged`);
+  const recorder = await runWithKills(context, server.url, sweepSeed ?? 1, sweepSeed === null ? 3 : 15);
   await expectLinearizable(recorder, info.outputPath('history.jsonl'));
 });

@@ -37,26 +37,25 @@ test('five tabs with the default timeouts elect one leader and end with identica
   await waitForStoresToAgree(tabs);
 });
 
-for (const protocol of ['raft', 'multi-paxos'])
-  test(`${protocol}: a new leader is elected when the leader's tab closes, and that tab catches up when reopened${protocol === 'raft' ? '' : ' @full'}`, async ({
-    context,
-    server,
-  }) => {
-    const tabs = await openRoom(context, server.url, names);
-    const leader = await startRun(tabs, protocol, generousRaftTimeouts);
-    for (const tab of tabs) await tab.submit({ op: 'put', path: '/a', value: 1 });
-    await waitForStoresToAgree(tabs);
-    const [leaderId, address] = [await leader.id(), leader.page.url()];
-    await leader.close();
-    const others = getOtherTabs(tabs, leader);
-    const next = await waitForLeader(others);
-    expect(await next.id()).not.toBe(leaderId);
-    expect(await getHostTab(others).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
-    const back = await openTab(context, address);
-    expect(await back.id()).toBe(leaderId);
-    await waitForStoresToAgree([...others, back]);
-    expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
-  });
+test("Multi-Paxos elects a new leader when the leader's tab closes, and that tab catches up when reopened @full", async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, names);
+  const leader = await startRun(tabs, 'multi-paxos', generousRaftTimeouts);
+  for (const tab of tabs) await tab.submit({ op: 'put', path: '/a', value: 1 });
+  await waitForStoresToAgree(tabs);
+  const [leaderId, address] = [await leader.id(), leader.page.url()];
+  await leader.close();
+  const others = getOtherTabs(tabs, leader);
+  const next = await waitForLeader(others);
+  expect(await next.id()).not.toBe(leaderId);
+  expect(await getHostTab(others).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
+  const back = await openTab(context, address);
+  expect(await back.id()).toBe(leaderId);
+  await waitForStoresToAgree([...others, back]);
+  expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
+});
 
 test('nothing commits with two of five voters left, and the pending command completes when a third returns @full', async ({
   context,

@@ -1,17 +1,21 @@
 import { expect } from '@playwright/test';
 import { test } from '../support/live.js';
 import { openPanel } from '../support/screens/cluster-view.js';
-import { getHostTab, getItemOrThrow, getOtherTabs, openRoom, startRun } from '../support/tabs.js';
-
-/** Timeouts long enough that a slow machine is not mistaken for a failed leader. */
-const longTimeouts = { tickMs: 100, syncLimit: 20, initLimit: 100 };
+import {
+  generousZabTimeouts,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
+  openRoom,
+  startRun,
+} from '../support/tabs.js';
 
 test('an equivocating ZAB leader violates agreement, and is detected by comparing what its followers received @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
-  const leader = await startRun(tabs, 'zab', longTimeouts);
+  const leader = await startRun(tabs, 'zab', generousZabTimeouts);
   const others = getOtherTabs(tabs, leader);
   await getHostTab(tabs).page.evaluate(
     (node) => window.quorate.faults.set([{ kind: 'byzantine', node, strategy: 'equivocating' }]),

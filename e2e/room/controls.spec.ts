@@ -1,12 +1,12 @@
-import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
 import type { Fault, Json } from '../../client/src/api/types.js';
-import { reducedMotionOptions, test } from '../support/live.js';
+import { setFaultsAndWait } from '../support/faults.js';
+import { test } from '../support/live.js';
+import { useSharedRoom } from '../support/shared-room.js';
 import {
   getHostTab,
   getItemOrThrow,
   getOtherTabs,
-  openRoom,
   openTab,
   startRaft,
   type Tab,
@@ -14,17 +14,11 @@ import {
   waitForStoresToAgree,
 } from '../support/tabs.js';
 
-let context: BrowserContext;
-let tabs: Tab[];
+const room = useSharedRoom(['ada', 'jun', 'minji']);
+const { tabs } = room;
 
-// All tests share one room. Each test clears its faults afterwards.
-test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(reducedMotionOptions);
-  tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  await startRaft(tabs);
-});
-
-test.afterAll(() => context.close());
+// All tests share one run. Each test clears its faults afterwards.
+test.beforeAll(() => startRaft(tabs));
 
 test.afterEach(async () => {
   await getHostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
@@ -32,10 +26,6 @@ test.afterEach(async () => {
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().speed === 1);
   await waitForLeader(tabs);
 });
-
-function setFaults(faults: readonly Fault[]): Promise<readonly string[]> {
-  return getHostTab(tabs).page.evaluate((given) => window.quorate.faults.set(given), faults);
-}
 
 /** Returns the cluster time at which the tab was paused, or null if it is not paused. */
 function pausedAtMs(tab: Tab): Promise<number | null> {
@@ -93,7 +83,7 @@ test('the host crashes and restarts a leader in another tab, and a new leader is
 test('clearFaults() restarts crashed nodes, removes all faults and resumes the run', async () => {
   const [first, other] = [getHostTab(tabs), getItemOrThrow(tabs, 2)];
   await first.page.evaluate((node) => window.quorate.crash(node), await other.id());
-  await setFaults([{ kind: 'drop', from: '*', to: '*' }]);
+  await setFaultsAndWait(tabs, [{ kind: 'drop', from: '*', to: '*' }]);
   await first.page.evaluate(() => window.quorate.pause());
   await other.page.waitForFunction(() => !window.quorate.status().running);
   await first.page.waitForFunction(
@@ -117,7 +107,7 @@ test('pause() stops all clocks and messages, and resume() continues them', async
     answered = true;
   });
   // The control plane is not paused: a guest can still join and receives each node's state.
-  const guest = await openTab(context, `${server.url}/?room=${await first.code()}&watch=1`);
+  const guest = await openTab(room.context, `${server.url}/?room=${await first.code()}&watch=1`);
   const lastSpeedEvent = (id: string) =>
     guest.page.evaluate(
       (node) => window.quorate.trace().findLast((event) => event.type === 'speed' && event.node === node),
@@ -182,7 +172,7 @@ test("at one-tenth speed, a follower's election timeout lasts ten times as long 
   const { epoch } = await leader.status();
   await getHostTab(tabs).page.evaluate(() => window.quorate.speed.set(0.1));
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().speed === 0.1);
-  await setFaults([{ kind: 'cut', from: id, to: '*' }]);
+  await setFaultsAndWait(tabs, [{ kind: 'cut', from: id, to: '*' }]);
   const next = await waitForLeader(others);
   expect((await next.status()).epoch).toBeGreaterThan(epoch);
   const waited = await next.page.evaluate((old) => {
@@ -207,7 +197,7 @@ for (const kind of ['drop', 'delay', 'duplicate'] as const) {
         : kind === 'drop'
           ? { kind, from, to, rate: 0.3 }
           : { kind, from, to };
-    const [faultId] = await setFaults([fault]);
+    const [faultId] = await setFaultsAndWait(tabs, [fault]);
     const touched = (tab: Tab) =>
       tab.page.evaluate(
         (id) =>
@@ -286,7 +276,7 @@ test('a spectator tab can observe the room and the running protocol without bein
   server,
 }) => {
   const code = await getHostTab(tabs).code();
-  const watching = await openTab(context, `${server.url}/?room=${code}&watch=1`);
+  const watching = await openTab(room.context, `${server.url}/?room=${code}&watch=1`);
   await watching.page.waitForFunction(
     () =>
       window.quorate.room().tabs.filter((tab) => tab.link === 'direct').length === 3 &&

@@ -1,14 +1,12 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import process from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { build, type PreviewServer, preview } from 'vite';
 import type { computeFuzzFingerprint } from '../../client/testing/room-fuzzer/run-room.js';
+import { listSeeds } from '../../shared/testing/seeds.js';
 import { startFirefox } from '../support/firefox.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 type Rooms = { readonly computeFuzzFingerprint: typeof computeFuzzFingerprint };
 
@@ -17,7 +15,7 @@ type Rooms = { readonly computeFuzzFingerprint: typeof computeFuzzFingerprint };
  * browsers.
  */
 const root = fileURLToPath(new URL('../../client/', import.meta.url));
-const seeds = (isFull ? [3, 18, 27] : [3]).map((seed) => ({ seed, tabs: 4, steps: 40 }));
+const seeds = listSeeds([3], 3).map((seed) => ({ seed, tabs: 4, steps: 40 }));
 
 let folder = '';
 let server: PreviewServer;
@@ -70,7 +68,7 @@ test('the same seed produces a byte-identical trace of a simulated room in Node 
 });
 
 // Tagged @full because `npm test` can only rely on Chromium being installed.
-test('the same seed produces a byte-identical trace of a simulated room in Node and in Firefox @full', async () => {
+test('the same seed produces a byte-identical trace of a simulated room in Node and in Firefox @full @sweep', async () => {
   const browser = await startFirefox();
   try {
     const page = await browser.newPage();

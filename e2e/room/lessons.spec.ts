@@ -1,58 +1,26 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
-import { type CourseEntry, course, findLesson } from '../../client/src/lessons/curriculum.js';
+import { course } from '../../client/src/lessons/curriculum.js';
 import { test } from '../support/live.js';
 import { openNodeInspector } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
+import {
+  advanceTo,
+  chooseFromLessonMenu,
+  getNextButton,
+  pickLesson,
+  requireLesson,
+  stepTimeout,
+  waitForStep,
+} from '../support/screens/lessons.js';
 import { openParticipant } from '../support/screens/lobby.js';
 import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../support/tabs.js';
+import { fullOrSweep } from '../support/tags.js';
 
 /* Teaches the lessons on real tabs, with the teacher's buttons. */
 
 const names = ['Prof', 'Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Sora', 'Kofi'];
-/**
- * Timeout for one lesson step. It is longer than any timeout in a lesson script, so that a stuck step shows
- * its own error first.
- */
-const stepTimeout = { timeout: 150_000 };
-
-const electionRestriction = findLesson('election-restriction');
-if (electionRestriction === undefined) throw new Error('The course lacks the election restriction.');
-
-const getNextButton = (teacher: Page) => teacher.locator('.lesson-buttons > .button.main');
-
-async function pickLesson(teacher: Page, entry: CourseEntry): Promise<void> {
-  await teacher.getByRole('button', { name: 'Teach a lesson…' }).click();
-  const button = teacher.locator('.teach-units').getByRole('button').nth(course.indexOf(entry));
-  await expect(button).toBeInViewport();
-  await button.click();
-  await expect(teacher.getByRole('heading', { name: entry.lesson.text.value.title, level: 1 })).toBeVisible();
-}
-
-/** Waits until the teacher can press Next again, and returns the number of the step. */
-async function waitForStep(teacher: Page): Promise<number> {
-  await expect(getNextButton(teacher)).toBeEnabled(stepTimeout);
-  const lesson = await teacher.evaluate(() => window.quorate.room().lesson);
-  expect(lesson?.status, `after ${lesson?.scenes.at(-1)?.step}`).toBe('waiting');
-  const step = lesson?.scenes.length ?? 0;
-  await expect(teacher.locator('.lesson-progress .reached')).toHaveCount(step);
-  return step;
-}
-
-/** Presses Next until the lesson has reached a step. Opening or closing a poll may take a press of its own. */
-async function advanceTo(teacher: Page, step: number): Promise<void> {
-  const readVersion = () => teacher.evaluate(() => window.quorate.room().version);
-  while ((await waitForStep(teacher)) < step) {
-    const before = await readVersion();
-    await getNextButton(teacher).click();
-    await expect.poll(readVersion).toBeGreaterThan(before);
-  }
-}
-
-async function chooseFromMenu(teacher: Page, name: string): Promise<void> {
-  await teacher.getByLabel('Lesson menu').click();
-  await teacher.getByRole('button', { name }).click();
-}
+const electionRestriction = requireLesson('election-restriction');
 
 /** Returns the text of the file that an action downloads. */
 async function readDownload(page: Page, action: () => Promise<void>): Promise<string> {
@@ -60,8 +28,12 @@ async function readDownload(page: Page, action: () => Promise<void>): Promise<st
   return readFile(await download.path(), 'utf8');
 }
 
+// The full suite teaches the first lesson of each unit here, and every lesson in a simulated room.
 for (const entry of course)
-  test(`${entry.id} runs to its conclusion on real tabs @full`, async ({ context, server }) => {
+  test(`${entry.id} runs to its conclusion on real tabs ${fullOrSweep(entry.number === 1)}`, async ({
+    context,
+    server,
+  }) => {
     const { nodeCount, steps } = entry.lesson;
     // One more tab than the lesson needs, because most of a class are not voters.
     const tabs = await openRoom(context, server.url, names.slice(0, nodeCount + 1));
@@ -124,7 +96,7 @@ test('in election-restriction, a student closes their tab and another answers, w
   await expect(getNextButton(teacher)).toHaveText('Resume the lesson');
   await advanceTo(teacher, 4);
   await expect(projector.locator('.answer-count')).toHaveText(['1 → 0', '0 → 0', '0 → 1']);
-  await chooseFromMenu(teacher, 'Leave the lesson');
+  await chooseFromLessonMenu(teacher, 'Leave the lesson');
   await expect(teacher.getByRole('button', { name: /^Resume/ }).first()).toBeVisible();
   await expect.poll(() => teacher.evaluate(() => window.quorate.breakpoints.list())).toEqual([]);
 });
@@ -149,11 +121,11 @@ test('a class with too few tabs can take a lesson on a simulated cluster @full',
   await teacher.keyboard.press('Escape');
   await expect(teacher.getByRole('complementary')).toBeHidden();
 
-  await chooseFromMenu(teacher, 'Run this step again');
+  await chooseFromLessonMenu(teacher, 'Run this step again');
   await expect(teacher.getByText('Setting up the cluster…')).toBeVisible();
   expect(await waitForStep(teacher)).toBe(4);
   await expect(student.getByText('Correct.')).toBeVisible();
-  await chooseFromMenu(teacher, 'Skip this step');
+  await chooseFromLessonMenu(teacher, 'Skip this step');
   const opened = context.waitForEvent('page', stepTimeout);
   await student.getByRole('link', { name: 'Try it yourself' }).click(stepTimeout);
   await expect(await opened).toHaveURL(/playground\/\?tabs=5/, stepTimeout);
@@ -208,8 +180,7 @@ test('the teacher saves a lesson’s recording, and the answers to unfinished po
   await expect(teacher.getByText('can be saved only in Prof’s browser')).toBeVisible();
   await teacher.getByRole('button', { name: 'Discard for everyone' }).click();
 
-  const paxos = findLesson('choosing-one-value');
-  if (paxos === undefined) throw new Error('The course lacks the first Paxos lesson.');
+  const paxos = requireLesson('choosing-one-value');
   await pickLesson(teacher, paxos);
   await advanceTo(
     teacher,
@@ -220,7 +191,7 @@ test('the teacher saves a lesson’s recording, and the answers to unfinished po
   await expect(teacher.getByText('1 of 4 answered')).toBeVisible();
   const recording = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save recording'));
   for (const tab of tabs) expect(recording).toContain(`"node":"${await tab.id()}"`);
-  await chooseFromMenu(teacher, 'Leave the lesson');
+  await chooseFromLessonMenu(teacher, 'Leave the lesson');
 
   await teacher.evaluate(() => window.quorate.endRoom());
   await teacher.goto(server.url);

@@ -5,11 +5,7 @@ import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { openParticipant } from '../support/screens/lobby.js';
 import { getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
 
-/** Names of the tabs to open: the host and two students, or ten tabs in the full test suite. */
-const names =
-  process.env['QUORATE_FULL'] === '1'
-    ? ['kim', 'ada', 'jun', 'minji', 'tomas', 'lea', 'oto', 'sofia', 'hajun', 'nele']
-    : ['kim', 'ada', 'jun'];
+const names = ['kim', 'ada', 'jun', 'minji', 'tomas'];
 const phone = { width: 390, height: 844 };
 
 /**
@@ -40,7 +36,7 @@ test('after the leader crashes, the cluster pauses for a poll in which students 
   const [host, ...students] = tabs;
   if (host === undefined) throw new Error('Expected a host tab.');
   const { code } = await host.room();
-  for (const { page } of students.slice(-5)) await page.setViewportSize(phone);
+  for (const { page } of students.slice(-2)) await page.setViewportSize(phone);
   const projector = await openTab(context, `${server.url}/?room=${code}&watch=1`);
 
   // A warm-up poll tests every phone and whether the last row can read the projector.

@@ -1,22 +1,15 @@
-import { type BrowserContext, expect } from '@playwright/test';
-import { reducedMotionOptions, test } from '../support/live.js';
+import { expect } from '@playwright/test';
+import { test } from '../support/live.js';
 import { chooseScenario } from '../support/screens/cluster-view.js';
-import { getHostTab, openRoom, type Tab } from '../support/tabs.js';
+import { useSharedRoom } from '../support/shared-room.js';
+import { getHostTab } from '../support/tabs.js';
 
 /* Checks that a one-button scenario stages exactly the same situation every time on real tabs. */
 
 const protocols = ['best-effort', 'reliable', 'gossip'] as const;
 const rounds = 20;
 
-let context: BrowserContext;
-let tabs: Tab[];
-
-test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(reducedMotionOptions);
-  tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
-});
-
-test.afterAll(() => context.close());
+const { tabs } = useSharedRoom(['ada', 'jun', 'minji', 'sora']);
 
 /** Returns, for each tab, whether its own node has delivered a message in the current run. */
 function haveDelivered(): Promise<boolean[]> {
@@ -56,11 +49,12 @@ function hasNeighbours(count: number): boolean {
   return `${eager} ${lazy}`.trim().split(/ +/).length === count;
 }
 
-test('a sender that crashes mid-broadcast reaches exactly the intended nodes, which then relay the message', () =>
-  crashSenderMidBroadcast('reliable'));
+for (const protocol of protocols)
+  test(`${protocol}: a sender that crashes mid-broadcast reaches exactly the intended nodes${protocol === 'reliable' ? '' : ' @full'}`, () =>
+    crashSenderMidBroadcast(protocol));
 
 for (const protocol of protocols)
-  test(`${protocol}: a sender that crashes mid-broadcast reaches exactly the intended nodes, ${rounds} times in a row @full`, async () => {
+  test(`${protocol}: a sender that crashes mid-broadcast reaches exactly the intended nodes, ${rounds} times in a row @sweep`, async () => {
     for (let round = 1; round <= rounds; round++)
       await test.step(`round ${round}`, () => crashSenderMidBroadcast(protocol));
   });

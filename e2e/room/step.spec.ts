@@ -1,29 +1,22 @@
-import { type BrowserContext, expect } from '@playwright/test';
-import { reducedMotionOptions, test } from '../support/live.js';
+import { expect } from '@playwright/test';
+import { test } from '../support/live.js';
 import { openScenarios } from '../support/screens/cluster-view.js';
+import { useSharedRoom } from '../support/shared-room.js';
 import {
   getHostTab,
   getItemOrThrow,
   getOtherTabs,
-  openRoom,
   startRaft,
   type Tab,
   waitForLeader,
   waitForStoresToAgree,
 } from '../support/tabs.js';
 
-let context: BrowserContext;
-let tabs: Tab[];
+const { tabs } = useSharedRoom(['ada', 'jun', 'minji']);
 let leader: Tab;
 
-// All tests share one room. Each test clears its faults afterwards.
-test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(reducedMotionOptions);
-  tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  leader = await startRaft(tabs);
-});
-
-test.afterAll(() => context.close());
+// All tests share one run. Each test clears its faults afterwards.
+test.beforeAll(() => startRaft(tabs));
 
 test.beforeEach(async () => {
   leader = await waitForLeader(tabs);

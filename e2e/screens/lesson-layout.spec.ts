@@ -8,6 +8,7 @@ import { repositoryRoot } from '../support/root.js';
 import { ContactSheet } from '../support/screens/contact-sheet.js';
 import { findObscuredText, findSeriousAxeViolations, findSmallText } from '../support/screens/legibility.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
+import { fullOrSweep } from '../support/tags.js';
 
 /*
  * Teaches each lesson once in a simulated class, and checks every step on every screen in every language. With
@@ -70,8 +71,10 @@ async function findProblems(page: Page, { name, language, axeIn }: Variant): Pro
   ];
 }
 
-for (const { id } of course)
-  test(`every step of ${id} is legible on a laptop, a phone and the projector @full`, async ({ page }) => {
+for (const { id, number } of course)
+  test(`every step of ${id} is legible on a laptop, a phone and the projector ${fullOrSweep(number === 1)}`, async ({
+    page,
+  }) => {
     test.slow();
     await open(page, `lesson=${id}`);
     await page.waitForFunction(() => 'simulatedClass' in window);

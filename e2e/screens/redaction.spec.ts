@@ -1,8 +1,10 @@
 import { expect, type JSHandle, type Page, test } from '@playwright/test';
-import { openDemoCase, type ViewerRole } from '../support/cases.js';
+import { uiFixtureNames } from '../../client/testing/dev/ui-fixtures.js';
+import { openDemoCase, representativeCases, type ViewerRole } from '../support/cases.js';
 import { getPanelSelect } from '../support/screens/cluster-view.js';
 import { closeSettings, openSettings } from '../support/screens/lobby.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
+import { fullOrSweep } from '../support/tags.js';
 
 const open = useSimulatedRoom();
 
@@ -178,11 +180,9 @@ test('no panel on the projector reveals a node that the host has secretly made B
   });
 });
 
-test('text that the host has hidden appears on no screen in any demo case @full', async ({ page }) => {
-  test.setTimeout(0);
-  await open(page, 'page=home');
-  const leaks: string[] = [];
-  for (const name of await page.evaluate(() => window.uiFixtures))
-    leaks.push(...(await findLeaks(page, name, ['host', 'voter', 'client'])));
-  expect(leaks).toEqual([]);
-});
+for (const name of uiFixtureNames) {
+  const tag = fullOrSweep(representativeCases.includes(name));
+  test(`text that the host has hidden appears on no screen in the ${name} demo ${tag}`, async ({ page }) => {
+    expect(await findLeaks(page, name, ['host', 'voter', 'client'])).toEqual([]);
+  });
+}

@@ -1,7 +1,9 @@
 import { expect, type Page, test } from '@playwright/test';
-import { openDemoCase, type ViewerRole, viewerRoles } from '../support/cases.js';
+import { uiFixtureNames } from '../../client/testing/dev/ui-fixtures.js';
+import { openDemoCase, representativeCases, type ViewerRole, viewerRoles } from '../support/cases.js';
 import { findSeriousAxeViolations, findSmallText } from '../support/screens/legibility.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
+import { fullOrSweep } from '../support/tags.js';
 
 const open = useSimulatedRoom();
 
@@ -50,11 +52,11 @@ test('the two-leaders demo is accessible and legible on a phone, a laptop and th
   expect(await problemsInCase(page, 'two-leaders', false)).toEqual([]);
 });
 
-test('every demo case is accessible and legible at all sizes and in both themes @full', async ({ page }) => {
-  test.setTimeout(0);
-  await open(page, 'page=home');
-  const problems: string[] = [];
-  for (const name of await page.evaluate(() => window.uiFixtures))
-    problems.push(...(await problemsInCase(page, name, true)));
-  expect(problems).toEqual([]);
-});
+for (const name of uiFixtureNames) {
+  const tag = fullOrSweep(representativeCases.includes(name));
+  test(`the ${name} demo is accessible and legible at all sizes and in both themes ${tag}`, async ({
+    page,
+  }) => {
+    expect(await problemsInCase(page, name, true)).toEqual([]);
+  });
+}

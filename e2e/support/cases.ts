@@ -8,6 +8,15 @@ declare global {
   }
 }
 
+/** One demo case for each kind of view. The full suite checks these, and a sweep checks the others. */
+export const representativeCases: readonly string[] = [
+  'two-leaders',
+  'pbft',
+  'paxos',
+  'partial-broadcast',
+  'poll',
+];
+
 type Size = { readonly width: number; readonly height: number };
 const phone: Size = { width: 390, height: 844 };
 

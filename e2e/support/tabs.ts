@@ -26,6 +26,9 @@ export const generousRaftTimeouts = {
   heartbeatMs: 150,
 } as const;
 
+/** ZAB timeouts that are long enough that a busy machine is not mistaken for a failed leader. */
+export const generousZabTimeouts = { tickMs: 100, syncLimit: 20, initLimit: 100 } as const;
+
 /** One browser tab in a room, controlled through its `window.quorate`. */
 export class Tab {
   readonly page: Page;
