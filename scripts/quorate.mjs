@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The package's `quorate` command, which pack.mjs bundles. Without a subcommand, it starts the server.
 import process from 'node:process';
-import { detectLaunchCommand } from '../signaling-server/src/invocation.js';
+import { detectLaunchCommand } from '../signaling-server/src/launch-command.js';
 
 const [, script = '', first = ''] = process.argv;
 const name = detectLaunchCommand(script, process.env, process.cwd());

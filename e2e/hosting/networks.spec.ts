@@ -10,7 +10,7 @@ import {
   waitForLinks,
 } from '../support/tabs.js';
 import { type SimulatedClassroomNetwork, test } from './classroom.js';
-import { ReadWriteWorkload, slowRaftOptions } from './load.js';
+import { ReadWriteWorkload, slowRaftOptions } from './read-write-workload.js';
 
 const noUdp = 'meta l4proto udp';
 

@@ -6,8 +6,8 @@ import { canCreateNetworkNamespaces } from '../support/namespaces.js';
 import { repositoryRoot } from '../support/root.js';
 import { getHostTab, startRaft, type Tab, waitForLinks } from '../support/tabs.js';
 import { turnServerHostname } from './coturn.js';
-import { ReadWriteWorkload, slowRaftOptions } from './load.js';
 import { openRoomOnLaptops } from './machines.js';
+import { ReadWriteWorkload, slowRaftOptions } from './read-write-workload.js';
 import { test } from './school.js';
 
 /** Returns the TURN transport of each of the tab's open connections, according to `getStats()`. */

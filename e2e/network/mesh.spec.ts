@@ -1,6 +1,6 @@
 import { type BrowserContext, expect, test } from '@playwright/test';
 import { type HarnessServer, serveHarness } from '../support/harness.js';
-import { MeshTab } from './mesh-pages.js';
+import { MeshTab } from './mesh-tab.js';
 
 let server: HarnessServer;
 

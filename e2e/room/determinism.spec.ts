@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { build, type PreviewServer, preview } from 'vite';
-import type { computeFuzzFingerprint } from '../../client/testing/room-fuzzer/run-room.js';
+import type { computeFuzzFingerprint } from '../../client/testing/room-fuzzer/room-fuzzer.js';
 import { listSeeds } from '../../shared/testing/seeds.js';
 import { startFirefox } from '../support/firefox.js';
 
@@ -23,7 +23,7 @@ let nodeFingerprints: readonly string[] = [];
 
 test.beforeAll(async () => {
   folder = await mkdtemp(path.join(tmpdir(), 'quorate-rooms-'));
-  const entry = path.join(root, 'testing/room-fuzzer/run-room.ts');
+  const entry = path.join(root, 'testing/room-fuzzer/room-fuzzer.ts');
   await build({
     root,
     logLevel: 'error',

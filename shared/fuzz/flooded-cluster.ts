@@ -10,7 +10,7 @@ import {
 import { generateMalformedBytes, isValidationError, mutateValue } from '../src/fuzz/index.js';
 import { findProtocol } from '../src/registry.js';
 import { realTimeTraceOptions } from '../src/runtime/index.js';
-import { MessageSigner } from '../src/runtime/messages/signing.js';
+import { MessageSigner } from '../src/runtime/messages/message-signer.js';
 import { createIdealisedCrypto } from '../src/simulator/cluster/crypto.js';
 import { encodeOperation } from '../src/store/index.js';
 import { parseTraceEvent, type TraceEvent } from '../src/trace/index.js';

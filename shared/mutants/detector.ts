@@ -197,7 +197,7 @@ export const detectorMutants: MutantList = {
       description: 'The number of watched nodes stays within its limit.',
       edits: [
         {
-          file: 'detector/watching',
+          file: 'detector/monitoring',
           find: 'while (Object.keys(watches).length < options.watchedMax) {',
           replace: 'while (true) {',
         },

@@ -66,7 +66,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: "A tab that signs a change for another tab checks that tab's permission.",
     edits: [
       {
-        file: 'room/document/shared-document',
+        file: 'room/document/document-replica',
         find: 'checkDocumentChangePermission(base, by, change) ?? checkDocumentChangePermission(base, self, change)',
         replace: 'checkDocumentChangePermission(base, self, change)',
       },
@@ -78,7 +78,7 @@ export const roomMutants: readonly BaseMutant[] = [
     name: 'accept-without-signature',
     description: 'A room document takes effect only after its signatures are verified.',
     edits: [
-      { file: 'room/document/shared-document', find: 'if (isValid) {', replace: 'if (isValid || true) {' },
+      { file: 'room/document/document-replica', find: 'if (isValid) {', replace: 'if (isValid || true) {' },
     ],
     maxSeeds: 200,
     foundBy: ['rights', 'monotonic-version'],
@@ -88,7 +88,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A room document that is older than the current one is ignored.',
     edits: [
       {
-        file: 'room/document/shared-document',
+        file: 'room/document/document-replica',
         find: 'if (this.#version === null || compareDocumentVersions(version, this.#version) > 0)',
         replace: 'if (this.#version !== version)',
       },
@@ -101,7 +101,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A change that a concurrent change has overwritten is applied again.',
     edits: [
       {
-        file: 'room/document/shared-document',
+        file: 'room/document/document-replica',
         find: 'if (!isOwn) this.#reapplyLostChanges(before, version);',
         replace: ';',
       },

@@ -8,7 +8,7 @@ import { formatBanner } from './banner.js';
 import { type Certificate, readCertificate } from './https/certificate.js';
 import { loadOrCreateCertificate } from './https/stored-certificate.js';
 import { createTurnConfig, turnSecretEnvName } from './ice/turn.js';
-import { detectLaunchCommand } from './invocation.js';
+import { detectLaunchCommand } from './launch-command.js';
 import { type CliOptions, createCommandLineParser } from './options.js';
 import { createSignalingServer } from './server.js';
 

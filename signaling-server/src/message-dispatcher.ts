@@ -24,7 +24,6 @@ import {
   signalLengthPerPoint,
 } from './limits.js';
 import type { MessageRouter } from './message-router.js';
-import type { RequestSource } from './proxy.js';
 import {
   createRateLimitRefusal,
   createRefusal,
@@ -32,6 +31,7 @@ import {
   malformedPacketReason,
   oversizedPacketReason,
 } from './refuse.js';
+import type { RequestSource } from './request-source.js';
 import type { RoomService } from './room-service.js';
 import type { ConnectedClient, ServerSocket } from './rooms/state.js';
 

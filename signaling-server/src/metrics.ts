@@ -1,11 +1,11 @@
 import process from 'node:process';
 import type { SendBacklog } from './bounds/backlog.js';
 import type { RefusalLog } from './bounds/refusal-log.js';
-import type { SocketServer } from './io.js';
 import type { MessageRouter } from './message-router.js';
 import type { RoomService } from './room-service.js';
 import type { RoomRegistry } from './rooms/rooms.js';
 import type { ServerCluster } from './server-cluster/cluster-messages.js';
+import type { SocketServer } from './socket-server.js';
 
 type MetricSources = {
   readonly io: SocketServer;

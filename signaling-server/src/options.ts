@@ -10,7 +10,7 @@ import * as v from 'valibot';
 import { parseOrigin } from './handshake-checks.js';
 import { parseTurnUrls, turnSecretEnvName } from './ice/turn.js';
 import { defaultServerLimits } from './limits.js';
-import { createRequestSourceResolver } from './proxy.js';
+import { createRequestSourceResolver } from './request-source.js';
 
 const logLevels = ['silent', 'error', 'warn', 'info', 'debug'] as const;
 

@@ -15,18 +15,18 @@ import { type Certificate, getCertificateDnsNames } from './https/certificate.js
 import { IceServerProvider } from './ice/ice.js';
 import { createStunServer, type StunServer } from './ice/stun.js';
 import type { TurnConfig } from './ice/turn.js';
-import { createSocketServer, type SocketServer } from './io.js';
 import { defaultServerLimits, type ServerLimits } from './limits.js';
 import { MessageDispatcher } from './message-dispatcher.js';
 import { MessageRouter } from './message-router.js';
 import { formatMetrics } from './metrics.js';
 import { type NetworkSnapshot, readNetworkSnapshot } from './network.js';
-import { createRequestSourceResolver } from './proxy.js';
+import { createRequestSourceResolver } from './request-source.js';
 import { RoomService } from './room-service.js';
 import { RoomRegistry } from './rooms/rooms.js';
 import { type ServerCluster, singleServerCluster } from './server-cluster/cluster-messages.js';
 import { connectRedis } from './server-cluster/redis.js';
 import { RedisServerCluster } from './server-cluster/redis-cluster.js';
+import { createSocketServer, type SocketServer } from './socket-server.js';
 
 export type SignalingServerOptions = {
   /** TCP port to listen on, or 0 for any free port. Defaults to 3000. */

@@ -1,7 +1,7 @@
 import { LiveCluster } from '../cluster/live-cluster.js';
-import { parseRoute } from './connection/address.js';
 import { BrowserConnection } from './connection/browser-connection.js';
-import { reloadOnHistoryNavigation } from './connection/follow-address.js';
+import { reloadOnHistoryNavigation } from './connection/history-navigation.js';
+import { parseRoute } from './connection/page-route.js';
 import { mountRoomPage } from './mount-room.js';
 
 const connection = new BrowserConnection();

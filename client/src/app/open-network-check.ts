@@ -14,7 +14,7 @@ import { loadPreference, savePreference } from '../preferences.js';
 import { createNodeIdOwnershipProver } from '../room/browser/signatures.js';
 import { canKeepScreenOn, keepScreenAwake } from '../ui/platform/keep-awake.js';
 import { describeBrowser } from './connection/browser-name.js';
-import { ServerLocator } from './connection/server/page-server.js';
+import { ServerLocator } from './connection/server/server-locator.js';
 
 const deviceKey = 'quorate.check-device';
 

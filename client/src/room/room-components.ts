@@ -5,16 +5,16 @@ import { ControlPlane, type ControlPlaneListener } from './control-plane/control
 import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
 import { DataPlane } from './data-plane/data-plane.js';
 import { findActiveRunForNode, type RunEntry } from './document/document.js';
+import { RoomDocumentReplica } from './document/document-replica.js';
 import { isRemovedFromRoom, listSigners } from './document/permissions.js';
-import { RoomDocumentReplica } from './document/shared-document.js';
 import type { RoomDocumentVersion } from './document/signed.js';
 import { ByzantineController } from './remote-commands/byzantine-controller.js';
 import { PollAnswers } from './remote-commands/poll-answers.js';
 import { RemoteCommands } from './remote-commands/remote-commands.js';
 import type { PersistedRoomState, RoomOptions } from './room-options.js';
-import { RoomTopology } from './tabs/overlay-links.js';
 import { TabPresenceTracker } from './tabs/presence.js';
 import { RoomLinks } from './tabs/room-links.js';
+import { RoomTopology } from './tabs/room-topology.js';
 import type { TabRecord } from './tabs/roster.js';
 import { createFailureLogger, type DoneCallback } from './tools/done.js';
 import { TraceExchange } from './trace/trace-exchange.js';

@@ -16,7 +16,7 @@ import type { TraceRecording } from '../model/view-state/recording.js';
 import type { MultiRunEventBatch, RunViews } from '../model/view-state/reduce-runs.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from '../model/view-state/state.js';
 import type { RoomSignals } from '../room/index.js';
-import { FrameRateLimiter } from '../ui/draw-budget.js';
+import { FrameRateLimiter } from '../ui/frame-rate-limiter.js';
 import { ErrorGuard } from '../ui/platform/error-guard.js';
 import { TimeTravel } from './time-travel.js';
 

@@ -6,7 +6,7 @@ import {
 } from '../../src/net/framing/index.js';
 import type { Connection, ConnectionEvents } from '../../src/net/mesh/connection.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from '../../src/net/mesh/link-messages.js';
-import { encodeSignedHandshakeData, type SignedHandshakeData } from '../../src/net/mesh/link-proof.js';
+import { encodeSignedHandshakeData, type SignedHandshakeData } from '../../src/net/mesh/signed-handshake.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,

@@ -1,5 +1,5 @@
 // The entry point of the bundle that `npm run rooms` runs on worker threads.
-import { fuzzRoom, type RoomFuzzReport } from './run-room.js';
+import { fuzzRoom, type RoomFuzzReport } from './room-fuzzer.js';
 
 // Tabs log each other's misbehaviour, which the fuzzer causes on purpose.
 console.warn = () => undefined;

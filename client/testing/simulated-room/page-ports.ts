@@ -24,7 +24,7 @@ import type { VirtualDisks } from '../node/virtual-disks.js';
 import { createFakeSignatureScheme } from '../node/virtual-ports.js';
 import { type ProgramLoader, startVirtualWorker } from '../node/virtual-worker.js';
 import type { SimulatedPageScheduler } from './page-scheduler.js';
-import type { SimulatedSignalingServer } from './virtual-server.js';
+import type { SimulatedSignalingServer } from './simulated-signaling-server.js';
 
 /** The clock, network, server, disks and settings that all tabs of a simulated room share. */
 export type SimulatedInfrastructure = {

@@ -5,7 +5,7 @@ import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../net/vir
 import { VirtualRelayServer } from '../net/virtual-relay.js';
 import { VirtualDisks } from '../node/virtual-disks.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
-import { SimulatedSignalingServer } from './virtual-server.js';
+import { SimulatedSignalingServer } from './simulated-signaling-server.js';
 import { type SimulationEnvironment, VirtualTab } from './virtual-tab.js';
 
 /** The room code of every simulated room. */

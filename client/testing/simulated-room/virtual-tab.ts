@@ -22,7 +22,7 @@ import { createFakeKeyPair } from '../node/virtual-ports.js';
 import type { ProgramLoader } from '../node/virtual-worker.js';
 import { type SimulatedInfrastructure, VirtualPagePorts } from './page-ports.js';
 import { SimulatedPageScheduler } from './page-scheduler.js';
-import type { VirtualServerConnection } from './virtual-server.js';
+import type { VirtualServerConnection } from './simulated-signaling-server.js';
 
 const noSecrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
 /**

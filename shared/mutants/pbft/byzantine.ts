@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutant.js';
 
-const signing = 'runtime/messages/signing';
+const messageSigner = 'runtime/messages/message-signer';
 const slots = 'protocols/pbft/slots';
 const certificates = 'protocols/pbft/certificates';
 
@@ -11,7 +11,7 @@ export const byzantineMutants: readonly Mutant[] = [
     description: 'The runtime delivers no statement with an invalid signature.',
     edits: [
       {
-        file: signing,
+        file: messageSigner,
         find: 'if (parts.length === 0) return undefined;',
         replace: 'if (parts.length >= 0) return undefined;',
       },

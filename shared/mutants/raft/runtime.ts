@@ -2,7 +2,7 @@ import type { Mutant } from '../mutant.js';
 
 const instance = 'runtime/instance';
 const authorisation = 'runtime/messages/authorisation';
-const heldSends = 'runtime/messages/held-sends';
+const sendAfterWriteQueue = 'runtime/messages/send-after-write-queue';
 
 /**
  * Mutants (deliberate bugs) in the runtime that executes protocols. Each breaks one guarantee documented in
@@ -14,7 +14,7 @@ export const runtimeMutants: readonly Mutant[] = [
     description: 'A message that waits for a write is sent only once the write is durable (`send.after`).',
     edits: [
       {
-        file: heldSends,
+        file: sendAfterWriteQueue,
         find: 'if (after === undefined || after <= this.durableUpTo)',
         replace: '',
       },
@@ -29,7 +29,7 @@ export const runtimeMutants: readonly Mutant[] = [
       'A completed write releases only the messages that waited for it or for earlier writes (`send.after`).',
     edits: [
       {
-        file: heldSends,
+        file: sendAfterWriteQueue,
         find: 'const held = this.held.get(write) ?? [];',
         replace: 'const held = [...this.held.values()].flat(); this.held.clear();',
       },

@@ -13,6 +13,7 @@ import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, sendPing } from './heart
 import { onIncarnationPersisted, recoverIncarnation, refuteSuspicion } from './incarnation.js';
 import { applyMemberUpdate } from './members.js';
 import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse } from './messages.js';
+import { chooseNodesToMonitor } from './monitoring.js';
 import type { DetectorOptions } from './options.js';
 import { createDetectorState, type DetectorState, getMemberStatusReport, type MemberState } from './state.js';
 import { type DetectorStepContext, heartbeatTimerName, send } from './step.js';
@@ -22,7 +23,6 @@ import {
   onHelperCannotReachTarget,
   onLinkLost,
 } from './suspicion.js';
-import { chooseNodesToMonitor } from './watching.js';
 
 /**
  * The failure detector process, which combines phi accrual with SWIM. It notifies the layer above whenever it

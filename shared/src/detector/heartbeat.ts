@@ -1,8 +1,8 @@
 import type { NodeId } from '../core/index.js';
 import { findIndirectProbeHelpers, sendPingReq } from './indirect-probes.js';
+import { rotateMonitoredNodeIfDue, sampleItems } from './monitoring.js';
 import { addInterval, computeIntervalStats } from './phi.js';
 import { type DetectorStepContext, heartbeatTimerName, send } from './step.js';
-import { rotateMonitoredNodeIfDue, sampleItems } from './watching.js';
 
 /** Number of heartbeat ticks between attempts to reach a node that is confirmed as failed. */
 const retryEveryTicks = 4;

@@ -2,6 +2,7 @@ import { addTraceNote, mayAdoptPeerCounter, type NodeId } from '../core/index.js
 import { sendPing } from './heartbeat.js';
 import { refuteSuspicion } from './incarnation.js';
 import type { MemberStatusReport, MemberUpdate } from './messages.js';
+import { chooseNodesToMonitor, releaseLink } from './monitoring.js';
 import {
   computeProbeTimeoutMs,
   createMember,
@@ -12,7 +13,6 @@ import {
   resetSilenceTimer,
 } from './state.js';
 import { type DetectorStepContext, getPiggybackLimit } from './step.js';
-import { chooseNodesToMonitor, releaseLink } from './watching.js';
 
 /**
  * Returns whether an update overrides a member's recorded status (SWIM section 4.2). Unlike in the paper, a

@@ -7,6 +7,7 @@ import {
   emitSuspicionIfChanged,
   getReportedSuspicionDeadline,
 } from './members.js';
+import { sampleItems } from './monitoring.js';
 import {
   computeProbeTimeoutMs,
   computeSuspectTimeoutMs,
@@ -16,7 +17,6 @@ import {
   type MonitoredPeerState,
 } from './state.js';
 import { type DetectorStepContext, suspicionCheckTimerName } from './step.js';
-import { sampleItems } from './watching.js';
 
 /**
  * Number of rounds of indirect probes within `indirectTimeoutMs` after a link closes. Several are needed,

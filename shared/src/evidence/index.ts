@@ -1,3 +1,3 @@
 export { type DecodedStatement, parseEvidence, type UnverifiedEvidence } from './signed.js';
 export { decodeStatement, encodeStatement } from './statement.js';
-export { UnsignedEquivocationDetector } from './unsigned-claims.js';
+export { UnsignedEquivocationDetector } from './unsigned-equivocation-detector.js';

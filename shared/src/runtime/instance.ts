@@ -15,7 +15,7 @@ import type { RunningTimer, TraceEventBody } from '../trace/index.js';
 import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
 import type { InstanceContext, UntimedEvent } from './instance-context.js';
 import { maxEventsBeforeStart } from './limits.js';
-import { SendAfterWriteQueue } from './messages/held-sends.js';
+import { SendAfterWriteQueue } from './messages/send-after-write-queue.js';
 import type { EncodedDiskOp } from './ports.js';
 import { ProgramFailure } from './program-failure.js';
 import { computeSnapshotDigest } from './snapshots/snapshot-digest.js';

@@ -1,6 +1,6 @@
 import type { RuntimeContext } from './context.js';
 import type { FaultyLinks } from './links/faulty-links.js';
-import type { MessageSigner } from './messages/signing.js';
+import type { MessageSigner } from './messages/message-signer.js';
 import type { RunTracer } from './record/run-tracer.js';
 import type { RunSpec } from './run-spec.js';
 

@@ -19,8 +19,8 @@ export {
   type MemoryDiskOptions,
 } from './disk/memory-disk.js';
 export { formatScheduledFault } from './faults/actions.js';
-export { measureLeaderlessTime } from './faults/downtime.js';
 export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
+export { measureLeaderlessTime } from './faults/leaderless-time.js';
 export { maxFaultPhaseMs } from './faults/schedule.js';
 export { type SimulationAction, simulationActionSchema } from './history/actions.js';
 export * from './history/history.js';

@@ -3,9 +3,9 @@ import { decodeValue, encodeValue } from '../wire/index.js';
 import { encodeChatCommand, extractChatMessageFromEntry } from './chat.js';
 import { encodeCommandRejection } from './command.js';
 import { encodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
+import { encodeOperation } from './parse-command.js';
 import { sessionRenewalOperation } from './session-operations.js';
 import { createStore } from './store.js';
-import { encodeOperation } from './submitted.js';
 
 /**
  * Creates a store with one session. Returns a function that applies an operation and returns its broadcast

@@ -161,7 +161,7 @@ const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathByte
 
 /**
  * Returns whether a path is valid for the replicated store. The check avoids Unicode tables, because they
- * differ between browsers and replicas must agree. User input gets a stricter check in `submitted.ts`.
+ * differ between browsers and replicas must agree. User input gets a stricter check in `parse-command.ts`.
  */
 export function isValidStorePath(path: string): boolean {
   return (

@@ -41,6 +41,7 @@ export {
   type StoreAnswer,
   tryDecodeAnswer,
 } from './envelope.js';
+export { encodeOperation, isValidUserPath, parseCommand } from './parse-command.js';
 export { getQueueEntryPrefix, reservedQueuePaths } from './reserved-paths.js';
 export {
   encodeSessionExpiryClaim,
@@ -50,4 +51,3 @@ export {
 export type { SessionUpdate } from './session-resources.js';
 export { SnapshotError } from './snapshot.js';
 export { createStore, type Store } from './store.js';
-export { encodeOperation, isValidUserPath, parseCommand } from './submitted.js';

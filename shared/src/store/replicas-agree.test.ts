@@ -4,11 +4,11 @@ import { encodeValue } from '../wire/index.js';
 import { createStore, decodeAnswer, encodeEnvelope, encodeOpenSession, storeLimits } from './index.js';
 
 /**
- * The source folders whose code must behave identically on every replica. `submitted.ts` is exempt, because
+ * The source folders whose code must behave identically on every replica. `parse-command.ts` is exempt, because
  * it only validates user input before submission.
  */
 const folders = ['store', 'protocols', 'core', 'wire'];
-const exempt = ['store/submitted.ts', 'wire/signaling.ts'];
+const exempt = ['store/parse-command.ts', 'wire/signaling.ts'];
 
 /**
  * Patterns for operations that depend on a browser's Unicode tables or locale: categories, case,
@@ -45,13 +45,13 @@ describe('replicas in different browsers', () => {
     expect(found).toEqual([]);
   });
 
-  it('leave Unicode-dependent validation to submitted.ts, which runs before a command is submitted', () => {
-    const submitted = readFileSync(new URL('submitted.ts', import.meta.url), 'utf8');
+  it('leave Unicode-dependent validation to parse-command.ts, which runs before a command is submitted', () => {
+    const submitted = readFileSync(new URL('parse-command.ts', import.meta.url), 'utf8');
     expect(localeDependent.filter((pattern) => pattern.test(submitted))).toHaveLength(2);
   });
 
-  it("do not import submitted.ts, whose validation depends on the browser's Unicode tables", () => {
-    const users = sources().filter(([, text]) => text.includes("from './submitted.js'"));
+  it("do not import parse-command.ts, whose validation depends on the browser's Unicode tables", () => {
+    const users = sources().filter(([, text]) => text.includes("from './parse-command.js'"));
     expect(users.map(([file]) => file)).toEqual(['store/index.ts']);
   });
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { type Command, decodeResult, storeLimits } from './command.js';
 import { decodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
+import { encodeOperation } from './parse-command.js';
 import { createStore } from './store.js';
-import { encodeOperation } from './submitted.js';
 
 /**
  * Creates a store and a function that runs a command on it as a given client. The function returns the kind

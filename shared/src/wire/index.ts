@@ -16,8 +16,8 @@ export {
 } from './frames.js';
 export { deriveNodeId } from './node-id.js';
 export { decodePayloadForDisplay, formatPayloadPreview, truncateText } from './preview.js';
-export { encodedValueLimits } from './shape.js';
 export * from './signaling.js';
+export { encodedValueLimits } from './validate-structure.js';
 export {
   computeEncodedLength,
   decodeTrustedValue,

@@ -1,5 +1,5 @@
 import { Decoder, Encoder } from '@msgpack/msgpack';
-import { encodedValueLimits, type SizeLimits, validateMessagePackStructure } from './shape.js';
+import { encodedValueLimits, type SizeLimits, validateMessagePackStructure } from './validate-structure.js';
 import { WireError } from './wire-error.js';
 
 const encoderOptions = { ignoreUndefined: true, maxDepth: encodedValueLimits.maxDepth } as const;

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { describe, expect, it } from 'vitest';
-import { createRequestSourceResolver } from '../proxy.js';
+import { createRequestSourceResolver } from '../request-source.js';
 import { openRoom, openTab, readMetric, retryUntilPasses, startServer } from '../testing/tabs.js';
 
 const refusal = (code: string) => ({ error: { code } });

@@ -2,7 +2,7 @@ import type { ClientToServerEvents, Member, ServerToClientEvents } from '@quorat
 import type { DefaultEventsMap, Socket } from 'socket.io';
 import type { SendQueue } from '../bounds/backlog.js';
 import type { RateMeter } from '../bounds/relay.js';
-import type { RequestSource } from '../proxy.js';
+import type { RequestSource } from '../request-source.js';
 
 export type ServerSocket = Socket<ClientToServerEvents, ServerToClientEvents, DefaultEventsMap, unknown>;
 

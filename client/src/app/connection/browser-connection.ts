@@ -20,11 +20,11 @@ import { RoomSignals } from '../../room/room-signals.js';
 import { joiningText } from '../../screens/home/text.js';
 import type { RoomConnection, RoomError, StoredIdentity } from '../../stores/connection.js';
 import { errorsText } from '../../stores/text.js';
-import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
 import { createBrowserRoom, createFirstVersion, type LocalMember, memberFromClaim } from './browser-room.js';
 import { ConnectionNotices } from './notices.js';
+import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './page-route.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
-import { ServerLocator } from './server/page-server.js';
+import { ServerLocator } from './server/server-locator.js';
 import { cacheWorkerScripts, hasWorkerDownloadFailed } from './start-worker.js';
 import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
 

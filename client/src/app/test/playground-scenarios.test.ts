@@ -2,7 +2,7 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import type { Json } from '../../api/types.js';
-import { yieldToEventLoop } from '../../browser/next-turn.js';
+import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { addByzantineStrategy } from '../../features/byzantine/ByzantineControls.js';
 import { startElection } from '../../lessons/raft/elections.js';

@@ -8,7 +8,7 @@ import type {
   NodeInfo,
   SafetyReport,
 } from '../../api/types.js';
-import { yieldToEventLoop } from '../../browser/next-turn.js';
+import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { idleStatus } from '../../monitor/observed-run.js';
 import type { Cluster, ClusterControl, ClusterRewind, RunIdentity } from '../cluster.js';
 import { createControl } from './control.js';

@@ -1,4 +1,4 @@
-import { yieldToEventLoop } from '../../browser/next-turn.js';
+import { yieldToEventLoop } from '../../browser/event-loop.js';
 import type { ReplayProgressListener } from '../../cluster/simulated/branching-simulation.js';
 import { branchesText } from './text.js';
 import './playground.css';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { playChallenge, referenceSolutions } from '../../../testing/challenges/solutions.js';
-import { yieldToEventLoop } from '../../browser/next-turn.js';
+import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { setLanguage } from '../../ui/text/language.js';
 import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
 

@@ -1,4 +1,4 @@
-import { yieldToEventLoop } from '../../browser/next-turn.js';
+import { yieldToEventLoop } from '../../browser/event-loop.js';
 import type { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import type { StageClock } from '../stage/stage.js';
 

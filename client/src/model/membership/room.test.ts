@@ -3,7 +3,7 @@ import { fakeTabInfo } from '../../../testing/api/tab.js';
 import type { ClusterStatus, TabInfo } from '../../api/types.js';
 import { countTabs } from './tab-counts.js';
 import { findVotersWithClosedTabs } from './tabs.js';
-import { getCommandWaitReason } from './waiting.js';
+import { getCommandWaitReason } from './wait-reason.js';
 
 const status: ClusterStatus = {
   protocol: 'raft',

@@ -9,7 +9,7 @@ import {
 import type { TraceEvent } from '@quorate/shared/trace';
 import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
-import { isBackgroundProcess } from './auxiliary.js';
+import { isBackgroundProcess } from './background-process.js';
 import {
   type DisplayClock,
   estimateClockOffsets,

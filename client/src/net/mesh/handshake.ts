@@ -9,7 +9,7 @@ import {
   encodeSignedHandshakeData,
   type HandshakeParty,
   type SignedHandshakeData,
-} from './link-proof.js';
+} from './signed-handshake.js';
 
 const NONCE_BYTES = 32;
 

@@ -29,7 +29,7 @@ const schema = v.variant('type', [
    */
   v.object({ type: v.literal('identity'), publicKey: bytesOf(32), nonce: bytesOf(32) }),
   /**
-   * The sender's proof of identity: a description of this link (see link-proof.ts) and its signature. Sent
+   * The sender's proof of identity: a description of this link (see signed-handshake.ts) and its signature. Sent
    * after the peer's `identity` message arrives.
    */
   v.object({

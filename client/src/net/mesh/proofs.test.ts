@@ -12,7 +12,7 @@ import {
 import { createFakeIdentityProvider, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
 import { authFailureReasons } from '../types.js';
 import { encodeLinkMessage, LINK_PROTOCOL_VERSION, type LinkMessage } from './link-messages.js';
-import type { SignedHandshakeData } from './link-proof.js';
+import type { SignedHandshakeData } from './signed-handshake.js';
 
 /**
  * Creates a page and a test-controlled peer that are midway through the handshake: they have exchanged public

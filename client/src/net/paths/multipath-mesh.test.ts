@@ -6,7 +6,7 @@ import {
   range,
 } from '../../../testing/net/multipath-harness.js';
 import { type FrameLane, QUEUE_LIMITS } from '../framing/index.js';
-import { TRANSPORT_LOSS_GRACE_MS } from './handover.js';
+import { TRANSPORT_LOSS_GRACE_MS } from './multipath-link.js';
 import { UNUSED_RELAY_CLOSE_DELAY_MS } from './multipath-mesh.js';
 
 const lanes: readonly FrameLane[] = ['control', 'protocol', 'bulk'];

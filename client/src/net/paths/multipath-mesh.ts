@@ -11,7 +11,7 @@ import type {
   SendOutcome,
   SingleTransportMesh,
 } from '../types.js';
-import { MultipathLink, type TransportPathName } from './handover.js';
+import { MultipathLink, type TransportPathName } from './multipath-link.js';
 
 /**
  * How long WebRTC is tried alone before the server relay is tried too, as in Happy Eyeballs (RFC 8305). On a

@@ -54,7 +54,7 @@ const schema = v.variant('kind', [
 export type ForwardingMessage = v.InferOutput<typeof schema>;
 
 export function isForwardingFrame(frame: Uint8Array): boolean {
-  // A frame that starts with this byte twice is a path marker (see paths/markers.ts).
+  // A frame that starts with this byte twice is a path marker (see paths/transport-switch.ts).
   return frame[0] === MESH_FRAME_TAG && frame[1] !== MESH_FRAME_TAG;
 }
 

@@ -8,7 +8,7 @@ import {
   MAX_FORWARDING_FRAME_BYTES,
   MAX_FORWARDING_HOPS,
 } from './forwarding-messages.js';
-import { RoutingTable } from './routes.js';
+import { RoutingTable } from './routing-table.js';
 
 /**
  * Rate limits on what one neighbour can ask this tab to forward. They allow a few dozen links to be set up at

@@ -13,10 +13,10 @@ import { WireError } from '@quorate/shared/wire';
 import { NodeCrypto } from './crypto.js';
 import { EndedRuns } from './ended-runs.js';
 import type { RunConfig, ToWorkerMessage, WorkerRequest, WorkerResponse } from './messages.js';
-import { WorkerNetwork } from './page-network.js';
 import type { NodeWorkerEnvironment, ProtocolRegistry } from './ports.js';
 import { TraceReporter } from './trace-reporter.js';
 import { WorkerChannels } from './worker-channels.js';
+import { WorkerNetwork } from './worker-network.js';
 
 /**
  * Maximum number of client requests in one batch. Longer bursts are split, so that one batch is replicated

@@ -25,7 +25,7 @@ import {
   getDisplayedSequenceNumberRange,
   getPbftSequenceTableCell,
   type PbftSequenceTableCell,
-} from './slots.js';
+} from './sequence-table.js';
 import { sequencesText } from './text.js';
 import '../common/node-table.css';
 import './sequences.css';

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { findDivergentNodes } from '../../model/view-state/digests.js';
 import type { ViewState } from '../../model/view-state/state.js';
-import { findSkippedSequenceNumber } from './slots.js';
+import { findSkippedSequenceNumber } from './sequence-table.js';
 
 /**
  * Returns the sequence number n at which a PBFT replica is stuck, or null. Either the replica has committed a

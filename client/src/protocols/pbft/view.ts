@@ -8,9 +8,9 @@ import type { ProtocolView } from '../protocol-view.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
 import { findPrimaryDuringLoneViewChange, LoneViewChangeNote } from './LoneViewChangeNote.js';
 import { computePbftPrepareProgress, PreparedLogView } from './PreparedLogView.js';
+import { logPhaseChange } from './phase-changes.js';
 import { getClusterPhase, getReplicaPhase, isViewChanging } from './phases.js';
 import { OwnSequences, SequencesPanel } from './SequencesPanel.js';
-import { logPhaseChange } from './slot-progress.js';
 import { pbftText, sequencesText } from './text.js';
 
 function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | null {

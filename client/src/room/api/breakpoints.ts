@@ -2,8 +2,8 @@ import type { Breakpoint } from '@quorate/shared/runtime';
 import type { BreakpointInfo, BreakpointsApi } from '../../api/types.js';
 import { listBreakpointNodes, parseBreakpoint } from '../../api/validation.js';
 import { listActiveRuns } from '../document/document.js';
-import type { RoomApiPreconditions } from './room-access.js';
-import { changeRoomDocument, sendNodeCommand } from './when-done.js';
+import { changeRoomDocument, sendNodeCommand } from './async-commands.js';
+import type { RoomApiPreconditions } from './preconditions.js';
 
 /** Implements `window.quorate.breakpoints`. Like faults, breakpoints are published in the room document. */
 export class RoomBreakpointsApi implements BreakpointsApi {

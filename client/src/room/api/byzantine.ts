@@ -1,8 +1,8 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import type { ByzantineApi, ByzantineOptions } from '../../api/types.js';
 import { parseByzantineFaultOrThrow } from '../../api/validation.js';
-import type { RoomApiPreconditions } from './room-access.js';
-import { promisify } from './when-done.js';
+import { promisify } from './async-commands.js';
+import type { RoomApiPreconditions } from './preconditions.js';
 
 /** Implements `window.quorate.byzantine`, the scripting API that makes a room's nodes Byzantine. */
 export class RoomByzantineApi implements ByzantineApi {

@@ -7,7 +7,7 @@ import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
 import { RoomByzantineApi } from './byzantine.js';
 import { RoomFaultsApi } from './faults.js';
-import { RoomApiPreconditions } from './room-access.js';
+import { RoomApiPreconditions } from './preconditions.js';
 
 const nodes = ['a', 'b', 'c'].map((name) => name.padEnd(26, 'x'));
 const [a = '', b = ''] = nodes;

@@ -9,8 +9,8 @@ import {
 } from '../../api/validation.js';
 import { listActiveRuns } from '../document/document.js';
 import type { Room } from '../room.js';
-import type { RoomApiPreconditions } from './room-access.js';
-import { changeRoomDocument } from './when-done.js';
+import { changeRoomDocument } from './async-commands.js';
+import type { RoomApiPreconditions } from './preconditions.js';
 
 /**
  * Implements `window.quorate.faults`, the scripting API for injecting faults. Most faults are published to

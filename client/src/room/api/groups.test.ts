@@ -13,7 +13,7 @@ import {
 } from '../document/document.js';
 import type { Room } from '../room.js';
 import { RoomGroupsApi } from './groups.js';
-import { RoomApiPreconditions } from './room-access.js';
+import { RoomApiPreconditions } from './preconditions.js';
 
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
 const tab = (n: number): TabInfo => ({

@@ -7,10 +7,10 @@ import type { ObservedRuns } from '../../monitor/observed-runs.js';
 import { getRunMembership } from '../../monitor/run-membership.js';
 import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
+import { changeRoomDocument, restartCrashedNodes } from './async-commands.js';
 import { checkVoters } from './checks.js';
 import { buildNewRunEntry } from './new-run.js';
-import type { RoomApiPreconditions } from './room-access.js';
-import { changeRoomDocument, restartCrashedNodes } from './when-done.js';
+import type { RoomApiPreconditions } from './preconditions.js';
 
 /** Returns a group's English name for the API. The UI has its own localised names. */
 export function formatEnglishGroupName(number: number): string {

@@ -3,8 +3,8 @@ import { QuorateError } from '../../api/error.js';
 import type { PollInput, PollsApi } from '../../api/polls.js';
 import { type Poll, PollContentSchema } from '../document/poll.js';
 import type { Room } from '../room.js';
-import type { RoomApiPreconditions } from './room-access.js';
-import { changeRoomDocument, promisify } from './when-done.js';
+import { changeRoomDocument, promisify } from './async-commands.js';
+import type { RoomApiPreconditions } from './preconditions.js';
 
 type CurrentPoll = { readonly room: Room; readonly poll: Poll };
 

@@ -15,7 +15,7 @@ import {
 } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
-import { TraceEventBuffer } from '../trace/telemetry.js';
+import { TraceEventBuffer } from '../trace/trace-event-buffer.js';
 import { Quorate } from './quorate.js';
 
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');

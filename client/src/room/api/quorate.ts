@@ -42,6 +42,13 @@ import { assertNoActiveRuns } from '../document/group-changes.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import type { Room } from '../room.js';
 import { announceViolations } from './announce-violations.js';
+import {
+  changeRoomDocument,
+  promisify,
+  restartCrashedNodes,
+  restartCrashedNodesForNewRun,
+  sendNodeCommand,
+} from './async-commands.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
 import {
@@ -55,19 +62,12 @@ import { RoomFaultsApi } from './faults.js';
 import { RoomGroupsApi } from './groups.js';
 import { buildNewRunEntry } from './new-run.js';
 import { RoomPollsApi } from './polls.js';
+import { RoomApiPreconditions } from './preconditions.js';
 import { RoomRequests } from './requests.js';
-import { RoomApiPreconditions } from './room-access.js';
 import { changeVotersAndUpdateServers } from './server-rights.js';
 import { onReconfigurationStalled } from './stalled-reconfiguration.js';
 import { readClusterStatus } from './status.js';
 import { waitForLeader } from './wait-for-leader.js';
-import {
-  changeRoomDocument,
-  promisify,
-  restartCrashedNodes,
-  restartCrashedNodesForNewRun,
-  sendNodeCommand,
-} from './when-done.js';
 
 /** Implements `window.quorate`. It exists before the tab has joined a room. */
 export class Quorate implements QuorateApi {

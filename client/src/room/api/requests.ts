@@ -6,8 +6,8 @@ import { type EncodedRequest, NodeClient, type RequestTarget } from '../../api/n
 import { requireProtocol } from '../../api/validation.js';
 import { listActiveRuns } from '../document/document.js';
 import type { Room } from '../room.js';
-import type { RoomApiPreconditions } from './room-access.js';
-import { promisify, sendNodeCommand } from './when-done.js';
+import { promisify, sendNodeCommand } from './async-commands.js';
+import type { RoomApiPreconditions } from './preconditions.js';
 
 /** Sends client requests through this tab's node, or makes another tab's node send them. */
 export class RoomRequests extends NodeClient {

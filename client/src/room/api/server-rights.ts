@@ -3,7 +3,7 @@ import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
 import type { RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
-import { changeRoomDocument } from './when-done.js';
+import { changeRoomDocument } from './async-commands.js';
 
 /** The error codes after which a failed membership change has certainly left the set of voters unchanged. */
 const unchangedCodes: ReadonlySet<QuorateErrorCode> = new Set([

@@ -9,7 +9,7 @@ import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simula
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { restoreRejoinedVoters } from '../../features/membership/actions.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
-import { getCommandWaitReason } from '../../model/membership/waiting.js';
+import { getCommandWaitReason } from '../../model/membership/wait-reason.js';
 import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/LoneViewChangeNote.js';
 
 /*

@@ -2,7 +2,7 @@ import { concatBytes } from '@noble/hashes/utils.js';
 import type { NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
 import { type FrameLane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../net/index.js';
-import { rejectionNoticeRateLimits } from '../tools/refusals.js';
+import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import {
   type ControlMessage,
   ControlMessageError,

@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { createMeshHarness, type VirtualPage } from '../../../testing/net/mesh-harness.js';
-import { maxFullMeshSize, RoomTopology } from '../tabs/overlay-links.js';
 import { RoomLinks } from '../tabs/room-links.js';
+import { maxFullMeshSize, RoomTopology } from '../tabs/room-topology.js';
 import { minLinksPerTab } from '../tabs/spare-links.js';
 import { ControlPlane } from './control-plane.js';
 

@@ -14,7 +14,7 @@ import { sendForgedMessage } from '../../../testing/simulated-room/send-message.
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import type { Json } from '../../api/types.js';
-import { changeRoomDocument } from '../api/when-done.js';
+import { changeRoomDocument } from '../api/async-commands.js';
 import { type ControlMessage, encodeControlMessage } from '../control-plane/messages.js';
 
 const heartbeat = {

@@ -13,8 +13,8 @@ import {
   type RoomDocument,
   upsertRun,
 } from '../document/document.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import { isRemovedFromRoom, listNodesWithControlPermission, listSigners } from '../document/permissions.js';
-import type { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { RoomLinks } from '../tabs/room-links.js';

@@ -14,7 +14,7 @@ import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
-import { RoomDocumentReplica } from '../document/shared-document.js';
+import { RoomDocumentReplica } from '../document/document-replica.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
 import { Roster } from '../tabs/roster.js';
 import { RemoteCommands } from './remote-commands.js';

@@ -16,6 +16,7 @@ import {
 } from '../control-plane/remote-command.js';
 import { manualCrashReason } from '../data-plane/data-plane.js';
 import type { DocumentChange } from '../document/changes.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import {
   checkByzantinePermission,
   checkControlPermission,
@@ -27,7 +28,6 @@ import {
   listSigners,
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
-import type { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomLinks } from '../tabs/room-links.js';
 import { maxTabs, type Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { DoneCallback } from '../tools/done.js';
 import { unusedLinkLingerMs } from './link-request-set.js';
-import { RoomTopology } from './overlay-links.js';
 import { RoomLinks } from './room-links.js';
+import { RoomTopology } from './room-topology.js';
 
 const id = (name: string | number): NodeId => `tab${name}`.padEnd(26, 'a');
 const member = (node: NodeId) => ({ nodeId: node, name: node, watch: false });

@@ -4,7 +4,7 @@ import { QuorateError } from '../../api/error.js';
 import type { LinkInfo, Mesh, Scheduler } from '../../net/index.js';
 import type { DoneCallback } from '../tools/done.js';
 import { LinkRequestSet } from './link-request-set.js';
-import type { RoomTopology } from './overlay-links.js';
+import type { RoomTopology } from './room-topology.js';
 import { maxTabs } from './roster.js';
 import { SpareLinkSelector } from './spare-links.js';
 

@@ -4,7 +4,7 @@ import { createLargeEvent } from '../../../testing/api/large-event.js';
 import { ObservedRuns } from '../../monitor/observed-runs.js';
 import { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
-import { TraceEventBuffer } from './telemetry.js';
+import { TraceEventBuffer } from './trace-event-buffer.js';
 
 const voters = ['a', 'b', 'c'];
 const raft: RunMembership = {

@@ -12,9 +12,9 @@ import { getRoomRole } from '../document/permissions.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { findRoute } from '../tabs/find-route.js';
 import { FaultedMessageCounter } from './fault-counts.js';
-import { selectNodesToSubscribeTo, type TraceSubscriptionScope } from './followed.js';
-import { TraceEventBuffer } from './telemetry.js';
-import { TraceFetcher } from './trace-follower.js';
+import { selectNodesToSubscribeTo, type TraceSubscriptionScope } from './subscriptions.js';
+import { TraceEventBuffer } from './trace-event-buffer.js';
+import { TraceFetcher } from './trace-fetcher.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 

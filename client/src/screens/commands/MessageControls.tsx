@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { ChosenValue } from '../../api/types.js';
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { countVotersWithEntry, getLatestMessageCounts } from '../../model/membership/summaries.js';
-import { getCommandWaitReason } from '../../model/membership/waiting.js';
+import { getCommandWaitReason } from '../../model/membership/wait-reason.js';
 import type { Stores } from '../../stores/index.js';
 import { useStores } from '../../stores/index.js';
 import { canTypeFreely, getPresets } from '../../stores/room.js';

@@ -9,7 +9,7 @@ import {
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { isBoxClearOfNodes, type RingLayout } from '../../model/layout/node-labels.js';
 import { didMessageContributeToEvent } from '../../model/timeline/message-relevance.js';
-import { isBackgroundProcess } from '../../model/view-state/auxiliary.js';
+import { isBackgroundProcess } from '../../model/view-state/background-process.js';
 import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
 import type { RenderFrame } from '../../stores/view-store.js';
 import { fontFamily } from '../../ui/font.js';

@@ -4,7 +4,7 @@ import { raft } from '../../protocols/raft/index.js';
 import { findProtocol } from '../../registry.js';
 import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
 import { listTraceInvariants } from '../../trace-invariants.js';
-import { maxRetainedConflicts, maxStoredReports } from './claims.js';
+import { maxRetainedConflicts, maxStoredReports } from './conflicting-report-store.js';
 import { TraceInvariantChecker } from './trace-checker.js';
 import type { InvariantVerdict } from './verdict.js';
 

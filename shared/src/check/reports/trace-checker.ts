@@ -1,13 +1,17 @@
 import { formatBroadcastId, type NodeId, serverInstanceName, type TraceInvariant } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
-import { ConflictingReportStore, type ReportsOfSameValue, type TraceEventRef } from './claims.js';
-import { StaleReadDetector } from './fresh-reads.js';
+import {
+  ConflictingReportStore,
+  type ReportsOfSameValue,
+  type TraceEventRef,
+} from './conflicting-report-store.js';
 import {
   type NodeProgressSinceStart,
   NodeProgressTracker,
   recordLastDelivery,
   resetNodeProgress,
-} from './incarnation-progress.js';
+} from './node-progress.js';
+import { StaleReadDetector } from './stale-read-detector.js';
 import type { InvariantReport, InvariantVerdict, TraceViolation } from './verdict.js';
 
 /** Maximum number of violations included in a verdict. */

@@ -1,5 +1,5 @@
 import type { NodeId, TraceInvariant } from '../../core/index.js';
-import type { TraceEventRef } from './claims.js';
+import type { TraceEventRef } from './conflicting-report-store.js';
 
 /**
  * An invariant violation: trace events from one or more nodes that contradict each other. `subject` is the

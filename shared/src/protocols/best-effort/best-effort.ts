@@ -8,9 +8,9 @@ import {
   type ProcessEvent,
   type RequestId,
 } from '../../core/index.js';
-import { encodeBroadcastReply } from '../common/broadcast/accepted.js';
 import { readIncarnation, writeIncarnation } from '../common/broadcast/incarnation.js';
 import { summariseDeliveries } from '../common/broadcast/observe.js';
+import { encodeBroadcastReply } from '../common/broadcast/reply.js';
 import {
   addSequenceNumber,
   addSequenceNumbersUpTo,

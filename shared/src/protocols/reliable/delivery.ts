@@ -6,7 +6,7 @@ import {
   type RequestId,
   type WriteId,
 } from '../../core/index.js';
-import { encodeBroadcastReply } from '../common/broadcast/accepted.js';
+import { encodeBroadcastReply } from '../common/broadcast/reply.js';
 import { maxWindowSize } from '../common/broadcast/schemas.js';
 import { addSequenceNumber, hasSequenceNumber } from '../common/broadcast/sequence-set.js';
 import {

@@ -13,8 +13,8 @@ import {
   getSupportedStrategies,
 } from '../../faults/index.js';
 import { maxOutboxMessages } from '../limits.js';
+import type { MessageSigner } from './message-signer.js';
 import { Outbox } from './outbox.js';
-import type { MessageSigner } from './signing.js';
 
 export type OutboundOptions = {
   readonly self: NodeId;

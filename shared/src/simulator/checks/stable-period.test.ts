@@ -9,8 +9,8 @@ import { listProtocolNames } from '../../manifest.js';
 import { protocols } from '../../registry.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
+import { BroadcastOrProposeWorkload } from '../workloads/broadcast-or-propose-workload.js';
 import { LogWorkload } from '../workloads/log-workload.js';
-import { BroadcastOrProposeWorkload } from '../workloads/payload-workload.js';
 import type { Workload } from '../workloads/workload-types.js';
 import { StablePeriod } from './stable-period.js';
 

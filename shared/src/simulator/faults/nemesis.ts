@@ -4,8 +4,8 @@ import type { StablePeriod } from '../checks/stable-period.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import type { InjectedFault, ScheduledFault } from './actions.js';
-import { PlaybackFaultInjector } from './controls.js';
 import type { DirectedLink } from './partitions.js';
+import { PlaybackFaultInjector } from './playback-fault-injector.js';
 
 /**
  * Maximum time to wait for a leadership transfer to start a new epoch, at which point the old leader is

@@ -29,9 +29,9 @@ import { HostileClient } from '../faults/hostile-client.js';
 import { MembershipChangeDriver, sampleMembershipPlan, sampleVoters } from '../faults/membership.js';
 import { Nemesis } from '../faults/nemesis.js';
 import { maxFaultPhaseMs, sampleFaultSchedule } from '../faults/schedule.js';
+import { BroadcastOrProposeWorkload } from '../workloads/broadcast-or-propose-workload.js';
 import { LogWorkload } from '../workloads/log-workload.js';
-import { BroadcastOrProposeWorkload } from '../workloads/payload-workload.js';
-import { WatchAndEphemeralClients } from '../workloads/session-clients.js';
+import { WatchAndEphemeralClients } from '../workloads/watch-and-ephemeral-clients.js';
 import {
   createViolationOutcome,
   type SeedOutcome,

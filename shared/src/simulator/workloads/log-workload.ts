@@ -5,8 +5,8 @@ import type { ScheduledFault } from '../faults/actions.js';
 import { type FaultBudget, getLivenessExpectation, type LivenessExpectation } from '../faults/budget.js';
 import { exceedsClockBound } from '../faults/clocks.js';
 import type { SeedCluster } from '../seeds/seed-cluster.js';
-import type { WatchAndEphemeralClients } from './session-clients.js';
 import { type ClientLoad, StoreClients } from './store-clients.js';
+import type { WatchAndEphemeralClients } from './watch-and-ephemeral-clients.js';
 import { createViolationOutcome, type SeedOutcome, type Workload } from './workload-types.js';
 
 /** Time within which a healed cluster must answer a write at every node. Enough for hundreds of elections. */

@@ -1,6 +1,6 @@
 import { isLoopback } from '../../../net/loopback.js';
+import { formatBrowserName } from '../../../screens/lobby/browser-name.js';
 import { formatRoomCode, mayShowCertificateWarning } from '../../../screens/lobby/invite/invite.js';
-import { formatBrowserName } from '../../../screens/lobby/tab-text.js';
 import { lobbyText } from '../../../screens/lobby/text.js';
 import { Button } from '../../../ui/Button.js';
 import { QrCode } from '../../../ui/QrCode.js';

@@ -1,5 +1,5 @@
 import { type Signal, signal } from '@preact/signals';
-import { yieldToEventLoop } from '../../../browser/next-turn.js';
+import { yieldToEventLoop } from '../../../browser/event-loop.js';
 import { formatChallengeQuery } from '../../routes.js';
 import {
   type ChallengeAnswer,

@@ -15,7 +15,7 @@ import { formatNumber } from '../../../ui/text/sentence.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { ActionButton } from '../../actions/action.js';
 import { topBarText } from '../../frame/text.js';
-import { formatBrowserName } from '../../lobby/tab-text.js';
+import { formatBrowserName } from '../../lobby/browser-name.js';
 import { linkText } from '../../lobby/text.js';
 import type { ClusterMember } from '../../members.js';
 import { describeMemberState, useClusterMembers } from '../../members.js';

@@ -10,8 +10,8 @@ import { type Action, ActionButton, controlRoom } from '../../actions/action.js'
 import { Slot } from '../../feature.js';
 import { saveHostName } from '../../home/saved-names.js';
 import { homeText } from '../../home/text.js';
+import { formatBrowserName } from '../browser-name.js';
 import { getLobbyText } from '../protocol-choice.js';
-import { formatBrowserName } from '../tab-text.js';
 import { linkText, nodeStateText, roomControlText } from '../text.js';
 import { toggleVoter } from '../voter-choice.js';
 import './participants.css';

@@ -11,7 +11,7 @@ import {
   type RequestId,
   type Violation,
 } from '../../../core/index.js';
-import { decodeBroadcastReply } from './accepted.js';
+import { decodeBroadcastReply } from './reply.js';
 
 /** The invariants that all broadcast protocols share, with their descriptions. */
 export const commonInvariantDescriptions = {

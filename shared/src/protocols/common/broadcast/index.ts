@@ -1,2 +1,2 @@
-export { decodeBroadcastReply } from './accepted.js';
+export { decodeBroadcastReply } from './reply.js';
 export { createDeliveryInvariants } from './trace-invariants.js';

@@ -1,6 +1,6 @@
 import type { DiskContents, RequestId, WriteId } from '../../../core/index.js';
-import { encodeBroadcastReply } from '../../common/broadcast/accepted.js';
 import { readIncarnation, writeIncarnation } from '../../common/broadcast/incarnation.js';
+import { encodeBroadcastReply } from '../../common/broadcast/reply.js';
 import { maxWaitingBroadcasts } from '../limits.js';
 import type { BroadcastMessage } from '../messages.js';
 import type { GossipStepContext } from '../step.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { encodeTestPayload } from '../../../../testing/index.js';
 import { emptyDisk, type NodeId, OptionsError } from '../../../core/index.js';
-import { decodeBroadcastReply } from '../../common/broadcast/accepted.js';
+import { decodeBroadcastReply } from '../../common/broadcast/reply.js';
 import { gossipServer } from '../gossip.js';
 import { parseOptions } from '../options.js';
 import { gossipProtocol } from '../protocol.js';

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { encodeTestPayload } from '../../../../testing/index.js';
 import { type Effect, emptyDisk, type ProcessEvent } from '../../../core/index.js';
-import { encodeBroadcastReply } from '../../common/broadcast/accepted.js';
+import { encodeBroadcastReply } from '../../common/broadcast/reply.js';
 import { maxMissingMessages } from '../limits.js';
 import type { BroadcastMessage, GossipMessage } from '../messages.js';
 import { type GossipOptions, parseOptions } from '../options.js';

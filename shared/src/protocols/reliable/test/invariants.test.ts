@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { encodeTestPayload } from '../../../../testing/index.js';
 import type { Effect, ProcessEvent, Violation } from '../../../core/index.js';
-import { encodeBroadcastReply } from '../../common/broadcast/accepted.js';
+import { encodeBroadcastReply } from '../../common/broadcast/reply.js';
 import type { BroadcastRecord, ReliableMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
 import { createState, type LogEntry } from '../state.js';

@@ -8,8 +8,8 @@ import {
   type ProcessEvent,
   type Violation,
 } from '../../../../core/index.js';
-import { encodeBroadcastReply } from '../accepted.js';
 import { BroadcastChecker, commonInvariantDescriptions } from '../checker.js';
+import { encodeBroadcastReply } from '../reply.js';
 
 class Checker extends BroadcastChecker<null, never> {
   readonly invariants = defineInvariants(commonInvariantDescriptions);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createFakeCrypto, toyProtocol } from '../../../testing/runtime/index.js';
 import type { AnyProtocol, Signed } from '../../core/index.js';
 import type { Crypto } from '../index.js';
-import { MessageSigner } from './signing.js';
+import { MessageSigner } from './message-signer.js';
 
 type Statement = Signed<number>;
 /** A protocol whose messages are lists of statements. */

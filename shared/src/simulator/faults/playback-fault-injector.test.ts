@@ -7,7 +7,7 @@ import { raft } from '../../protocols/raft/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
-import { PlaybackFaultInjector } from './controls.js';
+import { PlaybackFaultInjector } from './playback-fault-injector.js';
 
 const slow = 1 / 20;
 const path = '/x';

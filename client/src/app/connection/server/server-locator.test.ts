@@ -1,6 +1,6 @@
 import { signalingVersion } from '@quorate/shared/wire';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ServerLocator } from './page-server.js';
+import { ServerLocator } from './server-locator.js';
 
 const [wifi, cable, hotspot] = [
   'http://10.20.0.7:3000',

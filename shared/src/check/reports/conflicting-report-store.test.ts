@@ -4,7 +4,7 @@ import {
   maxReportsPerSubject,
   maxRetainedConflicts,
   maxStoredReports,
-} from './claims.js';
+} from './conflicting-report-store.js';
 
 const claim = (...nodes: string[]) => ({
   nodes,

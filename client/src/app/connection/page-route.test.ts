@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
 import { describeBrowser } from './browser-name.js';
+import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './page-route.js';
 
 describe('page routes', () => {
   test.each([

@@ -1,6 +1,6 @@
 import process from 'node:process';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { computeFuzzFingerprint, fuzzRoom } from './run-room.js';
+import { computeFuzzFingerprint, fuzzRoom } from './room-fuzzer.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 

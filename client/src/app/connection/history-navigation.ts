@@ -1,6 +1,6 @@
 import type { RoomSignals } from '../../room/index.js';
 import type { RoomConnection } from '../../stores/connection.js';
-import { parseRoute } from './address.js';
+import { parseRoute } from './page-route.js';
 
 /**
  * Reloads the page when the Back or Forward button moves between the home page and a room, or between two

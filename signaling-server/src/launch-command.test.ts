@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { detectLaunchCommand } from './invocation.js';
+import { detectLaunchCommand } from './launch-command.js';
 
 // e2e/hosting/package.spec.ts covers starting a tarball with the real npx.
 it.each([

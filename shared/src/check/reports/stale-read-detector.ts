@@ -1,6 +1,6 @@
 import type { NodeId, TraceInvariant } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
-import type { TraceEventRef } from './claims.js';
+import type { TraceEventRef } from './conflicting-report-store.js';
 import type { InvariantVerdict } from './verdict.js';
 
 /**

@@ -1,12 +1,12 @@
 import { type FrameLane, MAX_FRAME_BYTES, PeerProtocolViolation } from '../framing/index.js';
 import type { LinkDownReason, Scheduler, SendOutcome } from '../types.js';
+import { ResendBuffer } from './resend-buffer.js';
 import {
   decodeTransportSwitchMessage,
   encodeTransportSwitchMessage,
   isTransportSwitchFrame,
   type TransportSwitchMessage,
-} from './markers.js';
-import { ResendBuffer } from './resend-buffer.js';
+} from './transport-switch.js';
 
 /** The transports that a link can use, in order of preference. */
 const pathNames = ['webrtc', 'relay'] as const;

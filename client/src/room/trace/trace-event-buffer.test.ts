@@ -1,7 +1,7 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
 import { createLargeEvent } from '../../../testing/api/large-event.js';
-import { TraceEventBuffer } from './telemetry.js';
+import { TraceEventBuffer } from './trace-event-buffer.js';
 
 function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'incarnation'>> = {}): TraceEvent {
   const at = { count: seq, clock: seq, atMs: seq, wallMs: seq };

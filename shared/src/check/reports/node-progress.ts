@@ -1,6 +1,6 @@
 import { evictOldest, type NodeId } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
-import type { TraceEventRef } from './claims.js';
+import type { TraceEventRef } from './conflicting-report-store.js';
 
 /**
  * What one node has reported in its trace since it last started: its highest epoch, last applied index and

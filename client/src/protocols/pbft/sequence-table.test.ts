@@ -4,7 +4,7 @@ import {
   findSkippedSequenceNumber,
   getDisplayedSequenceNumberRange,
   getPbftSequenceTableCell,
-} from './slots.js';
+} from './sequence-table.js';
 
 const slot = (
   sequence: number,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
-import { MultipathLink } from './handover.js';
+import { MultipathLink } from './multipath-link.js';
 
 test('resends an acknowledgement that was dropped because the send queue was full, so that the peer can continue sending', () => {
   const clock = new VirtualClock();

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { createVirtualWorkerClock } from '../../../testing/node/virtual-ports.js';
 import type { FromWorkerMessage } from './messages.js';
-import { WorkerNetwork } from './page-network.js';
 import { WorkerChannels } from './worker-channels.js';
+import { WorkerNetwork } from './worker-network.js';
 
 /** Creates a worker network and records the messages that it posts and the results of its link requests. */
 function pageNetwork() {

@@ -7,7 +7,7 @@ import {
   encodeSignedHandshakeData,
   type HandshakeParty,
   type SignedHandshakeData,
-} from './link-proof.js';
+} from './signed-handshake.js';
 
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 });
 const party = fc.record<HandshakeParty>({

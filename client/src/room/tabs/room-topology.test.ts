@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { maxFullMeshSize, RoomTopology } from './overlay-links.js';
+import { maxFullMeshSize, RoomTopology } from './room-topology.js';
 
 const tabsOf = (count: number): NodeId[] =>
   Array.from({ length: count }, (_, i) => `tab${i}`.padEnd(26, 'a'));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { queueCpuHeavyTask } from './run-yielding.js';
+import { queueCpuHeavyTask } from './cpu-task-queue.js';
 
 test('the task queue yields to the event loop, so that an incoming message is handled between two tasks', async () => {
   const order: string[] = [];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measureLeaderlessTime } from './downtime.js';
+import { measureLeaderlessTime } from './leaderless-time.js';
 
 const downtimes = (minMs: number, maxMs: number): readonly number[] =>
   [1, 2, 3, 4, 5].map((seed) => measureLeaderlessTime({ minMs, maxMs, messageMs: 2.5 }, seed));

@@ -10,8 +10,8 @@ import type { RefusalLog } from './bounds/refusal-log.js';
 import { BoundedWebSocketServer, rejectUnsupportedPackets } from './bounds/transport.js';
 import { checkOrigin, checkProtocolVersion } from './handshake-checks.js';
 import type { ServerLimits } from './limits.js';
-import type { RequestSource } from './proxy.js';
 import { malformedPacketReason, oversizedPacketReason } from './refuse.js';
+import type { RequestSource } from './request-source.js';
 import type { InterServerEvents } from './server-cluster/redis-cluster.js';
 
 export type SocketServer = Server<ClientToServerEvents, ServerToClientEvents, InterServerEvents>;

@@ -9,10 +9,10 @@ import {
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
-import { promisify } from '../api/when-done.js';
+import { promisify } from '../api/async-commands.js';
 import type { DocumentChange } from './changes.js';
+import { RoomDocumentReplica } from './document-replica.js';
 import { getHostFingerprint } from './host-key.js';
-import { RoomDocumentReplica } from './shared-document.js';
 import {
   compareDocumentVersions,
   type RoomDocumentVersion,

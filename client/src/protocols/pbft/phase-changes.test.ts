@@ -1,6 +1,6 @@
 import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { detectPbftPhaseChange } from './slot-progress.js';
+import { detectPbftPhaseChange } from './phase-changes.js';
 
 function seen(
   executed: number,

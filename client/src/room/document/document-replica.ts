@@ -5,7 +5,7 @@ import { PeerRateLimiter } from '../../net/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
-import { rejectionNoticeRateLimits } from '../tools/refusals.js';
+import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import { applyDocumentChange } from './apply-change.js';
 import type { DocumentChange } from './changes.js';
 import { countChangesBySigner } from './document.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { maxMessagesAwaitingDiskWrite } from '../limits.js';
-import { SendAfterWriteQueue } from './held-sends.js';
+import { SendAfterWriteQueue } from './send-after-write-queue.js';
 
 test('drops messages only to the receiver that has exceeded its share of the buffer', () => {
   const held = new SendAfterWriteQueue<{ readonly to: string; readonly after?: number }>();
