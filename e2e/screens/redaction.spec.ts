@@ -98,7 +98,7 @@ async function visitAllScreens(page: Page): Promise<void> {
 }
 
 /**
- * Opens a demo scenario as each kind of viewer, and returns the elements that still show text that should be
+ * Opens a UI fixture as each kind of viewer, and returns the elements that still show text that should be
  * redacted.
  */
 async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[]): Promise<readonly string[]> {

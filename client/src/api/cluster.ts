@@ -45,7 +45,7 @@ export type NodeInfo = {
 };
 
 /**
- * Why a scripted classroom scenario has paused the cluster. It waits either for answers to a poll, or for
+ * Why a scenario has paused the cluster. It waits either for answers to a poll, or for
  * users to submit a command on each side of a partition.
  */
 export type PauseReason = 'poll' | 'commands';
@@ -137,7 +137,7 @@ export type ClusterStatus = {
    */
   readonly until: PauseTrigger | null;
   /**
-   * Why the run paused automatically: it reached a chosen protocol event, or a scripted scenario is waiting
+   * Why the run paused automatically: it reached a chosen protocol event, or a scenario is waiting
    * for the class. Null if it is running or was paused manually.
    */
   readonly stoppedAt: PauseTrigger | PauseReason | null;

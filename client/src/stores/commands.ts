@@ -50,7 +50,7 @@ export class CommandStore {
   readonly ownCommands: ReadonlySignal<ReadonlyMap<number, string>>;
   /** The error from the last user action. The next action clears it. */
   readonly actionError: Signal<string | null> = signal(null);
-  /** The name of the scripted scenario that is running, or null if there is none or it is unnamed. */
+  /** The name of the scenario that is running, or null if there is none or it is unnamed. */
   readonly scenarioName: Signal<string | null> = signal(null);
   readonly #cluster: Cluster;
   readonly #room: RoomSignals | null;
@@ -109,7 +109,7 @@ export class CommandStore {
   }
 
   /**
-   * Replaces the active scripted scenario, after calling the previous one's clean-up function. `end` is the
+   * Replaces the active scenario, after calling the previous one's clean-up function. `end` is the
    * new scenario's clean-up function, or null for no scenario.
    */
   setScenario(end: (() => void) | null, scenarioName: string | null = null): void {

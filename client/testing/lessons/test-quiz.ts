@@ -4,24 +4,24 @@ import { expect, it } from 'vitest';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 50 : 1;
 
 type Options<Name, Situation> = {
-  /** The answer that each scenario's explanation assumes. */
+  /** The answer that each case's explanation assumes. */
   readonly answers: { readonly [name in Name & string]: string };
   /** Applies the paper's rules to the facts that the question displays. */
   deriveAnswer(situation: Situation): string;
-  /** Checks anything else that a scenario's text relies on. */
+  /** Checks anything else that a case's text relies on. */
   check?(name: Name, situation: Situation): void;
 };
 
 /**
- * Defines a test for each scenario of a quiz. It checks that the protocol produces the expected answer, and
+ * Defines a test for each case of a quiz. It checks that the protocol produces the expected answer, and
  * that the answer can be derived from the facts that the question displays.
  */
-export function testQuizScenarios<Name extends string, Situation extends { readonly answer: string }>(
+export function testQuizCases<Name extends string, Situation extends { readonly answer: string }>(
   play: (name: Name, random: RandomState) => Promise<Situation>,
   { answers, deriveAnswer, check }: Options<NoInfer<Name>, NoInfer<Situation>>,
 ): void {
   it.each(Object.keys(answers) as Name[])(
-    'answers the scenario %s as the paper does, from the displayed facts alone',
+    'answers the case %s as the paper does, from the displayed facts alone',
     { timeout: 600_000 },
     async (name) => {
       for (let seed = 1; seed <= seeds; seed++) {

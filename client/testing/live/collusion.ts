@@ -11,7 +11,7 @@ import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 type Interlude = 'nothing' | 'commit' | 'view-change' | 'reload-host' | 'reload-colluders';
 
 /** The parameters of a test in which a PBFT primary and one backup start colluding. */
-export type CollusionScenario = {
+export type CollusionPlan = {
   readonly seed: number;
   /** Index of the colluding backup among the three backups. */
   readonly backup: number;
@@ -60,32 +60,32 @@ export function isAgreementViolated({ quorate }: VirtualTab): boolean {
  * Runs a test in which two PBFT replicas collude, and asserts that the two correct replicas diverge. It also
  * asserts that the collusion stays hidden from uninvolved tabs.
  */
-export async function runCollusionScenario(scenario: CollusionScenario): Promise<SimulatedRoom> {
-  const { sim, replicas } = await startPbftRoom(scenario.seed);
+export async function runCollusion(plan: CollusionPlan): Promise<SimulatedRoom> {
+  const { sim, replicas } = await startPbftRoom(plan.seed);
   const { host, tabs } = sim;
-  await runInterlude(sim, replicas, [], scenario.before);
+  await runInterlude(sim, replicas, [], plan.before);
   const primary = waitForLeader(sim, replicas);
-  const roles = { primary, backup: getTabByIndex(tabsExcept(replicas, primary), scenario.backup) };
+  const roles = { primary, backup: getTabByIndex(tabsExcept(replicas, primary), plan.backup) };
   const colluders = Object.values(roles);
   const collude = (role: keyof typeof roles): Promise<void> =>
     sim.waitFor(
-      (scenario.byHost === role ? host : roles[role]).quorate.byzantine.add(roles[role].id, 'colluding'),
+      (plan.byHost === role ? host : roles[role]).quorate.byzantine.add(roles[role].id, 'colluding'),
     );
-  await collude(scenario.first);
-  await runInterlude(sim, replicas, [roles[scenario.first]], scenario.between);
-  await collude(scenario.first === 'primary' ? 'backup' : 'primary');
-  await runInterlude(sim, replicas, colluders, scenario.after);
+  await collude(plan.first);
+  await runInterlude(sim, replicas, [roles[plan.first]], plan.between);
+  await collude(plan.first === 'primary' ? 'backup' : 'primary');
+  await runInterlude(sim, replicas, colluders, plan.after);
 
   for (const tab of tabsExcept(tabs, ...colluders)) {
-    const known = tab === host && scenario.byHost !== 'neither' ? [roles[scenario.byHost].id] : [];
+    const known = tab === host && plan.byHost !== 'neither' ? [roles[plan.byHost].id] : [];
     expect(tab.room.info().byzantineNodes.map(({ node }) => node)).toEqual(known);
   }
-  await sim.waitFor(host.quorate.speed.set(scenario.speed));
+  await sim.waitFor(host.quorate.speed.set(plan.speed));
   sim.advance(100);
-  for (let i = 0; i < scenario.commands; i += 1)
+  for (let i = 0; i < plan.commands; i += 1)
     // After a violation a client may never get enough matching replies, so the outcome does not matter here.
     void Promise.allSettled([
-      submitPut(getTabByIndex(tabs, (scenario.submitter + i) % tabs.length), `dish ${i}`),
+      submitPut(getTabByIndex(tabs, (plan.submitter + i) % tabs.length), `dish ${i}`),
     ]);
   const correct = tabsExcept(replicas, ...colluders).map(({ id }) => id);
   const haveCorrectDiverged = (): boolean =>
@@ -95,7 +95,7 @@ export async function runCollusionScenario(scenario: CollusionScenario): Promise
       ({ sides }) => sides.filter(({ nodes }) => nodes.some((node) => correct.includes(node))).length === 2,
     );
   // Pending promises make progress only during `waitFor`.
-  for (let waitedMs = 0; waitedMs < 3_000 / scenario.speed && !haveCorrectDiverged(); waitedMs += 100) {
+  for (let waitedMs = 0; waitedMs < 3_000 / plan.speed && !haveCorrectDiverged(); waitedMs += 100) {
     await sim.waitFor(Promise.resolve());
     sim.advance(100);
   }

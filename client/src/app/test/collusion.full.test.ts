@@ -1,8 +1,8 @@
 import { nextInt, pickRandom, seedRandom } from '@quorate/shared/core';
 import { test } from 'vitest';
-import { type CollusionScenario, runCollusionScenario } from '../../../testing/live/collusion.js';
+import { type CollusionPlan, runCollusion } from '../../../testing/live/collusion.js';
 
-function sampleScenario(seed: number): CollusionScenario {
+function samplePlan(seed: number): CollusionPlan {
   const random = seedRandom(seed, 'collusion');
   return {
     seed,
@@ -18,9 +18,9 @@ function sampleScenario(seed: number): CollusionScenario {
   };
 }
 
-test.each(Array.from({ length: 40 }, (_, seed) => sampleScenario(seed)))(
-  'two colluding Byzantine replicas out of four make PBFT violate agreement in the scenario %j',
-  async (scenario) => {
-    await runCollusionScenario(scenario);
+test.each(Array.from({ length: 40 }, (_, seed) => samplePlan(seed)))(
+  'two colluding Byzantine replicas out of four make PBFT violate agreement with the plan %j',
+  async (plan) => {
+    await runCollusion(plan);
   },
 );

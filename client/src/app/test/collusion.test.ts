@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import {
-  type CollusionScenario,
+  type CollusionPlan,
   isAgreementViolated,
-  runCollusionScenario,
+  runCollusion,
   startPbftRoom,
   submitPut,
 } from '../../../testing/live/collusion.js';
 import { getTabByIndex } from '../../../testing/simulated-room/room-helpers.js';
 
-const plain: CollusionScenario = {
+const plain: CollusionPlan = {
   seed: 1,
   backup: 0,
   first: 'primary',
@@ -22,7 +22,7 @@ const plain: CollusionScenario = {
 };
 
 describe('collusion between the primary and one backup of four PBFT replicas', () => {
-  test.each<Partial<CollusionScenario>>([
+  test.each<Partial<CollusionPlan>>([
     {},
     { seed: 2, first: 'backup', backup: 1, before: 'commit', submitter: 2 },
     { seed: 3, between: 'commit', submitter: 3, commands: 3 },
@@ -31,7 +31,7 @@ describe('collusion between the primary and one backup of four PBFT replicas', (
     { seed: 1, first: 'backup', before: 'view-change', between: 'reload-host' },
     { seed: 6, between: 'reload-host', byHost: 'primary', submitter: 1 },
   ])('violates agreement on the next command: %o', async (varied) => {
-    await runCollusionScenario({ ...plain, ...varied });
+    await runCollusion({ ...plain, ...varied });
   });
 });
 

@@ -19,7 +19,7 @@ import { textbookRaft } from '../../protocols/raft/options.js';
 import { getProtocolView } from '../../protocols/registry.js';
 
 /*
- * Runs the scenarios that a teacher demonstrates, with whole tabs in virtual time, and checks their narration
+ * Runs a teacher's demonstrations, with whole tabs in virtual time, and checks their narration
  * and polls.
  */
 

@@ -80,7 +80,7 @@ test('undoes or omits both directions of a link cut that the user made with one 
   expect(simulation.cluster.faults.value).toEqual([]);
 });
 
-test('rewinding to the middle of a scripted scenario removes the script’s breakpoints but keeps the user’s', async () => {
+test('rewinding to the middle of a scenario removes the script’s breakpoints but keeps the user’s', async () => {
   const { simulation, pass, minji } = await createHistory();
   const { control } = simulation.cluster;
   const own = await control.breakpoints.add({ action: 'hold', on: { event: 'send', kind: 'RequestVote' } });

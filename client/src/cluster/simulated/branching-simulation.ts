@@ -185,7 +185,7 @@ export class BranchingSimulation implements ClusterRewind {
   }
 
   /**
-   * Removes the breakpoints left behind by rewinding to the middle of a scripted scenario. Skips those that
+   * Removes the breakpoints left behind by rewinding to the middle of a scenario. Skips those that
    * resuming the run removes anyway.
    */
   async #removeAbandonedBreakpoints(): Promise<void> {

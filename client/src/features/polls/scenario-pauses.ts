@@ -22,7 +22,7 @@ export function dismissPollResult({ room, commands }: Stores<'room' | 'commands'
 }
 
 /**
- * Activates a scripted scenario. From then on, the cluster pauses whenever it reaches a situation about which
+ * Activates a scenario. From then on, the cluster pauses whenever it reaches a situation about which
  * a poll with one of these topics can be asked.
  */
 export function pauseForPolls(

@@ -41,14 +41,14 @@ export type NextValue = () => string;
  * A script that runs a cluster until a message reaches the learner's node, and returns the facts from which a
  * question is built.
  */
-export type Scenario<Roles, Result = Situation> = (stage: Stage, roles: Roles) => Promise<Result>;
+export type QuizCase<Roles, Result = Situation> = (stage: Stage, roles: Roles) => Promise<Result>;
 
 type QuizDefinition<Roles, Situations, Rule extends string> = {
-  /** Starts the protocol, and returns the nodes and values that the scenarios use. */
+  /** Starts the protocol, and returns the nodes and values that the cases use. */
   setUp(stage: Stage, nextValue: NextValue, random: RandomState): Promise<Roles>;
-  readonly scenarios: { readonly [Name in keyof Situations]: Scenario<NoInfer<Roles>, Situations[Name]> };
+  readonly cases: { readonly [Name in keyof Situations]: QuizCase<NoInfer<Roles>, Situations[Name]> };
   /**
-   * The questions for each protocol rule. A question is given as a list of alternative scenario names, from
+   * The questions for each protocol rule. A question is given as a list of alternative case names, from
    * which one is picked at random.
    */
   readonly rules: { readonly [rule in Rule]: readonly (readonly NoInfer<keyof Situations>[])[] };
@@ -79,17 +79,17 @@ export type Quiz = {
 };
 
 /**
- * Defines a quiz. The types ensure that there is text for every rule and for the result of every scenario.
+ * Defines a quiz. The types ensure that there is text for every rule and for the result of every case.
  */
 export function defineQuiz<
   Roles,
   Situations extends { readonly [Name in keyof Situations]: Situation },
   Rule extends string,
->({ setUp, scenarios, rules, text, renderFigure }: QuizDefinition<Roles, Situations, Rule>) {
-  /** Runs one scenario in a new cluster. */
+>({ setUp, cases, rules, text, renderFigure }: QuizDefinition<Roles, Situations, Rule>) {
+  /** Runs one case in a new cluster. */
   const play = async (name: keyof Situations, random: RandomState): Promise<Situations[keyof Situations]> => {
     const stage = createQuizStage(random);
-    return scenarios[name](stage, await setUp(stage, cycleExampleValues(random), random));
+    return cases[name](stage, await setUp(stage, cycleExampleValues(random), random));
   };
   const generate: Quiz['generate'] = async (seed) => {
     const random = seedRandom(seed, 'quiz');

@@ -16,7 +16,7 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Nodes, takeNodes, without } from '../stage/nodes.js';
 import { type Hold, Stage } from '../stage/stage.js';
 
-/* The steps that the scenarios of all quizzes share. The cluster is paused between steps. */
+/* The steps that the cases of all quizzes share. The cluster is paused between steps. */
 
 const studentName = 'Kim';
 const names = [studentName, 'Ada', 'Jun', 'Minji', 'Lea'];

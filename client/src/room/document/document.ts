@@ -75,7 +75,7 @@ export const RunEntrySchema = v.object({
   paused: v.boolean(),
   breakpoints: v.optional(v.pipe(v.array(BreakpointEntrySchema), v.maxLength(maxBreakpoints)), []),
   /**
-   * Why the run is paused: the protocol event that it reached, or the reason given by a scripted scenario.
+   * Why the run is paused: the protocol event that it reached, or the reason given by a scenario.
    * Null if it is running or was paused manually.
    */
   stoppedAt: v.optional(v.nullable(v.picklist([...pauseTriggers, ...pauseReasons])), null),

@@ -16,7 +16,7 @@ const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 1;
  * Isolates the lease holder and runs its clock at `rate`. The other nodes overwrite a value while a client
  * keeps reading at the holder.
  */
-function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
+function readWithSlowClock(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
   const protocolOptions = protocol.parseOptions({ leaseReads: true, clockDriftPercent: 100 });
   const cluster = startSeedCluster(protocol, 5, { seed, protocolOptions, respectsClockBound: false });
   const lines: HistoryLine[] = [];
@@ -65,7 +65,7 @@ function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale'
 
 describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (protocol) => {
   const stale = (rate: number): number =>
-    Array.from({ length: seeds }, (_, i) => runScenario(protocol, i + 1, rate)).filter(
+    Array.from({ length: seeds }, (_, i) => readWithSlowClock(protocol, i + 1, rate)).filter(
       (found) => found === 'stale',
     ).length;
 

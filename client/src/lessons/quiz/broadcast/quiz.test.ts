@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { testQuizScenarios } from '../../../../testing/lessons/test-quiz.js';
+import { testQuizCases } from '../../../../testing/lessons/test-quiz.js';
 import { broadcastQuiz } from './quiz.js';
 
-testQuizScenarios(broadcastQuiz.play, {
+testQuizCases(broadcastQuiz.play, {
   answers: {
     duplicate: 'drop',
     sameValue: 'deliver',

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { startBroadcastRun, textbookReliableBroadcast, untilSuspected } from '../../broadcast/set-up.js';
 import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
-import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
+import { defineQuiz, type NextValue, type QuizCase } from '../quiz.js';
 import { createOneWayCuts, hold, type Link, submit } from '../set-up.js';
 import { captureDelivery, captureRelay } from './situation.js';
 import { text } from './text.js';
@@ -56,7 +56,7 @@ async function crashAndDetect(stage: Stage, node: NodeId): Promise<void> {
   await stage.pause();
 }
 
-const scenarios = {
+const cases = {
   duplicate: async (stage, { nodes: [me, a, b, c, d], nextValue }) => {
     await submit(stage, b, nextValue());
     await submit(stage, a, nextValue());
@@ -114,13 +114,13 @@ const scenarios = {
     await crashAndDetect(stage, a);
     return captureRelay(stage, relayed(b, me), relay.release);
   },
-} satisfies { readonly [name: string]: Scenario<Roles> };
+} satisfies { readonly [name: string]: QuizCase<Roles> };
 
 /** A quiz in which the student plays a node in FIFO reliable broadcast (Cachin et al., sections 3.3 and 3.9). */
 export const broadcastQuiz = defineQuiz({
   text,
   setUp,
-  scenarios,
+  cases,
   rules: {
     noDuplication: [['duplicate'], ['sameValue']],
     relay: [['originTrusted'], ['originSuspected']],

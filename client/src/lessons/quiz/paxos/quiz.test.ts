@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { testQuizScenarios } from '../../../../testing/lessons/test-quiz.js';
+import { testQuizCases } from '../../../../testing/lessons/test-quiz.js';
 import { paxosQuiz } from './quiz.js';
 
-testQuizScenarios(paxosQuiz.play, {
+testQuizCases(paxosQuiz.play, {
   answers: {
     higherBallot: 'yes',
     reportsAcceptedValue: 'yes',

@@ -1,14 +1,14 @@
 import { assert } from '@quorate/shared/core';
 import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
-import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
+import { defineQuiz, type NextValue, type QuizCase } from '../quiz.js';
 import { hold, startWithPeers, studentNodeId, submit } from '../set-up.js';
 import { captureRequest, type ProposedValues, readProposal } from './situation.js';
 import { text } from './text.js';
 
 type Roles = { readonly peers: Nodes<4>; readonly valueFor: ProposedValues };
 
-/** Timeouts long enough that no proposer retries during a scenario. */
+/** Timeouts long enough that no proposer retries during a case. */
 const options = { retryMs: 5_000, backoffMs: 1_000, askMs: 2_000 };
 
 async function setUp(stage: Stage, nextValue: NextValue): Promise<Roles> {
@@ -24,7 +24,7 @@ async function setUp(stage: Stage, nextValue: NextValue): Promise<Roles> {
 }
 
 /** The scripts that set up each question. None lets a proposal reach a quorum, so no value is ever chosen. */
-const scenarios = {
+const cases = {
   higherBallot: async (stage, { peers: [a, b, c, d], valueFor }) => {
     await hold(stage, 'Accept', a, studentNodeId, b, c, d);
     await submit(stage, a, valueFor(a));
@@ -114,13 +114,13 @@ const scenarios = {
     await submit(stage, studentNodeId, valueFor(studentNodeId));
     return readProposal(stage, valueFor);
   },
-} satisfies { readonly [name: string]: Scenario<Roles> };
+} satisfies { readonly [name: string]: QuizCase<Roles> };
 
 /** The learner plays an acceptor, and in one question a proposer ("Paxos Made Simple", section 2.2). */
 export const paxosQuiz = defineQuiz({
   text,
   setUp,
-  scenarios,
+  cases,
   rules: {
     promise: [['higherBallot', 'reportsAcceptedValue'], ['lowerBallot']],
     propose: [['highestValue']],

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { testQuizScenarios } from '../../../../testing/lessons/test-quiz.js';
+import { testQuizCases } from '../../../../testing/lessons/test-quiz.js';
 import { pbftQuiz } from './quiz.js';
 import type { Message, PbftSituation } from './situation.js';
 
@@ -29,7 +29,7 @@ function mayAdvance({ message, view, primary, executed, log }: PbftSituation): b
   }
 }
 
-testQuizScenarios(pbftQuiz.play, {
+testQuizCases(pbftQuiz.play, {
   answers: {
     afterGap: 'yes',
     conflicting: 'no',

@@ -3,7 +3,7 @@ import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { startPbft } from '../../pbft/set-up.js';
 import { takeNodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
-import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
+import { defineQuiz, type NextValue, type QuizCase } from '../quiz.js';
 import { createOneWayCuts, hold, settle, submit } from '../set-up.js';
 import { captureMessage } from './situation.js';
 import { text } from './text.js';
@@ -67,7 +67,7 @@ async function stallPrimary(stage: Stage, { primary, a, b, me, client, nextValue
   return prePrepares;
 }
 
-const scenarios = {
+const cases = {
   afterGap: async (stage, { primary, a, b, me, client, nextValue }) => {
     await stage.setFaults(createOneWayCuts(primary, me));
     await stage.hold({ event: 'send', to: [me] }, [a, b]);
@@ -131,13 +131,13 @@ const scenarios = {
     await settle(stage);
     return captureMessage(stage, { kind: 'ViewChange', from: b, to: me }, () => stage.fireTimer(b, 'view'));
   },
-} satisfies { readonly [name: string]: Scenario<Roles> };
+} satisfies { readonly [name: string]: QuizCase<Roles> };
 
 /** The learner plays a backup in the three phases and in a view change (PBFT paper, sections 4.2 and 4.5.2). */
 export const pbftQuiz = defineQuiz({
   text,
   setUp,
-  scenarios,
+  cases,
   rules: {
     prePrepare: [['afterGap'], ['conflicting'], ['oldView']],
     prepared: [['secondPrepare'], ['primaryPrepare'], ['otherDigest']],

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { testQuizScenarios } from '../../../../testing/lessons/test-quiz.js';
+import { testQuizCases } from '../../../../testing/lessons/test-quiz.js';
 import { raftQuiz } from './quiz.js';
 
-testQuizScenarios(raftQuiz.play, {
+testQuizCases(raftQuiz.play, {
   answers: {
     newTerm: 'yes',
     duplicateRequest: 'yes',

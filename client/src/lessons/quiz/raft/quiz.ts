@@ -3,7 +3,7 @@ import { h } from 'preact';
 import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
 import { textbookRaft } from '../../../protocols/raft/options.js';
 import type { Stage } from '../../stage/stage.js';
-import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
+import { defineQuiz, type NextValue, type QuizCase } from '../quiz.js';
 import { createOneWayCuts, hold, settle, startWithPeers, studentNodeId, submit } from '../set-up.js';
 import { LogComparisonTable } from './LogComparisonTable.js';
 import { captureRequest, type RaftSituation } from './situation.js';
@@ -14,7 +14,7 @@ type Roles = {
   readonly values: readonly [string, string, string];
 };
 
-/** Raft as in the paper, with timeouts long enough that no timer fires during a scenario. */
+/** Raft as in the paper, with timeouts long enough that no timer fires during a case. */
 const options = {
   ...textbookRaft,
   electionTimeoutMinMs: 30_000,
@@ -62,7 +62,7 @@ function captureEntry(stage: Stage, leader: NodeId, value: string): Promise<Raft
   return captureRequest(stage, 'AppendEntries', leader, () => stage.beginSubmit(leader, value));
 }
 
-const scenarios = {
+const cases = {
   newTerm: (stage, { peers: [, a] }) => captureVoteRequest(stage, a),
 
   duplicateRequest: async (stage, { peers: [leader, a, b, c] }) => {
@@ -163,13 +163,13 @@ const scenarios = {
     await elect(stage, a);
     return captureNewLeader(stage, b);
   },
-} satisfies { readonly [name: string]: Scenario<Roles> };
+} satisfies { readonly [name: string]: QuizCase<Roles> };
 
 /** The learner answers RequestVote and AppendEntries (Raft paper, figure 2). */
 export const raftQuiz = defineQuiz({
   text,
   setUp,
-  scenarios,
+  cases,
   rules: {
     terms: [['leaderStepsDown'], ['lateRequest', 'oldLeader']],
     oneVote: [['newTerm', 'duplicateRequest', 'otherWon'], ['votedAlready']],

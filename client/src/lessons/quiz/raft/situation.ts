@@ -64,7 +64,7 @@ function readRequest(stage: Stage, kind: Request['kind'], message: MessageDispla
     return { kind, term, last, entries: [] };
   }
   const last = { index: Number(summary['prevLogIndex']), term: Number(summary['prevLogTerm']) };
-  // A leader creates entries only in its own term, and the scenarios capture only its newest ones.
+  // A leader creates entries only in its own term, and the cases capture only its newest ones.
   const entries = readEntries(stage, { logEpochs: [[last.index + 1, term]] }, last.index, message.entries);
   return { kind, term, last, entries };
 }

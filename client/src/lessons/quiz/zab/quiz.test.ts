@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { testQuizScenarios } from '../../../../testing/lessons/test-quiz.js';
+import { testQuizCases } from '../../../../testing/lessons/test-quiz.js';
 import { zabQuiz } from './quiz.js';
 
 /** Converts a zxid to a number, so that consecutive zxids of an epoch differ by one. */
@@ -8,7 +8,7 @@ function rank(zxid = ''): number {
   return epoch * 1_000 + counter;
 }
 
-testQuizScenarios(zabQuiz.play, {
+testQuizCases(zabQuiz.play, {
   answers: {
     higherEpoch: 'yes',
     lowerEpoch: 'no',

@@ -2,12 +2,12 @@ import { type NodeId, type RandomState, shuffled } from '@quorate/shared/core';
 import { type Nodes, takeNodes, without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { startZab, untilElected, untilEstablished } from '../../zab/set-up.js';
-import { defineQuiz, type NextValue, type Scenario } from '../quiz.js';
+import { defineQuiz, type NextValue, type QuizCase } from '../quiz.js';
 import { hold, settle, submit } from '../set-up.js';
 import { captureAck, captureEpochAck, captureNewEpoch, captureProposal } from './situation.js';
 import { text } from './text.js';
 
-/** The elected leader and its followers. Each scenario chooses which of these nodes the learner plays. */
+/** The elected leader and its followers. Each case chooses which of these nodes the learner plays. */
 type Roles = { readonly leader: NodeId; readonly followers: Nodes<4>; readonly nextValue: NextValue };
 
 /** Every node keeps only its last four committed transactions in its log. */
@@ -48,7 +48,7 @@ async function captureRestart(stage: Stage, from: NodeId, to: NodeId) {
   return captureEpochAck(stage, { from, to }, report.release);
 }
 
-const scenarios = {
+const cases = {
   higherEpoch: async (stage, { leader }) => {
     const [from, to] = await electWithout(stage, leader);
     const newEpoch = await hold(stage, 'LeaderInfo', from, to);
@@ -127,13 +127,13 @@ const scenarios = {
     await submit(stage, to, nextValue());
     return captureAck(stage, { from, to }, ack.release);
   },
-} satisfies { readonly [name: string]: Scenario<Roles> };
+} satisfies { readonly [name: string]: QuizCase<Roles> };
 
 /** The learner plays a follower or the leader in each of ZAB's three phases (Zab paper, section IV). */
 export const zabQuiz = defineQuiz({
   text,
   setUp,
-  scenarios,
+  cases,
   rules: {
     epoch: [['higherEpoch'], ['lowerEpoch']],
     synchronization: [['behind'], ['diverged'], ['farBehind']],

@@ -14,8 +14,8 @@ const rewrites = process.env['QUORATE_REWRITE'] === '1';
 const small = { checkpointInterval: 2, window: 4 };
 const read: PbftMessage = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) };
 
-/** Each scenario runs on a group of four replicas and returns the transcript of one of them. */
-const scenarios: { readonly [name: string]: () => readonly string[] } = {
+/** Each case runs on a group of four replicas and returns the transcript of one of them. */
+const cases: { readonly [name: string]: () => readonly string[] } = {
   'a-backup': () => {
     const group = new PbftCluster(4, small);
     const lines = recordTranscript(group, 'r1');
@@ -102,12 +102,9 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
   },
 };
 
-test.each(Object.entries(scenarios))(
-  'scenario %s produces exactly its recorded transcript',
-  (name, scenario) => {
-    const file = new URL(`transcripts/${name}.txt`, import.meta.url);
-    const text = `${scenario().join('\n')}\n`;
-    if (rewrites) writeFileSync(file, text);
-    expect(text).toBe(readFileSync(file, 'utf8'));
-  },
-);
+test.each(Object.entries(cases))('%s produces exactly its recorded transcript', (name, runCase) => {
+  const file = new URL(`transcripts/${name}.txt`, import.meta.url);
+  const text = `${runCase().join('\n')}\n`;
+  if (rewrites) writeFileSync(file, text);
+  expect(text).toBe(readFileSync(file, 'utf8'));
+});

@@ -14,7 +14,7 @@ import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-r
  * virtual time.
  */
 
-describe('classroom scenarios', () => {
+describe('cluster operations in a room', () => {
   test('ZAB elects a new leader when the leader’s tab closes, and the reopened tab catches up', async () => {
     const sim = createSimulatedRoom(3, 2);
     const { tabs, host } = sim;

@@ -288,7 +288,7 @@ test('the Paxos timeline shows both phases of an interrupted proposal and of the
   await expectTimeline(stores, 'prepare', 'proposes', 'crashed', 'prepare', 'proposes', 'chosen');
 });
 
-/** Sets up the named test scenario, adds a new tab that does not vote, and returns that tab's UI model. */
+/** Sets up the named UI fixture, adds a new tab that does not vote, and returns that tab's UI model. */
 async function lateJoinerScreen(name: string): Promise<Stores> {
   vi.stubGlobal('innerWidth', 390);
   const app = new SimulatedConnection(6, 5);
