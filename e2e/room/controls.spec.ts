@@ -198,7 +198,7 @@ for (const kind of ['drop', 'delay', 'duplicate'] as const) {
           ? { kind, from, to, rate: 0.3 }
           : { kind, from, to };
     const [faultId] = await setFaultsAndWait(tabs, [fault]);
-    const touched = (tab: Tab) =>
+    const listAppliedKinds = (tab: Tab) =>
       tab.page.evaluate(
         (id) =>
           window.quorate
@@ -210,10 +210,10 @@ for (const kind of ['drop', 'delay', 'duplicate'] as const) {
     await expect
       .poll(async () => {
         await put(leader, `/${kind}`, 1);
-        return (await touched(getHostTab(tabs))).length;
+        return (await listAppliedKinds(getHostTab(tabs))).length;
       })
       .toBeGreaterThan(3);
-    expect(new Set(await touched(getHostTab(tabs)))).toEqual(new Set([kind]));
+    expect(new Set(await listAppliedKinds(getHostTab(tabs)))).toEqual(new Set([kind]));
     expect(await follower.submit({ op: 'get', path: `/${kind}` })).toMatchObject({ value: 1 });
     await getHostTab(tabs).page.evaluate(() => window.quorate.faults.clear());
     await waitForStoresToAgree(tabs);

@@ -149,7 +149,7 @@ export type ClusterStatus = {
 };
 
 /** An active fault and the number of messages that it has affected. */
-export type ActiveFault = FaultWithId & { readonly touched: number };
+export type ActiveFault = FaultWithId & { readonly affectedCount: number };
 
 /**
  * The result of checking a run's invariants against the states that its nodes report. Reports from the known

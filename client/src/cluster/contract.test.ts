@@ -230,7 +230,7 @@ describe.each(having('control'))('controlling a $name', ({ open }) => {
     const control = requireControl(cluster);
     const fault = { kind: 'cut', from: '*', to: findOtherFollower(cluster) } as const;
     const id = await waitFor(fixture, control.faults.add(fault));
-    await advanceUntil(fixture, () => cluster.faults.value.some(({ touched }) => touched > 0));
+    await advanceUntil(fixture, () => cluster.faults.value.some(({ affectedCount }) => affectedCount > 0));
     expect(cluster.faults.value).toMatchObject([{ id, fault }]);
     await waitFor(fixture, control.clearFaults());
     await advanceUntil(fixture, () => cluster.faults.value.length === 0);

@@ -106,7 +106,7 @@ describe('node appearance', () => {
     const cut = (from: string, to: string) => ({
       id: from + to,
       fault: { kind: 'cut' as const, from, to },
-      touched: 0,
+      affectedCount: 0,
     });
     expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('a', 'b')])).toBe(false);
     expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('a', 'b'), cut('c', 'a')])).toBe(true);

@@ -149,7 +149,7 @@ describe('malicious input from another tab', () => {
         id: 2,
         command: { type: 'change', change: { kind: 'speed', speed: 1 } },
       }),
-      encodeControlMessage({ type: 'summary', events: [{ type: 'note' }], touched: { fault: 1 } }),
+      encodeControlMessage({ type: 'summary', events: [{ type: 'note' }], faultCounts: { fault: 1 } }),
       encodeControlMessage({ type: 'digest', document: 1, tabs: [2] }),
       encodeControlMessage({ type: 'broadcast', payload: zeros }),
       encodeControlMessage({ type: 'overlay', message: { kind: 'x' } }),

@@ -18,7 +18,7 @@ test('exposes the room’s state as reactive signals and throttles status update
 
   const fault = { kind: 'cut', from: host.id, to: room.self } as const;
   const id = await sim.waitFor(host.quorate.faults.add(fault));
-  sim.advanceUntil(() => (signals.faults.value[0]?.touched ?? 0) > 0);
+  sim.advanceUntil(() => (signals.faults.value[0]?.affectedCount ?? 0) > 0);
   expect(signals.faults.value).toEqual([expect.objectContaining({ id })]);
   await sim.waitFor(host.quorate.faults.clear());
   sim.advanceUntil(() => signals.faults.value.length === 0);

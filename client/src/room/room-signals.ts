@@ -105,14 +105,14 @@ export class RoomSignals {
     let busyUntilMs = 0;
     const readEveryMs = (): number => (scheduler.now() < busyUntilMs ? maxTraceDelayMs : statusEveryMs);
     const reading = new Throttle(read, readEveryMs, scheduler);
-    const { telemetry, summaries } = room.trace;
+    const { buffer, summaries } = room.trace;
     // Skip updates while the page is hidden. It refreshes when it becomes visible again.
     const ifVisible = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
     room.onChange(ifVisible(() => refreshing.request()));
     summaries.on(ifVisible(() => reading.request()));
     room.page.onVisibility(ifVisible(() => refreshing.request()));
     // No trace events arrive while the page is hidden.
-    telemetry.on((events) => {
+    buffer.on((events) => {
       if (events.some(indicatesBusyNode)) busyUntilMs = scheduler.now() + maxTraceDelayMs;
       // Switch to the new run first, because the views record events only for the current run.
       if (isNewRun()) this.#refresh(room);
@@ -151,7 +151,7 @@ export class RoomSignals {
         this.faults.value = faults.map(({ id, fault }) => ({
           id,
           fault,
-          touched: room.trace.faultCounts.total(id),
+          affectedCount: room.trace.faultCounts.total(id),
         }));
     });
   }

@@ -283,7 +283,7 @@ export class Room {
     if (version === null) return;
     this.#hasDocument = true;
     const { document } = version;
-    this.trace.telemetry.followRuns(document.runs, document.removed);
+    this.trace.buffer.followRuns(document.runs, document.removed);
     this.trace.summaries.followRuns(document.runs, document.removed);
     this.trace.follow();
     this.byzantine.follow(document);

@@ -72,7 +72,7 @@ export function getGroupMembers(
   const known = {
     view: { ...emptyViewState(run), nodes: new Map(nodes) },
     nodes: voters,
-    faults: faults.map((fault) => ({ ...fault, touched: 0 })),
+    faults: faults.map((fault) => ({ ...fault, affectedCount: 0 })),
     protocol: getProtocolView(protocol),
   };
   return voters.map((id) => memberOf(stores, known, id, 'voter'));

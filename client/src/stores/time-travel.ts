@@ -163,6 +163,6 @@ function reportedCutFaults({ narration }: ViewState): readonly ActiveFault[] {
   return narration.cut.map(([from, to]) => ({
     id: `${from} ${to}`,
     fault: { kind: 'cut', from, to },
-    touched: 0,
+    affectedCount: 0,
   }));
 }

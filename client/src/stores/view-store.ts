@@ -94,7 +94,7 @@ export class ViewStore {
   #protocols: ReadonlyMap<RunId, string> = new Map();
   #pending: TraceEvent[] = [];
   #pendingWeight = 0;
-  readonly #budget = new FrameRateLimiter(() => this.#drawn());
+  readonly #frameLimiter = new FrameRateLimiter(() => this.#drawn());
   readonly #guard: ErrorGuard;
   #isFrameScheduled = false;
   /** Whether another frame was requested while the current one is being drawn. */
@@ -209,7 +209,7 @@ export class ViewStore {
 
   #scheduleFrame(): void {
     if (this.#isFrameScheduled) return;
-    if (this.#budget.isDrawing) {
+    if (this.#frameLimiter.isDrawing) {
       this.#isNextDue = true;
       return;
     }
@@ -217,7 +217,8 @@ export class ViewStore {
     const paint = (): number => requestAnimationFrame(() => this.#paint());
     const { speed } = this.#view.clock;
     // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
-    const waitMs = speed >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#budget.waitMs(speed);
+    const waitMs =
+      speed >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#frameLimiter.waitMs(speed);
     if (waitMs > 0) setTimeout(paint, waitMs);
     else paint();
   }
@@ -238,7 +239,7 @@ export class ViewStore {
 
   #paint(): void {
     this.#isFrameScheduled = false;
-    this.#budget.beginFrame();
+    this.#frameLimiter.beginFrame();
     const [nowMs, realMs] = [this.#cluster.nowMs(), wallNowMs()];
     if (this.#pending.length > 0) this.#lastActivityMs = realMs;
     // Reduce while paused too: no events arrive then, but stale items must still expire.

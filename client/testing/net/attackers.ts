@@ -101,7 +101,7 @@ function withSdp(data: unknown, sdp: string): unknown {
  * with its own key. Link it to the victim, `page`, before any message is forwarded.
  */
 export class MaliciousForwarder {
-  readonly #puppet: ScriptedPeer;
+  readonly #scriptedPeer: ScriptedPeer;
   readonly #asB: ScriptedPeer;
   #passed = 0;
 
@@ -109,10 +109,12 @@ export class MaliciousForwarder {
     { relay, network }: { readonly relay: VirtualSignalingServer; readonly network: VirtualNetwork },
     page: string,
   ) {
-    this.#asB = new ScriptedPeer(network, 'b', (puppet) => puppet.sendIdentity(createFakePublicKey('c')));
-    this.#puppet = new ScriptedPeer(network, 'c', (puppet) => puppet.sendIdentity());
-    this.#puppet.join(relay);
-    this.#puppet.onOtherFrame = (lane, frame) => {
+    this.#asB = new ScriptedPeer(network, 'b', (scriptedPeer) =>
+      scriptedPeer.sendIdentity(createFakePublicKey('c')),
+    );
+    this.#scriptedPeer = new ScriptedPeer(network, 'c', (scriptedPeer) => scriptedPeer.sendIdentity());
+    this.#scriptedPeer.join(relay);
+    this.#scriptedPeer.onOtherFrame = (lane, frame) => {
       const message = lane === 'control' ? decodeForwardingMessage(frame) : null;
       if (message !== null && !(message instanceof PeerProtocolViolation)) this.#takeRelayed(page, message);
     };
@@ -120,24 +122,24 @@ export class MaliciousForwarder {
 
   /** Authenticates to `page`. Call it after that page has sent its identity. */
   proveTo(page: string): void {
-    this.#puppet.sendProof(this.#puppet.statement(page));
-    this.#puppet.sendLinkMessages({ type: 'hello', wanted: true });
+    this.#scriptedPeer.sendProof(this.#scriptedPeer.statement(page));
+    this.#scriptedPeer.sendLinkMessages({ type: 'hello', wanted: true });
   }
 
   passSignal(to: string, generation: number, data: unknown): void {
     this.#passed += 1;
     const id = `forged ${this.#passed}`;
     const message = { kind: 'pass', id, from: 'b', to, hops: 1, generation, data } as const;
-    this.#puppet.send('control', encodeForwardingMessage(message));
+    this.#scriptedPeer.send('control', encodeForwardingMessage(message));
   }
 
   requestOfferAsB(page: string): void {
-    this.passSignal(page, 0, { kind: 'request-offer', session: 'puppet', initiatorSession: null });
+    this.passSignal(page, 0, { kind: 'request-offer', session: 'scriptedPeer', initiatorSession: null });
   }
 
   #takeRelayed(page: string, message: ForwardingMessage): void {
     if (message.kind === 'find' && message.to === 'b')
-      this.#puppet.send('control', encodeForwardingMessage({ kind: 'found', id: message.id, to: 'b' }));
+      this.#scriptedPeer.send('control', encodeForwardingMessage({ kind: 'found', id: message.id, to: 'b' }));
     if (message.kind !== 'pass' || message.to !== 'b') return;
     const { generation, data } = message;
     if (Reflect.get(Object(data), 'kind') === 'probe') this.requestOfferAsB(page);
@@ -157,7 +159,7 @@ export class ScriptedPeer {
    */
   readonly otherFrames: { readonly lane: WirePriorityClass; readonly frame: Uint8Array }[] = [];
   nonce = new Uint8Array(32).fill(0xee);
-  session = 'puppet';
+  session = 'scriptedPeer';
   /** Called for each frame that is added to `otherFrames`. */
   onOtherFrame: (lane: WirePriorityClass, frame: Uint8Array) => void = () => undefined;
   /** The number of offers answered so far. */
@@ -166,12 +168,12 @@ export class ScriptedPeer {
   readonly #network: VirtualNetwork;
   readonly #writer = new MessageWriter();
   /** Called as soon as the data channels are open. */
-  readonly #onReady: (puppet: ScriptedPeer) => void;
+  readonly #onReady: (scriptedPeer: ScriptedPeer) => void;
 
   constructor(
     network: VirtualNetwork,
     id: string,
-    onReady: (puppet: ScriptedPeer) => void = () => undefined,
+    onReady: (scriptedPeer: ScriptedPeer) => void = () => undefined,
   ) {
     this.id = id;
     this.#network = network;

@@ -76,7 +76,7 @@ export function createLinkedPagePair(prepare?: (world: MeshHarness) => void) {
  * Creates page `a` and a scripted peer that answers as `b`. `cryptoOps` counts the signatures that `a`
  * creates and verifies.
  */
-export function createPageWithScriptedPeer(onReady?: (puppet: ScriptedPeer) => void) {
+export function createPageWithScriptedPeer(onReady?: (scriptedPeer: ScriptedPeer) => void) {
   const world = createMeshHarness();
   const identity = createFakeIdentityProvider('a', (run) => world.clock.soon(run));
   const cryptoOps = { verified: 0, signed: 0 };
@@ -92,11 +92,11 @@ export function createPageWithScriptedPeer(onReady?: (puppet: ScriptedPeer) => v
     },
   };
   const a = world.open('a', counting);
-  const puppet = new ScriptedPeer(world.network, 'b', onReady);
-  puppet.join(world.relay);
+  const scriptedPeer = new ScriptedPeer(world.network, 'b', onReady);
+  scriptedPeer.join(world.relay);
   a.mesh.want('b', 'test');
   world.clock.run();
-  return { ...world, a, puppet, cryptoOps };
+  return { ...world, a, scriptedPeer, cryptoOps };
 }
 
 export const getLinkState = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer)?.state ?? 'none';

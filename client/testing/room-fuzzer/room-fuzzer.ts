@@ -356,7 +356,7 @@ export class RoomFuzzer {
    * tabs.
    */
   fingerprint(): string {
-    const traces = this.sim.openTabs.map(({ room }) => JSON.stringify(room.trace.telemetry.events()));
+    const traces = this.sim.openTabs.map(({ room }) => JSON.stringify(room.trace.buffer.events()));
     const text = [...this.#log, ...this.#digests, ...traces].join('\n');
     return bytesToHex(sha256(new TextEncoder().encode(text)));
   }

@@ -171,7 +171,7 @@ const weightedActions: readonly WeightedAction[] = [
     2,
     (actor) => {
       const node = randomTab(actor).id;
-      const sent = actor.tab.room.trace.telemetry.events().findLast(({ type }) => type === 'sent');
+      const sent = actor.tab.room.trace.buffer.events().findLast(({ type }) => type === 'sent');
       const next =
         sent?.type === 'sent' && nextBoolean(actor.random, 0.5)
           ? { node: sent.to, deliver: sent.message }

@@ -20,7 +20,7 @@ export function observeViewState(tab: VirtualTab): () => ViewState {
       views = applyEventsToRunViews(runs, views, { events: [event], nowMs, down: [] });
   };
   let drawn = 0;
-  tab.room.trace.telemetry.on(draw);
+  tab.room.trace.buffer.on(draw);
   draw();
   return () =>
     views.get(tab.quorate.status().run ?? '')?.view ?? expect.fail('there is no view for the current run');

@@ -45,7 +45,7 @@ async function record(seconds: number): Promise<number> {
   const [fromMs, wallMs] = [clock.now(), host.room.page.wallMs()];
   for (const { id, room } of tabs) {
     room.trace.setScope('own');
-    room.trace.telemetry.on((events) => {
+    room.trace.buffer.on((events) => {
       const own = events.filter(({ node }) => node === id);
       batches.push({
         atMs: clock.now() - fromMs,

@@ -8,14 +8,14 @@ import { affectsLink, type FaultWithId, type LinkFault } from './faults.js';
 export class FaultTable {
   private entries: readonly FaultWithId[] = [];
   private byLink = new Map<string, readonly FaultWithId<LinkFault>[]>();
-  private readonly touched = new Map<string, number>();
+  private readonly affectedCounts = new Map<string, number>();
 
   /** Replaces all faults, keeping the counts of those that remain. */
   replace(entries: readonly FaultWithId[]): void {
     this.entries = entries;
     this.byLink.clear();
     const ids = new Set(entries.map((entry) => entry.id));
-    for (const id of [...this.touched.keys()]) if (!ids.has(id)) this.touched.delete(id);
+    for (const id of [...this.affectedCounts.keys()]) if (!ids.has(id)) this.affectedCounts.delete(id);
   }
 
   /** Returns the faults that apply to messages from `from` to `to`, in the order in which they were set. */
@@ -38,11 +38,11 @@ export class FaultTable {
   }
 
   recordHit(entry: FaultWithId): void {
-    this.touched.set(entry.id, (this.touched.get(entry.id) ?? 0) + 1);
+    this.affectedCounts.set(entry.id, (this.affectedCounts.get(entry.id) ?? 0) + 1);
   }
 
   /** Returns the number of messages that each fault has affected at this node, by fault id. */
   counts(): { readonly [fault: string]: number } {
-    return Object.fromEntries(this.touched);
+    return Object.fromEntries(this.affectedCounts);
   }
 }

@@ -96,7 +96,7 @@ export class RunObserver {
     const counts = nodes.map(({ runtime }) => runtime?.run(this.run.id)?.faultCounts());
     return faults.map((entry) => ({
       ...entry,
-      touched: counts.reduce((sum, byFault) => sum + (byFault?.[entry.id] ?? 0), 0),
+      affectedCount: counts.reduce((sum, byFault) => sum + (byFault?.[entry.id] ?? 0), 0),
     }));
   }
 

@@ -94,7 +94,7 @@ function describeFaults(stores: Stores<'cluster' | 'roster'>, faults: readonly F
   const partition = describePartitionBy(stores, cuts);
   // A partition also cuts the links of clients, which are not worth listing.
   const rest = partition === null ? faults : faults.filter((each) => !cuts.includes(each));
-  const lines = groupFaultsForDisplay(rest.map((each) => ({ ...each, touched: 0 })));
+  const lines = groupFaultsForDisplay(rest.map((each) => ({ ...each, affectedCount: 0 })));
   if (lines.length > maxListedFaults) return text.manyFaults(faults.length);
   const clauses = lines.map((line) =>
     'from' in line ? describeLinkFault(roster, line) : text.clock(roster.nameOf(line.fault.node)),

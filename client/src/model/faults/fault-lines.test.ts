@@ -4,11 +4,12 @@ import { groupFaultsForDisplay } from './fault-lines.js';
 import { createPartitionFaults } from './partition-faults.js';
 
 const shown = (...faults: readonly FaultInput[]): readonly string[] =>
-  groupFaultsForDisplay(faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), touched: 1 }))).map(
-    (line) =>
-      'from' in line
-        ? `${line.fault.kind} ${line.from.join('')} ${line.isBidirectional ? '↔' : '→'} ${line.to.join('')} ${line.touched}`
-        : `clock ${line.fault.node}`,
+  groupFaultsForDisplay(
+    faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), affectedCount: 1 })),
+  ).map((line) =>
+    'from' in line
+      ? `${line.fault.kind} ${line.from.join('')} ${line.isBidirectional ? '↔' : '→'} ${line.to.join('')} ${line.affectedCount}`
+      : `clock ${line.fault.node}`,
   );
 
 test('summarises the many cut links of a network partition in a few list items', () => {

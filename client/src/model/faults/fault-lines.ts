@@ -11,7 +11,7 @@ export type LinkFaultListItem = {
   readonly from: readonly string[];
   readonly to: readonly string[];
   readonly isBidirectional: boolean;
-  readonly touched: number;
+  readonly affectedCount: number;
 };
 export type ClockFaultListItem = { readonly ids: readonly string[]; readonly fault: ClockFault };
 
@@ -24,12 +24,12 @@ export function groupFaultsForDisplay(
 ): readonly (LinkFaultListItem | ClockFaultListItem)[] {
   const clocks: ClockFaultListItem[] = [];
   let lines: readonly LinkFaultListItem[] = [];
-  for (const { id, fault, touched } of faults) {
+  for (const { id, fault, affectedCount } of faults) {
     if (fault.kind === 'clock') clocks.push({ ids: [id], fault });
     else
       lines = [
         ...lines,
-        { ids: [id], fault, from: [fault.from], to: [fault.to], isBidirectional: false, touched },
+        { ids: [id], fault, from: [fault.from], to: [fault.to], isBidirectional: false, affectedCount },
       ];
   }
   lines = mergeLines(lines, (a, b) =>
@@ -56,7 +56,12 @@ function mergeLines(
     const other = all[at];
     const one = other === undefined ? null : join(other, line);
     if (other === undefined || one === null) all.push(line);
-    else all[at] = { ...one, ids: [...other.ids, ...line.ids], touched: other.touched + line.touched };
+    else
+      all[at] = {
+        ...one,
+        ids: [...other.ids, ...line.ids],
+        affectedCount: other.affectedCount + line.affectedCount,
+      };
   }
   return all;
 }

@@ -8,7 +8,7 @@ let messages = 0;
 function flight(kind: string, sentMs: number, endMs: number, sequence = 5): TrackedMessage {
   messages += 1;
   const info = { kind, epoch: 3, entries: 0, summary: { sequence } };
-  const ends = { endMs, end: 'delivered', reason: null, touched: [], seenMs: 0 } as const;
+  const ends = { endMs, end: 'delivered', reason: null, appliedFaults: [], seenMs: 0 } as const;
   return { id: String(messages), from: 'a', to: 'b', instance: 'server', info, sentMs, ...ends };
 }
 

@@ -81,7 +81,7 @@ function flight(
   return {
     ...{ id: `${from}:1:${sentMs}`, from, to, instance: 'server', sentMs, endMs: sentMs + 5, seenMs: 0 },
     ...{ info: { kind, epoch: 1, entries: 0, summary: {}, ...more } },
-    ...{ end: 'delivered', reason: null, touched: [] },
+    ...{ end: 'delivered', reason: null, appliedFaults: [] },
   };
 }
 

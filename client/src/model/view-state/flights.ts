@@ -40,14 +40,23 @@ export class InFlightMessageTracker {
       this.#flights.set(id, { ...known, sentMs: Math.min(atMs, known.sentMs) });
       return;
     }
-    const open = { endMs: null, end: 'in-transit', reason: null, touched: [] } as const;
+    const open = { endMs: null, end: 'in-transit', reason: null, appliedFaults: [] } as const;
     this.#flights.set(id, { id, from, to, instance, info, sentMs: atMs, ...open, seenMs: nowMs });
   }
 
   arrived(event: Of<'arrived'> | Of<'delivered'>, atMs: number, dueMs: number, nowMs: number): void {
     const { message: id, from, node: to, instance, info } = event;
     const known = this.#flights.get(id);
-    const base = known ?? { id, from, to, info, sentMs: atMs, reason: null, touched: [], seenMs: nowMs };
+    const base = known ?? {
+      id,
+      from,
+      to,
+      info,
+      sentMs: atMs,
+      reason: null,
+      appliedFaults: [],
+      seenMs: nowMs,
+    };
     this.#flights.set(id, { ...base, instance, end: 'waiting', endMs: dueMs });
   }
 
@@ -72,10 +81,10 @@ export class InFlightMessageTracker {
     this.#completed.push({ ...flight, end, reason, endMs: Math.max(atMs, flight.sentMs) });
   }
 
-  touched(id: MessageId, by: MessageFaultKind): void {
+  markFault(id: MessageId, by: MessageFaultKind): void {
     const flight = this.#flights.get(id);
-    if (flight === undefined || flight.touched.length >= maxFaultMarks) return;
-    this.#flights.set(id, { ...flight, touched: [...flight.touched, by] });
+    if (flight === undefined || flight.appliedFaults.length >= maxFaultMarks) return;
+    this.#flights.set(id, { ...flight, appliedFaults: [...flight.appliedFaults, by] });
   }
 
   /** Marks the messages queued at a crashed node as lost. */

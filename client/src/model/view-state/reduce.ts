@@ -198,7 +198,7 @@ class ViewStateDraft {
         this.#flights.ended(event.message, 'lost', atMs, event.reason);
         return true;
       case 'faultApplied':
-        this.#flights.touched(event.message, event.by);
+        this.#flights.markFault(event.message, event.by);
         return true;
       default:
         return false;

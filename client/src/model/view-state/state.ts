@@ -56,7 +56,7 @@ export type TrackedMessage = {
   readonly endMs: number | null;
   readonly end: 'in-transit' | 'waiting' | 'delivered' | 'lost';
   readonly reason: MessageLossReason | null;
-  readonly touched: readonly MessageFaultKind[];
+  readonly appliedFaults: readonly MessageFaultKind[];
   readonly seenMs: number;
 };
 

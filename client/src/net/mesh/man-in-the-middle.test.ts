@@ -180,7 +180,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
   });
 
   it('keeps backing off when the attacker pretends that the peer has reloaded its page', () => {
-    const { clock, relay, a, puppet } = createPageWithScriptedPeer((made) =>
+    const { clock, relay, a, scriptedPeer } = createPageWithScriptedPeer((made) =>
       made.sendIdentity(createFakePublicKey('eve')),
     );
     expect(a.log).toEqual(['auth-failed b identity-mismatch by server']);
@@ -189,7 +189,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect(relay.sent.length).toBe(sent);
     for (let count = 0; count < 100; count += 1) {
       // Each request comes from a new session, which answers once and is then replaced.
-      puppet.session = `page ${count}`;
+      scriptedPeer.session = `page ${count}`;
       const data = { kind: 'request-offer', session: `page ${count}`, initiatorSession: null };
       relay.deliver({ from: 'b', to: 'a', generation: 0, data });
       clock.advance(100);

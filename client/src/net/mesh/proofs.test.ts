@@ -19,52 +19,52 @@ import type { SignedHandshakeData } from './signed-handshake.js';
  * keys but not signed proofs.
  */
 function createAfterIdentities() {
-  const met = createPageWithScriptedPeer((puppet) => puppet.sendIdentity());
-  return { ...met, statement: met.puppet.statement('a') };
+  const met = createPageWithScriptedPeer((scriptedPeer) => scriptedPeer.sendIdentity());
+  return { ...met, statement: met.scriptedPeer.statement('a') };
 }
 
 const other32 = new Uint8Array(32).fill(0x55);
 
 describe('the link handshake', () => {
   it('brings the link up once both sides are authenticated and delivers no frames before that', () => {
-    const { clock, puppet, a, statement } = createAfterIdentities();
+    const { clock, scriptedPeer, a, statement } = createAfterIdentities();
     expect(getLinkState(a, 'b')).toBe('connecting');
     expect(a.mesh.send('b', 'control', Uint8Array.of(1))).toBe('no-link');
-    puppet.send('control', Uint8Array.of(7));
-    puppet.send('protocol', Uint8Array.of(7));
+    scriptedPeer.send('control', Uint8Array.of(7));
+    scriptedPeer.send('protocol', Uint8Array.of(7));
     clock.run();
     expect(a.frames).toEqual([]);
-    puppet.sendProof(statement);
+    scriptedPeer.sendProof(statement);
     clock.run();
     // At this point a has accepted b's proof, but b has not yet accepted a's.
-    expect(puppet.received.at(-1)).toEqual({ type: 'hello', wanted: true });
+    expect(scriptedPeer.received.at(-1)).toEqual({ type: 'hello', wanted: true });
     expect(getLinkState(a, 'b')).toBe('connecting');
-    puppet.sendLinkMessages({ type: 'hello', wanted: true });
-    puppet.send('control', Uint8Array.of(8));
+    scriptedPeer.sendLinkMessages({ type: 'hello', wanted: true });
+    scriptedPeer.send('control', Uint8Array.of(8));
     clock.run();
     expect(getLinkState(a, 'b')).toBe('direct');
     expect(a.frames).toEqual([{ peer: 'b', lane: 'control', frame: Uint8Array.of(8) }]);
   });
 
   it('does not bring the link up when the peer skips proving its identity', () => {
-    const { clock, puppet, a } = createAfterIdentities();
-    puppet.sendLinkMessages(
+    const { clock, scriptedPeer, a } = createAfterIdentities();
+    scriptedPeer.sendLinkMessages(
       { type: 'hello', wanted: true },
       { type: 'ping', token: 1 },
       { type: 'wanted', wanted: true },
     );
-    puppet.send('bulk', Uint8Array.of(1));
-    puppet.send('control', Uint8Array.of(1));
+    scriptedPeer.send('bulk', Uint8Array.of(1));
+    scriptedPeer.send('control', Uint8Array.of(1));
     clock.run();
     expect(a.log.filter((line) => line.startsWith('up'))).toEqual([]);
     expect(a.frames).toEqual([]);
-    expect(puppet.received.filter(({ type }) => type === 'pong')).toEqual([]);
+    expect(scriptedPeer.received.filter(({ type }) => type === 'pong')).toEqual([]);
   });
 
   it("remembers a request to keep the link open that arrives while the peer's identity is being verified", () => {
-    const { clock, puppet, a, statement } = createAfterIdentities();
-    puppet.sendProof(statement);
-    puppet.sendLinkMessages({ type: 'hello', wanted: true }, { type: 'wanted', wanted: false });
+    const { clock, scriptedPeer, a, statement } = createAfterIdentities();
+    scriptedPeer.sendProof(statement);
+    scriptedPeer.sendLinkMessages({ type: 'hello', wanted: true }, { type: 'wanted', wanted: false });
     clock.run();
     expect(getLinkState(a, 'b')).toBe('direct');
     expect(a.log).toEqual(['up b']);
@@ -122,55 +122,55 @@ describe('identity proof verification', () => {
     ['with another signer certificate', 'fingerprint-swapped', change.signer({ fingerprint: other32 })],
     ['with another verifier certificate', 'fingerprint-swapped', change.verifier({ fingerprint: other32 })],
   ] as const)('rejects a proof %s with the error `%s`, and establishes no link', (_, problem, changed) => {
-    const { clock, puppet, a, statement } = createAfterIdentities();
-    puppet.sendProof(changed(statement));
-    puppet.sendLinkMessages({ type: 'hello', wanted: true });
+    const { clock, scriptedPeer, a, statement } = createAfterIdentities();
+    scriptedPeer.sendProof(changed(statement));
+    scriptedPeer.sendLinkMessages({ type: 'hello', wanted: true });
     clock.run();
     expect(a.log).toEqual([`auth-failed b ${problem} by server`]);
     expect(a.frames).toEqual([]);
-    expect(puppet.received.at(-1)).toEqual({ type: 'proofRejected', problem });
+    expect(scriptedPeer.received.at(-1)).toEqual({ type: 'proofRejected', problem });
     expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem });
   });
 
   it('rejects a proof that is corrupt or signed with the wrong key', () => {
     for (const sendBadProof of [
-      (puppet: ScriptedPeer, input: SignedHandshakeData) =>
-        puppet.sendProof(input, createFakePublicKey('eve')),
-      (puppet: ScriptedPeer) => puppet.sendProof(Uint8Array.of(1, 2, 3)),
-      (puppet: ScriptedPeer) =>
-        puppet.sendLinkMessages({
+      (scriptedPeer: ScriptedPeer, input: SignedHandshakeData) =>
+        scriptedPeer.sendProof(input, createFakePublicKey('eve')),
+      (scriptedPeer: ScriptedPeer) => scriptedPeer.sendProof(Uint8Array.of(1, 2, 3)),
+      (scriptedPeer: ScriptedPeer) =>
+        scriptedPeer.sendLinkMessages({
           type: 'proof',
           signature: new Uint8Array(64),
           statement: new Uint8Array(300),
         }),
     ]) {
-      const { clock, puppet, a, statement } = createAfterIdentities();
-      sendBadProof(puppet, statement);
+      const { clock, scriptedPeer, a, statement } = createAfterIdentities();
+      sendBadProof(scriptedPeer, statement);
       clock.run();
       expect(a.log).toEqual(['auth-failed b proof-invalid by server']);
     }
   });
 
   it('rejects a proof replayed from an earlier link between the same two tabs', () => {
-    const { clock, puppet, a, statement } = createAfterIdentities();
-    puppet.sendProof(statement);
+    const { clock, scriptedPeer, a, statement } = createAfterIdentities();
+    scriptedPeer.sendProof(statement);
     clock.run();
-    puppet.sendLinkMessages({ type: 'hello', wanted: true });
+    scriptedPeer.sendLinkMessages({ type: 'hello', wanted: true });
     clock.run();
     expect(a.log).toEqual(['up b']);
-    puppet.sendLinkMessages({ type: 'goodbye', reason: 'lost' });
+    scriptedPeer.sendLinkMessages({ type: 'goodbye', reason: 'lost' });
     clock.advance(5_000);
-    expect(puppet.links).toBe(2);
-    puppet.sendProof(statement);
+    expect(scriptedPeer.links).toBe(2);
+    scriptedPeer.sendProof(statement);
     clock.run();
     expect(a.log).toEqual(['up b', 'down b lost', 'auth-failed b proof-replayed by server']);
   });
 
   it('rejects its own identity proof when the peer sends it back', () => {
-    const { clock, puppet, a, cryptoOps } = createAfterIdentities();
-    const own = puppet.received.find(({ type }) => type === 'proof');
+    const { clock, scriptedPeer, a, cryptoOps } = createAfterIdentities();
+    const own = scriptedPeer.received.find(({ type }) => type === 'proof');
     if (own === undefined) throw new Error('a has not sent its proof');
-    puppet.sendLinkMessages(own);
+    scriptedPeer.sendLinkMessages(own);
     clock.run();
     expect(a.log).toEqual(['auth-failed b proof-replayed by server']);
     expect(cryptoOps).toEqual({ verified: 0, signed: 1 });
@@ -178,22 +178,22 @@ describe('identity proof verification', () => {
 
   it("rejects a key that does not match the peer's id before signing or verifying anything", () => {
     for (const key of [createFakePublicKey('a'), createFakePublicKey('eve')]) {
-      const { clock, puppet, a, cryptoOps } = createPageWithScriptedPeer();
-      puppet.sendIdentity(key);
+      const { clock, scriptedPeer, a, cryptoOps } = createPageWithScriptedPeer();
+      scriptedPeer.sendIdentity(key);
       clock.run();
       expect(a.log).toEqual(['auth-failed b identity-mismatch by server']);
-      expect(puppet.received.map(({ type }) => type)).toEqual(['identity', 'proofRejected']);
+      expect(scriptedPeer.received.map(({ type }) => type)).toEqual(['identity', 'proofRejected']);
       expect(cryptoOps).toEqual({ verified: 0, signed: 0 });
     }
   });
 
   it('times out if no proof arrives within ten seconds of the channels opening', () => {
-    const { clock, puppet, a } = createAfterIdentities();
+    const { clock, scriptedPeer, a } = createAfterIdentities();
     clock.advance(9_900);
     expect(getLinkState(a, 'b')).toBe('connecting');
     clock.advance(200);
     expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'proof-timeout' });
-    expect(puppet.received.at(-1)).toEqual({ type: 'goodbye', reason: 'lost' });
+    expect(scriptedPeer.received.at(-1)).toEqual({ type: 'goodbye', reason: 'lost' });
     expect(a.log).toEqual([]);
   });
 
@@ -212,11 +212,11 @@ describe('identity proof verification', () => {
   });
 
   it('does not sign or verify again when the peer repeats its handshake messages', () => {
-    const { clock, puppet, a, statement, cryptoOps } = createAfterIdentities();
-    puppet.sendProof(statement);
+    const { clock, scriptedPeer, a, statement, cryptoOps } = createAfterIdentities();
+    scriptedPeer.sendProof(statement);
     for (let count = 0; count < 1_000; count += 1) {
-      puppet.sendIdentity();
-      puppet.sendProof({ ...statement, room: `${count}` });
+      scriptedPeer.sendIdentity();
+      scriptedPeer.sendProof({ ...statement, room: `${count}` });
     }
     clock.run();
     expect(cryptoOps).toEqual({ verified: 1, signed: 1 });
@@ -226,19 +226,19 @@ describe('identity proof verification', () => {
 
   it("reports `proof-refused` when the peer rejects this side's identity proof for any reason", () => {
     for (const problem of authFailureReasons) {
-      const { clock, puppet, a, statement } = createAfterIdentities();
-      puppet.sendProof(statement);
-      puppet.sendLinkMessages({ type: 'proofRejected', problem });
+      const { clock, scriptedPeer, a, statement } = createAfterIdentities();
+      scriptedPeer.sendProof(statement);
+      scriptedPeer.sendLinkMessages({ type: 'proofRejected', problem });
       clock.run();
       expect(a.log).toEqual(['auth-failed b proof-refused by server']);
     }
   });
 
   it("establishes no link if only one side accepts the other's identity proof", () => {
-    const { clock, puppet, a, statement } = createAfterIdentities();
-    puppet.sendProof(statement);
+    const { clock, scriptedPeer, a, statement } = createAfterIdentities();
+    scriptedPeer.sendProof(statement);
     clock.run();
-    puppet.sendLinkMessages({ type: 'proofRejected', problem: 'proof-invalid' });
+    scriptedPeer.sendLinkMessages({ type: 'proofRejected', problem: 'proof-invalid' });
     clock.run();
     expect(a.log).toEqual(['auth-failed b proof-refused by server']);
   });
@@ -277,8 +277,8 @@ describe('identity proof verification', () => {
     );
     fc.assert(
       fc.property(fc.array(input, { maxLength: 20 }), (all) => {
-        const { clock, puppet, a } = createPageWithScriptedPeer();
-        for (const { lane, frame } of all) puppet.send(lane, frame);
+        const { clock, scriptedPeer, a } = createPageWithScriptedPeer();
+        for (const { lane, frame } of all) scriptedPeer.send(lane, frame);
         clock.advance(1_000);
         expect(a.frames).toEqual([]);
         expect(a.log.filter((line) => line.startsWith('up'))).toEqual([]);
@@ -291,19 +291,19 @@ describe('link version mismatch', () => {
   const hello = encodeValue([LINK_PROTOCOL_VERSION + 1, { type: 'hello' }]);
 
   it('sends the peer a `wrong-version` error and establishes no link', () => {
-    const { clock, puppet, a } = createPageWithScriptedPeer((made) => made.send('link', hello));
-    expect(puppet.received).toContainEqual({ type: 'violation', code: 'wrong-version' });
+    const { clock, scriptedPeer, a } = createPageWithScriptedPeer((made) => made.send('link', hello));
+    expect(scriptedPeer.received).toContainEqual({ type: 'violation', code: 'wrong-version' });
     expect(a.log).toEqual(['violation b wrong-version']);
     expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'other-version' });
     clock.advance(60_000);
-    expect(puppet.links).toBeLessThan(12);
+    expect(scriptedPeer.links).toBeLessThan(12);
   });
 
   it("reports `wrong-version` even if the peer's message arrives before the local channels open", () => {
     const { clock, network, open, relay } = createMeshHarness();
     const a = open('a');
-    const puppet = new ScriptedPeer(network, 'b');
-    puppet.join(relay);
+    const scriptedPeer = new ScriptedPeer(network, 'b');
+    scriptedPeer.join(relay);
     network.stuck = true;
     a.mesh.want('b', 'test');
     clock.run();
@@ -312,7 +312,7 @@ describe('link version mismatch', () => {
     clock.run();
     mine?.events.onReady();
     clock.run();
-    expect(puppet.received).toContainEqual({ type: 'violation', code: 'wrong-version' });
+    expect(scriptedPeer.received).toContainEqual({ type: 'violation', code: 'wrong-version' });
     expect(getLinkInfo(a, 'b')?.problem).toBe('other-version');
   });
 });

@@ -42,7 +42,7 @@ export type MultipathMeshOptions = {
 };
 
 type Peer = {
-  readonly handover: MultipathLink;
+  readonly link: MultipathLink;
   readonly owners: Set<string>;
   wantsRelay: boolean;
   /**
@@ -91,7 +91,7 @@ export class MultipathMesh implements Mesh {
   }
 
   send(id: string, lane: FrameLane, frame: Uint8Array): SendOutcome {
-    return this.#peers.get(id)?.handover.send(lane, frame) ?? 'no-link';
+    return this.#peers.get(id)?.link.send(lane, frame) ?? 'no-link';
   }
 
   openChannel(id: string, number: number): RTCDataChannel | null {
@@ -103,13 +103,12 @@ export class MultipathMesh implements Mesh {
     const links = new Map<string, LinkInfo>();
     // For a link that is down, WebRTC's attempts are the most informative, so they take precedence.
     for (const [id, tried] of new Map([...(byPath.relay ?? []), ...(byPath.webrtc ?? [])])) {
-      const path = this.#peers.get(id)?.handover.path ?? null;
+      const path = this.#peers.get(id)?.link.path ?? null;
       const info = (path && byPath[path]?.get(id)) ?? tried;
       links.set(id, { ...info, state: stateOn(path, info.state) });
     }
-    for (const [id, { handover }] of this.#peers) {
-      if (handover.isUp && handover.path === null)
-        links.set(id, { ...(links.get(id) ?? NO_LINK), state: 'silent' });
+    for (const [id, { link }] of this.#peers) {
+      if (link.isUp && link.path === null) links.set(id, { ...(links.get(id) ?? NO_LINK), state: 'silent' });
     }
     return links;
   }
@@ -123,7 +122,7 @@ export class MultipathMesh implements Mesh {
     // Closing one path must not trigger a request for the other.
     this.#isLeaving = true;
     for (const mesh of this.#meshes.values()) mesh.goodbye(kind);
-    for (const { handover } of this.#peers.values()) handover.end('released');
+    for (const { link } of this.#peers.values()) link.end('released');
     this.#isLeaving = false;
     if (kind === 'leave') this.#forgetPeers();
   }
@@ -139,9 +138,9 @@ export class MultipathMesh implements Mesh {
     this.#meshes.set(path, mesh);
     mesh.on({
       ...this.#events,
-      onUp: (id) => this.#peer(id).handover.pathUp(path),
-      onDown: (id, reason) => this.#peers.get(id)?.handover.pathDown(path, reason),
-      onFrame: (id, lane, frame) => this.#peers.get(id)?.handover.receive(path, lane, frame),
+      onUp: (id) => this.#peer(id).link.pathUp(path),
+      onDown: (id, reason) => this.#peers.get(id)?.link.pathDown(path, reason),
+      onFrame: (id, lane, frame) => this.#peers.get(id)?.link.receive(path, lane, frame),
       onChange: (id) => {
         this.#updatePaths(id);
         this.#events.onChange(id);
@@ -150,9 +149,9 @@ export class MultipathMesh implements Mesh {
   }
 
   #forgetPeers(): void {
-    for (const { cancelRelayTimer, handover } of this.#peers.values()) {
+    for (const { cancelRelayTimer, link } of this.#peers.values()) {
       cancelRelayTimer?.();
-      handover.end('released');
+      link.end('released');
     }
     this.#peers.clear();
   }
@@ -161,7 +160,7 @@ export class MultipathMesh implements Mesh {
     const known = this.#peers.get(id);
     if (known !== undefined) return known;
     const events = this.#events;
-    const handover = new MultipathLink({
+    const link = new MultipathLink({
       scheduler: this.#options.scheduler,
       mayBeReplaced: (path) =>
         this.#options.hasRelay() &&
@@ -186,7 +185,7 @@ export class MultipathMesh implements Mesh {
       onFrame: (lane, frame) => events.onFrame(id, lane, frame),
       onViolation: (violation) => this.#handleViolation(id, violation),
     });
-    const peer: Peer = { handover, owners: new Set(), wantsRelay: false, cancelRelayTimer: null };
+    const peer: Peer = { link, owners: new Set(), wantsRelay: false, cancelRelayTimer: null };
     this.#peers.set(id, peer);
     return peer;
   }
@@ -207,18 +206,18 @@ export class MultipathMesh implements Mesh {
     const peer = this.#peers.get(id);
     if (peer === undefined || this.#isLeaving) return;
     const { webrtc, hasRelay, scheduler } = this.#options;
-    const { handover, owners } = peer;
-    handover.choosePath();
+    const { link, owners } = peer;
+    link.choosePath();
     const isOwned = owners.size > 0;
     const isNeeded = isOwned && hasRelay() && !this.#webrtcWorks(id);
-    const isUrgent = !isOwned || (isNeeded && (webrtc === null || handover.isUp));
+    const isUrgent = !isOwned || (isNeeded && (webrtc === null || link.isUp));
     if (isNeeded === peer.wantsRelay || isUrgent) this.#wantRelay(id, peer, isNeeded);
     else
       peer.cancelRelayTimer ??= scheduler.after(
         isNeeded ? this.#headStartMs() : UNUSED_RELAY_CLOSE_DELAY_MS,
         () => this.#wantRelay(id, peer, isNeeded),
       );
-    if (!isOwned && handover.isIdle) this.#peers.delete(id);
+    if (!isOwned && link.isIdle) this.#peers.delete(id);
   }
 
   #headStartMs(): number {

@@ -34,7 +34,7 @@ export function announceViolations(room: Room, getVerdict: (run: RunEntry) => Sa
   const request = (): void => {
     if (room.isHost) announcing.request();
   };
-  room.trace.telemetry.on(request);
+  room.trace.buffer.on(request);
   room.trace.summaries.on(request);
   // Revealing or removing a node excludes its reports, which can change the verdict.
   room.onChange(request);

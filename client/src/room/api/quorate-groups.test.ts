@@ -53,7 +53,7 @@ let requested: unknown[];
 /** The reply that the fake cluster gives to this tab's requests. */
 let answer: RequestOutcome;
 let refusal: QuorateError | null;
-let telemetry: TraceEventBuffer;
+let buffer: TraceEventBuffer;
 let summaries: TraceEventBuffer;
 
 beforeEach(() => {
@@ -62,7 +62,7 @@ beforeEach(() => {
   requested = [];
   answer = { ok: true, result: new Uint8Array() };
   refusal = null;
-  telemetry = new TraceEventBuffer(100);
+  buffer = new TraceEventBuffer(100);
   summaries = new TraceEventBuffer(100);
 });
 
@@ -79,7 +79,7 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
       done(answer);
     },
   };
-  for (const source of [telemetry, summaries]) source.followRuns(runs);
+  for (const source of [buffer, summaries]) source.followRuns(runs);
   const quorate = new Quorate();
   quorate.enableSafetyChecks(() => new SafetyMonitor());
   const room = {
@@ -94,7 +94,7 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
     links: { ensureServerLinks: () => undefined, inOrderOfJoining: (nodes: readonly string[]) => [...nodes] },
     byzantine: { endAll: (_: RunEntry, done: DoneCallback) => done(null) },
     trace: {
-      telemetry,
+      buffer,
       summaries,
       evidence: { provenByzantineNodes: () => new Set() },
       followForScript: () => undefined,
@@ -165,7 +165,7 @@ describe('controlling a room that is split into several clusters (groups)', () =
 
 test('excludes a Byzantine node from the safety check of its own group only', () => {
   const quorate = enter(0);
-  telemetry.receive(node(0), [{ type: 'started', recovered: false, node: node(0), run: 'run1', ...at }]);
+  buffer.receive(node(0), [{ type: 'started', recovered: false, node: node(0), run: 'run1', ...at }]);
   expect(quorate.safety('run1')?.excluded).toEqual([]);
   expect(quorate.safety('run2')?.excluded).toEqual([node(3)]);
 });

@@ -127,11 +127,11 @@ export class Quorate implements QuorateApi {
     if (room === null || this.#createSafetyMonitor === null) return;
     const safety = this.#createSafetyMonitor();
     this.#safety = safety;
-    const { telemetry } = room.trace;
+    const { buffer } = room.trace;
     const check = (events: readonly TraceEvent[]): void =>
-      safety.addEvents(events, listActiveRuns(room.document), () => telemetry.events(), room.page.wallMs());
-    telemetry.on(check);
-    if (telemetry.events().length > 0) check([]);
+      safety.addEvents(events, listActiveRuns(room.document), () => buffer.events(), room.page.wallMs());
+    buffer.on(check);
+    if (buffer.events().length > 0) check([]);
     announceViolations(room, (run) => this.#getVerdict(room, run));
   }
 
@@ -238,7 +238,7 @@ export class Quorate implements QuorateApi {
   trace(since?: number): readonly TraceEvent[] {
     const room = this.#access.requireRoom();
     room.trace.followForScript();
-    return room.trace.telemetry.events(since);
+    return room.trace.buffer.events(since);
   }
 
   evidence(): readonly EquivocationEvidence[] {

@@ -27,7 +27,7 @@ export function readClusterStatus(room: Room | null, observed: ObservedRuns | nu
     paused: run?.paused ?? false,
     until: run && findNextMilestone(run),
     stoppedAt: run?.stoppedAt ?? null,
-    traceCursor: room?.trace.telemetry.totalCount ?? 0,
+    traceCursor: room?.trace.buffer.totalCount ?? 0,
   };
   if (room === null || !base.running || seen === null) return { ...base, ...emptyObservedStatus };
   return { ...base, ...(base.isMember ? seen.memberStatus(membership) : seen.clusterStatus(null)) };

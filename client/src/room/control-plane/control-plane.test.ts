@@ -88,7 +88,7 @@ function createNeighbours() {
 const summary = (n: number): RoomBroadcast => ({
   type: 'summary',
   events: Array.from({ length: 40 }, (_, i) => ({ type: 'note', node: 'n1', seq: n + i, code: 'a-note' })),
-  touched: {},
+  faultCounts: {},
 });
 
 test('compresses large broadcasts and delivers them intact and in order', () => {

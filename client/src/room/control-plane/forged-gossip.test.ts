@@ -31,7 +31,7 @@ test('in a full mesh, a tab cannot forge a voter’s state summary through gossi
   if (state?.type !== 'state') expect.fail();
   const observation = { ...state.observation, commitIndex: 999, lastIndex: 999 };
   const events = [{ ...state, tally: [['broccoli', 100]], observation }];
-  forge(eve, host, ada, { type: 'summary', events, touched: {} });
+  forge(eve, host, ada, { type: 'summary', events, faultCounts: {} });
   sim.advance(100);
   expect(getLatestMessageCounts(host.quorate.status().nodes)).toEqual(before);
 });

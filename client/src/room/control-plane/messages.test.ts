@@ -33,7 +33,7 @@ describe('control messages', () => {
     { type: 'sync', document, tabs: [tab], wantsReply: true },
     { type: 'overlay', message: { type: 'keepalive' } },
     { type: 'commandReply', id: 1, error: { code: 'not-host', message: 'Only the host may order that.' } },
-    { type: 'summary', events: [{ type: 'stopped' }], touched: { 'fault-1': 3 } },
+    { type: 'summary', events: [{ type: 'stopped' }], faultCounts: { 'fault-1': 3 } },
     { type: 'proofs', events: [{ type: 'evidence' }] },
   ];
 
@@ -56,7 +56,7 @@ describe('control messages', () => {
       { type: 'document', document: { ...document, signature: new Uint8Array(32) } },
     ],
     ['an unsigned document', { type: 'document', document: { version: 1 } }],
-    ['too many events', { type: 'summary', events: new Array(5000).fill(null), touched: {} }],
+    ['too many events', { type: 'summary', events: new Array(5000).fill(null), faultCounts: {} }],
   ])('rejects %s', (_, message) => {
     expect(() => decodeControlMessage(encodeValue([controlPlaneVersion, message]))).toThrow(
       ControlMessageError,
@@ -71,7 +71,7 @@ describe('control messages', () => {
     ['a reply id', { type: 'commandReply', id: tooMuch, error: null }],
     ['a document digest', { ...messages[4], document: tooMuch }],
     ['a flash serial number', { type: 'flash', node: host, serial: tooMuch }],
-    ['a fault count', { type: 'summary', events: [], touched: { f: tooMuch } }],
+    ['a fault count', { type: 'summary', events: [], faultCounts: { f: tooMuch } }],
   ])('rejects a message in which %s exceeds the maximum allowed integer', (_, message) => {
     expect(() => decodeControlMessage(encodeValue([controlPlaneVersion, message]))).toThrow(
       ControlMessageError,

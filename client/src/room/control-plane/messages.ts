@@ -97,7 +97,7 @@ const ControlMessageSchema = v.variant('type', [
      * validated later, by the code that uses them.
      */
     events: v.pipe(v.array(v.unknown()), v.maxLength(64)),
-    touched: v.pipe(
+    faultCounts: v.pipe(
       v.record(v.pipe(v.string(), v.maxLength(64)), CounterSchema),
       v.check((counts) => Object.keys(counts).length <= maxFaults, 'too many faults'),
     ),

@@ -122,18 +122,16 @@ describe('a non-voter that sends fabricated trace events in which it is the lead
   };
 
   function receiveForgedEvents(): TraceEventBuffer {
-    const telemetry = new TraceEventBuffer(100);
-    telemetry.followRuns([raft]);
+    const buffer = new TraceEventBuffer(100);
+    buffer.followRuns([raft]);
     for (const node of ['x', 'y']) {
-      telemetry.receive(node, [
+      buffer.receive(node, [
         { ...event(node), type: 'state', observation: { ...observation, leader: node }, timers: {} },
         { ...event(node, 2), type: 'applied', first: 5, last: 5, digest: 'false', report: 1 },
       ]);
     }
-    telemetry.receive('a', [
-      { ...event('a'), type: 'applied', first: 5, last: 5, digest: 'true', report: 1 },
-    ]);
-    return telemetry;
+    buffer.receive('a', [{ ...event('a'), type: 'applied', first: 5, last: 5, digest: 'true', report: 1 }]);
+    return buffer;
   }
 
   test('does not change the observed leader or voters', () => {

@@ -24,7 +24,7 @@ test.each([
     };
     const at = { incarnation: 1, seq: 1, count: 1, clock: 1, atMs: 1, wallMs: 1 };
     const event = { type: 'state', observation, timers: {}, node, run, instance: 'server', ...at };
-    room.trace.receiveSummary(node, { type: 'summary', events: [event], touched: {} });
+    room.trace.receiveSummary(node, { type: 'summary', events: [event], faultCounts: {} });
     expect(quorate.status().nodes[node]?.observation.voters).toEqual(voters);
     expect(quorate.status().voters).toEqual(initial);
   }

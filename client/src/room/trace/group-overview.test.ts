@@ -32,5 +32,5 @@ test('the group overview shows each group’s latest commits without subscribing
   const applied = Object.values(groups[0]?.nodes ?? {}).map((node) => JSON.stringify(node.applied));
   expect(applied).toHaveLength(3);
   expect(new Set(applied).size).toBe(1);
-  expect(watcher.room.trace.telemetry.totalCount).toBe(0);
+  expect(watcher.room.trace.buffer.totalCount).toBe(0);
 });

@@ -40,9 +40,9 @@ describe('trace subscriptions of a hidden page', () => {
 
 test('a page temporarily receives the other nodes’ traces after a script calls trace()', async () => {
   const sim = createSimulatedRoom(3, 1);
-  const { telemetry } = sim.tab(2).room.trace;
+  const { buffer } = sim.tab(2).room.trace;
   sim.tab(2).room.trace.setScope('own');
-  const countTracedNodes = (): number => new Set(telemetry.events().map(({ node }) => node)).size;
+  const countTracedNodes = (): number => new Set(buffer.events().map(({ node }) => node)).size;
   await sim.waitFor(sim.host.quorate.start({ protocol: 'raft' }));
   sim.advance(5_000);
   expect(countTracedNodes()).toBe(1);
@@ -54,9 +54,9 @@ test('a page temporarily receives the other nodes’ traces after a script calls
   sim.advance(2_000);
   expect(sim.tab(1).quorate.trace().length).toBeGreaterThan(0);
   sim.advance(65_000);
-  const before = telemetry.totalCount;
+  const before = buffer.totalCount;
   sim.advance(1_000);
-  expect(new Set(telemetry.events(before).map(({ node }) => node)).size).toBe(1);
+  expect(new Set(buffer.events(before).map(({ node }) => node)).size).toBe(1);
 });
 
 test('a page receives only the displayed group’s traces, and catches up after switching groups', async () => {
@@ -64,9 +64,8 @@ test('a page receives only the displayed group’s traces, and catches up after 
   const ids = sim.tabs.map(({ id }) => id);
   const [one, other] = [ids.slice(0, 3), ids.slice(3)];
   const student = sim.tab(1);
-  const { telemetry } = student.room.trace;
-  const tracedNodes = (): readonly string[] =>
-    [...new Set(telemetry.events().map(({ node }) => node))].sort();
+  const { buffer } = student.room.trace;
+  const tracedNodes = (): readonly string[] => [...new Set(buffer.events().map(({ node }) => node))].sort();
   const runs = await sim.waitFor(sim.host.quorate.groups.split([one, other]));
   student.room.trace.setScope('run');
   sim.advance(5_000);
@@ -94,11 +93,11 @@ test('a late joiner learns how many messages a fault has affected, including tho
   // Pause so that the count no longer changes and no node sends an update.
   await sim.waitFor(host.quorate.pause());
   sim.advance(1_000);
-  const touched = ({ room }: VirtualTab): number => room.trace.faultCounts.total(fault);
-  expect(touched(host)).toBeGreaterThan(0);
+  const countAffected = ({ room }: VirtualTab): number => room.trace.faultCounts.total(fault);
+  expect(countAffected(host)).toBeGreaterThan(0);
   late.open();
   sim.advance(10_000);
-  expect(touched(late)).toBe(touched(host));
+  expect(countAffected(late)).toBe(countAffected(host));
 });
 
 test('a page receives non-voters’ traces once a large room has become small', async () => {
@@ -110,5 +109,5 @@ test('a page receives non-voters’ traces once a large room has become small', 
   room.trace.setScope('run');
   await sim.waitFor(quorate.start({ protocol: 'raft', voters: [id] }));
   sim.advance(5_000);
-  expect(new Set(room.trace.telemetry.events().map(({ node }) => node)).size).toBe(3);
+  expect(new Set(room.trace.buffer.events().map(({ node }) => node)).size).toBe(3);
 });

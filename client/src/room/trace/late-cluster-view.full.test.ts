@@ -27,5 +27,5 @@ test('a cluster view opened late in a long run reaches the same state from under
   expect(known(lateView())).toEqual(known(view()));
   expect(late.quorate.safety()).toEqual(always.quorate.safety());
   expect(late.quorate.safety()?.missing).toBe(0);
-  expect(late.room.trace.telemetry.totalCount).toBeLessThan(always.room.trace.telemetry.totalCount / 2);
+  expect(late.room.trace.buffer.totalCount).toBeLessThan(always.room.trace.buffer.totalCount / 2);
 });

@@ -57,7 +57,7 @@ const keyframeEveryBytes = 16 * 1024;
 const scriptInterestMs = 60_000;
 
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
-type Headlines = Parameters<NodeListener['onSummary']>[0];
+type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
 
 export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
   readonly self: NodeId;
@@ -86,7 +86,7 @@ export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | '
  */
 export class TraceExchange {
   /** The trace events of the nodes that this page shows. */
-  readonly telemetry = new TraceEventBuffer(maxEventsWeight);
+  readonly buffer = new TraceEventBuffer(maxEventsWeight);
   /**
    * The events that every tab receives without subscribing: each node's latest state, and evidence of
    * equivocation.
@@ -96,7 +96,7 @@ export class TraceExchange {
   readonly evidence: EvidenceLog;
   readonly #context: TraceExchangeDependencies;
   readonly #traces = new TraceStore();
-  readonly #follower: TraceFetcher;
+  readonly #fetcher: TraceFetcher;
   readonly #reader: TraceReader;
   /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
   #summary: Summary | null = null;
@@ -114,7 +114,7 @@ export class TraceExchange {
     this.#context = context;
     const refuse = (peer: NodeId, message: string): void =>
       controlPlane.refuse(peer, { plane: 'control', code: 'malformed', message });
-    this.#follower = new TraceFetcher({
+    this.#fetcher = new TraceFetcher({
       ...context,
       send: (to, frame) => controlPlane.sendTrace(to, frame),
       nextHopTo: (node) => {
@@ -147,7 +147,7 @@ export class TraceExchange {
       scheduler,
       shown: () => this.#followed(() => false),
       onEvents: (node, events) => {
-        const error = this.telemetry.receive(node, events);
+        const error = this.buffer.receive(node, events);
         if (error !== null) refuse(node, error);
       },
       onInvalid: refuse,
@@ -160,7 +160,7 @@ export class TraceExchange {
         return run === null || protocol === null ? null : { protocol, voters: run.voters };
       },
     });
-    for (const source of [this.telemetry, this.summaries])
+    for (const source of [this.buffer, this.summaries])
       source.on((events) => this.evidence.addEvents(events));
     this.#summaryBroadcast = new Throttle(
       () => this.#summary !== null && controlPlane.broadcast(this.#summary),
@@ -191,7 +191,7 @@ export class TraceExchange {
   }
 
   #followNow(): void {
-    this.#follower.followNow();
+    this.#fetcher.followNow();
     this.follow();
   }
 
@@ -201,7 +201,7 @@ export class TraceExchange {
    */
   follow(): void {
     for (const node of this.#context.version()?.document.removed ?? []) this.faultCounts.forget(node);
-    this.#follower.follow();
+    this.#fetcher.follow();
     this.#reader.readNew();
     this.#updateTraceLive();
   }
@@ -212,7 +212,7 @@ export class TraceExchange {
   addOwnChunk(chunk: TraceChunk): void {
     const { self, nodeHandle } = this.#context;
     this.#traces.add(self, chunk);
-    this.#follower.notifyOwnChunk();
+    this.#fetcher.notifyOwnChunk();
     this.#reader.readNew();
     this.#bytesSinceKeyframe += chunk.detail?.length ?? 0;
     if (this.#bytesSinceKeyframe < keyframeEveryBytes) return;
@@ -221,11 +221,11 @@ export class TraceExchange {
   }
 
   /** Broadcasts this node's latest summary to the room. */
-  publishSummary({ events, faultCounts }: Headlines): void {
+  publishSummary({ events, faultCounts }: WorkerSummary): void {
     const { self, controlPlane } = this.#context;
     this.summaries.receive(self, events);
     this.faultCounts.setCounts(self, faultCounts);
-    const summary: Summary = { type: 'summary', events: [...events], touched: { ...faultCounts } };
+    const summary: Summary = { type: 'summary', events: [...events], faultCounts: { ...faultCounts } };
     // Evidence of equivocation is broadcast without delay.
     if (events.some(({ type }) => type === 'evidence')) return controlPlane.broadcast(summary);
     this.#summary = summary;
@@ -233,7 +233,7 @@ export class TraceExchange {
     this.#summaryBroadcast.request();
   }
 
-  receiveSummary(from: NodeId, { events, touched: faultCounts }: Summary): void {
+  receiveSummary(from: NodeId, { events, faultCounts }: Summary): void {
     this.#summaryReceivedAtMs.set(from, this.#context.scheduler.now());
     this.faultCounts.setCounts(from, faultCounts);
     const error = this.summaries.receive(from, events);
@@ -251,7 +251,7 @@ export class TraceExchange {
   repeatSummary(): void {
     const runs = listActiveRuns(this.#context.version()?.document ?? null);
     const isCurrent = ({ id, faults }: RunEntry): boolean =>
-      id === this.#summaryRun || faults.some((fault) => (this.#summary?.touched[fault.id] ?? 0) > 0);
+      id === this.#summaryRun || faults.some((fault) => (this.#summary?.faultCounts[fault.id] ?? 0) > 0);
     if (runs.some(isCurrent)) this.#summaryBroadcast.request();
   }
 
@@ -277,12 +277,12 @@ export class TraceExchange {
 
   /** Handles a trace request or response from a neighbour. */
   receive(from: NodeId, frame: Uint8Array): void {
-    this.#follower.receive(from, frame);
+    this.#fetcher.receive(from, frame);
     this.#updateTraceLive();
   }
 
   linkLost(peer: NodeId): void {
-    this.#follower.linkLost(peer);
+    this.#fetcher.linkLost(peer);
   }
 
   /** Discards the trace data of a tab that is no longer listed in the room. */
@@ -298,7 +298,7 @@ export class TraceExchange {
    * more often.
    */
   #updateTraceLive(): void {
-    const pollDelayMs = this.#follower.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
+    const pollDelayMs = this.#fetcher.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
     this.#context
       .nodeHandle()
       ?.settings.setTraceLive(this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs);

@@ -32,7 +32,7 @@ afterEach(() => vi.unstubAllGlobals());
 const info = { kind: 'AppendEntries', epoch: 1, entries: 0, summary: {} };
 const flight = (id: number, endMs: number): TrackedMessage => ({
   ...{ id: `a:1:${id}`, from: 'a', to: 'b', instance: 'server', info, sentMs: endMs - 10, endMs },
-  ...{ end: 'delivered', reason: null, touched: [], seenMs: 0 },
+  ...{ end: 'delivered', reason: null, appliedFaults: [], seenMs: 0 },
 });
 
 /** Returns the axes of a 100 px space-time diagram that covers the 1,000 ms up to `toMs`. */

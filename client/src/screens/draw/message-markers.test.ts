@@ -15,7 +15,7 @@ test('a paused run shows a message that was just sent, but not one whose arrival
     endMs: null,
     end: 'in-transit',
     reason: null,
-    touched: [],
+    appliedFaults: [],
     seenMs: 0,
   };
   const empty = emptyViewState('run');

@@ -225,7 +225,7 @@ function paintFlight(
       on: scene.colours.onEpoch,
     },
   );
-  if (flight.touched.includes('duplicate')) paintDuplicateCount(context, at, size, scene);
+  if (flight.appliedFaults.includes('duplicate')) paintDuplicateCount(context, at, size, scene);
   context.globalAlpha = 1;
 }
 

@@ -214,11 +214,11 @@ function LateJoinRecap() {
   const isPageReplaced = useIsPageReplaced();
   const { lateJoin } = timeline;
   return lateJoin.value !== null && timeline.hasJoinedLate && !isPageReplaced ? (
-    <Headlines joinedMs={lateJoin.value.joinedMs} />
+    <RecapEvents joinedMs={lateJoin.value.joinedMs} />
   ) : null;
 }
 
-function Headlines(props: { readonly joinedMs: number }) {
+function RecapEvents(props: { readonly joinedMs: number }) {
   const stores = useStores();
   const { cluster, viewStore, timeline } = stores;
   const text = narrationText.value;

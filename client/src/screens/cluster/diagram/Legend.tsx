@@ -57,12 +57,12 @@ function useUsedMarkers(members: readonly ClusterMember[]): ReadonlyMap<string, 
   const scanned = useMemo<{ last?: TrackedMessage | undefined }>(() => ({}), [used, [...drawn].join()]);
   const added = completed.slice(scanned.last === undefined ? 0 : completed.lastIndexOf(scanned.last) + 1);
   scanned.last = completed.at(-1);
-  for (const { from, to, info, end, reason, touched } of [...added, ...flights.values()]) {
+  for (const { from, to, info, end, reason, appliedFaults } of [...added, ...flights.values()]) {
     if (from === to || !drawn.has(from) || !drawn.has(to)) continue;
     used.set(getMarkerName(diagram, info), info);
     // Nodes start one after another, so even a run without faults loses its first messages.
     if (end === 'lost' && reason !== 'stale-run') used.set('lost', info);
-    if (touched.includes('duplicate')) used.set('duplicated', info);
+    if (appliedFaults.includes('duplicate')) used.set('duplicated', info);
   }
   return used;
 }

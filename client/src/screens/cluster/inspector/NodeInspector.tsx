@@ -131,7 +131,7 @@ function ActiveFaults() {
           <li key={line.ids.join()}>
             <span>
               {lineText(line, roster)}
-              {'from' in line && <small>{text.affected(line.touched)}</small>}
+              {'from' in line && <small>{text.affected(line.affectedCount)}</small>}
             </span>
             <ActionButton action={removeFaults(line.ids)} />
           </li>

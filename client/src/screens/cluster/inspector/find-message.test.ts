@@ -7,7 +7,7 @@ function drawn(x: number, sentMs: number): DrawnMessage {
   const route = { from: 'a', to: 'b', instance: 'server', sentMs, seenMs: 0, endMs: 9 };
   return {
     at: { x, y: 0 },
-    flight: { ...route, id: `a:${sentMs}`, info, end: 'waiting', reason: null, touched: [] },
+    flight: { ...route, id: `a:${sentMs}`, info, end: 'waiting', reason: null, appliedFaults: [] },
   };
 }
 
