@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
-import { listProtocolNames } from '@quorate/shared/manifest';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { repositoryRoot } from './process.mjs';
 
 /** @param {string} commandLine */
@@ -11,27 +10,29 @@ function cli(commandLine) {
   return spawnSync(process.execPath, args, { cwd: repositoryRoot, encoding: 'utf8' });
 }
 
-describe.each(listProtocolNames())('%s', { timeout: 3_600_000 }, (protocol) => {
-  // The unmodified protocols are simulated separately, by `npm run swarm`.
-  it('has every deliberate bug (mutant) detected by the simulator', () => {
-    const { status, stdout, stderr } = cli(`mutants --protocol ${protocol} --no-baseline --record`);
-    expect(status, `${stdout}\n${stderr}`).toBe(0);
-  });
-
-  it('has the same outcome in 250 simulations when nodes are saved and restored midway', () => {
-    const { status, stdout, stderr } = cli(
-      `sim --protocol ${protocol} --seeds 250 --steps 1500 --checkpoints`,
-    );
-    expect(status, `${stdout}\n${stderr}`).toBe(0);
-  });
+// `npm run test:sweep` checks all mutants. A stale seed does not fail this test, because further seeds are tried.
+it('detects a sample of mutants, each through a different invariant', { timeout: 1_800_000 }, () => {
+  const { status, stdout, stderr } = cli('mutants --sample');
+  expect(status, `${stdout}\n${stderr}`).toBe(0);
 });
 
-describe('npm run rooms', () => {
-  it('fails if a mutant is not detected within the given seeds', () => {
-    const { status, stderr } = cli('rooms --mutants co-hosts-appoint --seeds 1 --steps 1');
-    expect(stderr).toContain('co-hosts-appoint: no violation in 1 seeds; expected rights');
-    expect(status).toBe(1);
-  });
+it('ends a sweep at its deadline, and reports the jobs that it interrupted', () => {
+  const args = [
+    'scripts/sweep.mjs',
+    '--only',
+    'simulator',
+    '--minutes',
+    '0.001',
+    '--seed',
+    '7',
+    '--workers',
+    '1',
+  ];
+  const { status, stdout } = spawnSync(process.execPath, args, { cwd: repositoryRoot, encoding: 'utf8' });
+  expect(stdout).toMatch(/^simulator: 0 of \d+ targets covered/m);
+  expect(stdout).toMatch(/^ {2}interrupted: npm run cli -- sim --protocol /m);
+  expect(stdout).toContain('sweep with --seed 7: 0 failed');
+  expect(status).toBe(0);
 });
 
 it('loads the compiled browser benchmarks', () => {

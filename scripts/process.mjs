@@ -39,8 +39,10 @@ export function readJsonIfValid(file) {
 /**
  * @typedef {object} RunOptions
  * @property {NodeJS.ProcessEnv} [env] added to this process's own
- * @property {number} [timeLimitMs] ends the program (SIGTERM, then SIGKILL) once it has run that long
- * @property {'all' | 'stderr' | 'none'} [output] where its output goes: as it is, all to stderr, or nowhere
+ * @property {number} [timeLimitMs] ends the program (`stopSignal`, then SIGKILL) once it has run that long
+ * @property {NodeJS.Signals} [stopSignal] the signal that asks the program to end; SIGTERM by default
+ * @property {'all' | 'stderr' | 'none' | number} [output] where its output goes: as it is, all to stderr, nowhere, or
+ *   all to a file descriptor
  * @property {string} [cwd] the repository's root by default
  */
 
@@ -57,12 +59,14 @@ export function readJsonIfValid(file) {
 export function runProgram(
   command,
   args,
-  { env = {}, timeLimitMs = 0, output = 'all', cwd = repositoryRoot } = {},
+  { env = {}, timeLimitMs = 0, stopSignal = 'SIGTERM', output = 'all', cwd = repositoryRoot } = {},
 ) {
-  const stdout = { all: /** @type {const} */ ('inherit'), stderr: 2, none: /** @type {const} */ ('ignore') }[
-    output
-  ];
-  const stderr = output === 'none' ? 'ignore' : 'inherit';
+  const streams = /** @type {const} */ ({
+    all: ['inherit', 'inherit'],
+    stderr: [2, 'inherit'],
+    none: ['ignore', 'ignore'],
+  });
+  const [stdout, stderr] = typeof output === 'number' ? [output, output] : streams[output];
   return new Promise((resolve) => {
     const child = spawn(command, args, {
       cwd,
@@ -75,7 +79,7 @@ export function runProgram(
     /** @param {number} code */
     const stop = (code) => {
       stoppedByCode = code;
-      child.kill('SIGTERM');
+      child.kill(stopSignal);
       setTimeout(() => child.kill('SIGKILL'), 10_000).unref();
     };
     const onInterrupt = () => stop(130);
@@ -85,7 +89,7 @@ export function runProgram(
       timeLimitMs > 0
         ? setTimeout(() => {
             timedOut = true;
-            child.kill('SIGTERM');
+            child.kill(stopSignal);
             setTimeout(() => child.kill('SIGKILL'), 10_000).unref();
           }, timeLimitMs)
         : undefined;

@@ -17,10 +17,15 @@ export async function bundleForNode(entry: string, edits: readonly SourceEdit[] 
   // Vite is slow to load, and most commands do not need it.
   const { build, normalizePath } = await import('vite');
   const unapplied = new Set(edits);
-  const transform = (code: string, id: string): string | null => {
-    const own = edits.filter(({ file }) => id === normalizePath(path.join(repositoryRoot, `${file}.ts`)));
-    for (const edit of own) unapplied.delete(edit);
-    return own.length === 0 ? null : own.reduce(applySourceEdit, code);
+  const getId = ({ file }: SourceEdit): string => normalizePath(path.join(repositoryRoot, `${file}.ts`));
+  const transform = {
+    // The bundler applies the filter natively, which saves a call into JavaScript for every other module.
+    filter: { id: edits.map(({ file }) => `**/${file}.ts`) },
+    handler(code: string, id: string): string {
+      const own = edits.filter((edit) => getId(edit) === id);
+      for (const edit of own) unapplied.delete(edit);
+      return own.reduce(applySourceEdit, code);
+    },
   };
   const bundles = path.join(repositoryRoot, '.cache', 'bundles');
   mkdirSync(bundles, { recursive: true });
@@ -30,7 +35,7 @@ export async function bundleForNode(entry: string, edits: readonly SourceEdit[] 
     logLevel: 'error',
     root: repositoryRoot,
     ssr: { noExternal: true, resolve: { conditions: ['source'] } },
-    plugins: [{ name: 'edit', enforce: 'pre', transform }],
+    plugins: edits.length === 0 ? [] : [{ name: 'edit', enforce: 'pre', transform }],
     build: {
       ssr: path.join(repositoryRoot, entry),
       outDir,

@@ -6,13 +6,11 @@ import { mutantsCommand } from './commands/mutants.js';
 import { roomsCommand } from './commands/rooms.js';
 import { scenarioCommand } from './commands/scenario.js';
 import { simCommand } from './commands/sim.js';
-import { swarmCommand } from './commands/swarm.js';
 
 /** The command line. Its reference in the documentation is generated from this definition. */
 export const program = createAssignmentProgram('npm run cli --')
   .description("Tests and grades protocols, and runs Quorate's simulators, fuzzers and benchmarks.")
   .addCommand(simCommand)
-  .addCommand(swarmCommand)
   .addCommand(roomsCommand)
   .addCommand(mutantsCommand)
   .addCommand(fuzzCommand)

@@ -1,5 +1,4 @@
 export { applySourceEdit, SourceEditError } from './edits.js';
-export { getMutants, listProtocolsWithMutants } from './lists.js';
-export type { BaseMutant, Mutant, SeedResult, SourceEdit } from './mutant.js';
-export { roomMutants } from './room.js';
+export { listMutants } from './lists.js';
+export type { ListedMutant, SeedResult, SourceEdit } from './mutant.js';
 export type { MutantTask } from './simulate-seed.js';

@@ -37,6 +37,15 @@ export type Mutant = BaseMutant & {
   readonly byzantineStrategy?: ByzantineStrategy;
 };
 
+/** A mutant of any set. */
+export type ListedMutant = BaseMutant &
+  Pick<Mutant, 'byzantineStrategy'> & {
+    /** The name of a protocol, `detector` or `room`. */
+    readonly set: string;
+    /** The set and the name, such as `raft/vote-twice`. */
+    readonly id: string;
+  };
+
 /** The result of simulating one seed. */
 export type SeedResult = {
   readonly seed: number;

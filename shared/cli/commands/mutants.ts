@@ -1,104 +1,76 @@
 import { availableParallelism } from 'node:os';
 import { Command, Option } from 'commander';
-import { getMutants, listProtocolsWithMutants, type Mutant, type MutantTask } from '../../mutants/index.js';
+import type { ListedMutant } from '../../mutants/index.js';
 import { createIntegerOptionParser } from '../arguments.js';
-import { checkMutants, selectMutants } from '../mutation/runner.js';
-import { showProgress } from '../output.js';
-import { listSeeds } from '../seed-pool.js';
-import { simulateSeeds } from '../simulation/batch.js';
-import { defaultTask } from '../simulation/options.js';
-import { SimulationBatchSummary } from '../simulation/summary.js';
+import { readDetectingSeed, writeDetectingSeed } from '../mutation/detecting-seeds.js';
+import { createSimulate, detectMutant } from '../mutation/runner.js';
+import { sampleMutants, selectMutants } from '../mutation/selection.js';
+import { runInOrder } from '../seed-pool.js';
 
-type Options = {
-  readonly protocol: string;
-  readonly only?: string;
-  readonly workers: number;
-  readonly baseline: boolean;
-  readonly record: boolean;
-  readonly json: boolean;
-};
-
-/**
- * The unmodified protocol is tested with more seeds than its mutants: their largest seed limit multiplied by
- * this factor.
- */
-const baselineFactor = 10;
+type Options = { readonly workers: number; readonly sample: boolean; readonly record: boolean };
 
 export const mutantsCommand = new Command('mutants')
-  .summary('check that the simulator detects deliberate bugs')
+  .summary('check that the simulator and the room fuzzer detect deliberate bugs')
   .description(
-    'Injects deliberate bugs into a protocol or its runtime, one at a time, and checks that the simulator detects each ' +
-      'within the stated number of seeds and by the expected invariant. The original protocol must then pass ten times ' +
-      'as many seeds. Exits with 1 if a mutant is not detected or is detected by another invariant, or if the original ' +
-      'protocol fails.',
+    'Injects deliberate bugs into the protocols, the runtime, the failure detector and the room, one at a time. Each ' +
+      'must violate an expected invariant within its number of seeds. The seed that detected it before is tried ' +
+      'first. Exits with 1 if a mutant is not detected.',
   )
-  .addOption(
-    new Option('--protocol <name>', 'the protocol to mutate')
-      .choices(listProtocolsWithMutants())
-      .default(defaultTask.protocol),
+  .argument(
+    '[names...]',
+    'sets such as raft, detector and room, or mutants such as raft/vote-twice (default: all)',
   )
-  .option('--only <names>', 'comma-separated list of mutants to run')
   .addOption(
     new Option('--workers <n>', 'number of threads')
       .argParser(createIntegerOptionParser(1, 256))
       .default(availableParallelism(), 'one per core'),
   )
+  .option('--sample', 'check at most one quickly detected mutant per invariant', false)
   .option('--record', 'save the seeds that detect the mutants, to try them first next time', false)
-  .option('--no-baseline', 'skip the run of the original protocol, which takes most of the time')
-  .option(
-    '--json',
-    'print one JSON line per mutant, and one per cluster size of the original protocol',
-    false,
-  )
-  .action(async (options: Options, command: Command) => {
-    const { protocol, only, baseline } = options;
-    const all = getMutants(protocol);
-    const mutants = only === undefined ? all : selectMutants(all, only, command);
-    const simulation = {
-      name: protocol,
-      sourceFolder: 'shared/src',
-      entry: 'shared/mutants/simulate-seed.ts',
-      createTask: ({ nodes, byzantineStrategy }: Mutant): MutantTask => ({
-        ...defaultTask,
-        protocol,
-        nodes,
-        byzantineStrategy,
-      }),
-    };
-    if (!(await checkMutants(mutants, simulation, options))) process.exitCode = 1;
-    if (!baseline) return;
-    for (const nodes of new Set(mutants.map((mutant) => mutant.nodes))) {
-      const bounds = mutants.filter((mutant) => mutant.nodes === nodes).map(({ maxSeeds }) => maxSeeds);
-      if (!(await checkOriginal(nodes, baselineFactor * Math.max(...bounds), options))) process.exitCode = 1;
-    }
+  .action(async (names: string[], { workers, sample, record }: Options, command: Command) => {
+    const selected = selectOrExit(names, command);
+    const mutants = sample ? sampleMutants(selected) : selected;
+    const threads = Math.max(1, Math.floor(workers / mutants.length));
+    const runners = Array.from(
+      { length: workers },
+      () => (mutant: ListedMutant) => checkMutant(mutant, threads, record),
+    );
+    let detected = 0;
+    for await (const isDetected of runInOrder(mutants, runners)) if (isDetected) detected += 1;
+    console.log(`${detected} of ${mutants.length} mutants detected`);
+    if (detected < mutants.length) process.exitCode = 1;
   });
 
-/** Simulates the protocol without any mutant, and resolves to whether all seeds passed. */
-async function checkOriginal(
-  nodes: number,
-  count: number,
-  { protocol, workers, json }: Options,
-): Promise<boolean> {
-  const startedMs = performance.now();
-  const summary = new SimulationBatchSummary();
-  const seeds = listSeeds(1, count);
-  for await (const report of simulateSeeds({
-    ...defaultTask,
-    protocol,
-    nodes,
-    seeds,
-    workers,
-    transcript: false,
-  })) {
-    summary.add(report);
-    if (!json) showProgress(`${summary.seeds} of ${count} seeds of the original ${protocol}`);
-    const { verdict, seed, reason } = report;
-    if (verdict === 'violated' || verdict === 'undecided')
-      console.error(`original protocol, ${nodes} nodes, seed ${seed}: ${verdict}: ${reason}`);
+function selectOrExit(names: readonly string[], command: Command): readonly ListedMutant[] {
+  try {
+    return selectMutants(names);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return command.error(`error: ${error.message}`);
   }
-  showProgress('');
-  const seconds = (performance.now() - startedMs) / 1000;
-  if (json) console.log(JSON.stringify({ unbroken: protocol, nodes, seeds: count, clean: summary.passed }));
-  else console.log(`\noriginal protocol, ${nodes} nodes: ${summary.format(seconds, workers)}`);
-  return summary.passed;
+}
+
+/** Simulates a mutant and prints the result. Resolves to whether the mutant was detected. */
+async function checkMutant(mutant: ListedMutant, threads: number, record: boolean): Promise<boolean> {
+  const { id, description, maxSeeds } = mutant;
+  const startedMs = performance.now();
+  const recordedSeed = readDetectingSeed(mutant);
+  // An edit that no longer applies must not prevent the other mutants from being checked.
+  const detection = await detectMutant(mutant, recordedSeed, createSimulate(mutant, threads)).catch(
+    (error: unknown) => ({ problem: String(error) }),
+  );
+  if ('problem' in detection) {
+    console.error(`${id}: not detected: ${detection.problem}\nIt breaks this rule: ${description}`);
+    console.error(`repeat: npm run mutants -- ${id}`);
+    return false;
+  }
+  const { seed, invariant } = detection;
+  const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
+  console.log(`${id}: violates ${invariant} with seed ${seed} of ${maxSeeds} (${seconds} s)`);
+  if (record) writeDetectingSeed(mutant, seed);
+  else if (seed !== recordedSeed)
+    console.log(
+      `note: seed ${recordedSeed} is stale. To save the new one: npm run mutants -- ${id} --record`,
+    );
+  return true;
 }

@@ -1,28 +1,23 @@
 import { availableParallelism } from 'node:os';
 import { Command, Option } from 'commander';
-import { roomMutants, type SeedResult } from '../../mutants/index.js';
+import type { SeedResult } from '../../mutants/index.js';
 import { maxSeed } from '../../src/simulator/index.js';
 import { createIntegerOptionParser } from '../arguments.js';
 import { bundleForNode } from '../bundle.js';
-import { checkMutants, selectMutants } from '../mutation/runner.js';
+import { defaultRoomSteps, roomFuzzerEntry } from '../room-fuzzer.js';
 import { listSeeds, runSeedsOnThreads } from '../seed-pool.js';
 
 type Options = {
-  readonly seeds?: number;
+  readonly seeds: number;
   readonly from: number;
   readonly tabs?: number;
   readonly steps: number;
   readonly workers: number;
   readonly transcript: boolean;
-  readonly record: boolean;
-  readonly mutants?: string | true;
 };
 
 type RoomReport = SeedResult & { readonly virtualMs: number; readonly transcript: readonly string[] };
 
-/** The room fuzzer is part of the client, which is not compiled for Node, so it runs from a bundle. */
-const entry = 'client/testing/room-fuzzer/run-seed.ts';
-const defaultSeeds = 100;
 const parseCount = createIntegerOptionParser(1, 10_000_000);
 
 export const roomsCommand = new Command('rooms')
@@ -31,42 +26,30 @@ export const roomsCommand = new Command('rooms')
     'Simulates one room per seed in virtual time, using the production code of room, mesh and node workers. ' +
       'Exits with 1 if an invariant is violated.',
   )
-  .option('--seeds <n>', `number of seeds (default: ${defaultSeeds}, or each mutant's own limit)`, parseCount)
+  .option('--seeds <n>', 'number of seeds', parseCount, 100)
   .option('--from <seed>', 'the first seed', createIntegerOptionParser(1, maxSeed), 1)
   .option('--tabs <n>', 'tabs per room (default: three to six, depending on the seed)', parseCount)
-  .option('--steps <n>', 'number of random actions before all faults are cleared', parseCount, 40)
+  .option(
+    '--steps <n>',
+    'number of random actions before all faults are cleared',
+    parseCount,
+    defaultRoomSteps,
+  )
   .addOption(
     new Option('--workers <n>', 'number of threads')
       .argParser(createIntegerOptionParser(1, 256))
       .default(availableParallelism(), 'one per core'),
   )
   .option('--transcript', 'print a line-by-line transcript', false)
-  .option('--record', 'save the seeds that detect the mutants, to try them first next time', false)
-  .addOption(
-    new Option(
-      '--mutants [names]',
-      'inject all deliberate bugs, or those in a comma-separated list, and exit with 1 unless each is detected',
-    ).conflicts(['from', 'transcript']),
-  )
-  .action(async (options: Options, command: Command) => {
-    const passed = await (options.mutants === undefined
-      ? fuzzRooms(options)
-      : checkRoomMutants(options, command));
-    if (!passed) process.exitCode = 1;
+  .action(async (options: Options) => {
+    if (!(await fuzzRooms(options))) process.exitCode = 1;
   });
 
-async function fuzzRooms({
-  seeds = defaultSeeds,
-  from,
-  tabs,
-  steps,
-  workers,
-  transcript,
-}: Options): Promise<boolean> {
+async function fuzzRooms({ seeds, from, tabs, steps, workers, transcript }: Options): Promise<boolean> {
   const startedMs = performance.now();
   const cpuAtStart = process.cpuUsage();
   let [finished, failed, virtualMs] = [0, 0, 0];
-  const { moduleUrl, remove } = await bundleForNode(entry);
+  const { moduleUrl, remove } = await bundleForNode(roomFuzzerEntry);
   const job = { moduleUrl, task: { tabs, steps } };
   for await (const report of runSeedsOnThreads<RoomReport>(job, listSeeds(from, seeds), workers)) {
     virtualMs += report.virtualMs;
@@ -77,6 +60,8 @@ async function fuzzRooms({
     if (report.violation === null) continue;
     failed += 1;
     console.error(`seed ${report.seed}: ${report.violation.invariant}: ${report.violation.reason}`);
+    const size = tabs === undefined ? '' : ` --tabs ${tabs}`;
+    console.error(`repeat: npm run rooms -- --from ${report.seed} --seeds 1 --steps ${steps}${size}`);
   }
   // The stack traces of failures refer to the bundle.
   if (failed === 0) remove();
@@ -88,14 +73,4 @@ async function fuzzRooms({
       `${(virtualMs / cpuMs).toFixed(0)} times real time on one core`,
   );
   return failed === 0;
-}
-
-function checkRoomMutants(
-  { mutants: names, seeds = Number.POSITIVE_INFINITY, tabs, steps, workers, record }: Options,
-  command: Command,
-): Promise<boolean> {
-  const selected = typeof names === 'string' ? selectMutants(roomMutants, names, command) : roomMutants;
-  const mutants = selected.map((mutant) => ({ ...mutant, maxSeeds: Math.min(seeds, mutant.maxSeeds) }));
-  const simulation = { name: 'room', sourceFolder: 'client/src', entry, createTask: () => ({ tabs, steps }) };
-  return checkMutants(mutants, simulation, { workers, json: false, record });
 }

@@ -1,32 +1,30 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as v from 'valibot';
+import { type ListedMutant, listMutants } from '../../mutants/index.js';
 import { repositoryRoot } from '../bundle.js';
-import type { MutantResult } from './report.js';
 
-/** A generated file with the seed that last detected each mutant, by set of mutants and by name. */
+/** A generated file with the seed that last detected each mutant, by set and by name. It omits seed 1. */
 const file = path.join(repositoryRoot, 'shared/mutants/detecting-seeds.json');
 const FileSchema = v.record(v.string(), v.record(v.string(), v.number()));
+type DetectingSeeds = v.InferOutput<typeof FileSchema>;
 
-function readFile(): v.InferOutput<typeof FileSchema> {
+function readFile(): DetectingSeeds {
   return v.parse(FileSchema, JSON.parse(readFileSync(file, 'utf8')));
 }
 
-/**
- * Returns the seed that last detected each mutant in a set. Mutants detected by seed 1 are omitted, because
- * the search starts there anyway.
- */
-export function readDetectingSeeds(set: string): ReadonlyMap<string, number> {
-  return new Map(Object.entries(readFile()[set] ?? {}));
+/** Returns the seed that last detected a mutant, or 1 if none is recorded. */
+export function readDetectingSeed({ set, name }: ListedMutant): number {
+  return readFile()[set]?.[name] ?? 1;
 }
 
-/** Saves the seed that detected each mutant in `results`. The saved seeds of all other mutants are kept. */
-export function writeDetectingSeeds(set: string, results: readonly MutantResult[]): void {
-  const seeds = new Map(readDetectingSeeds(set));
-  for (const { name, verdict, seed } of results) {
-    if (verdict !== 'found' || seed === null) continue;
-    if (seed === 1) seeds.delete(name);
-    else seeds.set(name, seed);
+/** Saves the seed that detects a mutant, and deletes the seeds of mutants that no longer exist. */
+export function writeDetectingSeed(mutant: ListedMutant, detectingSeed: number): void {
+  const before = readFile();
+  const after: DetectingSeeds = {};
+  for (const { set, name, id } of listMutants()) {
+    const seed = id === mutant.id ? detectingSeed : (before[set]?.[name] ?? 1);
+    if (seed !== 1) after[set] = { ...after[set], [name]: seed };
   }
-  writeFileSync(file, `${JSON.stringify({ ...readFile(), [set]: Object.fromEntries(seeds) }, null, 2)}\n`);
+  writeFileSync(file, `${JSON.stringify(after, null, 2)}\n`);
 }

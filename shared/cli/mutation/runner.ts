@@ -1,98 +1,63 @@
-import type { Command } from 'commander';
-import type { BaseMutant, SeedResult } from '../../mutants/index.js';
+import type { ListedMutant, MutantTask, SeedResult } from '../../mutants/index.js';
 import { bundleForNode } from '../bundle.js';
-import { showProgress } from '../output.js';
-import { listSeeds, runInOrder, runSeedsOnThreads } from '../seed-pool.js';
-import { readDetectingSeeds, writeDetectingSeeds } from './detecting-seeds.js';
-import {
-  describeUnexpectedResult,
-  formatMutantsTable,
-  type MutantOutcome,
-  type MutantResult,
-} from './report.js';
+import { defaultRoomSteps, roomFuzzerEntry } from '../room-fuzzer.js';
+import { listSeeds, runSeedsOnThreads } from '../seed-pool.js';
+import { defaultTask } from '../simulation/options.js';
 
-/** The simulation that must detect a set of mutants. Its paths are relative to the repository's root. */
-export type MutantSimulation<M extends BaseMutant> = {
-  /** The name of the set of mutants: a protocol, or `room`. */
-  readonly name: string;
-  /** The folder that contains the files that the mutants edit. */
-  readonly sourceFolder: string;
-  /** The module that exports `runSeed(task, seed)`, which returns a `SeedResult`. */
-  readonly entry: string;
-  readonly createTask: (mutant: M) => unknown;
-};
+/** The seed that detects a mutant and the invariant that it violates, or the reason why there is none. */
+export type Detection = { readonly seed: number; readonly invariant: string } | { readonly problem: string };
 
-/** Returns the mutants in a comma-separated list of names. Prints a message and exits for an unknown name. */
-export function selectMutants<M extends BaseMutant>(all: readonly M[], names: string, command: Command): M[] {
-  return names.split(',').map((name) => {
-    const mutant = all.find((each) => each.name === name.trim());
-    if (mutant !== undefined) return mutant;
-    const known = all.map((each) => each.name).join(', ');
-    return command.error(`error: there is no mutant "${name}". Available: ${known}.`);
-  });
-}
+/** Simulates seeds in order, either with a mutant's edits or on the original code. */
+export type Simulate = (code: 'mutant' | 'original', seeds: readonly number[]) => AsyncIterable<SeedResult>;
 
 /**
- * Simulates each mutant and prints the results. Resolves to whether every mutant was detected by one of its
- * expected invariants.
+ * Searches for a seed with which a mutant violates one of its expected invariants. Tries `recordedSeed` first, and
+ * then the seeds from 1 to the mutant's `maxSeeds`.
  */
-export async function checkMutants<M extends BaseMutant>(
-  mutants: readonly M[],
-  simulation: MutantSimulation<M>,
-  { workers, json, record }: { readonly workers: number; readonly json: boolean; readonly record: boolean },
-): Promise<boolean> {
-  const threadsPerMutant = Math.max(1, Math.floor(workers / mutants.length));
-  const detectingSeeds = readDetectingSeeds(simulation.name);
-  const run = async (mutant: M) => ({
-    mutant,
-    result: await runMutant(mutant, simulation, threadsPerMutant, detectingSeeds.get(mutant.name)),
-  });
-  const outcomes: MutantOutcome[] = [];
-  for await (const outcome of runInOrder(
-    mutants,
-    Array.from({ length: workers }, () => run),
-  )) {
-    outcomes.push(outcome);
-    if (json) console.log(JSON.stringify(outcome.result));
-    else showProgress(`${outcomes.length} of ${mutants.length} mutants`);
-  }
-  showProgress('');
-  const results = outcomes.map(({ result }) => result);
-  if (record) writeDetectingSeeds(simulation.name, results);
-  if (!json) console.log(formatMutantsTable(outcomes));
-  const problems = outcomes.flatMap((outcome) => describeUnexpectedResult(outcome) ?? []);
-  for (const problem of problems) console.error(problem);
-  return problems.length === 0;
-}
-
-/**
- * Simulates a mutant with the seed that detected it last time. If that seed no longer does, tries seeds from 1
- * upwards until an invariant is violated or `maxSeeds` is reached.
- */
-async function runMutant<M extends BaseMutant>(
-  mutant: M,
-  { sourceFolder, entry, createTask }: MutantSimulation<M>,
-  threads: number,
-  lastSeed: number | undefined,
-): Promise<MutantResult> {
-  const { name, maxSeeds, foundBy } = mutant;
-  const startedMs = performance.now();
-  const seconds = (): number => (performance.now() - startedMs) / 1000;
-  const edits = mutant.edits.map((edit) => ({ ...edit, file: `${sourceFolder}/${edit.file}` }));
-  const { moduleUrl, remove } = await bundleForNode(entry, edits);
-  const search = async (seeds: readonly number[]): Promise<MutantResult> => {
-    const job = { moduleUrl, task: createTask(mutant) };
-    for await (const { seed, violation } of runSeedsOnThreads<SeedResult>(job, seeds, threads)) {
-      if (violation === null) continue;
-      const verdict = foundBy.includes(violation.invariant) ? 'found' : 'wrong-invariant';
-      return { name, verdict, ...violation, seed, seconds: seconds() };
+export async function detectMutant(
+  { maxSeeds, foundBy }: Pick<ListedMutant, 'maxSeeds' | 'foundBy'>,
+  recordedSeed: number,
+  simulate: Simulate,
+): Promise<Detection> {
+  const seeds = new Set([Math.min(recordedSeed, maxSeeds), ...listSeeds(1, maxSeeds)]);
+  let other = '';
+  for await (const { seed, violation } of simulate('mutant', [...seeds])) {
+    if (violation === null) continue;
+    const { invariant, reason } = violation;
+    if (!foundBy.includes(invariant)) {
+      other ||= `; seed ${seed} violated ${invariant} instead: ${reason}`;
+      continue;
     }
-    return { name, verdict: 'not-found', invariant: null, reason: '', seed: null, seconds: seconds() };
-  };
-  try {
-    const repeated = lastSeed !== undefined && lastSeed <= maxSeeds ? await search([lastSeed]) : null;
-    return repeated?.verdict === 'found' ? repeated : await search(listSeeds(1, maxSeeds));
-  } finally {
-    remove();
+    // A new seed shows nothing about the mutant if the original code fails with it too.
+    if (seed !== recordedSeed) {
+      for await (const original of simulate('original', [seed])) {
+        if (original.violation !== null)
+          return { problem: `seed ${seed} also fails without the mutant: ${original.violation.reason}` };
+      }
+    }
+    return { seed, invariant };
   }
+  return { problem: `no violation of ${foundBy.join(' or ')} in ${maxSeeds} seeds${other}` };
+}
+
+/** Returns the function that runs a mutant's simulation, from a bundle, on the given number of threads. */
+export function createSimulate(mutant: ListedMutant, threads: number): Simulate {
+  const { sourceFolder, entry, task } = describeSimulation(mutant);
+  const edits = mutant.edits.map((edit) => ({ ...edit, file: `${sourceFolder}/${edit.file}` }));
+  return async function* (code, seeds) {
+    const { moduleUrl, remove } = await bundleForNode(entry, code === 'mutant' ? edits : []);
+    try {
+      yield* runSeedsOnThreads<SeedResult>({ moduleUrl, task }, seeds, threads);
+    } finally {
+      remove();
+    }
+  };
+}
+
+/** Returns the folder that a mutant edits, the module that exports `runSeed(task, seed)`, and the task. */
+function describeSimulation({ set, nodes = defaultTask.nodes, byzantineStrategy }: ListedMutant) {
+  if (set === 'room')
+    return { sourceFolder: 'client/src', entry: roomFuzzerEntry, task: { steps: defaultRoomSteps } };
+  const task: MutantTask = { ...defaultTask, protocol: set, nodes, byzantineStrategy };
+  return { sourceFolder: 'shared/src', entry: 'shared/mutants/simulate-seed.ts', task };
 }

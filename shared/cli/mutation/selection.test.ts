@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { sampleMutants, selectMutants } from './selection.js';
+
+test('selects mutants by ID and by set', () => {
+  const [first, ...others] = selectMutants(['raft/vote-twice', 'room']);
+  expect(first?.name).toBe('vote-twice');
+  expect(new Set(others.map(({ set }) => set))).toEqual(new Set(['room']));
+});
+
+test('lists the alternatives to an unknown name', () => {
+  expect(() => selectMutants(['raft/vote-thrice'])).toThrow(/Available: raft\/vote-twice, /);
+  expect(() => selectMutants(['vote-twice'])).toThrow(/Available: raft, .*detector, room\./);
+});
+
+test('samples mutants that each depend on a different single invariant', () => {
+  const sample = sampleMutants(selectMutants([]));
+  expect(sample.length).toBeGreaterThan(50);
+  expect(sample.filter(({ foundBy }) => foundBy.length !== 1)).toEqual([]);
+  expect(new Set(sample.flatMap(({ foundBy }) => foundBy)).size).toBe(sample.length);
+});
