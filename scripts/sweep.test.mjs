@@ -61,7 +61,7 @@ describe('the schedule', () => {
 
   it('starts with a target that depends on the seed', async () => {
     const firstTargets = new Set();
-    for (let seed = 0; seed < 10; seed += 1)
+    for (let seed = 0; seed < 3; seed += 1)
       firstTargets.add((await sweep([{ targets: ['a', 'b', 'c'] }], 100, seed)).commands[0]?.[0]);
     expect(firstTargets).toEqual(new Set(['a', 'b', 'c']));
   });

@@ -89,7 +89,7 @@ async function runSearch(search, seed, deadlineMs) {
  * @param {(target: Target) => boolean} hasFailed
  */
 function* planJobs({ name, targets, repeats }, seed, hasFailed) {
-  const first = deriveSeed(seed, name) % targets.length;
+  const first = seed % targets.length;
   const order = [...targets.slice(first), ...targets.slice(0, first)];
   for (let round = 0; round === 0 || (repeats && !order.every(hasFailed)); round += 1) {
     for (const target of order) {
