@@ -18,7 +18,7 @@ const layers = {
     ['manifest.ts'],
     ['registry.ts', 'trace-invariants.ts'],
     ['simulator'],
-    ['scenario', 'assignments'],
+    ['assignments'],
     ['programs'],
   ],
   'client/': [['src'], ['testing']],

@@ -319,10 +319,7 @@ test('opening a truncated URL shows instructions, and the rest of the page still
 test('the page can save a recorded trace and open it again', async ({ page }) => {
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
-  const scenario = 'cluster 3 raft\nrun until leader\ncall leader as old\ncrash old\nexpect old is up';
-  await page.goto(`${file}?${new URLSearchParams({ scenario })}`);
-  await expect(page.getByRole('alert')).toContainText('expect old is up');
-  await expect(page.getByRole('heading', { name: /The leader, .+, has crashed/ })).toBeVisible();
+  await page.goto(`${file}?protocol=raft&nodes=3&seed=1&steps=300&faults=`);
   // A recording is read-only, so the inspector has no actions.
   await page.locator('.disc .fill').first().click();
   await expect(page.getByRole('heading', { name: /^Pending at/ })).toBeVisible();
@@ -338,13 +335,14 @@ test('the page can save a recorded trace and open it again', async ({ page }) =>
       .locator('input[type=file]')
       .setInputFiles({ name: 'run.jsonl', mimeType: 'text/plain', buffer: Buffer.from(source) });
   await page.goto(`${file}?recording`);
-  await open(saved);
-  await expect(page.getByRole('alert')).toContainText('expect old is up');
+  const failure = { invariant: 'example', description: 'An example', reason: 'n1 voted twice', atMs: null };
+  await open(saved.replace('"failure":null', `"failure":${JSON.stringify(failure)}`));
+  await expect(page.getByRole('alert')).toContainText(failure.reason);
   await open('<!doctype html><script id="taken-home"></script>');
   await expect(page.getByText(/is a web page, not a recording/)).toBeVisible();
   await open(saved.replace('"type":"started"', '"type":"begun"').replace('"node"', '"mode"'));
   await expect(page.getByText(/^Line \d+ can’t be read/)).toBeVisible();
-  await expect(page.getByRole('heading', { name: /The leader, .+, has crashed/ })).toBeVisible();
+  await expect(page.getByText(failure.reason)).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
   expect(errors).toEqual([]);
 });

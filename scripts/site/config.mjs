@@ -68,7 +68,6 @@ export default {
     html: false,
     linkify: false,
     anchor: { slugify: getAnchor },
-    languageAlias: { scenario: 'ini' },
     theme: { light: 'github-light-high-contrast', dark: 'github-dark-default' },
   },
   locales: {

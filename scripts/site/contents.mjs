@@ -34,14 +34,7 @@ export const sidebar = [
   {
     en: 'Reference',
     ko: '레퍼런스 (영어)',
-    files: inDocs(
-      'reference/options',
-      'reference/cli',
-      'api',
-      'reference/api',
-      'scenarios',
-      'reference/notices',
-    ),
+    files: inDocs('reference/options', 'reference/cli', 'api', 'reference/api', 'reference/notices'),
   },
   {
     en: 'Contribute',

@@ -4,7 +4,6 @@ import { costCommand } from './commands/cost.js';
 import { fuzzCommand } from './commands/fuzz.js';
 import { mutantsCommand } from './commands/mutants.js';
 import { roomsCommand } from './commands/rooms.js';
-import { scenarioCommand } from './commands/scenario.js';
 import { simCommand } from './commands/sim.js';
 
 /** The command line. Its reference in the documentation is generated from this definition. */
@@ -14,6 +13,5 @@ export const program = createAssignmentProgram('npm run cli --')
   .addCommand(roomsCommand)
   .addCommand(mutantsCommand)
   .addCommand(fuzzCommand)
-  .addCommand(scenarioCommand)
   .addCommand(costCommand)
   .addCommand(benchCommand);

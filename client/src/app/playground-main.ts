@@ -168,7 +168,7 @@ function handleDroppedFiles(element: Element): void {
 }
 
 const quizRoute = parseQuizRoute(location.search);
-const isRecorded = quizRoute === null && ['seed', 'scenario', 'recording'].some((name) => params.has(name));
+const isRecorded = quizRoute === null && ['seed', 'recording'].some((name) => params.has(name));
 
 async function show(element: Element): Promise<void> {
   // In other builds, the editor is a page of its own, and the bundler removes this branch.

@@ -12,7 +12,7 @@ import {
 } from './cluster.js';
 import { LiveCluster } from './live-cluster.js';
 import { RecordedCluster } from './recorded-cluster.js';
-import { simulateScenario } from './recordings/simulated-run.js';
+import { runSimulationFromSeed } from './recordings/simulated-run.js';
 import { BranchingSimulation } from './simulated/branching-simulation.js';
 
 /* The contract of `Cluster`. Each implementation runs the tests of every capability that it has. */
@@ -59,7 +59,9 @@ const implementations: readonly Implementation[] = [
     name: 'RecordedCluster',
     capabilities: [],
     open: async () => ({
-      cluster: new RecordedCluster(simulateScenario('cluster 3 raft\nrun until leader\nrun 1s')),
+      cluster: new RecordedCluster(
+        runSimulationFromSeed(new URLSearchParams('protocol=raft&nodes=3&seed=1&steps=300&faults=')).recorded,
+      ),
       advance: async () => undefined,
     }),
   },

@@ -1,6 +1,6 @@
 import { type MessageMutator, mutationStrategies } from '../core/index.js';
 
-/** The names of all Byzantine strategies, as used in the API, in scenarios and in the UI. */
+/** The names of all Byzantine strategies, as used in the API and in the UI. */
 export const byzantineStrategies = [
   'silent',
   'delaying',

@@ -1,5 +1,4 @@
 export {
-  looksLikeRecording,
   maxRecordingBytes,
   parseRecording,
   type RecordingParseProblem,

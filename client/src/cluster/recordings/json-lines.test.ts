@@ -1,11 +1,6 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { describe, expect, it } from 'vitest';
-import {
-  looksLikeRecording,
-  parseRecording,
-  serialiseRecording,
-  UnreadableRecordingError,
-} from './json-lines.js';
+import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
 import type { RecordedRun } from './recorded-run.js';
 import { runSimulationFromSeed } from './simulated-run.js';
 
@@ -36,7 +31,6 @@ describe('JSON Lines recordings', () => {
   it.each(listProtocolNames())('round-trips a %s run', (protocol) => {
     const recorded = recordedOf(protocol);
     const source = serialiseRecording(recorded).join('\n');
-    expect(looksLikeRecording(source)).toBe(true);
     expect(parseRecording(source)).toEqual({ recorded, skippedLines: 0 });
   });
 

@@ -59,9 +59,7 @@ const HeaderSchema = v.object({
   names: v.record(name, name),
   byzantineNodes: nodes,
   hiddenWords: v.pipe(v.array(text), v.maxLength(256)),
-  failure: v.nullable(
-    v.object({ invariant: v.nullable(name), description: text, reason: text, atMs: v.nullable(ms) }),
-  ),
+  failure: v.nullable(v.object({ invariant: name, description: text, reason: text, atMs: v.nullable(ms) })),
 });
 const LegacyEventSchema = v.looseObject({
   type: v.picklist(['pace', 'keyframe']),
@@ -73,11 +71,6 @@ const PresenceSchema = v.object({ type: v.picklist(['gone', 'back']), node: name
 export function serialiseRecording({ events, ...run }: RecordedRun): readonly string[] {
   const header = { quorate: 'run', format: formatVersion, ...run };
   return [header, ...events].map((each) => JSON.stringify(each));
-}
-
-/** Whether a file appears to be a JSON Lines recording, judging by its first character. */
-export function looksLikeRecording(source: string): boolean {
-  return source.trimStart().startsWith('{');
 }
 
 /** A parsed recording. `skippedLines` counts the events whose types only a newer version supports. */

@@ -12,13 +12,13 @@ export type PresenceEvent = {
 };
 
 /**
- * A check that failed during a recorded run: an invariant, or an outcome that the scenario expected. `atMs`
+ * An invariant that was violated during a recorded run. `atMs`
  * is the time of the failure, or null if it concerns the whole run.
  */
 export type RecordedFailure = {
-  /** The name of the violated invariant, or null if a scenario's expectation failed. */
-  readonly invariant: string | null;
-  /** An English description of the invariant or expectation. */
+  /** The name of the violated invariant. */
+  readonly invariant: string;
+  /** An English description of the invariant. */
   readonly description: string;
   readonly reason: string;
   readonly atMs: number | null;

@@ -1,11 +1,4 @@
-import { type NodeId, quorateVersion, type RunId, type Violation } from '@quorate/shared/core';
-import {
-  formatScenarioStep,
-  parseScenarioFile,
-  runScenario,
-  ScenarioError,
-  ScenarioRunner,
-} from '@quorate/shared/scenario';
+import { type NodeId, quorateVersion, type Violation } from '@quorate/shared/core';
 import {
   createSeedOptions,
   describeInvariant,
@@ -15,7 +8,7 @@ import {
   simulatedRunId,
 } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { isTraceEvent, type PresenceEvent, type RecordedFailure, type RecordedRun } from './index.js';
+import type { PresenceEvent, RecordedRun } from './index.js';
 
 /**
  * The result of running the simulator with a given seed in the browser. A shared URL can include a hash of
@@ -43,11 +36,6 @@ class TraceRecorder {
     addPresence('back', back, events[0]?.wallMs ?? nowMs);
     this.#down = down;
     for (const event of events) this.#sortedEvents.push(event);
-  }
-
-  /** The id of the recorded run. */
-  get run(): RunId {
-    return this.#sortedEvents.find(isTraceEvent)?.run ?? '';
   }
 
   /** Returns the events sorted by time, since nodes report them with a small delay. */
@@ -100,54 +88,6 @@ export function runSimulationFromSeed(params: URLSearchParams): SeededSimulation
             },
       events: recorder.sortedEvents(),
     },
-  };
-}
-
-/** Runs a scenario script and returns the recording. Throws a `ScenarioError` if the script is invalid. */
-export function simulateScenario(source: string): RecordedRun {
-  const script = parseScenarioFile(source);
-  const recorder = new TraceRecorder();
-  const runner = new ScenarioRunner({
-    onTrace: (events, cluster) =>
-      recorder.record(
-        events,
-        cluster.ids.filter((node) => !cluster.inspect(node).up),
-        cluster.nowMs,
-      ),
-  });
-  const steps = script.map(({ step }) => step);
-  const { failure } = runScenario(steps, runner);
-  if (runner.cluster === null)
-    throw new ScenarioError(script[0]?.line ?? 1, 1, failure?.why ?? 'there is no cluster');
-  const { protocol, protocolOptions, ids: voters, violation, nowMs } = runner.cluster;
-  const failed = failure === null ? null : (steps[failure.step] ?? null);
-  const recordedFailure: RecordedFailure | null =
-    violation !== null
-      ? {
-          invariant: violation.invariant,
-          description: violation.description,
-          reason: describeViolation(violation),
-          atMs: violation.atMs,
-        }
-      : failure !== null && failed !== null
-        ? {
-            invariant: null,
-            description: formatScenarioStep(failed),
-            reason: failure.why,
-            atMs: nowMs,
-          }
-        : null;
-  return {
-    version: quorateVersion,
-    run: recorder.run,
-    protocol: protocol.name,
-    options: protocolOptions,
-    voters,
-    names: namesOf(voters),
-    byzantineNodes: [],
-    hiddenWords: [],
-    failure: recordedFailure,
-    events: recorder.sortedEvents(),
   };
 }
 

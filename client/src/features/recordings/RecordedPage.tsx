@@ -18,15 +18,15 @@ import { recordingsText } from './text.js';
 import './recorded.css';
 import '../../screens/frame/bar.css';
 
-/** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */
+/** Loads a finished run for display, either from a saved trace or by simulating a seed again. */
 export interface RecordingLoader {
   readonly stores: ReadonlySignal<Stores>;
-  /** True while a scenario is being simulated to reproduce its run. */
+  /** True while a seed is being simulated to reproduce its run. */
   readonly isPlaying: ReadonlySignal<boolean>;
   /** Why the requested run could not be opened or differs from what was requested, or null. */
   readonly error: ReadonlySignal<string | null>;
   /**
-   * Opens a recording or a scenario file. Resolves to false on failure, in which case the current run stays
+   * Opens a recording. Resolves to false on failure, in which case the current run stays
    * displayed.
    */
   open(file: File): Promise<boolean>;
@@ -104,15 +104,14 @@ function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
   const text = recordingsText.value;
   const { invariants } = getRunProtocolText(cluster);
   const { invariant, description, reason, atMs } = failure;
-  const violated = invariant === null ? null : describeInvariant(invariants, { invariant, description });
+  const violated = describeInvariant(invariants, { invariant, description });
   const isUnreported =
-    invariant !== null &&
     viewStore.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
   return (
     <section class="failure-banner" role="alert">
       <div>
-        <h2>{violated === null ? text.unexpected : text.violated(violated.name)}</h2>
-        <p>{violated?.description ?? description}</p>
+        <h2>{text.violated(violated.name)}</h2>
+        <p>{violated.description}</p>
         <p class="muted">{reason}</p>
         {atMs === null && <p class="muted">{text.whole}</p>}
         {isUnreported && <p class="muted">{text.unreported}</p>}
@@ -143,7 +142,7 @@ function OpenFileButton({
         ref={input}
         type="file"
         hidden
-        accept=".jsonl,.scenario,.txt"
+        accept=".jsonl,.txt"
         onChange={({ currentTarget }) => {
           const [file] = currentTarget.files ?? [];
           if (file !== undefined) void runs.open(file);

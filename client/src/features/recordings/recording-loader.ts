@@ -1,15 +1,13 @@
 import { type Signal, signal } from '@preact/signals';
 import { quorateVersion } from '@quorate/shared/core';
-import { ScenarioError } from '@quorate/shared/scenario';
 import { RecordedCluster } from '../../cluster/recorded-cluster.js';
 import {
-  looksLikeRecording,
   maxRecordingBytes,
   parseRecording,
   type RecordedRun,
   UnreadableRecordingError,
 } from '../../cluster/recordings/index.js';
-import { runSimulationFromSeed, simulateScenario } from '../../cluster/recordings/simulated-run.js';
+import { runSimulationFromSeed } from '../../cluster/recordings/simulated-run.js';
 import { reducers } from '../../screens/reducers.js';
 import { createStores, type Stores } from '../../stores/index.js';
 import { showFailure } from './failure.js';
@@ -23,20 +21,17 @@ const renderDelayMs = 50;
  */
 const maxStoredFileLength = 7_000_000;
 
-/** Loads runs for display from a simulator seed, a scenario or a recording file. */
+/** Loads runs for display from a simulator seed or a recording file. */
 export class LocalRecordingLoader implements RecordingLoader {
   readonly stores: Signal<Stores> = signal(createRecordingStores(null));
   readonly isPlaying = signal(false);
   readonly error: Signal<string | null> = signal(null);
 
-  /** Opens the run that the URL refers to: a seed, a scenario, or the most recently opened file. */
+  /** Opens the run that the URL refers to: a seed, or the most recently opened file. */
   async enter(params: URLSearchParams): Promise<void> {
     addEventListener('popstate', () => location.reload());
     const source = storedFile(history.state);
-    const scenario = params.get('scenario');
     if (source !== null) await this.#play(() => this.#read(source));
-    else if (scenario !== null)
-      await this.#play(() => this.#playScenario(scenario, params.get('version') ?? quorateVersion));
     else if (params.has('seed')) await this.#play(async () => this.#playSeed(params));
   }
 
@@ -61,15 +56,8 @@ export class LocalRecordingLoader implements RecordingLoader {
     return recorded;
   }
 
-  #playScenario(scenario: string, version: string): RecordedRun {
-    const text = recordingsText.peek();
-    if (version !== quorateVersion) this.error.value = text.otherVersion(version, quorateVersion);
-    return simulateScenario(scenario);
-  }
-
   async #read(source: string): Promise<RecordedRun> {
     if (/^\s*<!doctype html/i.test(source)) throw new UnreadableRecordingError({ is: 'web-page' });
-    if (!looksLikeRecording(source)) return simulateScenario(source);
     const { recorded, skippedLines } = parseRecording(source);
     const text = recordingsText.peek();
     if (skippedLines > 0) this.error.value = text.skippedLines(skippedLines, recorded.version);
@@ -119,7 +107,6 @@ function describeError(error: unknown): string {
   const text = recordingsText.peek();
   if (error instanceof UnreadableRecordingError) return text.unreadable(error.problem);
   if (error instanceof RangeError) return text.cannotPlay(error.message);
-  if (error instanceof ScenarioError) return text.noScenario(error.message);
   console.error(error);
   return error instanceof Error ? error.message : String(error);
 }

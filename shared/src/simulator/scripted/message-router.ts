@@ -5,7 +5,7 @@ import type { ClusterNetwork } from '../cluster/virtual-cluster.js';
 /** Transit time of every message in ms. Constant, so that transcript times are easy to read. */
 const transitMs = 1;
 /**
- * Maximum number of messages that a scenario may hold back from delivery. Enough for minutes of heartbeats in
+ * Maximum number of messages that a script may hold back from delivery. Enough for minutes of heartbeats in
  * the largest cluster.
  */
 const maxHeldMessages = 20_000;
@@ -27,7 +27,7 @@ type RoutedMessage = HeldMessage & { readonly frame: Uint8Array };
 type HoldRule = { readonly holds: boolean; readonly filter: MessageFilter };
 
 /**
- * Delivers messages between a scenario's nodes in order, except for those that a `hold` step has told it to
+ * Delivers messages between a script's nodes in order, except for those that a `hold` step has told it to
  * hold back.
  */
 export class MessageRouter implements ClusterNetwork {
@@ -36,7 +36,7 @@ export class MessageRouter implements ClusterNetwork {
   private readonly deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void;
   private readonly sentKinds = new Set<string>();
   /**
-   * The rules from the scenario's `hold` and `release` steps. The newest matching rule decides whether a
+   * The rules from the script's `hold` and `release` steps. The newest matching rule decides whether a
    * message is held back.
    */
   private rules: HoldRule[] = [];

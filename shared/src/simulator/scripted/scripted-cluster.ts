@@ -26,11 +26,12 @@ import { ImpossibleStepError, MessageRouter } from './message-router.js';
 /** Duration of a write in ms, unless a step slows the disk. */
 const defaultWriteMs = 1;
 /**
- * Maximum number of simulated events in one scenario step. This is more than an hour of heartbeats in the
+ * Maximum number of simulated events in one script step. This is more than an hour of heartbeats in the
  * largest cluster, so reaching it indicates an endless loop.
  */
 const maxEvents = 20_000_000;
-const scenarioRun = 'scenario';
+/** The run's id seeds its random numbers, so changing it would change every script's transcript. */
+const scriptedRunId = 'scenario';
 /** The kind of request that each kind of protocol supports, for error messages. */
 const supportedRequest: { readonly [kind in ProtocolKind]: string } = {
   custom: 'propose',
@@ -87,7 +88,7 @@ export class ScriptedCluster {
     this.protocol = protocol;
     this.protocolOptions = parseOptions(protocol, options);
     this.cluster = new VirtualCluster({
-      run: scenarioRun,
+      run: scriptedRunId,
       protocol,
       protocolOptions: this.protocolOptions,
       nodes: this.ids,
@@ -95,7 +96,7 @@ export class ScriptedCluster {
       seed,
       createNetwork: ({ scheduler, deliver }) => new MessageRouter(scheduler, protocol, deliver),
       flushMs: (_random, node) => this.writeMs.get(node) ?? defaultWriteMs,
-      // A scenario may slow a clock in order to show a stale read.
+      // A script may slow a clock in order to show a stale read.
       allowsStaleReads: true,
       onTrace: (events) => {
         for (const event of events) this.events.push(event);
@@ -182,7 +183,7 @@ export class ScriptedCluster {
     node.request(
       isReadCommand(command) ? 'read' : 'propose',
       encodeOperation(command),
-      scenarioRun,
+      scriptedRunId,
       (answer) => done(answer.ok ? { ok: true, result: decodeResult(answer.result) } : answer),
     );
   }
@@ -198,7 +199,7 @@ export class ScriptedCluster {
     const { kind } = this.protocol;
     if (kind !== (what === 'propose' ? 'decision' : 'broadcast'))
       throw new ImpossibleStepError(`this protocol does not support ${what}: ${supportedRequest[kind]}`);
-    node.request('propose', encodeValue(value), scenarioRun, (answer) => {
+    node.request('propose', encodeValue(value), scriptedRunId, (answer) => {
       if (!answer.ok) return done(answer);
       done({ ok: true, result: what === 'propose' ? decodeChosenValue(answer.result) : null });
     });
@@ -260,7 +261,7 @@ export class ScriptedCluster {
   }
 
   private serverOf(id: NodeId) {
-    return this.cluster.node(id).runtime?.run(scenarioRun)?.instance(serverInstanceName);
+    return this.cluster.node(id).runtime?.run(scriptedRunId)?.instance(serverInstanceName);
   }
 
   /** Returns a node, or throws an error that ends with `advice` if it is down. */
