@@ -4,14 +4,12 @@ import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './
 import { runToolMain } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-/** Benchmarks that need no browser. They are subcommands of the command line in `shared/cli`. */
-const simulatedBenches = ['assignments', 'detector', 'gossip', 'hall', 'figure-16', 'simulator'];
-
 await runToolMain(async () => {
   requireSupportedNodeVersion();
   await ensureDependencies();
   const args = process.argv.slice(2);
-  if (simulatedBenches.includes(args[0] ?? '')) {
+  // The lecture hall needs no browser, and is a subcommand of the command line in `shared/cli`.
+  if (args[0] === 'hall') {
     await compileTypeScript('shared');
     return runProgramInThisNodeProcess('shared/dist/cli/main.js', ['bench', ...args]);
   }

@@ -12,18 +12,12 @@ function parse(commandLine: string): BenchOptions | undefined {
 }
 
 test.each([
-  ['raft', { what: 'raft', json: false, tabs: 5, size: { name: 'full' } }],
-  ['raft --json --quick --tabs 3', { json: true, tabs: 3, size: { name: 'quick' } }],
-  ['telemetry', { what: 'telemetry', tabs: 5, spectators: 20 }],
-  ['telemetry --spectators 8', { spectators: 8 }],
-  ['protocols --quick', { tabs: [4, 7], secure: false, size: { name: 'quick' } }],
-  ['protocols --tabs 5', { what: 'protocols', tabs: [5] }],
-  ['protocols --secure', { secure: true }],
-  ['cost', { what: 'cost', tabs: 5 }],
-  ['rendering --quick', { what: 'rendering', size: { name: 'quick' } }],
-  ['peers', { what: 'peers', tabs: 5, size: { name: 'full' } }],
-  ['peers --tabs 3 --quick', { tabs: 3, size: { name: 'quick' } }],
-  ['playground --samples 1', { what: 'playground', minutes: 10, samples: 1 }],
+  ['targets', { what: 'targets', json: false, tabs: 60, runs: 5, size: { name: 'full' } }],
+  [
+    'targets --json --quick --only idle pbft',
+    { json: true, only: ['idle', 'pbft'], size: { name: 'quick' } },
+  ],
+  ['soak', { what: 'soak', minutes: 20 }],
   ['server-cluster --rooms 2', { rooms: 2, tabs: 25, minutes: 10 }],
 ])('parses "%s"', (commandLine, options) => {
   expect(parse(commandLine)).toMatchObject(options);
@@ -33,13 +27,11 @@ test.each([
   ['', 'outputHelp'],
   ['-h', 'outputHelp'],
   ['paxos', 'unknown command'],
-  ['raft protocols', 'too many arguments'],
-  ['peers --tabs 10', 'from 3 to 9'],
-  ['raft --tabs 2', 'from 3 to 9'],
-  ['raft --tabs many', 'from 3 to 9'],
-  ['protocols --tabs 3', 'from 4 to 9'],
-  ['telemetry --spectators 41', 'from 1 to 40'],
-  ['raft --fast', '--fast'],
+  ['soak targets', 'too many arguments'],
+  ['targets --tabs 5', 'from 6 to 256'],
+  ['targets --tabs 257', 'from 6 to 256'],
+  ['targets --tabs many', 'from 6 to 256'],
+  ['soak --quick', '--quick'],
 ])('prints help or an error for "%s"', (commandLine, message) => {
   expect(() => parse(commandLine)).toThrow(message);
 });

@@ -8,50 +8,14 @@ import {
   type ScriptablePage,
   serveHarness,
 } from '../support/harness.js';
-import { waitUntil } from './detector/room.js';
 import type { BenchSampleSizes } from './options.js';
-
-/** Baseline measurements of the browser and mesh without a protocol. Durations are in milliseconds. */
-export type BaselineResult = {
-  readonly roundTripMs: readonly number[];
-  readonly workerRoundTripMs: readonly number[];
-  readonly quorumMs: readonly number[];
-  /** Time to append one record to an OPFS file and flush it, in an otherwise idle worker. */
-  readonly flushMs: readonly number[];
-  readonly valuesPerSecond: number;
-};
+import { waitUntil } from './wait-until.js';
 
 /** Approximate size of an AppendEntries message with one 64-byte value. */
 export const frameBytes = 192;
 const valuesPerFrame = 64;
 const valueBytes = 64;
 const framesInFlight = 4;
-
-/**
- * Measures the network between `tabs` pages that run no consensus protocol, as a baseline. It times round
- * trips over one link and to a majority of the pages.
- */
-export function measureBaseline(
-  context: BrowserContext,
-  tabs: number,
-  size: BenchSampleSizes,
-): Promise<BaselineResult> {
-  return withBareWebRtcMesh(context, tabs, (call, peers) => measureFrom(call, peers, size));
-}
-
-/** Measures raw round trips in milliseconds for each of the given quorum sizes, which include the sender. */
-export function measureQuorumRoundTrips(
-  context: BrowserContext,
-  tabs: number,
-  quorums: readonly number[],
-  size: BenchSampleSizes,
-): Promise<readonly (readonly number[])[]> {
-  return withBareWebRtcMesh(context, tabs, async (call, peers) => {
-    const tookMs: (readonly number[])[] = [];
-    for (const quorum of quorums) tookMs.push(await measureQuorum(call, peers, quorum, size));
-    return tookMs;
-  });
-}
 
 /** A Playwright or Puppeteer page. */
 type RawPage = ScriptablePage & { goto(url: string): Promise<unknown>; close(): Promise<void> };
@@ -90,21 +54,6 @@ export async function withBareWebRtcMesh<Page extends RawPage, Result>(
     await Promise.all(pages.map((page) => page.close()));
     await server.close();
   }
-}
-
-/**
- * Sends one frame to all peers and measures the time until a quorum has responded. The sender's own vote
- * takes no time.
- */
-async function measureQuorum(
-  call: HarnessCaller<QuorumLatencyHarness>,
-  peers: readonly string[],
-  quorum: number,
-  { warmUp, roundTrips }: BenchSampleSizes,
-): Promise<readonly number[]> {
-  const job = { peers, kind: frameKinds.echo, inFlight: 1, frameBytes, answers: quorum - 1 };
-  await call('rounds', { ...job, rounds: warmUp });
-  return (await call('rounds', { ...job, rounds: roundTrips })).tookMs;
 }
 
 /**
@@ -154,39 +103,4 @@ export function measureThreePhaseBaseline(
     const job = { peers, kind: frameKinds.prePrepare, answers: 2, inFlight: 1, frameBytes };
     return (await call('rounds', { ...job, rounds: warmUp + roundTrips })).tookMs.slice(warmUp);
   });
-}
-
-async function measureFrom(
-  call: HarnessCaller<QuorumLatencyHarness>,
-  peers: readonly string[],
-  size: BenchSampleSizes,
-): Promise<BaselineResult> {
-  const { warmUp, roundTrips } = size;
-  const [peer = ''] = peers;
-  const quorum = majority(peers.length + 1);
-  const single = (rounds: number) =>
-    call('rounds', { peers: [peer], kind: frameKinds.echo, rounds, inFlight: 1, frameBytes, answers: 1 });
-  const load = {
-    peers,
-    kind: frameKinds.acknowledge,
-    inFlight: framesInFlight,
-    frameBytes: valuesPerFrame * valueBytes,
-    answers: quorum - 1,
-  };
-  await call('roundTrips', peer, warmUp, frameBytes);
-  const roundTripMs = await call('roundTrips', peer, roundTrips, frameBytes);
-  await single(warmUp);
-  const workerRoundTripMs = (await single(roundTrips)).tookMs;
-  const quorumMs = await measureQuorum(call, peers, quorum, size);
-  await call('flushes', warmUp, frameBytes);
-  const flushMs = (await call('flushes', roundTrips, frameBytes)).tookMs;
-  await call('rounds', { ...load, rounds: warmUp });
-  const { allMs } = await call('rounds', { ...load, rounds: roundTrips });
-  return {
-    roundTripMs,
-    workerRoundTripMs,
-    quorumMs,
-    flushMs,
-    valuesPerSecond: (roundTrips * valuesPerFrame) / (allMs / 1_000),
-  };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findEndOfLongestGap, median, quantile, summariseSamples } from './statistics.js';
+import { median, quantile, summariseSamples } from './statistics.js';
 
 describe('quantile', () => {
   test('interpolates between the two nearest samples, in any input order', () => {
@@ -28,18 +28,4 @@ describe('quantile', () => {
 test('summarise returns the exact percentiles of the numbers 0 to 100', () => {
   const samples = Array.from({ length: 101 }, (_, i) => i);
   expect(summariseSamples(samples)).toEqual({ count: 101, p50: 50, p95: 95, p99: 99, min: 0, max: 100 });
-});
-
-describe('findEndOfLongestGap', () => {
-  test('returns the time of the event that ends the longest gap', () => {
-    expect(findEndOfLongestGap(100, [90, 104, 110, 395, 401, 420])).toBe(395);
-  });
-
-  test('treats the time from the start to the first event as a gap', () => {
-    expect(findEndOfLongestGap(100, [400, 410, 500])).toBe(400);
-  });
-
-  test('returns null if no event follows the start', () => {
-    expect(findEndOfLongestGap(100, [20, 100])).toBeNull();
-  });
 });

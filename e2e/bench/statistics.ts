@@ -38,22 +38,3 @@ export function summariseSamples(samples: readonly number[]): SampleSummary {
     max: quantile(samples, 1),
   };
 }
-
-/**
- * Returns the time of the event that ends the longest gap between events, where the first gap starts at
- * `from`. Returns null if no event follows `from`.
- */
-export function findEndOfLongestGap(from: number, times: readonly number[]): number | null {
-  let before = from;
-  let longest = Number.NEGATIVE_INFINITY;
-  let end: number | null = null;
-  for (const time of times.toSorted((a, b) => a - b)) {
-    if (time <= from) continue;
-    if (time - before > longest) {
-      longest = time - before;
-      end = time;
-    }
-    before = time;
-  }
-  return end;
-}

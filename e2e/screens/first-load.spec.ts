@@ -5,10 +5,7 @@ import { test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
 import { openTab, waitForJoin } from '../support/tabs.js';
 
-/**
- * Maximum transfer size of the scripts, styles and fonts that a phone loads to join a room. See
- * docs/benchmarks.md for measurements.
- */
+/** Maximum transfer size of the scripts, styles and fonts that a phone loads to join a room. */
 const maxFirstLoadBytes = 200_000;
 /** Matches the lazily loaded chunks and their stylesheets. Joining must work even if they fail to load. */
 const lazyChunks =

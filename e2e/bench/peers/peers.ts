@@ -5,17 +5,15 @@ import type { Json } from '../../../client/src/api/types.js';
 import { repositoryRoot } from '../../support/root.js';
 import { startServer } from '../../support/server.js';
 import { generousRaftTimeouts, type Tab } from '../../support/tabs.js';
-import { describeMachine } from '../browser.js';
 import { Cluster } from '../cluster.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
-import type { BenchSampleSizes, SystemComparisonOptions } from '../options.js';
+import type { BenchSampleSizes } from '../options.js';
 import { type DurableBaselineResult, measureDurableBaseline, measureThreePhaseBaseline } from '../quorum.js';
 import { log } from '../report-parts.js';
 import { median, summariseSamples } from '../statistics.js';
 import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
 import { ChildProcesses, findProgram } from './processes.js';
-import type { SystemComparison } from './report.js';
 import { type ComparedSystem, measureSystemWrites, type WriteBenchmarkResult } from './writes.js';
 import { startZookeeper } from './zookeeper.js';
 
@@ -29,15 +27,20 @@ const ours = {
   pbft: { name: 'PBFT', options: { viewTimeoutMs: 10_000 } },
 } as const satisfies { readonly [protocol: string]: { readonly name: string; readonly options: Json } };
 
+type SystemComparison = {
+  readonly bare: WriteBenchmarkResult;
+  readonly pairs: readonly { readonly ours: WriteBenchmarkResult; readonly peer: WriteBenchmarkResult }[];
+};
+
 /**
  * Compares Quorate's Raft with etcd and its ZAB with ZooKeeper. A baseline, replication without a consensus
  * protocol, is measured before and after. Only one system runs at a time. Throws if a required
  * program is missing.
  */
-export async function compareWithOtherSystems({
-  tabs,
-  size,
-}: Pick<SystemComparisonOptions, 'tabs' | 'size'>): Promise<SystemComparison> {
+export async function compareWithOtherSystems(
+  tabs: number,
+  size: BenchSampleSizes,
+): Promise<SystemComparison> {
   const etcd = findProgram('etcd', '/usr/bin', 'etcd-server');
   const java = findProgram('java', '/usr/bin', 'default-jre-headless');
   const classes = ['zookeeper.jar', 'slf4j-simple.jar'].map((jar) =>
@@ -61,7 +64,6 @@ export async function compareWithOtherSystems({
     return logResult(figures);
   };
   try {
-    const machine = await inBrowser(describeMachine);
     const before = await inBrowser((context) => measureDurableBaseline(context, tabs, size));
     const raft = await measureCluster('raft');
     const besideRaft = await measureOtherSystem(startEtcd(processes, etcd, tabs));
@@ -72,7 +74,7 @@ export async function compareWithOtherSystems({
       { ours: raft, peer: besideRaft },
       { ours: zab, peer: besideZab },
     ];
-    return { machine, tabs, size: size.name, bare: logResult(pooled(before, after)), pairs };
+    return { bare: logResult(pooled(before, after)), pairs };
   } finally {
     await server.stop();
     processes.end();
@@ -98,8 +100,8 @@ export async function comparePbftWithBaseline(
 }
 
 function logResult(figures: WriteBenchmarkResult): WriteBenchmarkResult {
-  const { name, latency, perSecond } = figures;
-  log(`${name}: ${latency.p50.toFixed(1)} ms, ${Math.round(perSecond)}/s`);
+  const { name, latency, perSecond, elections } = figures;
+  log(`${name}: ${latency.p50.toFixed(1)} ms, ${Math.round(perSecond)}/s, ${elections} elections`);
   return figures;
 }
 

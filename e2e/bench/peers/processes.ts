@@ -4,7 +4,7 @@ import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } fr
 import { createServer, type Server } from 'node:net';
 import path from 'node:path';
 import process from 'node:process';
-import { waitUntil } from '../detector/room.js';
+import { waitUntil } from '../wait-until.js';
 
 /**
  * A set of child processes and a temporary folder for their data. Both are cleaned up when this process

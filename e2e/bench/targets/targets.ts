@@ -3,7 +3,7 @@ import { startServer } from '../../support/server.js';
 import { getItemOrThrow } from '../../support/tabs.js';
 import { measureLesson, measureSubmissions } from '../class/class.js';
 import { measureProjectorFrameRate, measureTaps } from '../class/slow-devices.js';
-import { measureIdleCpu } from '../cost/cost.js';
+import { measureIdleCpu } from '../idle/idle-cpu.js';
 import type { TargetGroup, TargetOptions } from '../options.js';
 import { comparePbftWithBaseline, compareWithOtherSystems } from '../peers/peers.js';
 import { type BenchReport, log } from '../report-parts.js';
@@ -13,7 +13,7 @@ type Measure = (url: string, options: TargetOptions) => Promise<readonly TargetS
 
 const groups: { readonly [group in TargetGroup]: Measure } = {
   peers: async (_url, { size }) => {
-    const { bare, pairs } = await compareWithOtherSystems({ tabs: 5, size });
+    const { bare, pairs } = await compareWithOtherSystems(5, size);
     const { ours: raft, peer: etcd } = getItemOrThrow(pairs, 0);
     const { ours: zab, peer: zookeeper } = getItemOrThrow(pairs, 1);
     return [

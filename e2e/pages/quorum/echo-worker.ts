@@ -165,7 +165,6 @@ scope.onmessage = ({ data }) => {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const [kind, serial] = [view.getUint8(0), view.getUint32(1)];
   if (kind === frameKinds.echo) send(from, frameOf(frameKinds.answer, serial, frame.length));
-  else if (kind === frameKinds.acknowledge) send(from, frameOf(frameKinds.answer, serial, frameHeaderBytes));
   else if (kind === frameKinds.store) {
     store(frame);
     send(from, frameOf(frameKinds.answer, serial, frameHeaderBytes));

@@ -32,21 +32,10 @@ worker.onmessage = ({ data }: MessageEvent<MessageFromEchoWorker>) => {
   else finished?.reject(new Error(data.why));
 };
 
-/** The first byte that marks a frame as a ping. The receiver's main thread answers it with a pong. */
-const ping = 1;
-const pong = 2;
-let answered: (() => void) | null = null;
-
 mesh.on({
   onFrame: (peer, lane, frame) => {
-    if (lane === 'protocol') {
+    if (lane === 'protocol')
       worker.postMessage({ type: 'frame', from: peer, frame } satisfies MessageToEchoWorker, [frame.buffer]);
-      return;
-    }
-    if (frame[0] === ping) {
-      frame[0] = pong;
-      mesh.send(peer, 'control', frame);
-    } else answered?.();
   },
 });
 
@@ -62,21 +51,6 @@ const harness = {
     for (const peer of peers) mesh.want(peer, 'bench');
   },
   linksUp: (): number => [...mesh.links().values()].filter(({ state }) => state === 'direct').length,
-  /** Measures sequential round trips between main threads, and returns each duration in milliseconds. */
-  roundTrips: async (peer: string, count: number, bytes: number): Promise<readonly number[]> => {
-    const tookMs: number[] = [];
-    for (let i = 0; i < count; i += 1) {
-      const frame = new Uint8Array(bytes);
-      frame[0] = ping;
-      const beganMs = performance.now();
-      await new Promise<void>((resolve) => {
-        answered = resolve;
-        mesh.send(peer, 'control', frame);
-      });
-      tookMs.push(performance.now() - beganMs);
-    }
-    return tookMs;
-  },
   /** Measures round trips between this tab's worker and its peers' workers, as specified by `job`. */
   rounds: (job: RoundTripJob): Promise<RoundTripJobResult> => runInWorker({ type: 'job', job }),
   /**

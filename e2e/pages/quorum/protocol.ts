@@ -1,14 +1,12 @@
 /**
  * Values of a frame's first byte, which is followed by its serial number.
  * - `echo`: the peer returns the whole frame
- * - `acknowledge`: the peer returns only the header
  * - `answer`: a response
  * - `store`: the peer writes the frame to disk, then returns the header
  * - `prePrepare`, `prepare` and `commit`: see `ThreePhaseReplica`
  */
 export const frameKinds = {
   echo: 1,
-  acknowledge: 2,
   answer: 3,
   store: 4,
   prePrepare: 5,
@@ -24,7 +22,7 @@ export type OutgoingFrame = { readonly to: string; readonly frame: Uint8Array };
  */
 export type RoundTripJob = {
   readonly peers: readonly string[];
-  readonly kind: (typeof frameKinds)['echo' | 'acknowledge' | 'store' | 'prePrepare'];
+  readonly kind: (typeof frameKinds)['echo' | 'store' | 'prePrepare'];
   readonly rounds: number;
   readonly inFlight: number;
   /** If set, the rounds start at this interval instead of back to back. */

@@ -235,7 +235,7 @@ export class Instance {
   }
 
   private step({ body, snapshot = null }: QueuedEvent): void {
-    // `now` comes first because adding a field after a leading spread is slow (see docs/benchmarks.md).
+    // `now` comes first because adding a field after a leading spread is slow in Node 20.
     const event: AnyEvent = { now: this.context.localClock.nowMs(), ...body };
     if (event.type === 'clockJumped') this.store.sessionExpiry.reset();
     const effects = this.process.step(this.state, event);

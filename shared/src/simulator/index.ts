@@ -5,14 +5,6 @@ export {
   type SimulatedIdentity,
   verifySimulatedSignature,
 } from './cluster/crypto.js';
-export { fixedTimeoutDetector } from './detector/fixed-timeout.js';
-export {
-  type DetectorUnderTest,
-  type MeasurementConditions,
-  measureFailureDetectionTimes,
-  measureFalseSuspicions,
-  type TabFailure,
-} from './detector/measure.js';
 export {
   createMemoryDisk,
   type DurableDiskAreas,
@@ -20,7 +12,6 @@ export {
 } from './disk/memory-disk.js';
 export { formatScheduledFault } from './faults/actions.js';
 export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
-export { measureLeaderlessTime } from './faults/leaderless-time.js';
 export { maxFaultPhaseMs } from './faults/schedule.js';
 export { type SimulationAction, simulationActionSchema } from './history/actions.js';
 export * from './history/history.js';

@@ -236,7 +236,7 @@ export class TraceRecorder {
       atMs,
       wallMs: this.options.wallMs(),
     };
-    // Adding fields after a leading spread is slow (see docs/benchmarks.md).
+    // Adding fields after a leading spread is slow in Node 20.
     this.buffer.push(Object.assign({}, body, envelope));
   }
 }

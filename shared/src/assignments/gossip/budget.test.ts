@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { mean } from '../../../testing/gossip/experiment.js';
+import { type BroadcastStats, SimulatedGossipNetwork } from '../../../testing/gossip/gossip-network.js';
 import { seedRandom } from '../../core/index.js';
-import { mean } from '../../protocols/gossip/bench/experiment.js';
-import { type BroadcastStats, SimulatedGossipNetwork } from '../../protocols/gossip/bench/gossip-network.js';
 import { defaultOptions } from '../../protocols/gossip/options.js';
 import { builtInScores, measurementConditions, sampleWorkload } from './budget.js';
 import { deadlineMs } from './formats.js';

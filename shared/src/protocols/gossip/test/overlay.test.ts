@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { benchNetworkConditions, measureOverlayTopology } from '../bench/experiment.js';
+import { measureOverlayTopology, overlayNetworkConditions } from '../../../../testing/gossip/experiment.js';
 import {
   type GossipNetworkOptions,
   SimulatedGossipNetwork,
   type SimulatedGossipNode,
-} from '../bench/gossip-network.js';
+} from '../../../../testing/gossip/gossip-network.js';
 import { parseOptions } from '../options.js';
 
 const fullyConnected = { connected: 1, asymmetric: 0 };
@@ -19,7 +19,7 @@ function createNetwork(
     nodes,
     seed: nodes,
     options: parseOptions(options),
-    ...benchNetworkConditions,
+    ...overlayNetworkConditions,
     joinEveryMs: 0,
     isOpen: false,
     knowsAll: true,

@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { parseOptions } from '../options.js';
 import {
-  benchNetworkConditions,
   measureOverlayTopology,
-  runFanOutExperiment,
+  overlayNetworkConditions,
   runOverlayExperiment,
-} from './experiment.js';
-import { SimulatedGossipNetwork, type SimulatedGossipNode } from './gossip-network.js';
-import { runBenchmarkCase, toBenchmarkRows } from './table.js';
+} from '../../../../testing/gossip/experiment.js';
+import {
+  SimulatedGossipNetwork,
+  type SimulatedGossipNode,
+} from '../../../../testing/gossip/gossip-network.js';
+import { parseOptions } from '../options.js';
 
 /**
  * Creates a simulated gossip network and runs it until its overlay is stable. It uses the default options,
@@ -18,7 +19,7 @@ function overlay(nodes: number, seed: number, options = {}): SimulatedGossipNetw
     nodes,
     seed,
     options: parseOptions(options),
-    ...benchNetworkConditions,
+    ...overlayNetworkConditions,
     joinEveryMs: 20,
     isOpen: false,
   });
@@ -116,27 +117,5 @@ describe('a network partition', () => {
     network.runFor(60_000);
     expect(measureOverlayTopology(network)).toMatchObject({ connected: 1, asymmetric: 0 });
     expect(spreads.map(({ delivered }) => delivered)).toEqual(spreads.map(() => 24));
-  });
-});
-
-describe('the benchmark table', () => {
-  it('has one row for each combination of algorithm and benchmark phase', () => {
-    const rows = toBenchmarkRows([runBenchmarkCase(10, 0.3, [1], () => undefined)]);
-    expect(rows.map(({ when, how }) => `${when}: ${how}`)).toEqual([
-      'stable: plumtree',
-      'stable: flooding',
-      'stable: fan-out',
-      '30 % fail, at once: plumtree',
-      '30 % fail, at once: fan-out',
-      '30 % fail, healed: plumtree',
-      '30 % fail, healed: flooding',
-      '30 % fail, healed: fan-out',
-    ]);
-  });
-
-  it('shows that fan-out gossip sends several payloads per node', () => {
-    const { stable } = runFanOutExperiment({ nodes: 100, seed: 1, failing: 0.3 });
-    expect(stable.reliability).toBeGreaterThan(0.95);
-    expect(stable.redundancy).toBeGreaterThan(5);
   });
 });

@@ -8,11 +8,11 @@ import {
   type ProcessEvent,
   type RandomState,
   seedRandom,
-} from '../../../core/index.js';
-import { gossipServer } from '../gossip.js';
-import { type GossipMessage, getMessageKey } from '../messages.js';
-import type { GossipOptions } from '../options.js';
-import type { GossipState } from '../state.js';
+} from '../../src/core/index.js';
+import { gossipServer } from '../../src/protocols/gossip/gossip.js';
+import { type GossipMessage, getMessageKey } from '../../src/protocols/gossip/messages.js';
+import type { GossipOptions } from '../../src/protocols/gossip/options.js';
+import type { GossipState } from '../../src/protocols/gossip/state.js';
 import { CalendarQueue } from './calendar-queue.js';
 
 type GossipEvent = ProcessEvent<GossipMessage>;
@@ -73,7 +73,7 @@ export type MessageCounts = {
 };
 
 /**
- * A lightweight, deterministic network simulator for benchmarking gossip with thousands of nodes. Links open
+ * A lightweight, deterministic network simulator for testing gossip with many nodes. Links open
  * on request, add latency and lose no messages.
  */
 export class SimulatedGossipNetwork {
