@@ -8,7 +8,6 @@ export type { Connection, ConnectionEvents } from './mesh/connection.js';
 export type { MeshIdentityProvider } from './mesh/identity.js';
 export { Listeners } from './mesh/listeners.js';
 export { createMesh } from './mesh/mesh.js';
-export { PeerRateLimiter } from './mesh/peer-rate-limiter.js';
 export type { RelayPacketTransport } from './relay/ports.js';
 export type { TunnelMeshFactory } from './relay/relay-mesh.js';
 export { parseConnectionSignal } from './signaling/signals.js';

@@ -15,6 +15,7 @@ import {
   type DiskOp,
   type Effect,
   emptyLogObservation,
+  KeyedTokenBuckets,
   type LeadershipStatus,
   mayAdoptPeerCounter,
   type NodeId,
@@ -44,7 +45,7 @@ import {
   summariseOutput,
   truncateTraceField,
 } from './values.js';
-import { WorkBudget } from './work-budget.js';
+import { measureWork, workLimits } from './work.js';
 
 /** A program's message. It travels as JSON text, because MessagePack cannot carry every JSON value unchanged. */
 export type CustomMessage = { readonly json: string };
@@ -80,7 +81,7 @@ export class ProgramNode {
    * How many times this node has started. Request ids include it, so that they are unique across restarts.
    */
   private readonly incarnation: number;
-  private readonly budget = new WorkBudget();
+  private readonly budget = new KeyedTokenBuckets(workLimits);
   private readonly rules = new Map<AssignmentLanguage, NodeRules | undefined>();
   private readonly requests = new Map<string, { readonly request: RequestId; readonly atMs: number }>();
   private readonly floodingPeers = new Set<string>();
@@ -159,7 +160,7 @@ export class ProgramNode {
     if (sandbox === null) return {};
     const before = { ...sandbox.usage };
     const fields = compareStates(null, sandbox.inspect()).slice(0, maxShownFields);
-    this.budget.charge(this.id, this.nowMs, 0, before, sandbox.usage);
+    this.budget.charge(this.id, this.nowMs, measureWork(0, before, sandbox.usage));
     return Object.fromEntries(
       fields.map(({ name, after }) => [name.slice(0, maxShownNameLength), summariseField(after)]),
     );
@@ -186,7 +187,7 @@ export class ProgramNode {
 
   private deliver(sender: NodeId, { json }: CustomMessage): CustomEffect[] {
     const from = this.toProgramId(sender);
-    if (from !== this.id && this.budget.isExhausted(from, this.nowMs)) {
+    if (from !== this.id && this.budget.available(from, this.nowMs) < 0) {
       if (this.floodingPeers.has(from)) return [];
       this.floodingPeers.add(from);
       return [note('peer-flooding', { from: sender })];
@@ -218,7 +219,7 @@ export class ProgramNode {
     const body = parseTagged(this.assignment.formats.requests, json);
     if (body === null || this.assignment.acceptsRequest?.(body, this.ids) === false)
       return [{ type: 'refuse', request, error: 'bad-command' }];
-    if (this.budget.isExhausted('client', this.nowMs)) return [{ type: 'refuse', request, error: 'busy' }];
+    if (this.budget.available('client', this.nowMs) < 0) return [{ type: 'refuse', request, error: 'busy' }];
     const id = `${this.id}.${this.incarnation}.${request}`;
     this.requests.set(id, { request, atMs: this.nowMs });
     this.hold(note('request', { id, value: json }));
@@ -253,8 +254,9 @@ export class ProgramNode {
     const { role = '', epoch = 0 } = sandbox.display();
     this.status = { role, epoch, leader: role === 'leader' ? init.self : null };
     this.fields = null;
-    this.budget.charge(source, nowMs, actions.length, before, sandbox.usage);
-    if (this.budget.isExhausted(id, nowMs)) return this.stop((text) => text.nodeFlood(id), actions[0]?.line);
+    this.budget.charge(source, nowMs, measureWork(actions.length, before, sandbox.usage));
+    if (this.budget.available(id, nowMs) < 0)
+      return this.stop((text) => text.nodeFlood(id), actions[0]?.line);
     const step = { node: id, timeMs: nowMs, input, actions: this.omitIneffectiveReplies(actions) };
     const wrongFormat = describeProblem((language) =>
       checkFormats(this.assignment.formats, step, assignmentsText[language].harness),

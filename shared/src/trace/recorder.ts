@@ -5,10 +5,11 @@ import {
   type NodeId,
   nextCounterValue,
   type RunId,
+  TokenBucket,
 } from '../core/index.js';
 import { maxMergedCommitBatches, type TraceEvent, type TraceEventBody } from './events.js';
 import { getTraceEventPriority, isCountedTraceEvent } from './kinds.js';
-import { estimateEventBytes, type TraceLimits, TraceRateLimiter } from './rate-limiter.js';
+import { estimateEventBytes, type TraceLimits, toRateLimits } from './limits.js';
 
 /**
  * Maximum number of events needed for invariant checks that one flush emits. The rest wait for the next
@@ -53,12 +54,12 @@ export class TraceRecorder {
   private readonly counters = { seq: 0, clock: 0, messages: 0 };
   private readonly countersByRun = new Map<RunId, RunEventCounters>();
   private readonly options: TraceRecorderOptions;
-  private readonly rateLimiter: TraceRateLimiter;
+  private readonly rateLimiter: TokenBucket;
   /**
    * A separate rate limiter for the protocol's own annotations (`note` events), so that frequent message
    * events cannot crowd them out.
    */
-  private readonly noteRateLimiter: TraceRateLimiter;
+  private readonly noteRateLimiter: TokenBucket;
   private readonly unknownRunCounters = emptyCounters();
   private readonly maxReportsPerFlush: number;
   private readonly maxPendingReports: number;
@@ -71,8 +72,8 @@ export class TraceRecorder {
   constructor(options: TraceRecorderOptions) {
     this.options = options;
     this.limits = options.limits;
-    this.rateLimiter = new TraceRateLimiter(options.limits, options.nowMs());
-    this.noteRateLimiter = new TraceRateLimiter(options.limits, options.nowMs());
+    this.rateLimiter = new TokenBucket(toRateLimits(options.limits), options.nowMs());
+    this.noteRateLimiter = new TokenBucket(toRateLimits(options.limits), options.nowMs());
     this.maxReportsPerFlush = options.maxReportsPerFlush ?? maxReportsPerFlush;
     this.maxPendingReports = options.maxPendingReports ?? maxPendingReports;
   }
@@ -112,8 +113,8 @@ export class TraceRecorder {
   /** Replaces the rate limits for droppable events. */
   setLimits(limits: TraceLimits): void {
     this.limits = limits;
-    this.rateLimiter.setLimits(limits, this.options.nowMs());
-    this.noteRateLimiter.setLimits(limits, this.options.nowMs());
+    this.rateLimiter.setLimits(toRateLimits(limits), this.options.nowMs());
+    this.noteRateLimiter.setLimits(toRateLimits(limits), this.options.nowMs());
   }
 
   /** Starts counting a run's events separately. A run that is already open keeps its counters. */
@@ -153,7 +154,10 @@ export class TraceRecorder {
 
   private tryConsume(body: TraceEventBody): boolean {
     const rateLimiter = body.type === 'note' ? this.noteRateLimiter : this.rateLimiter;
-    return rateLimiter.tryConsume(() => estimateEventBytes(body), this.options.nowMs());
+    const nowMs = this.options.nowMs();
+    // Estimating the size is slow, so do it only if it can affect the result.
+    const isSizeNeeded = Number.isFinite(this.limits.bytesBurst) && rateLimiter.available(nowMs) >= 1;
+    return rateLimiter.tryConsume(nowMs, isSizeNeeded ? estimateEventBytes(body) : 0);
   }
 
   /**

@@ -1,6 +1,7 @@
+import { KeyedTokenBuckets } from '@quorate/shared/core';
 import { type Json, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { Listeners, PeerRateLimiter, type SignalingClient } from '../../net/index.js';
+import { Listeners, type SignalingClient } from '../../net/index.js';
 import { NetworkCheckResultsSchema } from './findings.js';
 
 const pathSchema = v.picklist(['direct', 'turn']);
@@ -42,7 +43,7 @@ export type PhoneReport = Extract<NetworkCheckMessage, { kind: 'report' }>;
 export type PhoneReportAck = Extract<NetworkCheckMessage, { kind: 'ack' }>;
 
 /** Per-sender rate limit. A check needs about 20 messages, plus one for each ICE candidate. */
-const budget = { maxMessages: 200, messagesPerSecond: 10 };
+const budget = { burst: 200, perSecond: 10 };
 
 /**
  * Sends and receives network check messages over signaling. It drops malformed messages and those over the
@@ -53,7 +54,7 @@ export class NetworkCheckChannel {
   readonly on = this.#listeners.add;
 
   constructor(private readonly signaling: Pick<SignalingClient, 'onSignal' | 'signal'>) {
-    const budgets = new PeerRateLimiter(budget);
+    const budgets = new KeyedTokenBuckets(budget);
     signaling.onSignal((from, number, data) => {
       if (!budgets.tryConsume(from, performance.now())) return;
       const parsed = v.safeParse(MessageSchema, data, { abortEarly: true });

@@ -1,4 +1,5 @@
-import { PeerRateLimiter, type RelayPacketTransport } from '../../net/index.js';
+import { KeyedTokenBuckets } from '@quorate/shared/core';
+import type { RelayPacketTransport } from '../../net/index.js';
 import { createProbePayload, isEchoOfPayload } from './probe-payload.js';
 
 /** The relay may drop packets, so the probe resends at this interval. */
@@ -10,7 +11,7 @@ const maxPackets = 10;
  * use up the host's relay quota.
  */
 export function echoRelayPackets(port: RelayPacketTransport): void {
-  const budgets = new PeerRateLimiter({ maxMessages: 2 * maxPackets, messagesPerSecond: 1 });
+  const budgets = new KeyedTokenBuckets({ burst: 2 * maxPackets, perSecond: 1 });
   port.onPacket((from, packet) => {
     if (budgets.tryConsume(from, performance.now())) port.send(from, packet.slice());
   });

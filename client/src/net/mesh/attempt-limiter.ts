@@ -1,23 +1,23 @@
+import { KeyedTokenBuckets } from '@quorate/shared/core';
 import type { SignalRoute } from '../types.js';
-import { PeerRateLimiter } from './peer-rate-limiter.js';
 
 /**
  * The rate limit on one peer's connection attempts. A correct peer backs off, so it never reaches the limit.
  */
-const LIMIT_PER_PEER = { maxMessages: 32, messagesPerSecond: 1 } as const;
-const LIMIT_PER_FORWARDER = { maxMessages: 48, messagesPerSecond: 1 } as const;
+const LIMIT_PER_PEER = { burst: 32, perSecond: 1 } as const;
+const LIMIT_PER_FORWARDER = { burst: 48, perSecond: 1 } as const;
 /**
  * The combined rate limit on connection attempts forwarded by all neighbours, since an attacker can use them
  * all. An unauthenticated attempt ends within 25 s, so at most 96 + 2 × 25 = 146 are in the peer table at
  * once.
  */
-const LIMIT_FOR_ALL_FORWARDERS = { maxMessages: 96, messagesPerSecond: 2 } as const;
+const LIMIT_FOR_ALL_FORWARDERS = { burst: 96, perSecond: 2 } as const;
 
 /** Limits the rate at which other tabs' signals make this tab open connections. */
 export class AttemptLimiter {
-  readonly #peers = new PeerRateLimiter(LIMIT_PER_PEER);
-  readonly #forwarders = new PeerRateLimiter(LIMIT_PER_FORWARDER);
-  readonly #allForwarders = new PeerRateLimiter(LIMIT_FOR_ALL_FORWARDERS);
+  readonly #peers = new KeyedTokenBuckets(LIMIT_PER_PEER);
+  readonly #forwarders = new KeyedTokenBuckets(LIMIT_PER_FORWARDER);
+  readonly #allForwarders = new KeyedTokenBuckets(LIMIT_FOR_ALL_FORWARDERS);
 
   /** Returns false if the attempt exceeds a limit. `isWanted` is true if this tab has requested the link itself. */
   tryConsume(peer: string, route: SignalRoute, isWanted: boolean, nowMs: number): boolean {

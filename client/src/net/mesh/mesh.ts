@@ -1,4 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { KeyedTokenBuckets } from '@quorate/shared/core';
 import { type FrameLane, MessageWriter, PeerProtocolViolation } from '../framing/index.js';
 import { isForwardingFrame } from '../signaling/forwarding-messages.js';
 import { SignalForwarder } from '../signaling/signal-forwarder.js';
@@ -26,7 +27,6 @@ import type { Link } from './link.js';
 import { combineListeners } from './mesh-listeners.js';
 import { PeerConnector } from './peer-connector.js';
 import type { LinkTiming, PeerConnectorDependencies } from './peer-context.js';
-import { PeerRateLimiter } from './peer-rate-limiter.js';
 
 const TICK_MS = 1_000;
 /**
@@ -44,8 +44,8 @@ const SESSION_BYTES = 12;
  * Rate limits for error replies to invalid signaling messages. Without them, a peer that sends garbage could
  * make this tab exhaust its own quota on the signaling server.
  */
-const REFUSAL_LIMIT_PER_PEER = { maxMessages: 1, messagesPerSecond: 1 } as const;
-const REFUSAL_LIMIT_TOTAL = { maxMessages: 32, messagesPerSecond: 32 } as const;
+const REFUSAL_LIMIT_PER_PEER = { burst: 1, perSecond: 1 } as const;
+const REFUSAL_LIMIT_TOTAL = { burst: 32, perSecond: 32 } as const;
 const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignalingMessage['kind']>([
   'offer',
   'request-offer',
@@ -86,8 +86,8 @@ class PeerMesh implements SingleTransportMesh {
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
   readonly #context: PeerConnectorDependencies;
-  readonly #refusals = new PeerRateLimiter(REFUSAL_LIMIT_PER_PEER);
-  readonly #allRefusals = new PeerRateLimiter(REFUSAL_LIMIT_TOTAL);
+  readonly #refusals = new KeyedTokenBuckets(REFUSAL_LIMIT_PER_PEER);
+  readonly #allRefusals = new KeyedTokenBuckets(REFUSAL_LIMIT_TOTAL);
   readonly #refuse: (to: string) => void;
   readonly #forwarder: SignalForwarder;
   readonly #page: PageLifecycleEventTarget;

@@ -1,6 +1,5 @@
-import { evictOldest } from '@quorate/shared/core';
+import { evictOldest, KeyedTokenBuckets } from '@quorate/shared/core';
 import { PeerProtocolViolation } from '../framing/index.js';
-import { PeerRateLimiter } from '../mesh/peer-rate-limiter.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,
@@ -15,9 +14,9 @@ import { RoutingTable } from './routing-table.js';
  * once.
  */
 const FORWARDING_LIMITS = {
-  maxMessages: 500,
-  maxBytes: 1024 * 1024,
-  messagesPerSecond: 100,
+  burst: 500,
+  perSecond: 100,
+  bytesBurst: 1024 * 1024,
   bytesPerSecond: 128 * 1024,
 } as const;
 /** Maximum number of signals (an offer and its candidates) queued for one peer during route discovery. */
@@ -60,7 +59,7 @@ export type SignalForwarderDependencies = {
 export class SignalForwarder {
   readonly #context: SignalForwarderDependencies;
   readonly #routes = new RoutingTable();
-  readonly #budgets = new PeerRateLimiter(FORWARDING_LIMITS);
+  readonly #budgets = new KeyedTokenBuckets(FORWARDING_LIMITS);
   /** Each route request seen, with the neighbour that it came from (null if it originated here). */
   readonly #finds = new Map<string, { readonly find: Find; readonly from: string | null }>();
   readonly #forwardedIds = new Set<string>();

@@ -1,4 +1,4 @@
-import { type ProtocolKind } from '@quorate/shared/core';
+import type { ProtocolKind } from '@quorate/shared/core';
 import { type Submission, submissionSchema } from '@quorate/shared/protocols/custom';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';

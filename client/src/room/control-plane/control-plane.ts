@@ -1,7 +1,7 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import type { NodeId } from '@quorate/shared/core';
+import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
-import { type FrameLane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../net/index.js';
+import type { FrameLane, Mesh, SendOutcome } from '../../net/index.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import {
   type ControlMessage,
@@ -61,8 +61,8 @@ export class ControlPlane {
   readonly #listener: ControlPlaneListener;
   readonly #broadcaster: RoomBroadcaster;
   readonly #options: ControlPlaneOptions;
-  readonly #refusing = new PeerRateLimiter(rejectionNoticeRateLimits);
-  readonly #refused = new PeerRateLimiter(rejectionNoticeRateLimits);
+  readonly #refusing = new KeyedTokenBuckets(rejectionNoticeRateLimits);
+  readonly #refused = new KeyedTokenBuckets(rejectionNoticeRateLimits);
 
   constructor(mesh: Mesh, listener: ControlPlaneListener, options: ControlPlaneOptions) {
     this.#options = options;

@@ -1,11 +1,10 @@
-import type { NodeId } from '@quorate/shared/core';
+import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import {
   type GossipMessage,
   type PlumtreeGossipMessage,
   parseGossipMessage,
 } from '@quorate/shared/protocols/gossip';
 import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/shared/wire';
-import { PeerRateLimiter } from '../../net/index.js';
 import {
   ControlMessageError,
   decodeControlMessage,
@@ -22,9 +21,9 @@ const maxInflatedBytes = 1024 * 1024;
  * second when forty tabs join at once. Bytes are counted after decompression.
  */
 const budgetLimits = {
-  maxMessages: 2_000,
-  maxBytes: 8 * 1024 * 1024,
-  messagesPerSecond: 500,
+  burst: 2_000,
+  perSecond: 500,
+  bytesBurst: 8 * 1024 * 1024,
   bytesPerSecond: 1024 * 1024,
 } as const;
 
@@ -51,7 +50,7 @@ export type RoomBroadcasterDependencies = GossipOverlayRoomServices & {
 export class RoomBroadcaster {
   readonly overlay: RoomGossipOverlay;
   readonly #context: RoomBroadcasterDependencies;
-  readonly #budgets = new PeerRateLimiter(budgetLimits);
+  readonly #budgets = new KeyedTokenBuckets(budgetLimits);
   /** Decoded broadcasts by payload, cached so that delivery need not decode them again. */
   readonly #decoded = new WeakMap<Uint8Array, RoomBroadcast>();
 

@@ -1,7 +1,6 @@
-import { equalBytes, type NodeId } from '@quorate/shared/core';
+import { equalBytes, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { RejectedRoomUpdate } from '../../api/types.js';
-import { PeerRateLimiter } from '../../net/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
@@ -35,7 +34,7 @@ const maxQueuedChanges = 64;
  * The rate limit on the document changes that a student may request for their own node. It is low because
  * every change is broadcast to the whole room.
  */
-const ownNodeChangeLimits = { maxMessages: 32, messagesPerSecond: 1 } as const;
+const ownNodeChangeLimits = { burst: 32, perSecond: 1 } as const;
 /**
  * Maximum number of attempts to make a document change. A change is retried if another version arrives while
  * it is being signed.
@@ -112,14 +111,14 @@ export class RoomDocumentReplica {
    * Rate-limits failed verifications, which are expensive. A peer that exceeds the limit is ignored for a
    * while.
    */
-  readonly #failures = new PeerRateLimiter(rejectionNoticeRateLimits);
+  readonly #failures = new KeyedTokenBuckets(rejectionNoticeRateLimits);
   /** A prefix of the trusted host's id. If null, the first host seen is trusted. */
   readonly #hostKey: string | null;
   #version: RoomDocumentVersion | null;
   #inForceSinceMs: number;
   #own: readonly OwnChange[] = [];
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
-  readonly #ownNodeChanges = new PeerRateLimiter(ownNodeChangeLimits);
+  readonly #ownNodeChanges = new KeyedTokenBuckets(ownNodeChangeLimits);
   /**
    * True if this tab appears to have reached the wrong room: it has no document yet, and has received one
    * from an unexpected host.
@@ -261,9 +260,8 @@ export class RoomDocumentReplica {
   }
 
   #check(from: NodeId, incoming: Incoming, { signed, mustBroadcast }: Offer, checked: () => void): void {
-    const version = this.#failures.isExhausted(from, this.#options.dateMs())
-      ? null
-      : this.#read(from, signed);
+    const version =
+      this.#failures.available(from, this.#options.dateMs()) < 1 ? null : this.#read(from, signed);
     if (version === null) return checked();
     const current = this.#version;
     if (current !== null && isSameVersion(version, current)) {

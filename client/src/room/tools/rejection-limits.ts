@@ -2,4 +2,4 @@
  * The per-peer rate limit for sending and logging notices that a message was rejected, so that a flood of
  * invalid messages does not cause a flood of replies.
  */
-export const rejectionNoticeRateLimits = { maxMessages: 5, messagesPerSecond: 0.5 } as const;
+export const rejectionNoticeRateLimits = { burst: 5, perSecond: 0.5 } as const;

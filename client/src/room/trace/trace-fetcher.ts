@@ -1,5 +1,5 @@
-import { type NodeId, Throttle } from '@quorate/shared/core';
-import { PeerRateLimiter, type Scheduler } from '../../net/index.js';
+import { KeyedTokenBuckets, type NodeId, Throttle } from '@quorate/shared/core';
+import type { Scheduler } from '../../net/index.js';
 import {
   encodeChunksAfter,
   encodeTraceRequest,
@@ -22,7 +22,7 @@ const subscriptionTtlMs = 15_000;
  */
 const initialPollDelayMs = 100;
 /** The rate limit on responses to one neighbour: about ten megabytes per second. */
-const responseLimits = { maxMessages: 400, messagesPerSecond: 200 } as const;
+const responseLimits = { burst: 400, perSecond: 200 } as const;
 
 export type TraceFetcherDependencies = {
   readonly self: NodeId;
@@ -68,7 +68,7 @@ export class TraceFetcher {
   readonly #context: TraceFetcherDependencies;
   readonly #requests = new Map<NodeId, OutgoingRequest>();
   readonly #subscriptions = new Map<NodeId, Subscription>();
-  readonly #budget = new PeerRateLimiter(responseLimits);
+  readonly #budget = new KeyedTokenBuckets(responseLimits);
   /**
    * True once this tab has fetched back, from another tab, the trace that its node wrote before the page was
    * reloaded.

@@ -1,5 +1,5 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
-import { PeerRateLimiter, type Scheduler } from '../../net/index.js';
+import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
+import type { Scheduler } from '../../net/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
 import { findRoute } from '../tabs/find-route.js';
@@ -10,9 +10,9 @@ import { maxTabs } from '../tabs/roster.js';
  * its tunnels at once.
  */
 const packetLimits = {
-  maxMessages: 8_000,
-  maxBytes: 8 * 1024 * 1024,
-  messagesPerSecond: 4_000,
+  burst: 8_000,
+  perSecond: 4_000,
+  bytesBurst: 8 * 1024 * 1024,
   bytesPerSecond: 2 * 1024 * 1024,
 } as const;
 /**
@@ -20,9 +20,9 @@ const packetLimits = {
  * enforces, so that forwarding a flood neither saturates the link nor makes this tab exceed those limits.
  */
 const forwardingLimits = {
-  maxMessages: 4_000,
-  maxBytes: 4 * 1024 * 1024,
-  messagesPerSecond: 2_000,
+  burst: 4_000,
+  perSecond: 2_000,
+  bytesBurst: 4 * 1024 * 1024,
   bytesPerSecond: 1024 * 1024,
 } as const;
 
@@ -52,8 +52,8 @@ export type TunnelRouterDependencies = {
  */
 export class TunnelRouter {
   readonly #context: TunnelRouterDependencies;
-  readonly #budgets = new PeerRateLimiter(packetLimits);
-  readonly #forwardingBudgets = new PeerRateLimiter(forwardingLimits);
+  readonly #budgets = new KeyedTokenBuckets(packetLimits);
+  readonly #forwardingBudgets = new KeyedTokenBuckets(forwardingLimits);
   /** The current route to each peer, which starts with this tab. */
   readonly #routes = new Map<NodeId, NodeId[]>();
   /**

@@ -1,6 +1,7 @@
 import {
   type AnyProtocol,
   evictOldest,
+  KeyedTokenBuckets,
   maxClaimLength,
   type NodeId,
   type RunId,
@@ -18,7 +19,6 @@ import {
   type SignedStatement,
   StatementStore,
 } from './statements.js';
-import { PerNodeRateLimiter } from './token-bucket.js';
 
 export type EvidenceFrame = Extract<Frame, { kind: 'statementRequest' | 'statements' }>;
 
@@ -88,9 +88,18 @@ export class EvidenceCollector {
    * subject.
    */
   private readonly requestedAtMs = new Map<string, number>();
-  private readonly requestLimiter = new PerNodeRateLimiter(requestsPerSecond);
-  private readonly replyLimiter = new PerNodeRateLimiter(repliesPerSecond);
-  private readonly verificationLimiter = new PerNodeRateLimiter(verificationsPerSecond);
+  private readonly requestLimiter = new KeyedTokenBuckets({
+    burst: requestsPerSecond,
+    perSecond: requestsPerSecond,
+  });
+  private readonly replyLimiter = new KeyedTokenBuckets({
+    burst: repliesPerSecond,
+    perSecond: repliesPerSecond,
+  });
+  private readonly verificationLimiter = new KeyedTokenBuckets({
+    burst: verificationsPerSecond,
+    perSecond: verificationsPerSecond,
+  });
 
   constructor(context: EvidenceCollectorDependencies) {
     this.context = context;
