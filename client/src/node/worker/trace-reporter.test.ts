@@ -1,8 +1,10 @@
+import type { Observation } from '@quorate/shared/core';
 import { indicatesBusyNode, type TraceEvent, type TraceEventBody } from '@quorate/shared/trace';
 import { decodeTraceEvents, encodeTraceEvents } from '@quorate/shared/wire';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { TraceReporter } from './trace-reporter.js';
+import { TraceWriter } from './trace-writer.js';
 
 let seq = 0;
 
@@ -22,7 +24,7 @@ function event(body: TraceEventBody): TraceEvent {
   };
 }
 
-function state(commitIndex: number, detail = 0): TraceEvent {
+function state(commitIndex: number, detail = 0, changes: Partial<Observation> = {}): TraceEvent {
   const observation = {
     role: 'leader',
     epoch: 1,
@@ -33,6 +35,7 @@ function state(commitIndex: number, detail = 0): TraceEvent {
     appliedIndex: commitIndex,
     logEpochs: [],
     detail: { detail },
+    ...changes,
   };
   return event({ type: 'state', observation, timers: {} });
 }
@@ -40,6 +43,7 @@ function state(commitIndex: number, detail = 0): TraceEvent {
 function createReporter() {
   const time = new VirtualClock();
   const headlines: unknown[] = [];
+  const summaries: TraceEvent[] = [];
   const chunks: number[] = [];
   const sent: TraceEvent[] = [];
   const eventRates: number[] = [];
@@ -68,6 +72,7 @@ function createReporter() {
       if (message.type === 'trace' && message.chunk.detail !== null)
         chunks.push(decodeTraceEvents(message.chunk.detail, 1_000_000).length);
       if (message.type !== 'summary') return;
+      summaries.push(...message.events);
       const events = message.events.flatMap((summary) =>
         summary.type === 'state'
           ? [summary.observation.commitIndex, ...(summary.decided ?? [])]
@@ -83,7 +88,18 @@ function createReporter() {
       time.advance(200);
     }
   };
-  return { reporter, time, headlines, chunks, sent, eventRates, applyEntries, faultCounts, decided };
+  return {
+    reporter,
+    time,
+    headlines,
+    summaries,
+    chunks,
+    sent,
+    eventRates,
+    applyEntries,
+    faultCounts,
+    decided,
+  };
 }
 
 test('a node sends a summary of its state only when the state changes, and at most five times per second', () => {
@@ -175,4 +191,86 @@ test('neither a single burst nor load in slow motion delays the trace', () => {
   reporter.setSpeed(0.5);
   applyEntries(10, 50);
   expect(chunks).toHaveLength(20);
+});
+
+test('a summary has the server’s state and the last entry applied in the same run', () => {
+  const { reporter, time, summaries } = createReporter();
+  const digest = '0'.repeat(16);
+  const applied = event({ type: 'applied', first: 1, last: 2, digest });
+  reporter.addEvents([applied, state(2), { ...state(9), instance: 'client' }]);
+  time.advance(200);
+  reporter.addEvents([{ ...state(0), run: 'b' }]);
+  expect(summaries).toMatchObject([{ observation: { commitIndex: 2 }, applied: [2, digest] }, { run: 'b' }]);
+  expect(summaries[1]).not.toHaveProperty('applied');
+});
+
+test('a summary can be refreshed without a trace event', () => {
+  const { reporter, headlines, faultCounts } = createReporter();
+  faultCounts['f'] = 1;
+  reporter.refreshSummary();
+  expect(headlines).toEqual([[{ f: 1 }]]);
+});
+
+test('a node is busy from 25 entries per second, except in slow motion, where it traces more', () => {
+  const { reporter, eventRates, applyEntries } = createReporter();
+  applyEntries(5, 4);
+  expect(eventRates).toEqual([]);
+  applyEntries(5, 5);
+  reporter.setSpeed(0.5);
+  reporter.setSpeed(1);
+  expect(eventRates).toEqual([10, 1_000, 120]);
+});
+
+test('a busy node sends a summary once a second, and at once when the load ends', () => {
+  const { reporter, time, headlines, applyEntries } = createReporter();
+  applyEntries(6, 50);
+  for (let index = 1; index <= 10; index += 1) {
+    const applied = event({ type: 'applied', first: 1, last: 50, digest: '0'.repeat(16) });
+    reporter.addEvents([applied, state(index)]);
+    time.advance(200);
+  }
+  expect(headlines).toHaveLength(2);
+  reporter.addEvents([state(11)]);
+  expect(headlines.at(-1)).toEqual([11, {}]);
+});
+
+describe('trace chunks', () => {
+  /** Returns the positions of the events that are kept for the whole run. */
+  function findEssential(events: readonly TraceEvent[]): readonly number[] {
+    const writer = new TraceWriter(1, (part) => Uint8Array.from(part, (each) => events.indexOf(each)));
+    return [...writer.write(events, 0).essential];
+  }
+
+  test('are numbered consecutively within an incarnation', () => {
+    const writer = new TraceWriter(7, encodeTraceEvents);
+    expect([writer.write([], 0), writer.write([], 0)]).toMatchObject([
+      { incarnation: 7, number: 1 },
+      { incarnation: 7, number: 2 },
+    ]);
+  });
+
+  test('keep the text of new entries and the first state in which all of them are committed', () => {
+    const entries = [1, 2].map((index) => [index, 1, 'n', 'pizza', ''] as const);
+    const text = event({ type: 'entryText', entries });
+    const timer = event({ type: 'timerFired', timer: 'election' });
+    expect(findEssential([text, timer, state(1), state(2), state(3)])).toEqual([0, 3]);
+  });
+
+  test('keep the server’s first state after a change of role', () => {
+    const role = event({ type: 'role', role: 'leader', epoch: 1, leader: 'n' });
+    const timer = event({ type: 'timerFired', timer: 'election' });
+    const clientState = { ...state(0), instance: 'client' };
+    expect(findEssential([state(0), role, timer, clientState, state(0), state(0)])).toEqual([1, 4]);
+  });
+
+  test('keep changes of speed, partitions, breakpoints and the input of invariant checks', () => {
+    const events = [
+      event({ type: 'speed', speed: 0.5, paused: false }),
+      event({ type: 'cuts', links: [] }),
+      event({ type: 'breakpoint', breakpoint: 'b' }),
+      event({ type: 'proposed', sequence: 1, epoch: 0, digest: '', entries: [] }),
+      state(0, 0, { slots: { low: 0, high: 8, executed: 0, last: 0, quorum: 3, shown: [] } }),
+    ];
+    expect(findEssential(events)).toEqual([0, 1, 2, 3, 4]);
+  });
 });

@@ -85,12 +85,18 @@ export class TraceReporter {
   }
 
   addEvents(events: readonly TraceEvent[]): void {
+    const wasBusy = this.#isBusy;
     this.#measureLoad(events);
     for (const event of events) {
       this.#events.push(event.type === 'gap' && this.#isBusy ? { ...event, isBusy: true } : event);
       if (event.instance !== serverInstanceName) continue;
       if (event.type === 'state') this.#state = event;
       if (event.type === 'applied') this.#applied = { run: event.run, entry: [event.last, event.digest] };
+    }
+    if (this.#isBusy !== wasBusy) {
+      this.#configureTrace();
+      // The load may have ended because the leader crashed, so do not wait for the long interval.
+      this.#sendSummaryIfChanged();
     }
     // Evidence of equivocation is sent to all tabs without delay.
     const evidence = events.filter(({ type }) => type === 'evidence');
@@ -126,12 +132,7 @@ export class TraceReporter {
     if (this.#isSlowMotion) return;
     let entries = 0;
     for (const event of events) if (event.type === 'applied') entries += event.last - event.first + 1;
-    const wasBusy = this.#isBusy;
     this.#consecutiveBusyBatches = entries < busyEntriesPerBatch ? 0 : this.#consecutiveBusyBatches + 1;
-    if (this.#isBusy === wasBusy) return;
-    this.#configureTrace();
-    // The load may have ended because the leader crashed, so do not wait for the long interval.
-    this.#sendSummaryIfChanged();
   }
 
   #configureTrace(): void {
