@@ -13,6 +13,7 @@ import type {
   WorkerRequest,
 } from './worker/messages.js';
 import type { TraceChunk } from './worker/trace-writer.js';
+import type { DataChannelLike } from './worker/worker-channels.js';
 
 /**
  * Maximum number of pending requests, which matches the runtime's limit. Further requests fail with `busy`.
@@ -154,7 +155,7 @@ export class NodeHandle {
    * Transfers a newly created data channel to the worker, for direct traffic with the peer's node. Returns
    * false if there is no worker or the browser cannot transfer channels.
    */
-  attachChannel(peer: NodeId, channel: RTCDataChannel): boolean {
+  attachChannel(peer: NodeId, channel: DataChannelLike): boolean {
     try {
       this.#worker?.post({ type: 'channel', peer, channel }, [channel]);
       return this.#worker !== null;

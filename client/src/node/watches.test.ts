@@ -34,3 +34,11 @@ test("a watch is reported as lost when the client's session expires, the run end
   watches.cancelAll();
   expect(all).toEqual([[null], [null], [null]]);
 });
+
+test('buffers only the newest 1,024 notifications that have no callback', () => {
+  const watches = new WatchRegistry();
+  for (let watch = 0; watch <= 1_024; watch += 1) watches.handleNotice('run', fired(watch, watch));
+  const { received, callback } = listener();
+  for (const watch of [0, 1]) watches.add('run', watch, callback);
+  expect(received).toEqual([1]);
+});

@@ -9,7 +9,7 @@ import { encodedValueLimits, encodeValue } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
 import { decodeDiskBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';
-import { openWal, type Wal, type WalFile, type WalFiles } from './wal.js';
+import { openWal, shouldCompactWal, type Wal, type WalFile, type WalFiles } from './wal.js';
 import { walHeaderBytes } from './wal-header.js';
 
 class PowerCut extends Error {}
@@ -236,6 +236,13 @@ describe('the write-ahead log', () => {
     }
   });
 
+  it('does not replay a stale copy of an earlier frame', () => {
+    const { contents, boundaries } = writeFiveFrames();
+    const bytes = contents[0].slice(boundaries[0], boundaries[1]);
+    const extended = overwrite(contents[0], { at: contents[0].length, bytes });
+    expect(lastOf(open(new Machine([extended, contents[1]])).areas)).toBe(5);
+  });
+
   it('does not mistake a frame embedded in a value for a real frame', () => {
     const { contents, boundaries } = writeFiveFrames();
     const forged = contents[0].slice(boundaries[1], boundaries[3]);
@@ -299,6 +306,24 @@ describe('the write-ahead log after a power failure', () => {
       }
     },
   );
+
+  it('compacts only a log that exceeds both 4 MiB and three times its live state', () => {
+    const mebibyte = 1024 * 1024;
+    const isDue = (logBytes: number, bytes: number) =>
+      shouldCompactWal(logBytes, { bytes, batches: () => [] });
+    expect([isDue(4 * mebibyte, 0), isDue(4 * mebibyte + 1, 0)]).toEqual([false, true]);
+    expect([isDue(6 * mebibyte, 2 * mebibyte), isDue(6 * mebibyte + 1, 2 * mebibyte)]).toEqual([false, true]);
+  });
+
+  it('compacts on the next commit once the log is mostly obsolete, and empties the old file', () => {
+    const machine = new Machine();
+    const { wal } = open(machine);
+    const value = new Uint8Array(4 * 1024 * 1024);
+    wal.commit([{ area: 'a', ops: [{ kind: 'set', key: 'k', value }] }], stateOf(new Map()));
+    wal.commit([batch(1)], { bytes: 0, batches: () => [batch(1)] });
+    expect(machine.files.map((file) => file.size())).toEqual([0, wal.bytes]);
+    expect(lastOf(open(machine).areas)).toBe(1);
+  });
 
   it('keeps the same contents in a smaller file after compaction', () => {
     const machine = new Machine();

@@ -20,6 +20,8 @@ test("a signature verifies only while the signer's genuine public key is registe
     time.run();
     return answers.pop();
   };
+  // A node must verify its own statements when others forward them.
+  expect(signer.publicKey(name)).toEqual(theirs.publicKey);
   signer.sign(bytes, (signature) => answers.push(signature));
   const signature = next();
   const isValid = (): unknown => {
@@ -30,7 +32,7 @@ test("a signature verifies only while the signer's genuine public key is registe
   };
   expect(isValid()).toBe(false);
   checker.addKey(name, ours.publicKey);
-  expect(isValid()).toBe(false);
+  expect([isValid(), checker.publicKey(name)]).toEqual([false, undefined]);
   checker.addKey(name, theirs.publicKey);
   expect(isValid()).toBe(true);
   checker.removeKey(name);

@@ -1,4 +1,5 @@
 import { Scheduler } from '@quorate/shared/core';
+import { DiskError } from '@quorate/shared/runtime';
 import { createMemoryDisk } from '@quorate/shared/simulator';
 import { expect, test } from 'vitest';
 import { EndedRuns } from './ended-runs.js';
@@ -22,4 +23,25 @@ test('remembers the newest 1,024 ended runs across a restart', () => {
   for (let i = 0; i < 1_023; i += 1) again.add(`raft-${i}`);
   const last = load();
   expect([last.has('pbft-1-a'), last.has('pbft-2-b'), last.has('raft-1022')]).toEqual([false, true, true]);
+});
+
+test('reports a failure to record an ended run', () => {
+  const time = new Scheduler();
+  const error = new DiskError('io', 'the storage is full');
+  let refusal: DiskError | null = null;
+  const disk = createMemoryDisk({
+    schedule: (afterMs, callback) => time.schedule(afterMs, callback),
+    refusal: () => refusal,
+  });
+  const failures: Error[] = [];
+  EndedRuns.load(
+    disk,
+    (failure) => failures.push(failure),
+    (ended) => {
+      refusal = error;
+      ended.add('pbft-1-a');
+    },
+  );
+  while (time.runNext(0));
+  expect(failures).toEqual([error]);
 });

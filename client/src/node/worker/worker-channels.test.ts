@@ -135,3 +135,62 @@ test('workers switch to a direct data channel even if the frame that announces t
   clock.advance(60_000);
   expect(atB.sent).toBe(sent);
 });
+
+test('configures a data channel to deliver array buffers and to signal before its buffer is empty', () => {
+  const { atA } = linked();
+  expect(atA.binaryType).toBe('arraybuffer');
+  expect(atA.bufferedAmountLowThreshold).toBeGreaterThan(0);
+});
+
+test('sends nothing on a data channel that is not open', () => {
+  const { a, connect } = pair();
+  const [connecting] = connect();
+  a.attachChannel('b', connecting);
+  expect(connecting.sent).toBe(0);
+  const made = linked();
+  const { sent } = made.atA;
+  made.a.send('b', new Uint8Array(3));
+  made.atA.readyState = 'closing';
+  made.clock.run();
+  expect([made.atA.sent, made.a.send('b', new Uint8Array(3))]).toEqual([sent, null]);
+});
+
+test('rejects frames when the send queue of a congested data channel is full', () => {
+  const { a, atA } = linked();
+  atA.bufferedAmount = 1_000_000;
+  const frame = new Uint8Array(60_000);
+  expect(Array.from({ length: 1_000 }, () => a.send('b', frame))).toContain(false);
+});
+
+test('ignores late events from a data channel that was replaced', () => {
+  const first = linked();
+  const { clock, received, a, atA } = first;
+  linked(first);
+  atA.dispatchEvent(Object.assign(new Event('message'), { data: new ArrayBuffer(20) }));
+  atA.dispatchEvent(new Event('close'));
+  a.send('b', new Uint8Array(3));
+  clock.advance(10);
+  expect(received).toEqual(['b received 3 from a']);
+});
+
+test('holds back at most 64 messages while the frame that announces the switch is missing', () => {
+  const made = pair();
+  made.pages.isFull = true;
+  const { clock, received, a } = linked(made);
+  const counts = Array.from({ length: 64 }, () => {
+    a.send('b', new Uint8Array(3));
+    clock.advance(2);
+    return received.length;
+  });
+  expect(counts.slice(-2)).toEqual([0, 64]);
+});
+
+test('reports invalid data once, and discards the messages that were held back behind it', () => {
+  const made = pair();
+  made.pages.delayMs = 100;
+  const { clock, received, a, atA } = linked(made);
+  atA.send(new Uint8Array(20));
+  a.send('b', new Uint8Array(3));
+  clock.advance(200);
+  expect(received).toEqual([expect.stringMatching(/^b reported .* by a$/)]);
+});

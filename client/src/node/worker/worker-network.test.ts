@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
+import { createChannelPair } from '../../../testing/node/virtual-channel.js';
 import { createVirtualWorkerClock } from '../../../testing/node/virtual-ports.js';
 import type { FromWorkerMessage } from './messages.js';
 import { WorkerChannels } from './worker-channels.js';
@@ -21,7 +22,7 @@ function pageNetwork() {
   const network = new WorkerNetwork({ post: (message) => posted.push(message), clock }, channels);
   const connect = (peer: string, owner: string): void =>
     network.connect(peer, owner, (up) => answers.push(`${owner} ${peer} ${up ? 'up' : 'failed'}`));
-  return { time, network, posted, answers, connect };
+  return { time, network, channels, posted, answers, connect };
 }
 
 describe("the worker's link requests", () => {
@@ -71,11 +72,57 @@ describe("the worker's link requests", () => {
     network.disconnect('p', 'run1/server');
   });
 
+  test('does not answer a request when the link goes down', () => {
+    const { time, network, answers, connect } = pageNetwork();
+    connect('p', 'run1/server');
+    network.peer('p', false);
+    time.advance(1);
+    expect(answers).toEqual([]);
+  });
+
   test('does not answer a request that was withdrawn', () => {
     const { network, answers, connect } = pageNetwork();
     connect('p', 'run1/server');
     network.disconnect('p', 'run1/server');
     network.linkFailed('p');
     expect(answers).toEqual([]);
+  });
+});
+
+describe("the worker's outgoing frames", () => {
+  const frame = new Uint8Array(3);
+
+  test('accepts frames only while the link is up, and posts those of one turn together', () => {
+    const { time, network, posted } = pageNetwork();
+    const send = () => network.send('p', frame, 'protocol');
+    expect(send()).toBe(false);
+    network.peer('p', true);
+    expect([send(), send()]).toEqual([true, true]);
+    network.peer('p', false);
+    expect(send()).toBe(false);
+    time.run();
+    expect(posted).toEqual([
+      { type: 'frames', frames: Array(2).fill({ to: 'p', frame, priority: 'protocol' }) },
+    ]);
+  });
+
+  test('sends protocol frames over the data channel and bulk frames through the page', () => {
+    const { time, network, channels, posted } = pageNetwork();
+    const [own, other] = createChannelPair(time);
+    network.peer('p', true);
+    channels.attachChannel('p', own);
+    own.open();
+    // The peer's hello message.
+    other.send(Uint8Array.of(0));
+    time.advance(1);
+    for (const priority of ['protocol', 'bulk'] as const) network.send('p', frame, priority);
+    time.run();
+    expect(posted).toEqual([{ type: 'frames', frames: [{ to: 'p', frame, priority: 'bulk' }] }]);
+  });
+
+  test('queues at most 8,192 frames for the page in one turn', () => {
+    const { network } = pageNetwork();
+    const accepted = Array.from({ length: 8_193 }, () => network.sendViaPage('p', frame, 'bulk'));
+    expect(accepted.indexOf(false)).toBe(8_192);
   });
 });
