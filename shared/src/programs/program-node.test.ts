@@ -87,6 +87,20 @@ it.each([
   expect(() => receive(message)).toThrow('not a message');
 });
 
+it.each([
+  ['election', 'term', { type: 'Heartbeat' }],
+  ['paxos', 'ballot', { type: 'Prepare' }],
+  ['paxos', 'promised', { type: 'Nack', ballot: 1 }],
+])(
+  'drops a message for %s whose `%s` is far ahead of all earlier ones',
+  async (assignment, field, message) => {
+    const source = `export default { onMessage: (node, from, message) => node.log(message.${field}) };`;
+    const { receive, dataOf } = await startNode(assignment, source);
+    for (const value of [2 ** 51, 2 ** 32, 2 ** 33]) receive({ ...message, [field]: value });
+    expect(dataOf('log')).toEqual([{ value: String(2 ** 32) }, { value: String(2 ** 33) }]);
+  },
+);
+
 it('reports no rule violation when a node fails because a peer has filled its disk', async () => {
   const { receive, dataOf } = await startNode('raft');
   const entries = Array(100).fill({ term: 1, command: { type: 'get', id: '', key: 'x'.repeat(190) } });

@@ -1,5 +1,5 @@
 import { deflate, encodedValueLimits, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { FrameLane, Mesh, MeshListener } from '../../net/index.js';
 import { ControlPlane } from './control-plane.js';
@@ -24,6 +24,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
   const bad: RejectionNotice[] = [];
   const refused: RejectionNotice[] = [];
   const traces: Uint8Array[] = [];
+  const removed = new Set<string>();
   const clock = new VirtualClock();
   let listener: MeshListener = {};
   const mesh: Pick<Mesh, 'send' | 'on' | 'links'> = {
@@ -52,7 +53,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
       scheduler: clock,
       seed: 1,
       incarnation: 1,
-      isRemoved: () => false,
+      isRemoved: (node) => removed.has(node),
       isPartial: () => isPartial,
       isPresent: () => true,
       onLinkRequestsChanged: () => undefined,
@@ -67,6 +68,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
     bad,
     refused,
     traces,
+    removed,
     clock,
     receive,
     up: () => listener.onUp?.(peer),
@@ -269,4 +271,23 @@ test('broadcasts directly, without forwarding, when a tab is linked to all other
   for (const { lane, frame } of a.sent) b.receive(lane, frame);
   expect(b.received).toEqual([summary(0), summary(1), summary(2)]);
   expect(b.sent).toEqual([]);
+});
+
+test('does not decode a frame of more than 1 KiB from a removed tab', () => {
+  const { receive, removed, bad } = createPlane();
+  removed.add(other);
+  receive('control', new Uint8Array(1_025).fill(0xc1));
+  expect(bad).toEqual([]);
+  receive('control', new Uint8Array(1_024).fill(0xc1));
+  expect(bad).toMatchObject([{ code: 'malformed' }]);
+});
+
+test('stores a copy of a gossiped payload, so that the rest of its frame can be freed', () => {
+  const { b } = createNeighbours();
+  const receive = vi.spyOn(b.controlPlane.overlay, 'receive');
+  const payload = deflate(encodeControlMessage(summary(1)), traceCompressionDictionary);
+  b.receive('control', gossipOf(1, payload));
+  const message = receive.mock.lastCall?.[1];
+  if (message?.type !== 'gossip') expect.fail('the overlay received no gossip');
+  expect(new Uint8Array(message.message.payload.buffer)).toEqual(payload);
 });

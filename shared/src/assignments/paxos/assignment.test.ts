@@ -152,6 +152,7 @@ testAssignment('paxos', {
   quick: [
     'direct calls to its own acceptor',
     'a decision without communication',
+    'a huge ballot that every node uses',
     'promising any ballot',
     'counting a stale promise',
     'adopting the last reported value',

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import type { Poll } from '../document/poll.js';
+import { maxTabs } from '../tabs/roster.js';
+import { PollAnswers } from './poll-answers.js';
+import { emptyStoredAnswers } from './stored-answers.js';
+
+const poll: Poll = {
+  run: null,
+  topic: 'own',
+  about: ['Lunch?'],
+  choices: ['pizza', 'bulgogi'],
+  nodeStates: [],
+  serial: 1,
+  by: 'host',
+  phase: 'open',
+  outcome: null,
+};
+
+test('a full poll rejects a new participant with `busy`, but lets the others repeat or change their answers', () => {
+  const answers = new PollAnswers({
+    self: 'host',
+    stored: emptyStoredAnswers,
+    save: (_answers, done) => done(null),
+    poll: () => poll,
+    isParticipant: () => true,
+    isRemoved: () => false,
+    change: () => expect.unreachable(),
+    send: () => expect.unreachable(),
+    onAnswered: () => undefined,
+    onChange: () => undefined,
+  });
+  const outcomes: string[] = [];
+  const answer = (from: string, choice: number): void =>
+    answers.receiveAnswer(from, { serial: 1, choice }, (error) => outcomes.push(error?.code ?? 'ok'));
+  for (let i = 0; i < maxTabs; i += 1) answer(`tab${i}`, 0);
+  answer('newcomer', 0);
+  answer('tab0', 0);
+  answer('tab1', 1);
+  expect(outcomes.slice(maxTabs - 1)).toEqual(['ok', 'busy', 'ok', 'ok']);
+  expect(answers.counts()?.last).toEqual([maxTabs - 1, 1]);
+});
