@@ -187,7 +187,9 @@ describe.each(having('control'))('controlling a $name', ({ open }) => {
     const { cluster } = fixture;
     const control = requireControl(cluster);
     const client = requireOwnClient(cluster);
-    for (const node of cluster.status.value.voters) {
+    const { voters } = cluster.status.value;
+    expect(voters.length).toBeGreaterThan(1);
+    for (const node of voters) {
       await waitFor(fixture, control.submit(node, { ...put, value: node }));
       const read = await waitFor(fixture, client.submit({ op: 'get', path: put.path }));
       expect(read).toMatchObject({ ok: true, value: node });

@@ -59,17 +59,21 @@ describe('decodeStatement', () => {
         expect(decodeStatement(bytes, 'room', 'run')).toBeNull();
       }),
     );
-    fc.assert(
-      fc.property(fc.array(fc.anything({ maxDepth: 1, withNullPrototype: false })), (fields) => {
-        let bytes: Uint8Array;
-        try {
-          bytes = encodeValue(['room', 'run', ...fields.filter((field) => typeof field !== 'bigint')]);
-        } catch {
-          return;
-        }
-        const read = decodeStatement(bytes, 'room', 'run');
-        if (read !== null) expect(typeof read.signer).toBe('string');
-      }),
-    );
+  });
+
+  it('accepts exactly an instance, a signer and a statement type that are strings, followed by a body', () => {
+    const decode = (...fields: unknown[]) =>
+      decodeStatement(encodeValue(['room', 'run', ...fields]), 'room', 'run');
+    const fields: unknown[] = ['server', 'a', 'prepare', 7];
+    expect(decode(...fields)).toEqual({
+      instance: 'server',
+      signer: 'a',
+      statement: 'prepare',
+      body: 7,
+      signature: null,
+    });
+    expect([decode(...fields.slice(0, 3)), decode(...fields, 8)]).toEqual([null, null]);
+    for (const at of [0, 1, 2])
+      for (const other of [null, 1, ['a'], { a: 1 }]) expect(decode(...fields.with(at, other))).toBeNull();
   });
 });

@@ -16,6 +16,7 @@ const areas = [
 test.each([1, 2, 3, 5, 9, 30])('keeps %i node circles apart and inside the area', (count) => {
   for (const [width, height, fontPx] of [...areas, [340, 300, 14], [470, 280, 14]] as const) {
     const { places, disc } = layOutRing(count, width, height, fontPx);
+    expect(places).toHaveLength(count);
     for (const [i, a] of places.entries()) {
       expect(Math.min(a.x, a.y, width - a.x, height - a.y)).toBeGreaterThanOrEqual(disc);
       const b = places[(i + 1) % count];

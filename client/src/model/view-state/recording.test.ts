@@ -64,6 +64,7 @@ function live(): readonly { readonly atMs: number; readonly view: ViewState }[] 
 
 test('rebuilds the same view state as was shown live, in whichever order the nodes’ traces arrive', () => {
   const shown = live();
+  expect(shown.length).toBeGreaterThan(1);
   const { clock } = shown.at(-1)?.view ?? emptyViewState(null);
   const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   // Add the events as a late joiner receives them: one node's whole history after another's.

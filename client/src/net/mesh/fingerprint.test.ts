@@ -41,17 +41,12 @@ describe('parseFingerprint', () => {
     expect(parseFingerprint(description)).toBeNull();
   });
 
-  it('never returns a value other than the one in the fingerprint line, whatever text surrounds it', () => {
+  it('returns the value in the fingerprint line, whatever other text surrounds it', () => {
+    const text = fc.string().filter((other) => !/^a=fingerprint:/i.test(other));
     fc.assert(
-      fc.property(
-        fc.string(),
-        fc.string(),
-        fc.uint8Array({ minLength: 32, maxLength: 32 }),
-        (a, b, value) => {
-          const found = parseFingerprint(`${a}\n${line(value)}\n${b}`);
-          if (found !== null) expect(found).toEqual(value);
-        },
-      ),
+      fc.property(text, text, fc.uint8Array({ minLength: 32, maxLength: 32 }), (a, b, value) => {
+        expect(parseFingerprint(`${a}\n${line(value)}\n${b}`)).toEqual(value);
+      }),
     );
   });
 });

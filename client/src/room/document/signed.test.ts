@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
@@ -76,7 +77,6 @@ describe('version verification', () => {
   test('rejects a new version that is assembled from parts of valid versions', async () => {
     const others = [first, appointed, byAda, signChange(byAda, host, { kind: 'dismiss', node: ada.node })];
     const part = fc.constantFrom(...others);
-    const whole = new Set(others.map(({ digest, signer }) => `${digest} ${signer}`));
     await fc.assert(
       fc.asyncProperty(part, part, part, part, part, async (a, b, c, d, e) => {
         const mixed = {
@@ -86,12 +86,10 @@ describe('version verification', () => {
           key: d.signed.key,
           signature: e.signed.signature,
         };
-        if (!(await isAccepted(mixed))) return;
-        const version = decodeDocumentVersion(mixed, testRoomCode);
-        expect(whole).toContain(`${version.digest} ${version.signer}`);
-        expect(others.some((other) => compareDocumentVersions(other, version) === 0)).toBe(true);
+        const isOriginal = others.some(({ signed }) => isDeepStrictEqual({ ...signed }, mixed));
+        expect(await isAccepted(mixed)).toBe(isOriginal);
       }),
-      { numRuns: 500 },
+      { numRuns: 500, examples: [[byAda, byAda, byAda, byAda, byAda]] },
     );
   });
 

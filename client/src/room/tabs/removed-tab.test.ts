@@ -50,7 +50,9 @@ test.each([
     const queues = [...Object.values(reservedQueuePaths), '/lock'];
     const entry = { value: 'Eve', ephemeral: true, sequential: true, sessionMs: storeLimits.sessionMs.max };
     for (const queue of queues)
-      await sim.waitFor(eve.quorate.submit({ op: 'create', path: getQueueEntryPrefix(queue), ...entry }));
+      expect(
+        await sim.waitFor(eve.quorate.submit({ op: 'create', path: getQueueEntryPrefix(queue), ...entry })),
+      ).toMatchObject({ ok: true });
     await sim.waitFor(quorate.members.remove(eve.id));
     sim.advance(2_000);
     for (const path of queues)

@@ -250,8 +250,11 @@ test('the checker keeps its detected violations when it evicts old log indexes t
 });
 
 test('every Raft and PBFT trace invariant has a description', () => {
-  for (const protocol of [raft, pbft])
-    for (const { description } of listTraceInvariants(protocol.name, {})) expect(description).not.toBe('');
+  for (const protocol of [raft, pbft]) {
+    const descriptions = listTraceInvariants(protocol.name, {}).map(({ description }) => description);
+    expect(descriptions).not.toEqual([]);
+    expect(descriptions).not.toContain('');
+  }
 });
 
 test('PBFT: two different batches for one view and sequence number are a violation only if both are prepared', () => {

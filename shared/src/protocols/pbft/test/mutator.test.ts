@@ -134,16 +134,17 @@ describe('PBFT message mutator', () => {
   });
 
   it('cannot produce a valid signature in another node’s name', () => {
+    const forged: unknown[] = [];
     for (const [type, mutation] of mutationCases) {
       const original = of[type];
       if (original === undefined || getSignedStatements(original).length === 0 || type === 'checkpoint')
         continue;
       expect(pbftMutator.mutate(original, mutation, context('r3'))).toBeNull();
       const made = pbftMutator.impersonate(original, 'r2', context('r3'));
-      if (made === null) continue;
-      const [outer] = getSignedStatements(made);
-      expect(outer).toMatchObject({ signer: 'r2', signature: new Uint8Array(8) });
+      if (made !== null) forged.push(getSignedStatements(made)[0]);
     }
+    expect(forged).not.toEqual([]);
+    for (const outer of forged) expect(outer).toMatchObject({ signer: 'r2', signature: new Uint8Array(8) });
   });
 
   it('corrupts a VIEW-CHANGE by omitting certificates or by adding invalid or outdated ones', () => {
