@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { encodeTestPayload, makeClientMessage } from '../../../../testing/index.js';
 import type { MultiPaxosMessage } from '../messages.js';
+import { summarizeMultiPaxosState } from '../observe.js';
 import {
   createElectedLeader,
   getMessagesSentTo,
@@ -180,4 +181,73 @@ describe('an acceptor that has granted a lease', () => {
     a.step({ type: 'peerDown', peer: 'b' });
     expect(answerTo(a, 'c', 3)).toBe('promise');
   });
+});
+
+describe('leases when clocks change', () => {
+  const slowHeartbeat: MultiPaxosMessage = {
+    type: 'heartbeat',
+    ballot: 2,
+    chosenIndex: 0,
+    round: 1,
+    speed: { factor: 0.25, version: 1 },
+  };
+
+  test('a paused leader does not serve reads under its lease', () => {
+    const a = leading();
+    a.receive('b', makeHeartbeatAck(1));
+    a.step({ type: 'speedChanged', speed: 1, isPaused: true });
+    expect(servesReadLocally(a, 0)).toBe(false);
+  });
+
+  test.each([false, true])(
+    'an acceptor honours the lease of a slow leader for longer (restarted: %s)',
+    (isRestarted) => {
+      const a = new TestServer(leases);
+      a.receive('b', slowHeartbeat);
+      if (isRestarted) a.restart('b', 'c');
+      a.nowMs += 599;
+      expect(answerTo(a, 'c', 3)).not.toBe('promise');
+      a.nowMs += 1;
+      expect(answerTo(a, 'c', 3)).toBe('promise');
+    },
+  );
+
+  test('a new leader discards the clock speed of its predecessor', () => {
+    const a = new TestServer(leases);
+    a.receive('b', slowHeartbeat);
+    a.fireAndSettle('election', 600);
+    a.receive('c', makePromiseMessage(4));
+    expect(a.state.leaderSpeed).toMatchObject({ epoch: 4, factor: 1 });
+  });
+
+  test('an acceptor whose clock resumes restarts its election timer, but grants no new lease', () => {
+    const a = new TestServer(leases);
+    a.nowMs += 150;
+    expect(a.step({ type: 'clockJumped', byMs: 0 })).toMatchObject([{ type: 'setTimer', timer: 'election' }]);
+    expect(answerTo(a, 'c', 3)).toBe('promise');
+    expect(new TestServer({ leaseReads: false }).step({ type: 'clockJumped', byMs: 0 })).toEqual([]);
+  });
+});
+
+test('without lease reads, a server starts a ballot when its timer is fired just after a heartbeat', () => {
+  const a = new TestServer({ leaseReads: false });
+  a.receive('b', heartbeat(2));
+  a.fireAndSettle('election', 1);
+  expect(summarizeMultiPaxosState(a.state)).toMatchObject({
+    firstIndex: 1,
+    votes: { a: 'yes' },
+    votesNeeded: 2,
+  });
+});
+
+test('the observation shows the lease that a leader holds and the one that an acceptor has granted', () => {
+  const [leader, acceptor] = [leading(), new TestServer(leases)];
+  leader.receive('b', makeHeartbeatAck(1));
+  acceptor.receive('b', heartbeat(2));
+  expect(summarizeMultiPaxosState(leader.state).lease?.heldUntilMs).toBe(leader.nowMs + leaseMs);
+  expect(summarizeMultiPaxosState(acceptor.state).lease).toEqual({
+    heldUntilMs: null,
+    grantedUntilMs: acceptor.nowMs + 150,
+  });
+  expect(summarizeMultiPaxosState(new TestServer({ leaseReads: false }).state).lease).toBeUndefined();
 });

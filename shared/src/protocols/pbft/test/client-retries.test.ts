@@ -302,3 +302,41 @@ describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
     expect(getRequestOutcomes(client.receiveReply('r6', 4, 2, { at: 1 }))).toEqual([[3, [2]]]);
   });
 });
+
+describe('a PBFT client that is opening its session', () => {
+  const countOpenings = (client: TestClient): number =>
+    [...client.state.waiting, ...client.state.inFlight.flatMap(({ operations }) => operations)].filter(
+      (operation) => operation?.mode === 'openSession',
+    ).length;
+
+  it('opens only one session, however many requests need it', () => {
+    const client = new TestClient({ readOnlyOptimisation: true });
+    client.read();
+    client.write();
+    client.write(new Uint8Array());
+    client.advanceTime(client.state.options.retryMinMs);
+    expect(countOpenings(client)).toBe(1);
+  });
+
+  it('stops retrying once no command waits for the session', () => {
+    const client = new TestClient();
+    client.write();
+    client.advanceTime(3 * client.state.options.requestTimeoutMs);
+    expect([countOpenings(client), client.state.isOpening]).toEqual([0, false]);
+  });
+});
+
+it('a PBFT client does not lower a replica’s view when an old reply arrives late', () => {
+  const client = createClientWithSession();
+  for (const view of [1, 0]) client.receiveReply(['r2', 'r3'], 2, 0, { view });
+  expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r1']);
+});
+
+it('a PBFT client retransmits on time after an earlier wake-up for another request', () => {
+  const client = createClientWithSession();
+  const { retryMinMs } = client.state.options;
+  client.advanceTime(1);
+  client.write();
+  expect(getSentRequests(client.advanceTime(retryMinMs - 1))).toEqual([]);
+  expect(getSentRequests(client.advanceTime(1))).toHaveLength(4);
+});

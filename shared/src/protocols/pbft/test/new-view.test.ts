@@ -261,4 +261,17 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     );
     expect(group.state('r2').nextSequence).toBe(2);
   });
+
+  it('starts from the highest stable checkpoint and ends at the highest prepared batch, in any order', () => {
+    const certificateAt = (sequence: number) =>
+      makeCertificate('r0', ['r2', 'r3'], makeProposal(0, sequence, a));
+    const viewChanges = [
+      makeViewChange('r0', 1, [certificateAt(6)], { sequence: 4, digest: 'f'.repeat(64), proof: [] }),
+      makeViewChange('r1', 1, [certificateAt(3)]),
+    ];
+    for (const ordering of [viewChanges, viewChanges.toReversed()]) {
+      const { stable, proposals } = computeNewViewContents(1, ordering);
+      expect([stable.sequence, proposals.map(({ sequence }) => sequence)]).toEqual([4, [5, 6]]);
+    }
+  });
 });

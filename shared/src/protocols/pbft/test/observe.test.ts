@@ -4,7 +4,18 @@ import { pbftClient } from '../client/client.js';
 import type { PbftMessage } from '../messages.js';
 import { getLeadershipStatus, summarizePbftState } from '../observe.js';
 import { viewTimerName } from '../step.js';
-import { createClientWithSession, encodeTestResult, type InFlightPbftMessage, PbftCluster } from './index.js';
+import {
+  createClientWithSession,
+  encodeTestResult,
+  type InFlightPbftMessage,
+  makeCertificate,
+  makeNewView,
+  makePrePrepare,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  PbftCluster,
+} from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const only =
@@ -99,5 +110,60 @@ describe('a replica’s state summary for the UI', () => {
     expect(slots?.shown.map(({ sequence }) => sequence)).toEqual(
       Array.from({ length: maxShownSequenceNumbers }, (_, i) => i + 1),
     );
+  });
+
+  it('counts only the votes for the accepted digest', () => {
+    const group = new PbftCluster();
+    group.markByzantine('r0', 'r2', 'r3');
+    const batch = [makeRequest('a', 1)];
+    const [body, other] = [makeProposal(0, 1, batch), makeProposal(0, 1, [makeRequest('b', 1)])];
+    group.sendFrom('r0', makePrePrepare('r0', 0, 1, batch), 'r1');
+    group.sendFrom('r2', { type: 'prepare', prepare: makePrepare('r2', body) }, 'r1');
+    group.sendFrom('r3', { type: 'prepare', prepare: makePrepare('r3', other) }, 'r1');
+    group.sendFrom('r3', { type: 'commit', ...other }, 'r1');
+    group.settle(() => false);
+    expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([{ prepares: 3, commits: 1 }]);
+  });
+
+  it('omits a sequence number for which it has votes but no pre-prepare', () => {
+    const group = new PbftCluster();
+    group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r1' || message.type !== 'prePrepare');
+    expect(summarizePbftState(group.state('r1')).slots).toMatchObject({ last: 0, shown: [] });
+  });
+
+  it('shows that a batch from a NEW-VIEW is missing', () => {
+    const group = new PbftCluster();
+    group.markByzantine('r1');
+    const certificate = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [makeRequest('a', 1)]));
+    group.sendFrom('r1', makeNewView('r1', 1, group.forwardViewChanges([certificate])), 'r2');
+    expect(summarizePbftState(group.state('r2')).slots?.shown).toMatchObject([
+      { phase: 'batch-missing', epoch: 1 },
+    ]);
+  });
+
+  it('shows a batch that did not prepare before a view change as pre-prepared', () => {
+    const group = new PbftCluster();
+    group.sendRequest('client', ...all);
+    group.settle(only('prePrepare'));
+    group.fire('r1', viewTimerName);
+    expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([
+      { phase: 'pre-prepared', epoch: 0 },
+    ]);
+  });
+
+  it('shows the view in which each entry was executed, and the digest of the stable checkpoint', () => {
+    const group = new PbftCluster();
+    const observe = () => summarizePbftState(group.state('r2'));
+    expect(observe()).toMatchObject({ firstIndex: 1, logEpochs: [], detail: { stableDigest: null } });
+    expect(observe().votes).toBeUndefined();
+    group.orderRequests(2, 'r0');
+    group.failFirstPrimary();
+    group.settle();
+    group.orderRequests(1, 'r1');
+    expect(observe().logEpochs).toEqual([
+      [1, 0],
+      [3, 1],
+    ]);
+    expect(observe().detail['stableDigest']).toBe(group.state('r2').stable.digest.slice(0, 8));
   });
 });

@@ -131,6 +131,14 @@ describe('a restarted replica', () => {
       fetch: { sequence: 4 },
     });
   });
+
+  it('restores its own CHECKPOINT for a snapshot that is not stable yet', () => {
+    const group = new PbftCluster();
+    group.orderRequests(4, 'r0', ({ message }) => message.type !== 'checkpoint');
+    const [before] = group.state('r2').checkpoints['r2'] ?? [];
+    expect(before?.body.sequence).toBe(4);
+    expect(restart(group, 'r2').checkpoints['r2']).toMatchObject([{ body: before?.body }]);
+  });
 });
 
 describe('a replica that validates its disk contents on start-up', () => {

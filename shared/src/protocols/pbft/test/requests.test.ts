@@ -146,6 +146,18 @@ describe('a replica that handles client requests', () => {
     group.settle();
     expect(group.executed()).toEqual([1, 1, 1, 1]);
   });
+
+  it('limits a batch by its size in bytes, but proposes a single larger request', () => {
+    const group = new PbftCluster(4, { requestsPerBatchMax: 8, bytesPerBatchMax: 1_024, pipelineMax: 1 });
+    for (const [i, bytes] of [1, 300, 300, 2_000].entries())
+      group.sendFrom(`c${i}`, { type: 'request', request: makeRequest(`c${i}`, 1, 'x'.repeat(bytes)) }, 'r0');
+    const sizes: number[] = [];
+    group.settle(({ to, message }) => {
+      if (to === 'r1' && message.type === 'prePrepare') sizes.push(message.batch.length);
+      return true;
+    });
+    expect(sizes).toEqual([1, 2, 1]);
+  });
 });
 
 describe('a backup that handles client requests', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isolating } from '../../../../testing/index.js';
+import { extractSentMessages, isolating } from '../../../../testing/index.js';
 import type { AppendEntries } from '../messages.js';
 import {
   createClusterWithLeader,
@@ -444,5 +444,35 @@ describe('CheckQuorum (dissertation 6.2)', () => {
     expect(cluster.state('s2').grant.until).toBeGreaterThan(cluster.nowMs);
     cluster.step('s2', { type: 'clockJumped', byMs: 60_000 });
     expect(cluster.state('s2').grant.until).toBe(0);
+  });
+});
+
+describe('the start and end of an election', () => {
+  it('a server sets its election timer when it starts', () => {
+    expect([...createServer().timers.keys()]).toEqual(['election']);
+  });
+
+  it('a follower forgets its leader when it times out, and when the leader asks it to take over', () => {
+    const [timedOut, successor] = [createServer({ currentTerm: 1 }), createServer({ currentTerm: 1 })];
+    for (const server of [timedOut, successor]) server.deliver('b', makeAppendEntries([]));
+    expect(timedOut.state.leader).toBe('b');
+    timedOut.fire('election', 150);
+    successor.deliver('b', { type: 'timeoutNow', term: 1 });
+    expect(timedOut.state).toMatchObject({ role: { name: 'pre-candidate' }, leader: null });
+    expect(successor.state).toMatchObject({ role: { name: 'candidate' }, leader: null });
+  });
+
+  it('a server ignores a term that is implausibly far ahead', () => {
+    const server = createServer({ currentTerm: 1 });
+    expect(server.deliver('b', makeVoteRequest(2 ** 40))).toEqual([]);
+    expect(server.state.currentTerm).toBe(1);
+  });
+
+  it('a new leader notifies its own client', () => {
+    const server = createServer({ voters: ['a', 'b', 'c'] }, { preVote: false });
+    server.fire('election');
+    server.flush();
+    const sent = extractSentMessages(server.deliver('b', makeVoteResponse(1)));
+    expect(sent).toContainEqual(['a', expect.objectContaining({ type: 'clientResponses', responses: [] })]);
   });
 });

@@ -9,6 +9,7 @@ import {
   electAsLeader,
   getSentMessages,
   makeAppendSuccess,
+  testNowMs,
 } from './index.js';
 
 const write = (request: number, bytes = 1): RaftMessage =>
@@ -117,5 +118,30 @@ describe('leader flow control', () => {
     server.completeWrite(server.state.durability.lastWrite);
     server.deliver('b', makeAppendSuccess(2, 1));
     expect(isBusy(server.deliver('z', write(3)))).toBe(false);
+  });
+});
+
+describe('a leader whose follower keeps up', () => {
+  const writeOf = (request: number) =>
+    makeClientMessage([{ request, mode: 'write', body: new Uint8Array(100) }]);
+  const createLeader = () => electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+
+  it('stops counting entries as uncommitted bytes once they are committed', () => {
+    const server = createLeader();
+    server.deliver('z', writeOf(1));
+    server.flush();
+    expect(server.state.role).not.toMatchObject({ uncommittedBytes: 0 });
+    server.deliver('b', makeAppendSuccess(2, 1));
+    expect(server.state.role).toMatchObject({ uncommittedBytes: 0 });
+  });
+
+  it('omits its heartbeat after recent entries, unless a user fires the timer early', () => {
+    const server = createLeader();
+    server.deliver('b', makeAppendSuccess(1, 1));
+    const recipientsAt = (afterMs: number): readonly string[] => {
+      server.deliver('z', writeOf(afterMs), testNowMs + afterMs);
+      return getSentMessages(server.fireAt('heartbeat', testNowMs + afterMs)).map(({ to }) => to);
+    };
+    expect([49.5, 60].map(recipientsAt)).toEqual([['c'], ['b', 'c']]);
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { makeClientMessage } from '../../../../testing/index.js';
 import type { Effect } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { RaftMessage } from '../messages.js';
@@ -182,6 +183,21 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
     cluster.advanceTime(1_000);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(cluster.state('s5').configuration).toEqual(makeStableConfiguration('s3', 's4', 's5'));
+  });
+
+  it('a learner must also receive the entries that were appended during its last catch-up round', () => {
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    server.deliver('b', makeAppendSuccess(1, 1));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    server.deliver('z', makeClientMessage([{ request: 8, mode: 'write', body: Uint8Array.of(1) }]));
+    server.flush();
+    const later = testNowMs + 1_000;
+    server.deliver('b', makeAppendSuccess(3, 1), later);
+    for (let i = 0; i < 2; i++) server.deliver('d', makeAppendSuccess(2, 1), later);
+    server.fireAt('heartbeat', later);
+    expect(server.state.configuration.incoming).toBeNull();
+    server.deliver('d', makeAppendSuccess(3, 1), later);
+    expect(server.state.configuration.incoming).toEqual(['a', 'b', 'd']);
   });
 });
 

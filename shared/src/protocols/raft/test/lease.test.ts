@@ -11,6 +11,7 @@ import {
   makeAppendEntries,
   makeAppendSuccess,
   makeVoteRequest,
+  makeVoteResponse,
   type TestServer,
   testNowMs,
 } from './index.js';
@@ -277,5 +278,59 @@ describe('elections while an earlier leader’s read lease may still be valid', 
     server.deliver('c', vote(5), testNowMs + 350);
     server.completeWrite(server.state.durability.lastWrite);
     expect(server.state.votedFor).toBe('c');
+  });
+});
+
+describe('Raft leases when clocks change', () => {
+  const slow = { factor: 0.25, version: 1 };
+  const grantsPreVote = (server: TestServer, now: number): boolean => {
+    const request = { type: 'requestPreVote', term: 1, lastLogIndex: 9, lastLogTerm: 9 } as const;
+    const [response] = getSentMessages(server.deliver('c', request, now));
+    return response?.message.type === 'requestPreVoteResponse' && response.message.voteGranted;
+  };
+
+  it('a paused leader does not serve reads under its lease', () => {
+    const server = leading();
+    server.deliver('b', accepted(1, 1));
+    server.step({ type: 'speedChanged', speed: 1, isPaused: true });
+    expect(servesReadLocally(server, testNowMs)).toBe(false);
+  });
+
+  it('a follower honours the lease of a leader with a slow clock for longer', () => {
+    const server = createServer({ currentTerm: 1 }, leases);
+    server.deliver('b', { ...makeAppendEntries([]), speed: slow });
+    expect([599, 600].map((afterMs) => grantsPreVote(server, testNowMs + afterMs))).toEqual([false, true]);
+  });
+
+  it('a new leader discards the clock speed of its predecessor', () => {
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
+    server.deliver('b', { ...makeAppendEntries([]), speed: slow });
+    server.deliver('b', { type: 'timeoutNow', term: 1 });
+    server.flush();
+    server.deliver('b', makeVoteResponse(2));
+    expect(server.state.leaderSpeed).toMatchObject({ epoch: 2, factor: 1 });
+  });
+
+  it('a follower restarts its election timer when its clock resumes', () => {
+    const effects = createServer({}, leases).step({ type: 'clockJumped', byMs: 0 });
+    expect(effects).toMatchObject([{ type: 'setTimer', timer: 'election' }]);
+  });
+});
+
+describe('renewing a Raft lease', () => {
+  it('a ReadIndex round renews the lease', () => {
+    const server = leading();
+    const later = testNowMs + leaseMs;
+    expect(servesReadLocally(server, later)).toBe(false);
+    server.deliver('b', accepted(1, 2), later);
+    expect(servesReadLocally(server, later + 1)).toBe(true);
+  });
+
+  it('the leader sends a heartbeat even to a follower that it has just sent entries to', () => {
+    const server = leading();
+    const write = makeClientMessage([{ request: 2, mode: 'write', body: Uint8Array.of(1) }]);
+    server.deliver('z', write, testNowMs + 49);
+    const sent = getSentMessages(server.fireAt('heartbeat', testNowMs + 50));
+    expect(sent.map(({ to }) => to)).toContain('b');
   });
 });

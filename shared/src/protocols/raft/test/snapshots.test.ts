@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { makeControlRequest } from '../../../../testing/index.js';
 import { emptyDisk } from '../../../core/index.js';
 import { initialClusterConfigurationId } from '../../common/client/index.js';
 import { createConfiguration } from '../configuration.js';
@@ -8,11 +9,14 @@ import {
   commandEntry,
   createClusterWithLeader,
   createServer,
+  electAsLeader,
   getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
   makeAppendEntries,
   makeAppendSuccess,
+  makeConfigurationEntry,
+  makeStableConfiguration,
   makeVoteRequest,
   makeVoteResponse,
   type RaftCluster,
@@ -466,5 +470,68 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
     expect(effects.filter((effect) => effect.type === 'send' && effect.after === undefined)).toEqual([]);
     server.completeWrite(1);
     expect(server.state.durability.durableWrite).toBe(1);
+  });
+});
+
+describe('the state of a server after it has installed a snapshot', () => {
+  const fiveEntries = [1, 1, 1, 1, 1].map((term) => commandEntry(term));
+
+  it.each([
+    ['are durable', true],
+    ['are still being written', false],
+  ])('does not count discarded entries that %s as durable', (_, isDurable) => {
+    const server = createServer({ currentTerm: 1 });
+    server.deliver('b', makeAppendEntries(fiveEntries));
+    if (isDurable) server.flush();
+    arrive(server, install(3, 2));
+    installed(server, 3);
+    server.flush();
+    expect(server.state.durability.durableIndex).toBe(3);
+  });
+
+  it.each([
+    ['keeps a later configuration if the log matches the snapshot', 1, ['a', 'b']],
+    ['takes the snapshot’s configuration if the log conflicts with it', 2, voters],
+  ])('%s', (_, lastIncludedTerm, expected) => {
+    const server = createServer({ currentTerm: 1 });
+    const change = makeConfigurationEntry(1, makeStableConfiguration('a', 'b'));
+    server.deliver('b', makeAppendEntries([...fiveEntries, change]));
+    arrive(server, install(3, lastIncludedTerm));
+    installed(server, 3);
+    expect(server.state.configuration.voters).toEqual(expected);
+  });
+
+  it('a leader does not install a snapshot from its own term', () => {
+    const server = electAsLeader(createServer({ currentTerm: 2 }));
+    expect(getNonDiagnosticEffects(arrive(server, install(9, 3)))).toEqual([]);
+  });
+});
+
+describe('a leader that receives the response to a snapshot', () => {
+  /** Creates the leader of term 2, whose log ends with its no-op at index 4. */
+  const leading = () =>
+    electAsLeader(createServer({ currentTerm: 1, terms: [1, 1, 1], voters: ['a', 'b', 'c'] }));
+  const response = (matchIndex: number) =>
+    ({ type: 'installSnapshotResponse', term: 2, matchIndex }) as const;
+
+  it('sends the following entries at once', () => {
+    expect(getSentMessages(leading().deliver('b', response(3)))).toMatchObject([
+      { to: 'b', message: { type: 'appendEntries', prevLogIndex: 3, entries: [{ kind: 'noop' }] } },
+    ]);
+  });
+
+  it('counts the follower towards the commit quorum and as recently active', () => {
+    const server = leading();
+    server.deliver('b', response(4), testNowMs + 100);
+    expect(server.state.commitIndex).toBe(4);
+    server.fireAt('heartbeat', testNowMs + 200);
+    expect(server.state.role.name).toBe('leader');
+  });
+
+  it('continues a leadership transfer to that follower', () => {
+    const server = leading();
+    server.deliver('z', makeControlRequest(1, { kind: 'transferLeadership', to: 'b' }));
+    const sent = getSentMessages(server.deliver('b', response(4)));
+    expect(sent).toContainEqual({ to: 'b', message: { type: 'timeoutNow', term: 2 } });
   });
 });

@@ -13,6 +13,7 @@ import {
   makeAck,
   makeAckEpoch,
   makeNotification,
+  makePropose,
   makeVote,
   messagesSentTo,
   messageTypesSentTo,
@@ -316,4 +317,57 @@ test('rejects an election round or an epoch that is implausibly far ahead', () =
   expect(a.state.round).toBe(1);
   expect(getElectionReasons(acceptEpoch(a, 'c', maxCounter))).toEqual(['epoch-refused']);
   expect(a.state.epochs.acceptedEpoch).toBe(0);
+});
+
+describe('election rounds and timeouts', () => {
+  test('a leader adopts the round of a looking voter, and never lowers it', () => {
+    const a = createEstablishedLeader();
+    a.deliver('c', makeNotification({ round: 7 }));
+    const effects = a.deliver('c', makeNotification({ round: 3 }));
+    expect(messagesSentTo(effects, 'c')).toMatchObject([{ state: 'leading', round: 7 }]);
+  });
+
+  test('a follower adopts its leader’s round, and so ignores that leader’s delayed votes', () => {
+    const a = startServer();
+    a.deliver('b', makeNotification({ round: 7, state: 'leading', vote: makeVote('b') }));
+    a.deliver('b', makeNotification({ round: 7 }));
+    expect(a.state.role.name).toBe('following');
+  });
+
+  test('a candidate does not count the vote of a disconnected server', () => {
+    const a = looking();
+    for (const voter of ['b', 'c']) a.deliver(voter, makeNotification({ vote: makeVote('a') }));
+    expect(a.state.role).toMatchObject({ isSettling: true });
+    a.peerDown('b');
+    expect(a.state.role).toMatchObject({ name: 'looking', isSettling: false });
+  });
+
+  test('a candidate wins at once when the only server that has not voted disconnects', () => {
+    const a = startServer();
+    a.deliver('b', makeNotification({ vote: makeVote('a') }));
+    a.peerDown('c');
+    expect(a.state.role.name).toBe('leading');
+  });
+
+  test('a server measures its candidate’s timeout from its vote, not from the start of the round', () => {
+    const a = looking();
+    a.nowMs += 10_000;
+    a.deliver('e', candidacy('e'));
+    expect(getElectionReasons(a.fire('vote', 1))).toEqual([]);
+    expect(voteOf(a)).toBe('e');
+  });
+
+  test('a follower stays with a leader that keeps sending messages, and leaves a silent one', () => {
+    const a = startServer();
+    const { tickMs, initLimit } = a.state.options;
+    const almostMs = tickMs * initLimit - 1;
+    a.deliver('b', makeNotification({ state: 'leading', vote: makeVote('b') }));
+    a.nowMs += almostMs;
+    synchronizeWithLeader(a, 'b', 1);
+    for (let index = 1; index <= 3; index++) {
+      expect(getElectionReasons(a.fire('tick', almostMs))).toEqual([]);
+      a.deliver('b', makePropose(1, index, transaction(1, index)));
+    }
+    expect(getElectionReasons(a.fire('tick', almostMs + 2))).toHaveLength(1);
+  });
 });

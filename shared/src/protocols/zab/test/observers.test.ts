@@ -11,6 +11,7 @@ import {
   messagesSentTo,
   messageTypesSentTo,
   readRequest,
+  synchronizeWithLeader,
   type TestServer,
   writeRequest,
 } from './index.js';
@@ -88,5 +89,38 @@ describe('an observer (a non-voting replica)', () => {
       a.deliver('b', makeAck());
     }
     expect(messageTypesSentTo(a.deliver('late', looks), 'late')).toEqual(['notification']);
+  });
+
+  test('is not accepted while the leader is still synchronizing its followers', () => {
+    const a = createProspectiveLeader(voters, localReads);
+    a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
+    a.flush();
+    expect(a.deliver('z', { type: 'followerInfo', acceptedEpoch: 0 })).toEqual([]);
+  });
+
+  test('keeps its slot and is still served while it responds, even if all slots are taken', () => {
+    const a = observed();
+    a.fire('tick', 50);
+    for (let i = 1; i < maxObservers; i++) a.deliver(`z${i}`, { type: 'followerInfo', acceptedEpoch: 0 });
+    expect(messageTypesSentTo(a.deliver('z', writeRequest(1)), 'z')).toEqual(['propose']);
+    expect(messageTypesSentTo(a.deliver('z', makeNotification()), 'z')).toEqual(['notification']);
+  });
+
+  test('does not change the leader’s election round, but is answered in its own', () => {
+    const a = createEstablishedLeader(voters, localReads);
+    const { round } = a.state;
+    const effects = a.deliver('z', makeNotification({ round: 2 ** 40 }));
+    expect(messagesSentTo(effects, 'z')).toMatchObject([{ state: 'leading', round: 2 ** 40 }]);
+    expect(a.state.round).toBe(round);
+  });
+
+  test('asks clients to retry writes instead of forwarding them', () => {
+    const observer = createServer(['b', 'c', 'd'], localReads);
+    observer.start('b', 'c', 'd');
+    synchronizeWithLeader(observer, 'b', 1);
+    observer.deliver('b', { type: 'newLeader', epoch: 1, index: 0 });
+    expect(observer.state.leader).toBe('b');
+    const effects = observer.deliver('z', writeRequest(1));
+    expect(messagesSentTo(effects, 'z')).toMatchObject([{ responses: [{ status: 'retry' }] }]);
   });
 });

@@ -218,4 +218,10 @@ describe('replication by a ZAB leader', () => {
     // c and d have now timed out, which leaves only a and b out of five.
     expect(getElectionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
+
+  test('a delayed ACK does not lower a follower’s acknowledged index', () => {
+    const a = joined(2, {});
+    a.deliver('b', makeAck({ index: 1, next: 2 }));
+    expect(a.state.role).toMatchObject({ followers: { b: { index: 2 } } });
+  });
 });

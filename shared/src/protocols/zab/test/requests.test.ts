@@ -165,3 +165,19 @@ describe('a leader', () => {
     expect(a.deliver('c', makeAck({ follows: false, round: 1 }))).toEqual([]);
   });
 });
+
+describe('confirming the leadership for a read', () => {
+  const queries = (effects: readonly Effect<ZabMessage>[]) => effects.filter(({ type }) => type === 'query');
+
+  test('the only server of a cluster serves a read at once', () => {
+    const a = startServer(['a']);
+    a.flush();
+    expect(queries(a.deliver('z', readRequest(1)))).toHaveLength(1);
+  });
+
+  test('an ACK for a round that has not started does not confirm later reads', () => {
+    const a = createEstablishedLeader();
+    a.deliver('b', makeAck({ round: 1_000 }));
+    expect(queries(a.deliver('z', readRequest(1)))).toEqual([]);
+  });
+});

@@ -9,7 +9,7 @@ import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '
 import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientMessage, ClientRequest, ClientResponse } from '../messages.js';
-import { type ClientOptions, clientOptionSpecs } from '../options.js';
+import { clientOptionSpecs, type LeaderClientOptions } from '../options.js';
 
 const firstIncarnationBase = 2 ** 32;
 export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
@@ -19,7 +19,7 @@ export const sessionExpiredResult = encodeAnswer({ kind: 'session-expired' });
 
 /** Starts a client at time 0, with the default options except for those given. */
 export function startClient(
-  given: Partial<ClientOptions>,
+  given: Partial<LeaderClientOptions>,
   voters: readonly string[],
   self = 'z',
 ): ProcessHarness<ClientState, ClientMessage> {
@@ -41,7 +41,7 @@ export function startClient(
 export class TestClient {
   readonly harness: ProcessHarness<ClientState, ClientMessage>;
 
-  constructor(given: Partial<ClientOptions> = {}, self = 'z') {
+  constructor(given: Partial<LeaderClientOptions> = {}, self = 'z') {
     this.harness = startClient({ retryMinMs: 100, retryMaxMs: 400, ...given }, ['s1', 's2', 's3'], self);
   }
 
@@ -110,7 +110,7 @@ export const retryResponse = (request: number): ClientResponse => ({ request, st
 export const busyResponse = (request: number): ClientResponse => ({ request, status: 'busy' });
 export const peerUpAction = (peer: string) => (z: TestClient) => z.step({ type: 'peerUp', peer });
 export const peerDownAction = (peer: string) => (z: TestClient) => z.step({ type: 'peerDown', peer });
-export function createClientWithSession(given: Partial<ClientOptions> = {}): TestClient {
+export function createClientWithSession(given: Partial<LeaderClientOptions> = {}): TestClient {
   const z = new TestClient(given);
   z.write(1);
   z.receive('s1', 's1', okResponse(1, sessionOpenedResult));

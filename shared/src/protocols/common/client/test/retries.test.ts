@@ -16,6 +16,7 @@ import {
   peerUpAction,
   retryResponse,
   sessionExpiredResult,
+  sessionOpenedResult,
   TestClient,
 } from './client.js';
 
@@ -191,4 +192,31 @@ test('a client keeps trying the servers in turn when each of them names an unrea
     return line;
   });
   expect(asked).toEqual(['s2 <- 3 read', 's3 <- 3 read', 'z <- 3 read']);
+});
+
+test('with eager sessions, a client on a server opens one session when that server announces a leader', () => {
+  const z = new TestClient({ eagerSessions: true }, 's2');
+  const openings = () => z.state.requests.filter(({ mode }) => mode === 'openSession').length;
+  z.receive('s1', 's1');
+  expect(openings()).toBe(0);
+  for (let i = 0; i < 2; i++) z.receive('s2', 's1');
+  expect(openings()).toBe(1);
+  z.receive('s1', 's1', okResponse(1, sessionOpenedResult));
+  z.receive('s2', 's1');
+  expect(openings()).toBe(0);
+});
+
+test('a client holds back a write until the last one of its burst, and sends them together', () => {
+  const z = createClientWithSession();
+  expect(z.step({ type: 'propose', request: 2, operation: encodeTestPayload('w'), hasMore: true })).toEqual(
+    [],
+  );
+  expect(z.write(3)[0]).toBe('s1 <- 3 write 2 from 2, 4 write 3 from 2');
+});
+
+test('a client keeps its leader when its first link comes up and no request has timed out', () => {
+  const z = createClientWithSession();
+  z.write(2);
+  expect(peerUpAction('s2')(z)).toEqual([]);
+  expect(z.state.leader).toBe('s1');
 });
