@@ -21,6 +21,21 @@ export const replicationMutants: readonly Mutant[] = [
     foundBy: ['log-matching', 'state-machine-safety'],
   },
   {
+    name: 'stale-rejection-resets-match-index',
+    description:
+      'matchIndex increases monotonically, even if a rejection is delayed or duplicated (Figure 2).',
+    edits: [
+      {
+        file: 'protocols/raft/replication',
+        find: 'return round > matchRound && conflictIndex <= prevLogIndex;',
+        replace: 'return conflictIndex <= prevLogIndex;',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 40,
+    foundBy: ['match-index-monotonic'],
+  },
+  {
     name: 'keep-conflicting-entries',
     description:
       'An entry that conflicts with a new one is deleted, and all that follow it (5.3, rule 3 of AppendEntries).',
@@ -135,8 +150,8 @@ export const replicationMutants: readonly Mutant[] = [
       },
       {
         file: 'protocols/raft/leader',
-        find: 'recordHeartbeatRoundStart(leader.lease, leader.round, step.now); }',
-        replace: `recordHeartbeatRoundStart(leader.lease, leader.round, step.now); }
+        find: 'if (options.leaseReads) recordHeartbeatRoundStart(leader.lease, leader.round, step.now);',
+        replace: `if (options.leaseReads) recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
           const { log, commitIndex } = step.state;
           if (logs.lastIndex(log) > commitIndex) truncateLog(step, commitIndex + 1);`,
       },

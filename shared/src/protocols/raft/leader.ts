@@ -91,10 +91,8 @@ export function onHeartbeatTimeout(step: RaftStepContext, leader: LeaderRole): v
   const isEarly = step.now + 1 < leader.heartbeatDueAt;
   leader.heartbeatDueAt = step.now + options.heartbeatMs;
   step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: options.heartbeatMs });
-  if (options.leaseReads) {
-    leader.round += 1;
-    recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
-  }
+  leader.round += 1;
+  if (options.leaseReads) recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
   for (const node of leader.others) {
     pauseReplicationIfUnresponsive(step, getFollowerProgress(leader, node));
     if (isEarly || needsHeartbeat(step, leader, node)) sendHeartbeat(step, leader, node);
@@ -166,7 +164,7 @@ export function onAppendEntriesResponse(
   // Even a rejection in this term confirms that the follower recognises this leader.
   progress.round = Math.max(progress.round, Math.min(message.round, leader.round));
   if (message.success) {
-    recordFollowerMatchIndex(step.state, progress, message.matchIndex);
+    recordFollowerMatchIndex(step.state, leader, progress, message.matchIndex);
     advanceCommit(step, leader);
   } else if (onAppendEntriesRejected(step.state, progress, message)) {
     const { prevLogIndex, conflictTerm } = message;
@@ -198,7 +196,7 @@ export function onInstallSnapshotResponse(
   progress.lastResponseAt = step.now;
   // Always leave snapshot mode, even if the log has since been compacted beyond that snapshot.
   enterProbeMode(progress);
-  recordFollowerMatchIndex(step.state, progress, message.matchIndex);
+  recordFollowerMatchIndex(step.state, leader, progress, message.matchIndex);
   advanceCommit(step, leader);
   replicateToFollower(step, leader, from);
   advancePendingChanges(step, leader, from);

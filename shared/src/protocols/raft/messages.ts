@@ -57,7 +57,8 @@ export type RequestVoteResponse = {
 export type TimeoutNow = { readonly type: 'timeoutNow'; readonly term: Epoch };
 /**
  * The AppendEntries RPC. `round` is a heartbeat counter that followers echo in their responses. The leader
- * uses the echoes to confirm that it is still the leader before it serves reads.
+ * uses the echoes to confirm that it is still the leader before it serves reads, and to recognise delayed
+ * rejections.
  */
 export type AppendEntries = {
   readonly type: 'appendEntries';

@@ -10,6 +10,7 @@ import type { RaftStepContext } from './step.js';
 export function createFollowerProgress(nextIndex: Index, now: number): RaftFollowerProgress {
   return {
     matchIndex: 0,
+    matchRound: 0,
     nextIndex,
     mode: 'probe',
     isPaused: false,

@@ -154,12 +154,16 @@ function sendAppend(
 /** Records that a follower's durable log matches the leader's up to `matchIndex`. */
 export function recordFollowerMatchIndex(
   state: RaftState,
+  leader: LeaderRole,
   progress: RaftFollowerProgress,
   matchIndex: Index,
 ): void {
   // Only a Byzantine follower can claim more entries than the leader has. Ignore it instead of crashing.
   if (matchIndex > logs.lastIndex(state.log)) return;
-  progress.matchIndex = Math.max(progress.matchIndex, matchIndex);
+  if (matchIndex > progress.matchIndex) {
+    progress.matchIndex = matchIndex;
+    progress.matchRound = leader.round;
+  }
   progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
   let arrived = 0;
   for (const { lastIndex, bytes } of progress.inflight) {
@@ -186,14 +190,30 @@ export function onAppendEntriesRejected(
   // The log may have been compacted since the request was sent, but the rejection still applies.
   const isCurrentProbe =
     prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= heartbeatPrevIndex(state, progress);
-  if (!isCurrentProbe && (progress.mode === 'probe' || prevLogIndex <= progress.matchIndex)) return false;
-  // The follower has lost an entry that it had acknowledged, so discard all its earlier acknowledgements.
-  if (prevLogIndex <= progress.matchIndex) progress.matchIndex = 0;
+  if (!isCurrentProbe && progress.mode === 'probe') return false;
+  if (prevLogIndex <= progress.matchIndex) {
+    if (!hasLostAcknowledgedEntries(progress, message)) return false;
+    progress.matchIndex = 0;
+  }
   const lastOfTerm =
     conflictTerm === null ? null : logs.findLastIndexOfTerm(state.log, conflictTerm, prevLogIndex);
   const hinted = lastOfTerm === null ? conflictIndex : lastOfTerm + 1;
   enterProbeMode(progress, Math.min(prevLogIndex, hinted));
   return true;
+}
+
+/**
+ * Returns whether a rejection at or below `matchIndex` proves that the follower's disk has lost entries. Raft
+ * assumes that this never happens, so `matchIndex` otherwise only increases (Figure 2).
+ *
+ * The rejected request must have been sent after the acknowledgement arrived, or the rejection may merely be
+ * delayed. A hint beyond `prevLogIndex` comes from a follower that has the entry but is installing a snapshot.
+ */
+function hasLostAcknowledgedEntries(
+  { matchRound }: RaftFollowerProgress,
+  { round, conflictIndex, prevLogIndex }: AppendEntriesRejected,
+): boolean {
+  return round > matchRound && conflictIndex <= prevLogIndex;
 }
 
 /**

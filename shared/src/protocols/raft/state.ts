@@ -30,6 +30,8 @@ export type VoteResponses = { [node: NodeId]: 'yes' | 'no' };
 export type RaftFollowerProgress = {
   /** The highest index known to be durable on the follower (Figure 2). */
   matchIndex: Index;
+  /** The leader's heartbeat round when `matchIndex` last increased. Later rounds were sent after that. */
+  matchRound: number;
   /** The index of the next entry to send. In `replicate` mode it advances without waiting for responses. */
   nextIndex: Index;
   /**

@@ -3,6 +3,7 @@ import { emptyDisk } from '../../../core/index.js';
 import { initialClusterConfigurationId } from '../../common/client/index.js';
 import { createConfiguration } from '../configuration.js';
 import * as logs from '../log.js';
+import { createFollowerProgress } from '../progress.js';
 import { raftInvariants } from '../verification/invariant-definitions.js';
 import {
   commandEntry,
@@ -36,6 +37,24 @@ describe('the Raft invariant checker', () => {
     expect(harness.lead('a', 2)).toBeNull();
     expect(harness.lead('b', 3)).toBeNull();
     expect(harness.lead('c', 2)).toBe('election-safety');
+  });
+
+  it.each([
+    ['detects a matchIndex that decreases within a term', true, 1, 'match-index-monotonic'],
+    ['allows a lower matchIndex for a follower that has lost the entry', false, 1, null],
+    ['allows a lower matchIndex in a later term', true, 2, null],
+  ])('%s', (_name, hasEntry, term, violated) => {
+    const harness = new RaftCheckerHarness();
+    const reportMatchIndex = (matchIndex: number): string | null => {
+      const progress = { b: { ...createFollowerProgress(2, testNowMs), matchIndex } };
+      Object.assign(harness.state('a').role, { progress });
+      return harness.check('a');
+    };
+    harness.lead('a', 1);
+    for (const node of hasEntry ? ['a', 'b'] : ['a']) harness.append(node, [commandEntry(1)]);
+    expect(reportMatchIndex(1)).toBeNull();
+    if (term > 1) harness.lead('a', term);
+    expect(reportMatchIndex(0)).toBe(violated);
   });
 
   it('detects a second vote in the same term', () => {

@@ -2,7 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
 import { lastIndex } from '../log.js';
 import type { RaftFollowerProgress } from '../state.js';
-import { createClusterWithLeader, type InFlightRaftMessage, type RaftCluster } from './index.js';
+import {
+  createClusterWithLeader,
+  createServer,
+  electAsLeader,
+  type InFlightRaftMessage,
+  makeAppendRejection,
+  makeAppendSuccess,
+  type RaftCluster,
+  testNowMs,
+} from './index.js';
 
 function progress(cluster: RaftCluster, node: string): RaftFollowerProgress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');
@@ -70,6 +79,30 @@ describe('a follower whose log matches the leader’s', () => {
     cluster.step('s1', { type: 'snapshotSent', to: 's3', ok: false });
     cluster.propose('s1', 'x');
     expect(cluster.inFlight.map(({ to }) => to)).toEqual(['s2', 's3']);
+  });
+});
+
+describe('a rejection that arrives after the follower has acknowledged the entry', () => {
+  it.each([
+    ['its log was shorter', makeAppendRejection(2, 2, null, 1)],
+    ['it had a conflicting entry', makeAppendRejection(2, 2, 1, 1)],
+    ['it was installing a snapshot', makeAppendRejection(2, 2, null, 3, 1)],
+  ])('does not lower matchIndex if the follower sent it because %s (Figure 2)', (_why, rejection) => {
+    const server = electAsLeader(createServer({ currentTerm: 1, terms: [1] }));
+    server.deliver('b', makeAppendSuccess(2, 2));
+    server.fireAt('heartbeat', testNowMs);
+    expect(server.deliver('b', rejection)).toEqual([]);
+    expect(server.state.role).toMatchObject({
+      progress: { b: { matchIndex: 2, nextIndex: 3, mode: 'replicate' } },
+    });
+  });
+
+  it('does not lower matchIndex if it answers the same heartbeat round as the acknowledgement', () => {
+    const server = electAsLeader(createServer({ currentTerm: 1, terms: [1] }));
+    server.fireAt('heartbeat', testNowMs);
+    server.deliver('b', makeAppendSuccess(2, 2));
+    server.deliver('b', makeAppendRejection(2, 2, null, 1, 1));
+    expect(server.state.role).toMatchObject({ progress: { b: { matchIndex: 2 } } });
   });
 });
 

@@ -47,6 +47,23 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
     ]);
   });
 
+  it('starts the round for held reads when its own disk write completes the first commit', () => {
+    const server = createServer({ voters: ['a', 'b', 'c'] }, { preVote: false });
+    server.fire('election');
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('b', makeVoteResponse(1));
+    server.deliver('z', reads(1));
+    echo(server, 'b', 0);
+    expect(server.state.commitIndex).toBe(0);
+    const effects = server.completeWrite(server.state.durability.lastWrite);
+    expect(server.state.commitIndex).toBe(1);
+    expect(getSentMessages(effects)).toContainEqual({
+      to: 'b',
+      message: expect.objectContaining({ type: 'appendEntries', round: 1 }),
+    });
+    expect(queries(echo(server, 'b', 1))).toHaveLength(1);
+  });
+
   it('queries the store only after a quorum has confirmed the leadership', () => {
     const server = established();
     expect(
@@ -140,7 +157,9 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
     const later = testNowMs + server.state.options.heartbeatMs;
     const messages = getSentMessages(server.fireAt('heartbeat', later)).map(({ message }) => message);
     expect(messages).toHaveLength(4);
-    for (const message of messages) expect(message).toMatchObject({ type: 'appendEntries', round: 1 });
+    for (const message of messages) expect(message).toMatchObject({ type: 'appendEntries', round: 2 });
+    echo(server, 'b', 2);
+    expect(queries(echo(server, 'c', 2))).toHaveLength(1);
   });
 
   it('serves reads immediately in a single-voter cluster', () => {

@@ -400,11 +400,11 @@ describe('log replication at the leader (5.3)', () => {
     server.deliver('z', requests(1, 2, 3));
     const progress = () =>
       server.state.role.name === 'leader' ? server.state.role.progress['b'] : undefined;
-    // The follower rejects prevLogIndex 3 with a false hint that points beyond it.
-    server.deliver('b', makeAppendRejection(2, 3, null, 5));
+    // The follower rejects prevLogIndex 4 with a false hint that points beyond it.
+    server.deliver('b', makeAppendRejection(2, 4, null, 6));
+    expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 4 });
+    server.deliver('b', makeAppendRejection(2, 3, 9, 6));
     expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 3 });
-    server.deliver('b', makeAppendRejection(2, 2, 9, 5));
-    expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 2 });
   });
 
   it('probes one message at a time after a rejection until the logs match', () => {

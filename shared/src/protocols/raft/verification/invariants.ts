@@ -3,6 +3,7 @@ import {
   type Effect,
   type Epoch,
   evictOldest,
+  getDurableLastIndexAfterWrite,
   type Index,
   type NodeId,
   type ProcessEvent,
@@ -35,6 +36,8 @@ type RaftHistory = {
   term: Epoch;
   votedFor: NodeId | null;
   isLeader: boolean;
+  /** The `matchIndex` of each follower, if the node was the leader. */
+  readonly matchIndexes: Map<NodeId, Index>;
 };
 
 type NodeHistory = LogHistory & RaftHistory;
@@ -80,7 +83,13 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
   }
 
   protected createHistory(): RaftHistory {
-    return { seen: createConfigurationTracker(this.voters), term: 0, votedFor: null, isLeader: false };
+    return {
+      seen: createConfigurationTracker(this.voters),
+      term: 0,
+      votedFor: null,
+      isLeader: false,
+      matchIndexes: new Map(),
+    };
   }
 
   protected checkStep({
@@ -101,6 +110,7 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
       checkConfigurationChanges(state, entered) ??
       checkCurrentConfiguration(history.seen, state, effects) ??
       checkAppendOnly(history, state, effects) ??
+      this.checkMatchIndexes(history, state) ??
       checkDurableBeforeSend(history.mirror, effects) ??
       checkDurableIndex(history.mirror, state) ??
       this.checkAppends(state, effects) ??
@@ -170,6 +180,29 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
       'leader-completeness',
       `${node} is leader of term ${elected.term} without entry ${index}, which was committed in term ${term}`,
     ];
+  }
+
+  /** Checks that `matchIndex` increases monotonically (Figure 2), unless the follower's disk has lost data. */
+  private checkMatchIndexes(history: NodeHistory, state: RaftState): InvariantFinding | null {
+    const { matchIndexes } = history;
+    const { role, currentTerm } = state;
+    if (!history.isLeader || history.term !== currentTerm) matchIndexes.clear();
+    if (role.name !== 'leader') return null;
+    // A server that is removed and later added again starts with a new record.
+    for (const node of matchIndexes.keys())
+      if (!Object.hasOwn(role.progress, node)) matchIndexes.delete(node);
+    for (const [node, { matchIndex }] of Object.entries(role.progress)) {
+      const before = matchIndexes.get(node) ?? 0;
+      matchIndexes.set(node, matchIndex);
+      if (matchIndex >= before) continue;
+      const mirror = this.nodes.get(node)?.mirror;
+      if (mirror === undefined || getDurableLastIndexAfterWrite(mirror, 0) < before) continue;
+      return [
+        'match-index-monotonic',
+        `the matchIndex of ${node} decreased from ${before} to ${matchIndex} in term ${currentTerm}`,
+      ];
+    }
+    return null;
   }
 
   private checkAppends(state: RaftState, effects: readonly Effect<RaftMessage>[]): InvariantFinding | null {
