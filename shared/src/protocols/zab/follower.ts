@@ -89,6 +89,8 @@ export function onLeaderInfo(step: ZabStepContext, role: FollowingRole, { epoch 
     persistEpochs(step, { ...state.epochs, acceptedEpoch: epoch, acceptedFrom: role.to });
     addTraceNote(step, 'epoch-promised', { to: role.to, term: epoch });
   }
+  // Ping rounds restart in each epoch. Echoing an old one would confirm reads that the leader has yet to start.
+  if (epoch !== role.epoch) role.round = 0;
   role.epoch = epoch;
   role.phase = 'discovery';
   sendDiscoveryRequest(step, role);

@@ -44,7 +44,12 @@ export function becomeProspectiveLeader(step: ZabStepContext): void {
   startTickTimer(step);
 }
 
-function newFollower(acceptedEpoch: Epoch, now: number): FollowerProgress {
+/**
+ * Creates the record of a server that asks to follow. What it has acknowledged in this epoch is taken from
+ * its `previous` record, because the request may be a delayed copy.
+ */
+function newFollower(acceptedEpoch: Epoch, now: number, previous?: FollowerProgress): FollowerProgress {
+  const { index = 0, indexRound = 0 } = previous ?? {};
   return {
     acceptedEpoch,
     last: null,
@@ -53,8 +58,9 @@ function newFollower(acceptedEpoch: Epoch, now: number): FollowerProgress {
     snapshotIndex: 0,
     isSynchronizing: false,
     follows: false,
-    index: 0,
-    next: 1,
+    index,
+    indexRound,
+    next: index + 1,
     inflight: [],
     isNewLeaderSent: false,
     lastMessageAt: now,
@@ -83,7 +89,8 @@ export function onFollowerInfo(
     persistEpochs(step, { ...epochs, acceptedEpoch, acceptedFrom: null });
     return 'later-epoch';
   }
-  getFollowerOrObserverTable(step.state, role, from)[from] = newFollower(acceptedEpoch, step.now);
+  const table = getFollowerOrObserverTable(step.state, role, from);
+  table[from] = newFollower(acceptedEpoch, step.now, table[from]);
   if (role.epoch === 0) proposeEpoch(step, role);
   else sendWhenDurable(step, from, { type: 'leaderInfo', epoch: role.epoch });
   return null;

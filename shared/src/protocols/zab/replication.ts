@@ -154,6 +154,17 @@ function isReadyForProposals(
   return last !== null && !isSnapshotInFlight && next === index + 1;
 }
 
+/**
+ * Returns whether an ACK proves that the follower's disk has lost transactions. It must answer a ping that
+ * was sent after they were acknowledged, because otherwise it may merely be delayed.
+ */
+function hasLostAcknowledgedTransactions(
+  { index, indexRound }: FollowerProgress,
+  { next, round }: Ack,
+): boolean {
+  return round > indexRound && next <= index;
+}
+
 /** Updates a follower's progress from an ACK, and rewinds its next index if proposals were lost. */
 export function updateFollowerProgress(
   { state }: ZabStepContext,
@@ -166,7 +177,10 @@ export function updateFollowerProgress(
   // Only a Byzantine follower can acknowledge more than the leader has. Ignore it instead of crashing.
   if (index > lastIndex(state.history)) return;
   follower.follows ||= follows;
-  follower.index = Math.max(follower.index, index);
+  if (index > follower.index || hasLostAcknowledgedTransactions(follower, message)) {
+    follower.index = index;
+    follower.indexRound = role.round;
+  }
   follower.round = Math.max(follower.round, Math.min(round, role.round));
   if (!follower.isSynchronizing && isReadyForProposals(state, from, follower, message))
     startStreamingAt(follower, next);
@@ -179,7 +193,7 @@ export function updateFollowerProgress(
   if (probe === null || round < probe.round) return;
   follower.probe = null;
   if (!follower.isSynchronizing || next >= probe.next) return;
-  follower.next = next;
+  follower.next = Math.max(next, follower.index + 1);
   follower.inflight.length = 0;
   follower.isNewLeaderSent = false;
 }

@@ -92,6 +92,8 @@ export type FollowerProgress = {
   follows: boolean;
   /** The highest index of this leader's history that is durable on the follower. */
   index: Index;
+  /** The leader's ping round when `index` last increased. Later rounds were sent after that. */
+  indexRound: number;
   /** Index of the next transaction to send. It advances without waiting for acknowledgements. */
   next: Index;
   /** The last index of each unacknowledged PROPOSE message. */

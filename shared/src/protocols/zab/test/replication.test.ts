@@ -225,3 +225,41 @@ describe('replication by a ZAB leader', () => {
     expect(a.state.role).toMatchObject({ followers: { b: { index: 2 } } });
   });
 });
+
+describe('delayed and duplicated messages in ZAB', () => {
+  const progressOfB = ({ state: { role } }: TestServer) =>
+    role.name === 'leading' ? role.followers['b'] : undefined;
+
+  test('a late FOLLOWERINFO does not lower the index that the follower has acknowledged', () => {
+    const a = joined(3, {});
+    a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
+    expect(progressOfB(a)).toMatchObject({ index: 3, next: 4 });
+    a.deliver('b', makeAckEpoch());
+    a.deliver('b', makeAck({ index: 1, next: 2 }));
+    expect(progressOfB(a)).toMatchObject({ index: 3, next: 4 });
+  });
+
+  test('the index is lowered if the reply to a later ping shows that the follower has lost transactions', () => {
+    const a = joined(3, {});
+    a.fire('tick');
+    const effects = a.deliver('b', makeAck({ index: 1, next: 2, round: 1 }));
+    expect(progressOfB(a)).toMatchObject({ index: 1 });
+    expect(summarizeSent(effects, 'b')).toEqual([[2, 2]]);
+  });
+
+  test('a follower does not echo a ping round from an earlier epoch of the same leader', () => {
+    const a = startServer();
+    synchronizeWithLeader(a, 'c', 1);
+    a.deliver('c', { type: 'ping', epoch: 1, round: 500, committed: 0 });
+    a.deliver('c', { type: 'leaderInfo', epoch: 2 });
+    a.flush();
+    const effects = a.deliver('c', {
+      type: 'synchronize',
+      epoch: 2,
+      of: initialZxid,
+      keep: initialZxid,
+      index: 0,
+    });
+    expect(messagesSentTo(effects, 'c')).toMatchObject([{ type: 'ack', epoch: 2, round: 0 }]);
+  });
+});
