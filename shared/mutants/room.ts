@@ -177,7 +177,7 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'trust-stale-member-list',
     description: "The server's member list is discarded when the connection to the server is lost.",
-    edits: [{ file: 'room/tabs/room-links', find: 'this.#members = [];', replace: ';' }],
+    edits: [{ file: 'room/tabs/reachability', find: 'this.#members = [];', replace: ';' }],
     maxSeeds: 500,
     foundBy: ['one-document', 'roster-converges', 'all-linked'],
   },
@@ -212,7 +212,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A remote command times out if the link that it needs does not open.',
     edits: [
       {
-        file: 'room/tabs/room-links',
+        file: 'room/links/room-links',
         find: 'const cancel = this.#context.scheduler.after(timeoutMs,',
         replace: 'const cancel = this.#context.scheduler.after(Number.MAX_SAFE_INTEGER,',
       },
@@ -225,7 +225,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A tab that has no link and is not listed by the server counts as gone.',
     edits: [
       {
-        file: 'room/tabs/room-links',
+        file: 'room/tabs/reachability',
         find: '...this.#members.map(({ nodeId }) => nodeId)',
         replace: '...this.#joinOrder',
       },
@@ -253,7 +253,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/message-router',
-        find: 'if (this.#components.isRemoved(from)) return this.#notifyRemoved(from, message); switch',
+        find: 'if (document.isRemoved(from)) return this.#notifyRemoved(from, message); switch',
         replace: 'switch',
       },
     ],
@@ -304,8 +304,8 @@ export const roomMutants: readonly BaseMutant[] = [
     description: "A removed tab is not present, regardless of links and the server's member list.",
     edits: [
       {
-        file: 'room/tabs/room-links',
-        find: 'new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)))',
+        file: 'room/tabs/reachability',
+        find: 'new Set<NodeId>([...nodes].filter((node) => !document.isRemoved(node)))',
         replace: 'new Set<NodeId>(nodes)',
       },
     ],

@@ -1,5 +1,4 @@
 import { type NodeId, Throttle } from '@quorate/shared/core';
-import type { Scheduler } from '../net/index.js';
 import type { ControlMessage, RejectionNotice } from './control-plane/messages.js';
 import type { RoomComponents } from './room-components.js';
 import type { TabRecord } from './tabs/roster.js';
@@ -11,50 +10,50 @@ import type { TabRecord } from './tabs/roster.js';
  */
 const recordIntervalMsPerTab = 5;
 
-type MessageRouterListener = {
-  readonly onChange: () => void;
-  readonly onFlash: (node: NodeId, serial: number) => void;
-};
-
 /** Routes other tabs' control messages, and changes of the links to them, to the room's components. */
 export class MessageRouter {
   readonly #components: RoomComponents;
-  readonly #listener: MessageRouterListener;
   /** Linked tabs that run another version and cannot read this tab's messages. */
   readonly #otherVersions = new Set<NodeId>();
   readonly #recordsChanged: Throttle;
 
-  constructor(components: RoomComponents, listener: MessageRouterListener, scheduler: Scheduler) {
-    const { links } = components;
+  constructor(components: RoomComponents) {
+    const { scheduler, changed, reachability, saver, controlPlane, tunnels, links } = components;
     this.#components = components;
-    this.#listener = listener;
     this.#recordsChanged = new Throttle(
       () => {
-        components.save();
+        saver.save();
         links.update();
-        listener.onChange();
+        changed.emit();
       },
-      () => (links.isLargeRoom ? recordIntervalMsPerTab * links.tabCount : 0),
+      () => (reachability.isLargeRoom ? recordIntervalMsPerTab * reachability.tabCount : 0),
       scheduler,
     );
+    controlPlane.onMessage((from, message) => this.#receive(from, message));
+    controlPlane.onLinkChange((peer, isUp, hasLeft) => this.#linkChanged(peer, isUp, hasLeft));
+    controlPlane.onRefused((by, refusal) => this.#receiveRefusal(by, refusal));
+    controlPlane.onBadMessage(logBadMessage);
+    tunnels.onMessage((from, message) => this.#receive(from, message));
+    tunnels.onTunnelChange((peer) => this.#tunnelChanged(peer));
   }
 
   get hasPeerWithOtherVersion(): boolean {
     return this.#otherVersions.size > 0;
   }
 
-  linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
+  #linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
     const { dataPlane, controlPlane, presence, links, commands, trace, antiEntropy, self } = this.#components;
+    const { reachability } = this.#components;
     dataPlane.peers.updatePeer(peer);
     if (isUp) {
       // In a large room, a tab requests all records on its first link, instead of receiving them on every link.
-      const tabs = presence.sharedRecords().filter(({ id }) => !links.isLargeRoom || id === self);
+      const tabs = presence.sharedRecords().filter(({ id }) => !reachability.isLargeRoom || id === self);
       // A removed tab learns from this document that it was removed.
       const document = this.#components.document.version?.signed ?? null;
       controlPlane.send(peer, { type: 'hello', document, tabs });
-      if (links.isLargeRoom && controlPlane.peers.size === 1) antiEntropy.sendDigest();
+      if (reachability.isLargeRoom && reachability.peers.size === 1) antiEntropy.sendDigest();
       // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
-      if (controlPlane.peers.size === 1) controlPlane.broadcast({ type: 'requestSummaries' });
+      if (reachability.peers.size === 1) controlPlane.broadcast({ type: 'requestSummaries' });
       links.linkUp(peer);
     } else {
       this.#otherVersions.delete(peer);
@@ -70,9 +69,17 @@ export class MessageRouter {
     presence.own.writeLazily();
   }
 
-  receive(from: NodeId, message: ControlMessage): void {
+  #tunnelChanged(peer: NodeId): void {
+    const { reachability, tunnels, links, dataPlane } = this.#components;
+    const record = tunnels.peers.get(peer);
+    if (record !== undefined && reachability.isKnown(peer)) dataPlane.addPublicKey(record);
+    dataPlane.peers.updatePeer(peer);
+    if (record !== undefined) links.linkUp(peer);
+  }
+
+  #receive(from: NodeId, message: ControlMessage): void {
     const { byzantine, trace, answers, antiEntropy, document, dataPlane, commands } = this.#components;
-    if (this.#components.isRemoved(from)) return this.#notifyRemoved(from, message);
+    if (document.isRemoved(from)) return this.#notifyRemoved(from, message);
     switch (message.type) {
       case 'hello':
         byzantine.linkUp(from);
@@ -94,7 +101,7 @@ export class MessageRouter {
         break;
       case 'document':
         // This arrived by room broadcast, so it need not be broadcast again.
-        if (this.#components.isKnown(from)) document.offer(from, message.document, false);
+        if (this.#components.reachability.isKnown(from)) document.offer(from, message.document, false);
         break;
       case 'tab':
         if (message.tab.id === from) this.#applyTabRecords([message.tab], from);
@@ -111,15 +118,15 @@ export class MessageRouter {
         dataPlane.onBreakpointHit(from, message.run, message.breakpoint);
         break;
       case 'flash':
-        if (message.node === from) this.#listener.onFlash(from, message.serial);
+        if (message.node === from) this.#components.flashed.emit(from, message.serial);
         break;
       case 'proofs':
         return trace.receiveProofs(from, message.events);
       case 'summary':
-        if (this.#components.isKnown(from)) trace.receiveSummary(from, message);
+        if (this.#components.reachability.isKnown(from)) trace.receiveSummary(from, message);
         return;
     }
-    this.#listener.onChange();
+    this.#components.changed.emit();
   }
 
   /** Sends the room document to a removed tab that still sends messages, so it learns of its removal. */
@@ -129,11 +136,11 @@ export class MessageRouter {
       this.#components.controlPlane.send(node, { type: 'sync', document, tabs: [], wantsReply: false });
   }
 
-  receiveRefusal(by: NodeId, { plane, code, message }: RejectionNotice): void {
+  #receiveRefusal(by: NodeId, { plane, code, message }: RejectionNotice): void {
     console.warn(`${by} dropped something that this tab sent (${plane}, ${code}): ${message}`);
     if (code !== 'wrong-version' || this.#otherVersions.has(by)) return;
     this.#otherVersions.add(by);
-    this.#listener.onChange();
+    this.#components.changed.emit();
   }
 
   /** Merges a neighbour's copy of the room document and of the tabs' records. */
@@ -146,9 +153,13 @@ export class MessageRouter {
     const { presence, dataPlane } = this.#components;
     const updated = tabs.filter((tab) => presence.receiveRecord(tab, from));
     for (const tab of updated) {
-      if (presence.roster.get(tab.id) !== undefined) this.#components.addPublicKey(tab);
+      if (presence.roster.get(tab.id) !== undefined) dataPlane.addPublicKey(tab);
       dataPlane.peers.updatePeer(tab.id);
     }
     if (updated.length > 0) this.#recordsChanged.request();
   }
+}
+
+function logBadMessage(from: NodeId, { plane, code, message }: RejectionNotice): void {
+  console.warn(`Dropped an invalid message from ${from} (${plane}, ${code}): ${message}`);
 }

@@ -2,29 +2,25 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../api/types.js';
-import { Listeners } from '../net/index.js';
+import type { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
 import type { NodeAction } from './control-plane/remote-command.js';
 import { leftRoomCrashReason } from './data-plane/data-plane.js';
 import type { DocumentChange } from './document/changes.js';
-import {
-  findDisplayedRun,
-  getRoomSettings,
-  listActiveRuns,
-  type RoomDocument,
-  type RunEntry,
-} from './document/document.js';
+import { getRoomSettings, listActiveRuns, type RoomDocument, type RunEntry } from './document/document.js';
 import { describeHostVerification } from './document/host-key.js';
 import { checkControlPermission, getRoomRole } from './document/permissions.js';
 import type { RoomDocumentVersion } from './document/signed.js';
+import type { RoomLinks } from './links/room-links.js';
 import { MessageRouter } from './message-router.js';
 import type { ByzantineController } from './remote-commands/byzantine-controller.js';
 import type { PollAnswers } from './remote-commands/poll-answers.js';
-import { RoomComponents } from './room-components.js';
+import { createRoomComponents, type RoomComponents } from './room-components.js';
 import type { PageEnvironment, RoomOptions } from './room-options.js';
 import { logAuthFailures } from './tabs/auth-failures.js';
 import type { TabPresenceTracker } from './tabs/presence.js';
-import type { RoomLinks } from './tabs/room-links.js';
+import type { Reachability } from './tabs/reachability.js';
+import type { TabRecord } from './tabs/roster.js';
 import { computeSignalingConditions, SignalingPolicy } from './tabs/signaling-policy.js';
 import type { DoneCallback } from './tools/done.js';
 import type { TraceExchange } from './trace/trace-exchange.js';
@@ -34,12 +30,13 @@ const repairIntervalMs = 5_000;
 
 /**
  * This tab's connection to a room. It reports the room's state, applies each new version of the room
- * document, and periodically repairs lost messages. `RoomComponents` creates its parts, and `MessageRouter`
+ * document, and periodically repairs lost messages. `createRoomComponents` creates its parts, and `MessageRouter`
  * passes them the messages from other tabs.
  */
 export class Room {
   readonly self: NodeId;
   readonly page: PageEnvironment;
+  readonly reachability: Reachability;
   readonly links: RoomLinks;
   readonly trace: TraceExchange;
   readonly byzantine: ByzantineController;
@@ -51,13 +48,9 @@ export class Room {
   readonly #authFailures: ReturnType<typeof logAuthFailures>;
 
   readonly #options: RoomOptions;
-  readonly #changed = new Listeners<[]>();
-  readonly #flashed = new Listeners<[node: NodeId, serial: number]>();
   /** Subscribes to changes in `info()` or the document. Returns an unsubscribe function. */
-  readonly onChange = this.#changed.add;
-  readonly onFlash = this.#flashed.add;
-  /** The run selected for viewing. If null, the tab views its own run or the first one. */
-  #selectedRun: RunId | null = null;
+  readonly onChange: Listeners<[]>['add'];
+  readonly onFlash: Listeners<[node: NodeId, serial: number]>['add'];
   #hasDocument = false;
   #isOver = false;
   #halted = false;
@@ -68,28 +61,18 @@ export class Room {
     this.self = self;
     this.page = page;
     this.#authFailures = logAuthFailures(mesh, () => page.scheduler.dateMs());
-    const onChange = (): void => this.#changed.emit();
-    this.#components = new RoomComponents(options, {
-      onMessage: (from, message) => this.#router.receive(from, message),
-      onPeer: (peer, isUp, hasLeft) => this.#router.linkChanged(peer, isUp, hasLeft),
-      onRefused: (by, refusal) => this.#router.receiveRefusal(by, refusal),
-      onVersion: (version, mustBroadcast) => this.#adopt(version, mustBroadcast),
-      onChange,
-      runInView: () => this.runInView,
-      isHalted: () => this.#halted,
-    });
-    this.links = this.#components.links;
-    this.trace = this.#components.trace;
-    this.byzantine = this.#components.byzantine;
-    this.answers = this.#components.answers;
-    this.#router = new MessageRouter(
-      this.#components,
-      {
-        onChange,
-        onFlash: (node, serial) => this.#flashed.emit(node, serial),
-      },
-      page.scheduler,
-    );
+    const components = createRoomComponents(options);
+    this.#components = components;
+    this.reachability = components.reachability;
+    this.links = components.links;
+    this.trace = components.trace;
+    this.byzantine = components.byzantine;
+    this.answers = components.answers;
+    this.onChange = components.changed.add;
+    this.onFlash = components.flashed.add;
+    this.#router = new MessageRouter(components);
+    components.document.onVersion((version, mustBroadcast) => this.#adopt(version, mustBroadcast));
+    components.presence.own.onPublish((tab) => this.#publishRecord(tab));
     this.#signaling = new SignalingPolicy(setSignalingEnabled, () => page.scheduler.now());
     this.#begin();
   }
@@ -97,14 +80,14 @@ export class Room {
   #begin(): void {
     const { presence } = this.#components;
     const { tabs, mesh, page } = this.#options;
-    for (const tab of tabs) this.#components.addPublicKey(tab);
+    for (const tab of tabs) this.#components.dataPlane.addPublicKey(tab);
     // The tab may have closed before it could announce that it had answered.
     const answered = this.answers.lastAnswered;
     // The projector's panel is kept, so that a reload does not count as a new selection.
     const noProjector = { projectorReplay: null, projectorOverlay: null };
     presence.own.write({ left: false, nodeState: 'idle', answered, ...noProjector });
     this.#followDocument();
-    mesh.on({ onChange: () => this.#changed.emit(), onPath: () => presence.own.refresh() });
+    mesh.on({ onChange: () => this.#components.changed.emit(), onPath: () => presence.own.refresh() });
     page.onVisibility(() => {
       presence.own.write({});
       this.trace.follow();
@@ -148,19 +131,18 @@ export class Room {
 
   /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
   get run(): RunEntry | null {
-    return this.#components.run;
+    return this.#components.document.ownRun;
   }
 
   /** The run that this tab is viewing and that its controls act on. Null if no run is active. */
   get runInView(): RunEntry | null {
-    return findDisplayedRun(this.document, this.self, this.#selectedRun);
+    return this.trace.runInView;
   }
 
   /** Selects which active run to display. Null selects the tab's own run, or else the first one. */
   show(run: RunId | null): void {
-    this.#selectedRun = run;
-    this.trace.follow();
-    this.#changed.emit();
+    this.trace.selectRun(run);
+    this.#components.changed.emit();
   }
 
   info(): RoomInfo {
@@ -175,11 +157,11 @@ export class Room {
       hostMismatch: document.hasHostMismatch,
       rejectedUpdates: document.rejectedUpdates,
       authFailures: this.#authFailures.entries,
-      server: presence.server,
-      poll: this.#components.pollInfo(),
+      server: this.reachability.server,
+      poll: this.answers.info(),
       ...getRoomSettings(this.document),
       ...presence.info(),
-      unreachable: this.links.unreachable,
+      unreachable: this.reachability.unreachable,
       byzantineNodes: listActiveRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
       offers: this.#components.commands.offers,
       violatedRuns: listActiveRuns(this.document).flatMap((run) => (run.isAgreementViolated ? run.id : [])),
@@ -190,21 +172,25 @@ export class Room {
   isUp(node: NodeId): boolean {
     const record = this.#components.presence.roster.get(node);
     if (record === undefined || record.nodeState === 'crashed') return false;
-    return this.links.isPresent(node) && !this.#components.isRemoved(node);
+    return this.reachability.isPresent(node) && !this.#components.document.isRemoved(node);
   }
 
   /** Applies the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
-    this.links.setMembers(members);
-    if (this.links.isLargeRoom) this.#components.tunnels.start();
-    this.#changed.emit();
+    this.reachability.setMembers(members);
+    this.links.update();
+    if (this.reachability.isLargeRoom) this.#components.tunnels.start();
+    this.#components.changed.emit();
   }
 
   setServer(state: RoomInfo['server']): void {
-    this.#components.presence.server = state;
-    if (state !== 'online') this.links.serverLost();
+    this.reachability.server = state;
+    if (state !== 'online') {
+      this.reachability.serverLost();
+      this.links.update();
+    }
     this.#components.presence.own.refresh();
-    this.#changed.emit();
+    this.#components.changed.emit();
   }
 
   /** Changes the room document. Hosts and co-hosts sign it; other permitted tabs ask one of them to. */
@@ -223,7 +209,7 @@ export class Room {
 
   flash(serial: number): void {
     this.#components.controlPlane.broadcast({ type: 'flash', node: this.self, serial });
-    this.#flashed.emit(this.self, serial);
+    this.#components.flashed.emit(this.self, serial);
   }
 
   /** Lets the host or a co-host control what is shown on the classroom's projector screens. */
@@ -250,6 +236,7 @@ export class Room {
   /** Stops without notifying peers, because another tab has taken over this node. */
   halt(): void {
     this.#halted = true;
+    this.#components.saver.stop();
     this.#components.controlPlane.overlay.stop();
     this.#components.tunnels.close();
     this.#options.mesh.close();
@@ -259,23 +246,31 @@ export class Room {
   /** Persists and applies a new document version, and broadcasts it if `mustBroadcast` is set. */
   #adopt(version: RoomDocumentVersion, mustBroadcast: boolean): void {
     const { controlPlane, presence } = this.#components;
-    this.#components.save();
+    this.#components.saver.save();
     if (mustBroadcast) this.#spread(version);
     for (const peer of version.document.removed) controlPlane.overlay.peer(peer, false);
     this.links.update();
     presence.followRemovals(version.document.removed);
     this.#followDocument();
     this.#updateSignaling();
-    this.#changed.emit();
+    this.#components.changed.emit();
   }
 
   #spread({ signed: document }: RoomDocumentVersion): void {
     const { controlPlane } = this.#components;
-    if (this.#hasDocument || !this.links.isLargeRoom)
+    if (this.#hasDocument || !this.reachability.isLargeRoom)
       return controlPlane.broadcast({ type: 'document', document });
     // A new tab's first version is news only to neighbours that joined at the same time.
-    for (const peer of controlPlane.peers)
+    for (const peer of this.reachability.peers)
       controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
+  }
+
+  #publishRecord(tab: TabRecord): void {
+    if (this.#halted) return;
+    const { controlPlane, tunnels, saver } = this.#components;
+    controlPlane.broadcast({ type: 'tab', tab });
+    tunnels.announce(tab);
+    saver.save();
   }
 
   #followDocument(): void {
@@ -290,7 +285,7 @@ export class Room {
     this.answers.sendPending();
     this.#components.dataPlane.applyVersion(version);
     if (!document.ended) this.answers.correctResult();
-    const isGone = this.#components.isRemoved(this.self);
+    const isGone = this.#components.document.isRemoved(this.self);
     if (this.#isOver || !(isGone || document.ended)) return;
     this.#isOver = true;
     this.#options.onOver(isGone ? 'removed' : 'ended', document.changedAtMs);
@@ -298,7 +293,11 @@ export class Room {
 
   #updateSignaling(): void {
     const { mesh } = this.#options;
-    const { isStopped, isWithHost } = computeSignalingConditions(this.document, mesh.links(), this.links);
+    const { isStopped, isWithHost } = computeSignalingConditions(
+      this.document,
+      mesh.links(),
+      this.reachability,
+    );
     this.#signaling.updateConnection(isStopped, isWithHost);
   }
 
@@ -314,7 +313,7 @@ export class Room {
     this.trace.repeatSummary();
     this.byzantine.resendToReturned();
     this.answers.sendPending();
-    this.#components.publishAnswerCount();
+    this.answers.publishCount();
     this.byzantine.refreshCollusion();
     dataPlane.reportBreakpointHits();
   }

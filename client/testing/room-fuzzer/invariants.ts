@@ -188,7 +188,7 @@ function findRosterMismatch(
   const here = room.info().tabs.filter(({ presence }) => presence === 'here');
   const missed = present.filter(({ id }) => here.every((tab) => tab.id !== id)).length;
   const made =
-    here.length + missed - present.length + gone.filter(({ id }) => room.links.isPresent(id)).length;
+    here.length + missed - present.length + gone.filter(({ id }) => room.reachability.isPresent(id)).length;
   if (missed + made > 0)
     return {
       invariant: 'roster-converges',

@@ -31,7 +31,7 @@ export function validatePresetsOrHiddenWord<Given extends SuggestedCommandValues
 export function checkVoters(room: Room, given: StartOptions['voters'], min: number, limit: number): NodeId[] {
   const tabs = room.info().tabs.filter((tab) => !tab.watching);
   const present = tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id);
-  const nodes = { known: tabs.map((tab) => tab.id), present: room.links.inOrderOfJoining(present) };
+  const nodes = { known: tabs.map((tab) => tab.id), present: room.reachability.inOrderOfJoining(present) };
   return validateVoters(given, nodes, min, limit);
 }
 

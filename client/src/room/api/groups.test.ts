@@ -49,7 +49,7 @@ function room(count: number, ...runs: RunEntry[]): void {
     'self' | 'canControl' | 'document' | 'run' | 'runInView' | 'change' | 'show' | 'page'
   > & {
     readonly info: () => { readonly tabs: readonly TabInfo[] };
-    readonly links: Pick<Room['links'], 'inOrderOfJoining'>;
+    readonly reachability: Pick<Room['reachability'], 'inOrderOfJoining'>;
   } = {
     self: node(0),
     page: createFakePageEnvironment(),
@@ -62,7 +62,7 @@ function room(count: number, ...runs: RunEntry[]): void {
       return findDisplayedRun(document, node(0), picked);
     },
     info: () => ({ tabs }),
-    links: { inOrderOfJoining: (nodes) => [...nodes] },
+    reachability: { inOrderOfJoining: (nodes) => [...nodes] },
     change: (change, done) => {
       requested.push(change);
       done(null);

@@ -130,6 +130,6 @@ function resolveGroups(
 function freeTabs(room: Room, document: RoomDocument): readonly TabInfo[] {
   const taken = new Set(listActiveRuns(document).flatMap(({ servers }) => servers));
   const { tabs } = room.info();
-  const order = room.links.inOrderOfJoining(tabs.map(({ id }) => id));
+  const order = room.reachability.inOrderOfJoining(tabs.map(({ id }) => id));
   return order.flatMap((id) => tabs.find((tab) => tab.id === id && !taken.has(id)) ?? []);
 }

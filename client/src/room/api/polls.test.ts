@@ -100,7 +100,7 @@ test('a student who answers and then leaves is still counted', async () => {
   sim.advanceUntil(() => screens.every(({ room }) => room.info().poll?.answered === 1));
   for (const tab of [ada, jun]) {
     tab.close();
-    sim.advanceUntil(() => screens.every(({ room }) => !room.links.isPresent(tab.id)), 60_000);
+    sim.advanceUntil(() => screens.every(({ room }) => !room.reachability.isPresent(tab.id)), 60_000);
   }
   for (const tab of screens) expect(currentPoll(tab)).toMatchObject({ participants: 2, answered: 1 });
 });
@@ -196,7 +196,7 @@ async function pollWithoutHost() {
   sim.advanceUntil(() => ada.quorate.room().poll !== null);
   sim.advance(1_000);
   host.close();
-  sim.advanceUntil(() => !ada.room.links.isPresent(host.id), 60_000);
+  sim.advanceUntil(() => !ada.room.reachability.isPresent(host.id), 60_000);
   return { sim, host, ada };
 }
 

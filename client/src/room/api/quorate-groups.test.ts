@@ -91,7 +91,8 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
     runInView: findDisplayedRun(document, node(self), picked),
     info: () => ({ tabs: Array.from({ length: 8 }, (_, n) => tab(n)) }),
     isUp: (id: string) => id !== node(1) && id !== node(4),
-    links: { ensureServerLinks: () => undefined, inOrderOfJoining: (nodes: readonly string[]) => [...nodes] },
+    links: { ensureServerLinks: () => undefined },
+    reachability: { inOrderOfJoining: (nodes: readonly string[]) => [...nodes] },
     byzantine: { endAll: (_: RunEntry, done: DoneCallback) => done(null) },
     trace: {
       buffer,

@@ -33,13 +33,15 @@ function pair(
     const roster = new Roster(tabs[side] ?? []);
     const state = { version: versions[side] ?? null };
     const entropy: AntiEntropy = new AntiEntropy({
-      peers: new Set([`${1 - side}`]),
-      version: () => state.version,
-      tabs: () => roster.list(),
-      isLargeRoom: () => isLarge,
-      send: (to, message) => {
-        sent.push(message.type);
-        sides[Number(to)]?.take(`${side}`, message);
+      document: state,
+      reachability: { peers: new Set([`${1 - side}`]), isLargeRoom: isLarge },
+      presence: { sharedRecords: () => [...roster.list()] },
+      controlPlane: {
+        send: (to, message) => {
+          sent.push(message.type);
+          sides[Number(to)]?.take(`${side}`, message);
+          return 'sent';
+        },
       },
     });
     const take = (from: NodeId, message: ControlMessage): void => {
@@ -89,11 +91,15 @@ test('a tab sends its state hash to each neighbour in turn, and sends nothing if
   const asked: NodeId[] = [];
   const peers = new Set<NodeId>();
   const entropy = new AntiEntropy({
-    peers,
-    version: () => null,
-    tabs: () => [],
-    isLargeRoom: () => false,
-    send: (to) => asked.push(to),
+    document: { version: null },
+    reachability: { peers, isLargeRoom: false },
+    presence: { sharedRecords: () => [] },
+    controlPlane: {
+      send: (to) => {
+        asked.push(to);
+        return 'sent';
+      },
+    },
   });
   entropy.sendDigest();
   for (const peer of ['x', 'y', 'z']) peers.add(peer);

@@ -1,16 +1,17 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { RoomDocumentVersion } from '../document/signed.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
+import type { TabPresenceTracker } from '../tabs/presence.js';
+import type { Reachability } from '../tabs/reachability.js';
 import type { TabRecord } from '../tabs/roster.js';
 import { hashText } from '../tools/hash.js';
+import type { ControlPlane } from './control-plane.js';
 import { type ControlMessage, maxBuckets } from './messages.js';
 
 export type AntiEntropyDependencies = {
-  readonly peers: ReadonlySet<NodeId>;
-  readonly version: () => RoomDocumentVersion | null;
-  /** Returns the tab records that this tab shares with others. */
-  readonly tabs: () => readonly TabRecord[];
-  readonly isLargeRoom: () => boolean;
-  readonly send: (to: NodeId, message: ControlMessage) => void;
+  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly reachability: Pick<Reachability, 'peers' | 'isLargeRoom'>;
+  readonly presence: Pick<TabPresenceTracker, 'sharedRecords'>;
+  readonly controlPlane: Pick<ControlPlane, 'send'>;
 };
 
 /**
@@ -26,12 +27,13 @@ export class AntiEntropy {
   }
 
   sendDigest(): void {
-    const peers = [...this.#context.peers];
+    const { reachability, controlPlane } = this.#context;
+    const peers = [...reachability.peers];
     const peer = peers[this.#turn % Math.max(1, peers.length)];
     this.#turn += 1;
     if (peer === undefined) return;
-    const bucketCount = this.#context.isLargeRoom() ? maxBuckets : 1;
-    this.#context.send(peer, { type: 'digest', ...this.#digest(bucketCount) });
+    const bucketCount = reachability.isLargeRoom ? maxBuckets : 1;
+    controlPlane.send(peer, { type: 'digest', ...this.#digest(bucketCount) });
   }
 
   /** Handles a neighbour's digest. If it differs from the local one, the two tabs exchange what differs. */
@@ -43,20 +45,26 @@ export class AntiEntropy {
 
   /** Sends this tab's document, and its tab records in the selected buckets, to a neighbour. */
   sendState(to: NodeId, wantsReply: boolean, buckets = [true]): void {
-    const { send, version } = this.#context;
-    const tabs = this.#context.tabs().filter(({ id }) => buckets[hashText(id) % buckets.length]);
-    send(to, { type: 'sync', document: version()?.signed ?? null, tabs, wantsReply, buckets });
+    const { document, presence, controlPlane } = this.#context;
+    const tabs = presence.sharedRecords().filter(({ id }) => buckets[hashText(id) % buckets.length]);
+    controlPlane.send(to, {
+      type: 'sync',
+      document: document.version?.signed ?? null,
+      tabs,
+      wantsReply,
+      buckets,
+    });
   }
 
   /** Sends a neighbour the status record that this tab has stored about that neighbour. */
   sendRecord(tab: TabRecord): void {
-    this.#context.send(tab.id, { type: 'sync', document: null, tabs: [tab], wantsReply: false });
+    this.#context.controlPlane.send(tab.id, { type: 'sync', document: null, tabs: [tab], wantsReply: false });
   }
 
   #digest(bucketCount: number): { readonly document: number; readonly tabs: number[] } {
-    const version = this.#context.version();
+    const { version } = this.#context.document;
     const tabs = new Array<number>(bucketCount).fill(0);
-    for (const { id, stamp } of this.#context.tabs()) {
+    for (const { id, stamp } of this.#context.presence.sharedRecords()) {
       const bucket = hashText(id) % bucketCount;
       tabs[bucket] = ((tabs[bucket] ?? 0) ^ hashText(`${id}/${stamp}`)) >>> 0;
     }

@@ -27,8 +27,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
   const removed = new Set<string>();
   const clock = new VirtualClock();
   let listener: MeshListener = {};
-  const mesh: Pick<Mesh, 'send' | 'on' | 'links'> = {
-    links: () => new Map(),
+  const mesh: Pick<Mesh, 'send' | 'on'> = {
     send: (_peer, lane, frame) => {
       sent.push({ lane, frame });
       return 'sent';
@@ -38,27 +37,19 @@ function createPlane(self = own, peer = other, isPartial = true) {
       return () => undefined;
     },
   };
-  const controlPlane = new ControlPlane(
-    mesh as Mesh,
-    {
-      onMessage: (_from, message) => received.push(message),
-      onDataFrame: () => undefined,
-      onTraceFrame: (_from, frame) => traces.push(frame),
-      onPeer: () => undefined,
-      onBadMessage: (_from, refusal) => bad.push(refusal),
-      onRefused: (_by, refusal) => refused.push(refusal),
-    },
-    {
-      self,
-      scheduler: clock,
-      seed: 1,
-      incarnation: 1,
-      isRemoved: (node) => removed.has(node),
-      isPartial: () => isPartial,
-      isPresent: () => true,
-      onLinkRequestsChanged: () => undefined,
-    },
-  );
+  const controlPlane = new ControlPlane({
+    self,
+    mesh,
+    scheduler: clock,
+    seed: 1,
+    incarnation: 1,
+    document: { isRemoved: (node) => removed.has(node) },
+    reachability: { peers: new Set(), isPartial, isPresent: () => true },
+  });
+  controlPlane.onMessage((_from, message) => received.push(message));
+  controlPlane.onTraceFrame((_from, frame) => traces.push(frame));
+  controlPlane.onBadMessage((_from, refusal) => bad.push(refusal));
+  controlPlane.onRefused((_by, refusal) => refused.push(refusal));
   const receive = (lane: FrameLane, frame: Uint8Array): void =>
     listener.onFrame?.(peer, lane, new Uint8Array(frame));
   return {

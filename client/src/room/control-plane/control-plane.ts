@@ -1,7 +1,8 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
-import type { FrameLane, Mesh, SendOutcome } from '../../net/index.js';
+import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../net/index.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import {
   type ControlMessage,
@@ -28,26 +29,9 @@ const dataFrameTag = 1;
  */
 const maxRemovedPeerFrameBytes = 1_024;
 
-export type ControlPlaneListener = {
-  /**
-   * Called for each control message. `from` is the tab that created it. It is authenticated only if that tab
-   * has a direct link to this one; the origin of a gossiped message can be forged.
-   */
-  onMessage(from: NodeId, message: ControlMessage): void;
-  onDataFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void;
-  onTraceFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>): void;
-  onPeer(peer: NodeId, up: boolean, left: boolean): void;
-  /** Called when a peer's message was dropped and the peer was notified. Rate-limited per peer. */
-  onBadMessage(from: NodeId, refusal: RejectionNotice): void;
-  /** Called when a peer reports that it dropped a message from this tab. Rate-limited per peer. */
-  onRefused(by: NodeId, refusal: RejectionNotice): void;
-};
-
-export type ControlPlaneOptions = GossipOverlayRoomServices & {
-  /** Returns whether a tab was removed from the room. Removed tabs are excluded from the overlay. */
-  readonly isRemoved: (node: NodeId) => boolean;
-  /** Returns true if some present tab has no link to this one. */
-  readonly isPartial: () => boolean;
+export type ControlPlaneDependencies = GossipOverlayRoomServices & {
+  readonly mesh: Pick<Mesh, 'send' | 'on'>;
+  readonly document: Pick<RoomDocumentReplica, 'isRemoved'>;
 };
 
 /**
@@ -55,40 +39,52 @@ export type ControlPlaneOptions = GossipOverlayRoomServices & {
  * messages and the nodes' protocol messages.
  */
 export class ControlPlane {
-  /** The tabs to which this tab has an open link. */
-  readonly peers = new Set<NodeId>();
-  readonly #mesh: Mesh;
-  readonly #listener: ControlPlaneListener;
+  readonly #messageReceived = new Listeners<[from: NodeId, message: ControlMessage]>();
+  readonly #dataReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean]>();
+  readonly #traceReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>]>();
+  readonly #linkChanged = new Listeners<[peer: NodeId, isUp: boolean, hasLeft: boolean]>();
+  readonly #messageDropped = new Listeners<[from: NodeId, refusal: RejectionNotice]>();
+  readonly #refusalReceived = new Listeners<[by: NodeId, refusal: RejectionNotice]>();
+  /**
+   * Subscribes to control messages. `from` is the tab that created the message. It is authenticated only if
+   * that tab has a direct link to this one; the origin of a gossiped message can be forged.
+   */
+  readonly onMessage = this.#messageReceived.add;
+  readonly onDataFrame = this.#dataReceived.add;
+  readonly onTraceFrame = this.#traceReceived.add;
+  readonly onLinkChange = this.#linkChanged.add;
+  /** Subscribes to the messages that this tab drops and notifies the sender of. Rate-limited per peer. */
+  readonly onBadMessage = this.#messageDropped.add;
+  /** Subscribes to peers' reports that they dropped a message from this tab. Rate-limited per peer. */
+  readonly onRefused = this.#refusalReceived.add;
   readonly #broadcaster: RoomBroadcaster;
-  readonly #options: ControlPlaneOptions;
+  readonly #context: ControlPlaneDependencies;
   readonly #refusing = new KeyedTokenBuckets(rejectionNoticeRateLimits);
   readonly #refused = new KeyedTokenBuckets(rejectionNoticeRateLimits);
 
-  constructor(mesh: Mesh, listener: ControlPlaneListener, options: ControlPlaneOptions) {
-    this.#options = options;
-    this.#mesh = mesh;
-    this.#listener = listener;
+  constructor(context: ControlPlaneDependencies) {
+    const { mesh, document, reachability } = context;
+    this.#context = context;
     this.#broadcaster = new RoomBroadcaster({
-      ...options,
+      ...context,
       send: (to, message) => this.send(to, { type: 'overlay', message }),
-      peers: this.peers,
       sendToPeers: (payload, type) => this.#sendToPeers(payload, type),
       onInvalid: (from, error) => this.refuse(from, refusalOf(error)),
-      onBroadcast: (origin, update) => listener.onMessage(origin, update),
+      onBroadcast: (origin, update) => this.#messageReceived.emit(origin, update),
     });
     mesh.on({
       onUp: (peer) => {
-        this.peers.add(peer);
-        listener.onPeer(peer, true, false);
-        if (options.isRemoved(peer)) return;
+        reachability.peers.add(peer);
+        this.#linkChanged.emit(peer, true, false);
+        if (document.isRemoved(peer)) return;
         // Now that it is linked, the peer will ignore the gossiped copies of these.
         for (const payload of this.overlay.queued) this.send(peer, { type: 'broadcast', payload });
         this.overlay.peer(peer, true);
       },
       onDown: (peer, reason) => {
-        this.peers.delete(peer);
+        reachability.peers.delete(peer);
         this.overlay.peer(peer, false);
-        listener.onPeer(peer, false, reason === 'left');
+        this.#linkChanged.emit(peer, false, reason === 'left');
       },
       onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
       // The mesh has already notified the peer.
@@ -103,23 +99,23 @@ export class ControlPlane {
 
   /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
   refuse(to: NodeId, refusal: RejectionNotice): void {
-    if (this.#report(to, refusal)) this.#mesh.send(to, 'control', encodeRejectionNotice(refusal));
+    if (this.#report(to, refusal)) this.#context.mesh.send(to, 'control', encodeRejectionNotice(refusal));
   }
 
   #report(peer: NodeId, refusal: RejectionNotice): boolean {
-    if (!this.#refusing.tryConsume(peer, this.#options.scheduler.now())) return false;
-    this.#listener.onBadMessage(peer, refusal);
+    if (!this.#refusing.tryConsume(peer, this.#context.scheduler.now())) return false;
+    this.#messageDropped.emit(peer, refusal);
     return true;
   }
 
   #onRefusal(by: NodeId, refusal: RejectionNotice): void {
-    if (this.#refused.tryConsume(by, this.#options.scheduler.now())) this.#listener.onRefused(by, refusal);
+    if (this.#refused.tryConsume(by, this.#context.scheduler.now())) this.#refusalReceived.emit(by, refusal);
   }
 
   /** Sends a message to a linked tab. It is dropped if there is no link. */
   send(to: NodeId, message: ControlMessage): SendOutcome {
     // A full lane loses messages. The next digest repairs the document and the records; other senders check the outcome.
-    return this.#mesh.send(to, 'control', encodeControlMessage(message));
+    return this.#context.mesh.send(to, 'control', encodeControlMessage(message));
   }
 
   /** Broadcasts a message to every other tab in the room, over multiple hops if necessary. */
@@ -130,8 +126,9 @@ export class ControlPlane {
   #sendToPeers(payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']): void {
     const frame = encodeControlMessage({ type: 'broadcast', payload });
     // A removed tab receives only the document, from which it learns of its removal.
-    for (const peer of this.peers)
-      if (type === 'document' || !this.#options.isRemoved(peer)) this.#mesh.send(peer, 'control', frame);
+    for (const peer of this.#context.reachability.peers)
+      if (type === 'document' || !this.#context.document.isRemoved(peer))
+        this.#context.mesh.send(peer, 'control', frame);
   }
 
   /**
@@ -139,24 +136,24 @@ export class ControlPlane {
    * Returns false if it was dropped.
    */
   sendTrace(to: NodeId, frame: Uint8Array): boolean {
-    const outcome = this.#mesh.send(to, 'bulk', concatBytes(Uint8Array.of(traceFrameTag), frame));
+    const outcome = this.#context.mesh.send(to, 'bulk', concatBytes(Uint8Array.of(traceFrameTag), frame));
     return outcome === 'sent' || outcome === 'queued';
   }
 
   sendDataFrame(to: NodeId, frame: Uint8Array, bulk: boolean): void {
-    if (bulk) this.#mesh.send(to, 'bulk', concatBytes(Uint8Array.of(dataFrameTag), frame));
-    else this.#mesh.send(to, 'protocol', frame);
+    if (bulk) this.#context.mesh.send(to, 'bulk', concatBytes(Uint8Array.of(dataFrameTag), frame));
+    else this.#context.mesh.send(to, 'protocol', frame);
   }
 
   #onFrame(peer: NodeId, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
-    if (lane === 'protocol') this.#listener.onDataFrame(peer, frame, false);
+    if (lane === 'protocol') this.#dataReceived.emit(peer, frame, false);
     else if (lane === 'control') this.#decode(peer, frame);
-    else if (frame[0] === dataFrameTag) this.#listener.onDataFrame(peer, frame.slice(1), true);
-    else this.#listener.onTraceFrame(peer, frame.slice(1));
+    else if (frame[0] === dataFrameTag) this.#dataReceived.emit(peer, frame.slice(1), true);
+    else this.#traceReceived.emit(peer, frame.slice(1));
   }
 
   #decode(peer: NodeId, encoded: Uint8Array): void {
-    if (encoded.length > maxRemovedPeerFrameBytes && this.#options.isRemoved(peer)) return;
+    if (encoded.length > maxRemovedPeerFrameBytes && this.#context.document.isRemoved(peer)) return;
     const read = readFrame(encoded);
     if ('error' in read) this.refuse(peer, refusalOf(read.error));
     else if ('refusal' in read) this.#onRefusal(peer, read.refusal);
@@ -165,8 +162,8 @@ export class ControlPlane {
 
   #dispatch(peer: NodeId, message: ControlMessage): void {
     if (message.type !== 'overlay' && message.type !== 'broadcast')
-      return this.#listener.onMessage(peer, message);
-    if (this.#options.isRemoved(peer)) return;
+      return this.#messageReceived.emit(peer, message);
+    if (this.#context.document.isRemoved(peer)) return;
     if (message.type === 'broadcast') this.#broadcaster.receiveDirect(peer, message.payload);
     else this.#broadcaster.receive(peer, message.message);
   }

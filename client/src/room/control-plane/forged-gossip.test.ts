@@ -65,7 +65,7 @@ test('in a partial mesh, a tab receives the real broadcasts of a linked tab once
   const sim = createSimulatedRoom(10, 9, { maxFullMeshTabs: 4, isFast: true });
   sim.advance(30_000);
   const target = getTabByIndex(
-    sim.tabs.filter(({ room }) => room.links.isPartial),
+    sim.tabs.filter(({ room }) => room.reachability.isPartial),
     0,
   );
   const links = target.room.info().tabs.find(({ self }) => self)?.links ?? [];

@@ -31,10 +31,6 @@ export type RoomBroadcasterDependencies = GossipOverlayRoomServices & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
   /** Sends an encoded broadcast to every directly connected tab. */
   readonly sendToPeers: (payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']) => void;
-  /** The tabs to which this tab has an open link. */
-  readonly peers: ReadonlySet<NodeId>;
-  /** Returns true if some present tab has no link to this one. */
-  readonly isPartial: () => boolean;
   /** Called when a message that a neighbour sent or forwarded is dropped. */
   readonly onInvalid: (from: NodeId, error: unknown) => void;
   readonly onBroadcast: (origin: NodeId, update: RoomBroadcast) => void;
@@ -60,7 +56,8 @@ export class RoomBroadcaster {
       ...context,
       onDelivery: ({ origin, payload }) => {
         const update = this.#decoded.get(payload);
-        if (update !== undefined && context.isPartial() && !context.peers.has(origin))
+        const { reachability } = context;
+        if (update !== undefined && reachability.isPartial && !reachability.peers.has(origin))
           context.onBroadcast(origin, update);
       },
     });
@@ -72,10 +69,10 @@ export class RoomBroadcaster {
     // Anti-entropy later detects an update that is dropped here.
     if (payload.length > maxBroadcastBytes)
       return console.warn(`A room broadcast of ${payload.length} bytes is too large to send.`);
-    const { sendToPeers, peers, isPartial } = this.#context;
+    const { sendToPeers, reachability } = this.#context;
     sendToPeers(payload, update.type);
     // Without any link, the overlay queues the payload for the first neighbour.
-    if (peers.size === 0 || isPartial()) this.overlay.broadcast(payload);
+    if (reachability.peers.size === 0 || reachability.isPartial) this.overlay.broadcast(payload);
   }
 
   /** Handles a gossip message from a neighbour. */

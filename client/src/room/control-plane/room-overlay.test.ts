@@ -1,9 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { createMeshHarness, type VirtualPage } from '../../../testing/net/mesh-harness.js';
-import { RoomLinks } from '../tabs/room-links.js';
-import { maxFullMeshSize, RoomTopology } from '../tabs/room-topology.js';
-import { minLinksPerTab } from '../tabs/spare-links.js';
+import { RoomLinks } from '../links/room-links.js';
+import { RoomTopology } from '../links/room-topology.js';
+import { maxFullMeshSize, minLinksPerTab } from '../tabs/link-limits.js';
+import { Reachability } from '../tabs/reachability.js';
 import { ControlPlane } from './control-plane.js';
 
 const idOf = (i: number): NodeId => `tab${i}`.padEnd(26, 'a');
@@ -12,6 +13,7 @@ type Tab = {
   readonly id: NodeId;
   readonly page: VirtualPage;
   readonly plane: ControlPlane;
+  readonly reachability: Reachability;
   readonly links: RoomLinks;
   /** The serial numbers of the test broadcasts that this tab has received, including any duplicates. */
   readonly received: number[];
@@ -35,44 +37,34 @@ function createRoom(fullMax = maxFullMeshSize) {
   const open = (id: NodeId): Tab => {
     const page = world.open(id);
     const received: number[] = [];
-    const plane = new ControlPlane(
-      page.mesh,
-      {
-        onMessage: (_from, message) => message.type === 'flash' && received.push(message.serial),
-        onDataFrame: () => undefined,
-        onTraceFrame: () => undefined,
-        onPeer: () => links.update(),
-        onBadMessage: (from, { code, message }) => page.log.push(`bad ${from} ${code} ${message}`),
-        onRefused: (by, { code }) => page.log.push(`refused ${by} ${code}`),
-      },
-      {
-        self: id,
-        scheduler: world.clock,
-        seed: tabs.size,
-        incarnation: tabs.size + 1,
-        isRemoved: (node) => removed.has(node),
-        isPartial: () => links.isPartial,
-        isPresent: (node) => {
-          presenceChecks += 1;
-          if (presenceChecks > maxPresenceChecks)
-            throw new Error(`${id} is searching for peers in an endless loop`);
-          return links.isPresent(node);
-        },
-        onLinkRequestsChanged: () => world.clock.soon(() => links.update()),
-      },
-    );
+    const document = { version: null, isRemoved: (node: NodeId) => removed.has(node) };
+    const roster = {
+      get: () => undefined,
+      linksOf: (node: NodeId) => (closed.has(node) ? [] : [...(tabs.get(node)?.reachability.peers ?? [])]),
+    };
+    const base = { self: id, scheduler: world.clock, mesh: page.mesh, document, roster };
+    const reachability = new Reachability({ ...base, maxFullMeshSize: fullMax });
+    const isPresent = reachability.isPresent.bind(reachability);
+    reachability.isPresent = (node) => {
+      presenceChecks += 1;
+      if (presenceChecks > maxPresenceChecks)
+        throw new Error(`${id} is searching for peers in an endless loop`);
+      return isPresent(node);
+    };
+    const plane = new ControlPlane({ ...base, reachability, seed: tabs.size, incarnation: tabs.size + 1 });
     const links = new RoomLinks({
-      self: id,
-      mesh: page.mesh,
+      ...base,
+      reachability,
+      isObserver: false,
+      topology: new RoomTopology(id, 'room', plane.overlay, fullMax),
       tunnels: { want: () => undefined, release: () => undefined, peers: new Map() },
-      overlay: new RoomTopology(id, 'room', plane.overlay, fullMax),
-      linked: plane.peers,
-      projectorControllers: () => [],
-      linksOf: (node) => (closed.has(node) ? [] : [...(tabs.get(node)?.plane.peers ?? [])]),
-      isRemoved: (node) => removed.has(node),
-      scheduler: world.clock,
     });
-    const tab = { id, page, plane, links, received };
+    plane.onMessage((_from, message) => message.type === 'flash' && received.push(message.serial));
+    plane.onLinkChange(() => links.update());
+    plane.onBadMessage((from, { code, message }) => page.log.push(`bad ${from} ${code} ${message}`));
+    plane.onRefused((by, { code }) => page.log.push(`refused ${by} ${code}`));
+    plane.overlay.onRequestedPeersChange(() => world.clock.soon(() => links.update()));
+    const tab = { id, page, plane, reachability, links, received };
     tabs.set(id, tab);
     return tab;
   };
@@ -86,7 +78,16 @@ function createRoom(fullMax = maxFullMeshSize) {
   };
   const list = (): void => {
     const members = present().map(({ id }) => ({ nodeId: id, name: id, watch: false }));
-    for (const { links } of present()) links.setMembers(members);
+    for (const { reachability, links } of present()) {
+      reachability.setMembers(members);
+      links.update();
+    }
+  };
+  const loseServer = (): void => {
+    for (const { reachability, links } of present()) {
+      reachability.serverLost();
+      links.update();
+    }
   };
   const flash = (from: Tab): number => {
     flashes += 1;
@@ -100,7 +101,7 @@ function createRoom(fullMax = maxFullMeshSize) {
       closed.add(id);
     }
   };
-  return { world, tabs, removed, open, present, advance, list, flash, close };
+  return { world, tabs, removed, open, present, advance, list, loseServer, flash, close };
 }
 
 /** Creates a room whose tabs all join at once, and advances time while its overlay forms. */
@@ -141,7 +142,7 @@ describe('a room of forty tabs', () => {
     }
     room.advance(30_000);
     const tabs = room.present();
-    const links = tabs.map(({ plane }) => plane.peers.size);
+    const links = tabs.map(({ reachability }) => reachability.peers.size);
     expect(Math.min(...links)).toBeGreaterThanOrEqual(2);
     expect(links.reduce((sum, count) => sum + count, 0) / tabs.length).toBeLessThanOrEqual(5);
     for (const from of tabs.filter((_, i) => i % 5 === 0)) {
@@ -155,7 +156,7 @@ describe('a room of forty tabs', () => {
   test('keeps delivering broadcasts without the signaling server after ten tabs close at once', () => {
     const room = createFormedRoom(40, 40_000);
     room.world.relay.isDown = true;
-    for (const { links } of room.present()) links.serverLost();
+    room.loseServer();
     room.close(Array.from({ length: 10 }, (_, i) => idOf(i)));
     room.advance(40_000);
     const left = room.present();
@@ -182,7 +183,7 @@ describe('a room of forty tabs', () => {
     // Advance too little for announcements or keepalives, so that only payloads are counted.
     room.world.clock.advance(1);
     expect(missed(room.present(), from, serial)).toEqual([]);
-    const directCopies = from.plane.peers.size;
+    const directCopies = from.reachability.peers.size;
     expect(messagesSent(room) - before - directCopies).toBeLessThanOrEqual(39 + 4);
   });
 
@@ -203,12 +204,14 @@ test('keeps a room of eight tabs connected after losing the server and three tab
     for (let i = 0; i < 8; i += 1) room.open(idOf(100 * seed + i));
     room.list();
     room.advance(60_000);
-    const links = room.present().map(({ plane }) => plane.peers.size);
+    const links = room.present().map(({ reachability }) => reachability.peers.size);
     expect(Math.min(...links), `room ${seed}`).toBeGreaterThanOrEqual(minLinksPerTab);
     room.world.relay.isDown = true;
-    for (const { links } of room.present()) links.serverLost();
-    const fewest = first(room.present().sort((a, b) => a.plane.peers.size - b.plane.peers.size));
-    room.close([...fewest.plane.peers].slice(0, minLinksPerTab - 1));
+    room.loseServer();
+    const fewest = first(
+      room.present().sort((a, b) => a.reachability.peers.size - b.reachability.peers.size),
+    );
+    room.close([...fewest.reachability.peers].slice(0, minLinksPerTab - 1));
     room.advance(20_000);
     const left = room.present();
     expect(left).toHaveLength(5);
@@ -239,7 +242,7 @@ test('a tab whose last neighbour has closed still receives broadcasts from a tab
 test('forms a sparse overlay for a hundred tabs that join at once and delivers a broadcast to all', () => {
   const room = createFormedRoom(100, 30_000);
   const tabs = room.present();
-  const links = tabs.reduce((sum, { plane }) => sum + plane.peers.size, 0);
+  const links = tabs.reduce((sum, { reachability }) => sum + reachability.peers.size, 0);
   expect(links / tabs.length).toBeLessThanOrEqual(8);
   const from = first(tabs);
   const serial = room.flash(from);

@@ -13,6 +13,8 @@ import {
   parseGossipOptions,
 } from '@quorate/shared/protocols/gossip';
 import type { Scheduler } from '../../net/index.js';
+import { Listeners } from '../../net/index.js';
+import type { Reachability } from '../tabs/reachability.js';
 
 /** Maximum payload size of one room broadcast, in bytes. */
 export const maxBroadcastBytes = 64 * 1024;
@@ -85,10 +87,7 @@ export function createGossipOverlayEnvironment(
 /** What the gossip overlay needs from its room. */
 export type GossipOverlayRoomServices = GossipOverlayEnvironment & {
   readonly self: NodeId;
-  /** Returns whether a tab is present, as far as this tab knows. */
-  readonly isPresent: (peer: NodeId) => boolean;
-  /** Called when the set of links that the overlay requests has changed. */
-  readonly onLinkRequestsChanged: () => void;
+  readonly reachability: Pick<Reachability, 'peers' | 'isPresent' | 'isPartial'>;
 };
 
 export type RoomGossipOverlayDependencies = GossipOverlayRoomServices & {
@@ -104,6 +103,9 @@ export type RoomGossipOverlayDependencies = GossipOverlayRoomServices & {
 export class RoomGossipOverlay {
   /** The peers to which HyParView requests links: its active view, and those that it is inviting into it. */
   readonly requestedPeers = new Set<NodeId>();
+  readonly #requestsChanged = new Listeners<[]>();
+  /** Subscribes to changes of `requestedPeers`. */
+  readonly onRequestedPeersChange = this.#requestsChanged.add;
   readonly #context: RoomGossipOverlayDependencies;
   readonly #state;
   readonly #timers = new Map<string, () => void>();
@@ -122,6 +124,7 @@ export class RoomGossipOverlay {
     this.#dispatch({ type: 'start', now: scheduler.now(), disk });
   }
 
+  /** True if the overlay has no neighbour and needs a contact through which to join. */
   get isAlone(): boolean {
     return this.#state.kind === 'overlay' && this.#state.membership.active.length === 0;
   }
@@ -200,7 +203,7 @@ export class RoomGossipOverlay {
   }
 
   #execute(effect: Effect<GossipMessage>): void {
-    const { send, onDelivery, onLinkRequestsChanged, isPresent, self } = this.#context;
+    const { send, onDelivery, reachability, self } = this.#context;
     switch (effect.type) {
       case 'send':
         return send(effect.to, effect.message);
@@ -215,13 +218,13 @@ export class RoomGossipOverlay {
       case 'connect':
         // A link to a present tab may still come up, but there is no point in waiting for a tab that has
         // gone.
-        if (!isPresent(effect.peer))
+        if (!reachability.isPresent(effect.peer))
           return this.#dispatch({ type: 'connectFailed', now: this.#now(), peer: effect.peer });
         this.requestedPeers.add(effect.peer);
-        return onLinkRequestsChanged();
+        return this.#requestsChanged.emit();
       case 'disconnect':
         this.requestedPeers.delete(effect.peer);
-        return onLinkRequestsChanged();
+        return this.#requestsChanged.emit();
       case 'indicate':
         if (isDeliveredBroadcast(effect.output) && effect.output.origin !== self) onDelivery(effect.output);
         return;

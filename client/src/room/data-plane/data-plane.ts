@@ -1,6 +1,7 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { BreakpointHit } from '@quorate/shared/runtime';
 import type { Mesh } from '../../net/index.js';
+import { Listeners } from '../../net/index.js';
 import type { NodeHandle, NodeListener } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import { findPendingBreakpoint, recordBreakpointHit } from '../document/breakpoints.js';
@@ -14,10 +15,11 @@ import {
   upsertRun,
 } from '../document/document.js';
 import type { RoomDocumentReplica } from '../document/document-replica.js';
-import { isRemovedFromRoom, listNodesWithControlPermission, listSigners } from '../document/permissions.js';
+import { listNodesWithControlPermission, listSigners } from '../document/permissions.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
+import type { RoomLinks } from '../links/room-links.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
-import type { RoomLinks } from '../tabs/room-links.js';
+import type { Reachability } from '../tabs/reachability.js';
 import type { TabRecord } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
@@ -42,13 +44,12 @@ export type DataPlaneDependencies = {
   /** Starts this tab's node worker. Null if the page only observes. */
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
   readonly document: RoomDocumentReplica;
-  readonly controlPlane: ControlPlane;
-  readonly change: (change: DocumentChange, done: DoneCallback) => void;
-  readonly links: RoomLinks;
-  readonly tunnels: Tunnels;
-  readonly recordOf: (node: NodeId) => TabRecord | undefined;
+  readonly reachability: Reachability;
   readonly presence: TabPresenceTracker;
+  readonly controlPlane: ControlPlane;
   readonly trace: TraceExchange;
+  readonly tunnels: Tunnels;
+  readonly links: RoomLinks;
 };
 
 /**
@@ -56,6 +57,9 @@ export type DataPlaneDependencies = {
  * frames over the room's links.
  */
 export class DataPlane {
+  readonly #changeRequested = new Listeners<[change: DocumentChange, done: DoneCallback]>();
+  /** Subscribes to the document changes that record breakpoint hits. The subscriber must call `done`. */
+  readonly onChangeRequest = this.#changeRequested.add;
   readonly nodeHandle: NodeHandle | null;
   readonly peers: NodePeerTracker;
   readonly #context: DataPlaneDependencies;
@@ -64,7 +68,7 @@ export class DataPlane {
   #appliedVersion = Number.POSITIVE_INFINITY;
 
   constructor(context: DataPlaneDependencies) {
-    const { mesh, controlPlane, tunnels, recordOf, document, self, createNode } = context;
+    const { mesh, controlPlane, tunnels, reachability, trace, document, self, createNode } = context;
     this.#context = context;
     this.peers = new NodePeerTracker({
       self,
@@ -73,18 +77,19 @@ export class DataPlane {
       allowsTunnel: (peer) => this.#allowsTunnel(peer),
       sendChannelId: (peer, id) => controlPlane.send(peer, { type: 'nodeChannel', id }),
       nodeHandle: () => this.nodeHandle ?? null,
-      linked: controlPlane.peers,
+      linked: reachability.peers,
       hasNoRunningNode: (peer) => {
-        const tab = recordOf(peer);
+        const tab = tunnels.recordOf(peer);
         return tab?.watching === true || tab?.nodeState === 'crashed';
       },
-      isRemoved: (peer) => isRemovedFromRoom(document.version, peer),
+      isRemoved: (peer) => document.isRemoved(peer),
       isInSameRun: (peer) => {
-        const run = findActiveRunForNode(this.#document, self);
+        const run = document.ownRun;
         return run === null || isRunMember(run, peer);
       },
     });
     this.nodeHandle = createNode?.(this.#listener()) ?? null;
+    if (this.nodeHandle !== null) trace.attachNode(this.nodeHandle);
     mesh.on({
       onChange: (peer) => this.peers.checkLinkRequest(peer),
       onPath: (peer, isRelayed) => this.peers.channels.onPathChanged(peer, isRelayed),
@@ -96,9 +101,9 @@ export class DataPlane {
   }
 
   #allowsTunnel(peer: NodeId): boolean {
-    const { self, links } = this.#context;
-    const run = findActiveRunForNode(this.#document, self);
-    if (run === null || links.tabCount <= maxTabsWithRequestedLinks) return false;
+    const { self, document, reachability } = this.#context;
+    const run = document.ownRun;
+    if (run === null || reachability.tabCount <= maxTabsWithRequestedLinks) return false;
     return !run.servers.includes(self) || !run.servers.includes(peer);
   }
 
@@ -122,9 +127,23 @@ export class DataPlane {
     presence.own.writeLazily(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
   }
 
+  /** Restarts this tab's node if it has crashed. */
+  restartNode(): void {
+    if (this.nodeHandle === null || this.nodeHandle.alive) return;
+    const { document, presence } = this.#context;
+    this.nodeHandle.restart();
+    this.peers.restarted();
+    presence.own.write({ nodeState: document.ownRun === null ? 'idle' : 'running' });
+    // Broadcast now, or a run that starts next would show this node as crashed.
+    presence.own.publish();
+  }
+
+  addPublicKey({ id, publicKey }: TabRecord): void {
+    if (publicKey !== null) this.nodeHandle?.settings.addPublicKey(id, publicKey);
+  }
+
   receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void {
-    if (!isRemovedFromRoom(this.#context.document.version, from))
-      this.nodeHandle?.receive(from, frame, isBulk);
+    if (!this.#context.document.isRemoved(from)) this.nodeHandle?.receive(from, frame, isBulk);
   }
 
   /**
@@ -132,18 +151,18 @@ export class DataPlane {
    * pauses at once. The host, or a co-host in its absence, records the hit in the room document.
    */
   onBreakpointHit(by: NodeId, id: RunId, breakpoint: string): void {
-    const { self, document, links, controlPlane, change } = this.#context;
+    const { self, document, reachability } = this.#context;
     const { version } = document;
     const run = findActiveRun(this.#document, id);
     const entry = run && findPendingBreakpoint(run, breakpoint, by);
     if (version === null || run === null || entry === null) return;
     if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
       this.nodeHandle?.settings.setSpeed(run.speed, true);
-    const signer = listSigners(version).find((node) => links.isPresent(node));
+    const signer = listSigners(version).find((node) => reachability.isPresent(node));
     // The report reaches only linked tabs, so a signer without a link needs a remote command.
-    const needsCommand = by === self && signer !== undefined && !controlPlane.peers.has(signer);
+    const needsCommand = by === self && signer !== undefined && !reachability.peers.has(signer);
     if (signer !== self && !needsCommand) return;
-    change({ kind: 'breakpointHit', run: id, breakpoint, node: by }, (error) => {
+    this.#changeRequested.emit({ kind: 'breakpointHit', run: id, breakpoint, node: by }, (error) => {
       // Another node may have hit the breakpoint first, or it may have been removed or its run stopped.
       if (error === null || error.code === 'not-pending' || error.code === 'not-running') return;
       console.warn(`The breakpoint's hit was not recorded: ${error.message}`);
@@ -152,11 +171,11 @@ export class DataPlane {
 
   /** Reports the breakpoints that this node has hit. Called periodically, since a report can be lost. */
   reportBreakpointHits(): void {
-    const { self, controlPlane } = this.#context;
-    const run = findActiveRunForNode(this.#document, self);
+    const { self, document, reachability, controlPlane } = this.#context;
+    const run = document.ownRun;
     if (run === null) return;
     for (const breakpoint of [...this.#unrecordedHits]) {
-      for (const peer of controlPlane.peers)
+      for (const peer of reachability.peers)
         controlPlane.send(peer, { type: 'breakpointHit', run: run.id, breakpoint });
       this.onBreakpointHit(self, run.id, breakpoint);
     }
@@ -189,17 +208,17 @@ export class DataPlane {
   }
 
   #listener(): NodeListener {
-    const { controlPlane, tunnels, presence, trace } = this.#context;
+    const { reachability, controlPlane, tunnels, presence, trace } = this.#context;
     return {
       onFrames: (frames) => {
         for (const { to, priority, frame } of frames)
-          if (controlPlane.peers.has(to)) controlPlane.sendDataFrame(to, frame, priority === 'bulk');
+          if (reachability.peers.has(to)) controlPlane.sendDataFrame(to, frame, priority === 'bulk');
           else tunnels.sendFrame(to, priority, frame);
       },
       onWantLink: (peer, owner, wanted) => this.peers.want(peer, owner, wanted),
       onBreakpointHit: (_run, hit) => this.#onOwnBreakpointHit(hit),
       onTrace: (chunk) => trace.addOwnChunk(chunk),
-      onSummary: (headlines) => trace.publishSummary(headlines),
+      onSummary: (summary) => trace.publishSummary(summary),
       onCrash: (reason) => {
         if (![manualCrashReason, breakpointCrashReason, leftRoomCrashReason].includes(reason))
           console.error(`This tab's node has crashed: ${reason}`);

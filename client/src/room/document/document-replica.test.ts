@@ -9,6 +9,7 @@ import {
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { Listeners } from '../../net/index.js';
 import { promisify } from '../api/async-commands.js';
 import type { DocumentChange } from './changes.js';
 import { RoomDocumentReplica } from './document-replica.js';
@@ -59,14 +60,14 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null, hostKey:
     verify: (...given) => queueMicrotask(() => verifyFakeSignature(...given)),
     hostKey,
     stored,
-    onVersion: (version, mustBroadcast) => {
-      if (mustBroadcast) toBroadcast.push(version);
-      if (version.signer === signer?.node) versions.push(version);
-    },
-    onRejected: (from, kind) => refused.push([from, kind]),
-    onChange: () => undefined,
+    changed: new Listeners(),
     dateMs: () => nowMs++,
   });
+  replica.onVersion((version, mustBroadcast) => {
+    if (mustBroadcast) toBroadcast.push(version);
+    if (version.signer === signer?.node) versions.push(version);
+  });
+  replica.onRejected((from, kind) => refused.push([from, kind]));
   return { self, replica, refused, made: versions, toBroadcast };
 }
 

@@ -1,14 +1,20 @@
 import { equalBytes, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { RejectedRoomUpdate } from '../../api/types.js';
+import { Listeners } from '../../net/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import { applyDocumentChange } from './apply-change.js';
 import type { DocumentChange } from './changes.js';
-import { countChangesBySigner } from './document.js';
-import { checkDocumentChangePermission, createPermissionDeniedError, getRoomRole } from './permissions.js';
+import { countChangesBySigner, findActiveRunForNode, type RunEntry } from './document.js';
+import {
+  checkDocumentChangePermission,
+  createPermissionDeniedError,
+  getRoomRole,
+  isRemovedFromRoom,
+} from './permissions.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
@@ -66,12 +72,8 @@ export type RoomDocumentReplicaOptions = {
   readonly hostKey: string | null;
   /** The verified version that this tab loaded from disk, if any. */
   readonly stored: RoomDocumentVersion | null;
-  /** Called when a version takes effect. `mustBroadcast` is true if other tabs may not have received it. */
-  readonly onVersion: (version: RoomDocumentVersion, mustBroadcast: boolean) => void;
-  /** Called when a version sent by `from` is rejected. */
-  readonly onRejected: (from: NodeId, code: RejectedRoomUpdate['kind'], message: string) => void;
-  /** Called when other state that the UI shows has changed. */
-  readonly onChange: () => void;
+  /** Notifies the UI of a change. */
+  readonly changed: Listeners<[]>;
   /** Returns the local time in ms since the Unix epoch. */
   readonly dateMs: () => number;
 };
@@ -101,6 +103,14 @@ type OwnChange = { readonly number: number; readonly change: DocumentChange };
  * tab's changes, it reapplies the change or reports it as lost.
  */
 export class RoomDocumentReplica {
+  readonly #adopted = new Listeners<[version: RoomDocumentVersion, mustBroadcast: boolean]>();
+  readonly #rejected = new Listeners<[from: NodeId, code: RejectedRoomUpdate['kind'], message: string]>();
+  readonly #hostMismatched = new Listeners<[]>();
+  /** Subscribes to versions that take effect. `mustBroadcast` is true if other tabs may not have received one. */
+  readonly onVersion = this.#adopted.add;
+  readonly onRejected = this.#rejected.add;
+  /** Subscribes to the rejections that occur while `hasHostMismatch` is true. */
+  readonly onHostMismatch = this.#hostMismatched.add;
   readonly #options: RoomDocumentReplicaOptions;
   readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(
     maxRejections,
@@ -138,6 +148,15 @@ export class RoomDocumentReplica {
 
   get version(): RoomDocumentVersion | null {
     return this.#version;
+  }
+
+  /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
+  get ownRun(): RunEntry | null {
+    return findActiveRunForNode(this.#version?.document ?? null, this.#options.self);
+  }
+
+  isRemoved(node: NodeId): boolean {
+    return isRemovedFromRoom(this.#version, node);
   }
 
   get rejectedUpdates(): readonly RejectedRoomUpdate[] {
@@ -333,7 +352,7 @@ export class RoomDocumentReplica {
     const before = this.#version;
     this.#version = version;
     this.#inForceSinceMs = this.#options.dateMs();
-    this.#options.onVersion(version, mustBroadcast);
+    this.#adopted.emit(version, mustBroadcast);
     if (!isOwn) this.#reapplyLostChanges(before, version);
   }
 
@@ -360,12 +379,13 @@ export class RoomDocumentReplica {
   #refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {
     this.#failures.tryConsume(from, this.#options.dateMs());
     this.#note(kind, from, message);
-    this.#options.onRejected(from, kind, message);
+    this.#rejected.emit(from, kind, message);
   }
 
   #note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
     this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
-    this.#options.onChange();
+    if (this.hasHostMismatch) this.#hostMismatched.emit();
+    this.#options.changed.emit();
   }
 }
 

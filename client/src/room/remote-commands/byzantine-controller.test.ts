@@ -3,11 +3,14 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { createSigner, openTestRoom, outcomeOf, signChange } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { QuorateError } from '../../api/error.js';
+import { Listeners } from '../../net/index.js';
+import { isByzantineCommand } from '../control-plane/remote-command.js';
 import { findActiveRun, type RunEntry } from '../document/document.js';
 import { checkByzantinePermission } from '../document/permissions.js';
 import type { RoomDocumentVersion, Signer } from '../document/signed.js';
 import { ByzantineController } from './byzantine-controller.js';
 import { type ByzantineRecords, emptyByzantineRecords } from './byzantine-records.js';
+import { emptyStoredAnswers } from './stored-answers.js';
 
 const [host, ada, eve, mia] = [createSigner(), createSigner(), createSigner(), createSigner()];
 const names = new Map(
@@ -51,13 +54,19 @@ function openTab({ node: self }: Signer): void {
     self,
     new ByzantineController({
       self,
-      stored: stored.get(self) ?? emptyByzantineRecords,
-      save: (records, done) => {
-        writes.push(nameOf(self));
-        stored.set(self, structuredClone(records));
-        done(null);
+      saver: {
+        secrets: { byzantine: stored.get(self) ?? emptyByzantineRecords, answers: emptyStoredAnswers },
+        saveSecrets: ({ byzantine = emptyByzantineRecords }, done) => {
+          writes.push(nameOf(self));
+          stored.set(self, structuredClone(byzantine));
+          done(null);
+        },
       },
-      version: () => version,
+      document: {
+        get version() {
+          return version;
+        },
+      },
       settings: {
         setByzantine: (run, spec) => {
           const how =
@@ -65,21 +74,25 @@ function openTab({ node: self }: Signer): void {
           applied.push(`${nameOf(self)} ${run} ${how}`);
         },
       },
-      isPresent: (node) => tabs.has(node),
-      change: (change, done) => {
-        if (!isSignerPresent) return done(away);
-        version = signChange(version, host, change);
-        done(null);
+      reachability: { isPresent: (node) => tabs.has(node) },
+      commands: {
+        change: (change, done) => {
+          if (!isSignerPresent) return done(away);
+          version = signChange(version, host, change);
+          done(null);
+        },
+        sendToNode: (node, command, done) => {
+          if (!isByzantineCommand(command))
+            return expect.fail('the command is not about Byzantine behaviour');
+          const code = command.kind === 'collude' ? null : checkByzantinePermission(version, self, node);
+          if (code !== null) return done(new QuorateError(code, 'no'));
+          const other = tabs.get(node);
+          if (other === undefined || lost.has(node)) return done(away);
+          recipients.push(nameOf(node));
+          other.execute(self, command, done);
+        },
       },
-      sendCommand: (node, command, done) => {
-        const code = command.kind === 'collude' ? null : checkByzantinePermission(version, self, node);
-        if (code !== null) return done(new QuorateError(code, 'no'));
-        const other = tabs.get(node);
-        if (other === undefined || lost.has(node)) return done(away);
-        recipients.push(nameOf(node));
-        other.execute(self, command, done);
-      },
-      onChange: () => undefined,
+      changed: new Listeners(),
     }),
   );
 }

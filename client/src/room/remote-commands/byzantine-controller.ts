@@ -2,16 +2,18 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec, ByzantineStrategy } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
 import type { ByzantineNodeInfo } from '../../api/types.js';
+import type { Listeners } from '../../net/index.js';
 import type { NodeSettings } from '../../node/index.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
-import type { DocumentChange } from '../document/changes.js';
 import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import { checkByzantinePermission, getRoomRole } from '../document/permissions.js';
-import type { RoomDocumentVersion } from '../document/signed.js';
+import type { RoomSaver } from '../room-saver.js';
+import type { Reachability } from '../tabs/reachability.js';
 import { createFailureLogger, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { ByzantineEndAnnouncer } from './byzantine-end-announcer.js';
-import { type ByzantineRecord, ByzantineRecordStore, type ByzantineRecords } from './byzantine-records.js';
+import { type ByzantineRecord, ByzantineRecordStore } from './byzantine-records.js';
 import {
   addByzantineStrategy,
   checkByzantineStrategy,
@@ -22,23 +24,20 @@ import {
 } from './byzantine-specs.js';
 import { type CollusionRegistration, CollusionRegistry } from './collusion-registry.js';
 import { CollusionReporter } from './collusion-reporter.js';
+import type { RemoteCommands } from './remote-commands.js';
 
 /** Maximum number of queued changes to Byzantine behaviour. */
 const maxQueuedChanges = 64;
 
 export type ByzantineControllerDependencies = {
   readonly self: NodeId;
-  readonly stored: ByzantineRecords;
-  readonly save: (records: ByzantineRecords, done: DoneCallback) => void;
-  readonly version: () => RoomDocumentVersion | null;
   /** The settings of this tab's node, or null if the page only observes. */
   readonly settings: Pick<NodeSettings, 'setByzantine'> | null;
-  /** Returns whether a tab is present. This tab always is. */
-  readonly isPresent: (node: NodeId) => boolean;
-  readonly change: (change: DocumentChange, done: DoneCallback) => void;
-  /** Sends a command directly to another tab, and to no other. */
-  readonly sendCommand: (node: NodeId, command: ByzantineCommand, done: DoneCallback) => void;
-  readonly onChange: () => void;
+  readonly changed: Listeners<[]>;
+  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly reachability: Pick<Reachability, 'isPresent'>;
+  readonly saver: Pick<RoomSaver, 'secrets' | 'saveSecrets'>;
+  readonly commands: Pick<RemoteCommands, 'change' | 'sendToNode'>;
 };
 
 /**
@@ -58,15 +57,19 @@ export class ByzantineController {
 
   constructor(context: ByzantineControllerDependencies) {
     this.#context = context;
-    this.#records = new ByzantineRecordStore(context.stored, context.save);
+    const { saver } = context;
+    const stored = saver.secrets.byzantine;
+    this.#records = new ByzantineRecordStore(stored, (byzantine, done) =>
+      saver.saveSecrets({ byzantine }, done),
+    );
     this.#announcer = new ByzantineEndAnnouncer(context, this.#records);
     this.#collusion = new CollusionReporter({
       ...context,
       ownSpec: (run) => this.#records.getSpec(run, context.self),
       send: (node, command, done) => this.#send(node, command, done),
     });
-    this.#unreachable = new Set(context.stored.flatMap(({ node }) => (node === context.self ? [] : [node])));
-    for (const { node, run, spec } of context.stored)
+    this.#unreachable = new Set(stored.flatMap(({ node }) => (node === context.self ? [] : [node])));
+    for (const { node, run, spec } of stored)
       if (node === context.self)
         context.settings?.setByzantine(
           run,
@@ -75,12 +78,12 @@ export class ByzantineController {
   }
 
   get #document(): RoomDocument | null {
-    return this.#context.version()?.document ?? null;
+    return this.#context.document.version?.document ?? null;
   }
 
   /** True if this tab is the host or a co-host, who may end or publish any node's Byzantine behaviour. */
   get #isHostOrCoHost(): boolean {
-    return getRoomRole(this.#context.version(), this.#context.self) !== 'student';
+    return getRoomRole(this.#context.document.version, this.#context.self) !== 'student';
   }
 
   /** Returns true if, as far as this tab knows, it was the last to set the node's behaviour. */
@@ -133,7 +136,7 @@ export class ByzantineController {
   }
 
   #execute(by: NodeId, command: ByzantineCommand, done: DoneCallback): void {
-    const { self, change } = this.#context;
+    const { self, commands } = this.#context;
     const run = findActiveRun(this.#document, command.run);
     if (run === null) return done(new QuorateError('not-running', 'That run is not active in this tab.'));
     if (command.kind === 'collude') return this.#acceptRegistration(run, by, command, done);
@@ -142,7 +145,7 @@ export class ByzantineController {
     if (command.kind === 'reveal') {
       if (own === null)
         return done(new QuorateError('bad-fault', `As far as this tab knows, ${self} is not Byzantine.`));
-      return change({ kind: 'reveal', run: run.id, node: self, strategies: own.strategies }, done);
+      return commands.change({ kind: 'reveal', run: run.id, node: self, strategies: own.strategies }, done);
     }
     const { spec, amends } = command;
     if (amends && this.#records.get(run.id, self)?.by !== by)
@@ -208,15 +211,15 @@ export class ByzantineController {
 
   #send(node: NodeId, command: ByzantineCommand, done: DoneCallback): void {
     if (node === this.#context.self) this.execute(node, command, done);
-    else this.#context.sendCommand(node, command, done);
+    else this.#context.commands.sendToNode(node, command, done);
   }
 
   /** Adds a Byzantine strategy to a node. */
   add(run: RunEntry, node: NodeId, strategy: ByzantineStrategy, plan: number, done: DoneCallback): void {
-    const { isPresent } = this.#context;
+    const { reachability } = this.#context;
     const problem = this.#refusal(node) ?? checkByzantineStrategy(run, node, strategy);
     if (problem !== null) return done(problem);
-    if (!isPresent(node))
+    if (!reachability.isPresent(node))
       return done(
         new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
       );
@@ -276,7 +279,7 @@ export class ByzantineController {
 
   /** Makes a node's Byzantine behaviour public. */
   reveal(run: RunEntry, node: NodeId, done: DoneCallback): void {
-    const { self, isPresent, change, sendCommand } = this.#context;
+    const { self, reachability, commands } = this.#context;
     const refusal = this.#refusal(node);
     if (refusal !== null) return done(refusal);
     // Queue this, because an earlier command to the node may still be in flight.
@@ -285,8 +288,8 @@ export class ByzantineController {
       const reveal = { kind: 'reveal', run: run.id } as const;
       if (node === self) this.#execute(self, reveal, ended);
       // Only the node knows its behaviour for certain. If it is away, reveal what this tab knows.
-      else if (isPresent(node) || spec === null) sendCommand(node, reveal, ended);
-      else change({ ...reveal, node, strategies: spec.strategies }, ended);
+      else if (reachability.isPresent(node) || spec === null) commands.sendToNode(node, reveal, ended);
+      else commands.change({ ...reveal, node, strategies: spec.strategies }, ended);
     });
   }
 
@@ -297,7 +300,7 @@ export class ByzantineController {
   linkUp(node: NodeId): void {
     this.#announcer.announceOwn();
     // Either end of the link may have reloaded and lost its registry.
-    if (this.#isHostOrCoHost || getRoomRole(this.#context.version(), node) !== 'student')
+    if (this.#isHostOrCoHost || getRoomRole(this.#context.document.version, node) !== 'student')
       this.refreshCollusion();
     if (!this.#isHostOrCoHost) return;
     // A tab that has reloaded no longer retries its withdrawal.
@@ -313,7 +316,7 @@ export class ByzantineController {
    */
   resendToReturned(): void {
     for (const node of [...this.#unreachable])
-      if (this.#context.isPresent(node) && this.#unreachable.delete(node)) this.linkUp(node);
+      if (this.#context.reachability.isPresent(node) && this.#unreachable.delete(node)) this.linkUp(node);
   }
 
   /** Applies a new room document, discarding the Byzantine behaviour of runs that have ended. */
@@ -330,10 +333,10 @@ export class ByzantineController {
   }
 
   #refusal(node: NodeId): QuorateError | null {
-    const { settings, version, self } = this.#context;
+    const { settings, document, self } = this.#context;
     if (settings === null)
       return new QuorateError('watching', 'This page is only an observer and has no node.');
-    const code = checkByzantinePermission(version(), self, node);
+    const code = checkByzantinePermission(document.version, self, node);
     if (code === null) return null;
     const message =
       node === self
@@ -372,7 +375,7 @@ export class ByzantineController {
    */
   #set(run: RunId, node: NodeId, spec: ByzantineSpec | null, amends: boolean, done: DoneCallback): void {
     this.#sendSpec({ run, node, by: this.#context.self, spec }, amends, done);
-    this.#context.onChange();
+    this.#context.changed.emit();
   }
 
   /**
@@ -384,7 +387,7 @@ export class ByzantineController {
     const command = { kind: 'setByzantine', run, spec, amends } as const;
     if (node === this.#context.self) return this.#execute(node, command, done);
     if (!this.#records.all.includes(record)) this.#records.put(record);
-    this.#context.sendCommand(node, command, (error) => {
+    this.#context.commands.sendToNode(node, command, (error) => {
       if (error?.code === 'unreachable') this.#unreachable.add(node);
       const isOver = error === null ? spec === null : error.code === 'bad-fault';
       // A newer record may have replaced this one meanwhile.
@@ -396,7 +399,7 @@ export class ByzantineController {
   }
 
   #save(done: DoneCallback): void {
-    this.#context.onChange();
+    this.#context.changed.emit();
     this.#records.save(done);
   }
 }

@@ -1,15 +1,15 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
-import type { DocumentChange } from '../document/changes.js';
 import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
-import type { RoomDocumentVersion } from '../document/signed.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import type { DoneCallback } from '../tools/done.js';
 import type { ByzantineRecordStore } from './byzantine-records.js';
+import type { RemoteCommands } from './remote-commands.js';
 
 type AnnouncerDependencies = {
   readonly self: NodeId;
-  readonly version: () => RoomDocumentVersion | null;
-  readonly change: (change: DocumentChange, done: DoneCallback) => void;
+  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly commands: Pick<RemoteCommands, 'change'>;
 };
 
 /** Updates the room document when a node stops a Byzantine behaviour that was revealed to the class. */
@@ -24,7 +24,7 @@ export class ByzantineEndAnnouncer {
   }
 
   get #document(): RoomDocument | null {
-    return this.#context.version()?.document ?? null;
+    return this.#context.document.version?.document ?? null;
   }
 
   /**
@@ -63,10 +63,13 @@ export class ByzantineEndAnnouncer {
   announce(run: RunId, node: NodeId, done: DoneCallback): void {
     const strategies = this.#endedStrategies(run, node);
     if (strategies.length === 0) return done(null);
-    this.#context.change({ kind: 'endByzantine', run, node, strategies: [...strategies] }, (error) => {
-      if (error !== null)
-        console.warn(`Could not announce that ${node} is no longer Byzantine: ${error.message}`);
-      done(error);
-    });
+    this.#context.commands.change(
+      { kind: 'endByzantine', run, node, strategies: [...strategies] },
+      (error) => {
+        if (error !== null)
+          console.warn(`Could not announce that ${node} is no longer Byzantine: ${error.message}`);
+        done(error);
+      },
+    );
   }
 }

@@ -1,16 +1,16 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec } from '@quorate/shared/faults';
 import { listActiveRuns } from '../document/document.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import { listSigners } from '../document/permissions.js';
-import type { RoomDocumentVersion } from '../document/signed.js';
+import type { Reachability } from '../tabs/reachability.js';
 import type { DoneCallback } from '../tools/done.js';
 import { getCollusionPlanNumber } from './byzantine-specs.js';
 import type { CollusionRegistration } from './collusion-registry.js';
 
 export type CollusionReporterDependencies = {
-  readonly version: () => RoomDocumentVersion | null;
-  /** Returns whether a tab is present. This tab always is. */
-  readonly isPresent: (node: NodeId) => boolean;
+  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly reachability: Pick<Reachability, 'isPresent'>;
   readonly ownSpec: (run: RunId) => ByzantineSpec | null;
   readonly send: (node: NodeId, command: CollusionRegistration, done: DoneCallback) => void;
 };
@@ -40,8 +40,8 @@ export class CollusionReporter {
 
   /** Repeats the report for each run in which this node colludes or has an unacknowledged withdrawal. */
   refresh(): void {
-    const { version, ownSpec } = this.#context;
-    for (const { id } of listActiveRuns(version()?.document ?? null))
+    const { document, ownSpec } = this.#context;
+    for (const { id } of listActiveRuns(document.version?.document ?? null))
       if (getCollusionPlanNumber(ownSpec(id)) !== null || this.#withdrawals.has(id)) this.#report(id);
   }
 
@@ -52,10 +52,10 @@ export class CollusionReporter {
   }
 
   #report(run: RunId, onSettled?: () => void): void {
-    const { isPresent, ownSpec, send } = this.#context;
-    const version = this.#context.version();
+    const { reachability, ownSpec, send } = this.#context;
+    const { version } = this.#context.document;
     const signers = version === null ? [] : listSigners(version);
-    const registry = signers.find((node) => isPresent(node));
+    const registry = signers.find((node) => reachability.isPresent(node));
     if (registry === undefined) return onSettled?.();
     const spec = ownSpec(run);
     const withdrawal = this.#withdrawals.get(run);

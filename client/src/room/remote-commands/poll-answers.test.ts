@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
+import { createPollAnswers } from '../../../testing/room/poll-answers.js';
 import type { Poll } from '../document/poll.js';
 import { maxTabs } from '../tabs/roster.js';
-import { PollAnswers } from './poll-answers.js';
-import { emptyStoredAnswers } from './stored-answers.js';
 
 const poll: Poll = {
   run: null,
@@ -17,17 +16,9 @@ const poll: Poll = {
 };
 
 test('a full poll rejects a new participant with `busy`, but lets the others repeat or change their answers', () => {
-  const answers = new PollAnswers({
-    self: 'host',
-    stored: emptyStoredAnswers,
-    save: (_answers, done) => done(null),
-    poll: () => poll,
-    isParticipant: () => true,
-    isRemoved: () => false,
+  const answers = createPollAnswers('host', poll, {
     change: () => expect.unreachable(),
-    send: () => expect.unreachable(),
-    onAnswered: () => undefined,
-    onChange: () => undefined,
+    answer: () => expect.unreachable(),
   });
   const outcomes: string[] = [];
   const answer = (from: string, choice: number): void =>

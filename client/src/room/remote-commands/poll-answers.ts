@@ -1,32 +1,36 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { PollInfo } from '../../api/types.js';
-import type { DocumentChange } from '../document/changes.js';
+import type { Listeners } from '../../net/index.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import { isPollAcceptingAnswers, type Poll, type PollAnswer } from '../document/poll.js';
-import { maxTabs, type TabRecord } from '../tabs/roster.js';
+import type { RoomSaver } from '../room-saver.js';
+import type { OwnRecord } from '../tabs/own-record.js';
+import type { TabPresenceTracker } from '../tabs/presence.js';
+import type { Reachability } from '../tabs/reachability.js';
+import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
 import { createFailureLogger, type DoneCallback } from '../tools/done.js';
+import type { Tunnels } from '../tunnels/tunnels.js';
+import type { RemoteCommands } from './remote-commands.js';
 import { emptyStoredAnswers, type StoredPollAnswers } from './stored-answers.js';
 
 export type PollAnswersDependencies = {
   readonly self: NodeId;
-  readonly stored: StoredPollAnswers;
-  readonly save: (answers: StoredPollAnswers, done: DoneCallback) => void;
-  readonly poll: () => Poll | null;
-  /** Returns true if a tab is known and is not just an observer. */
-  readonly isParticipant: (node: NodeId) => boolean;
-  readonly isRemoved: (node: NodeId) => boolean;
-  readonly change: (change: DocumentChange, done: DoneCallback) => void;
-  /** Sends an answer directly to the tab that opened the poll, and to no other. */
-  readonly send: (to: NodeId, answer: PollAnswer, done: DoneCallback) => void;
-  /** Called to publish that this tab has answered, without revealing its choice. */
-  readonly onAnswered: (serial: number) => void;
-  readonly onChange: () => void;
+  readonly changed: Listeners<[]>;
+  readonly document: Pick<RoomDocumentReplica, 'version' | 'isRemoved'>;
+  readonly roster: Roster;
+  readonly reachability: Pick<Reachability, 'isPresent' | 'isLargeRoom'>;
+  readonly presence: Pick<TabPresenceTracker, 'isVerified'> & {
+    readonly own: Pick<OwnRecord, 'write' | 'writeLazily'>;
+  };
+  readonly saver: Pick<RoomSaver, 'secrets' | 'saveSecrets'>;
+  readonly tunnels: Pick<Tunnels, 'recordOf'>;
+  readonly commands: Pick<RemoteCommands, 'change' | 'answer'>;
 };
 
 /** Manages the answers to the current poll: this tab's own and, if this tab opened the poll, everyone's. */
 export class PollAnswers {
   readonly #context: PollAnswersDependencies;
-  #stored: StoredPollAnswers;
   /** The completion callback of the latest call to `answer`, or null if it has been called. */
   #onSettled: DoneCallback | null = null;
   /**
@@ -37,7 +41,14 @@ export class PollAnswers {
 
   constructor(context: PollAnswersDependencies) {
     this.#context = context;
-    this.#stored = context.stored;
+  }
+
+  get #poll(): Poll | null {
+    return this.#context.document.version?.document.poll ?? null;
+  }
+
+  get #stored(): StoredPollAnswers {
+    return this.#context.saver.secrets.answers;
   }
 
   /**
@@ -58,11 +69,11 @@ export class PollAnswers {
    * tab opened the poll.
    */
   counts(): { readonly first: number[] | null; readonly last: number[] } | null {
-    const poll = this.#context.poll();
+    const poll = this.#poll;
     if (poll?.by !== this.#context.self) return null;
     const { choices, beforeDiscussion } = this.#current() ?? emptyStoredAnswers;
     const count = (answers: StoredPollAnswers['choices']): number[] => {
-      const valid = answers.filter(({ node }) => !this.#context.isRemoved(node));
+      const valid = answers.filter(({ node }) => !this.#context.document.isRemoved(node));
       return poll.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
     };
     return { first: beforeDiscussion && count(beforeDiscussion), last: count(choices) };
@@ -73,13 +84,13 @@ export class PollAnswers {
    * opened the poll.
    */
   correctResult(): void {
-    const poll = this.#context.poll();
+    const poll = this.#poll;
     const counts = this.#current() && this.counts();
     if (!poll?.outcome || counts === null) return;
     const { first, last } = poll.outcome;
     if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
     const recount = { kind: 'recount', serial: poll.serial, ...counts } as const;
-    this.#context.change(recount, createFailureLogger('The poll result could not be corrected'));
+    this.#context.commands.change(recount, createFailureLogger('The poll result could not be corrected'));
   }
 
   /**
@@ -88,7 +99,7 @@ export class PollAnswers {
    * is acknowledged or replaced by a newer one.
    */
   answer(choice: number, done: DoneCallback): void {
-    const poll = this.#context.poll();
+    const poll = this.#poll;
     const refusal = checkAnswer(poll, poll?.serial ?? 0, choice);
     if (refusal !== null) return done(refusal);
     this.#settle(null);
@@ -102,17 +113,17 @@ export class PollAnswers {
    * changes.
    */
   sendPending(): void {
-    const { self, send } = this.#context;
+    const { self, commands } = this.#context;
     const { serial, pending: choice } = this.#stored;
     if (choice === null) return;
-    const poll = this.#context.poll();
+    const poll = this.#poll;
     const isOpen = poll?.serial === serial && isPollAcceptingAnswers(poll);
     // An acknowledgement that was sent just before the poll closed may still arrive.
     if (this.#isSending) return;
     if (!isOpen) return this.#finish(closedError());
     if (poll.by === self) return this.#acknowledged({ serial, choice });
     this.#isSending = true;
-    send(poll.by, { serial, choice }, (error) => {
+    commands.answer(poll.by, { serial, choice }, (error) => {
       this.#isSending = false;
       if (error === null) this.#acknowledged({ serial, choice });
       else if (error.code === 'no-poll' && this.#stored.serial === serial) this.#finish(closedError());
@@ -123,7 +134,8 @@ export class PollAnswers {
   #acknowledged({ serial, choice }: PollAnswer): void {
     if (this.#current()?.serial === serial) {
       this.#put(this.#context.self, choice);
-      this.#context.onAnswered(serial);
+      // The record shows that this tab has answered, without revealing its choice.
+      this.#context.presence.own.writeLazily({ answered: serial });
     }
     if (this.#stored.serial === serial && this.#stored.pending === choice) this.#finish(null);
     else this.sendPending();
@@ -142,12 +154,17 @@ export class PollAnswers {
 
   /** Handles another tab's answer to the poll that this tab opened. */
   receiveAnswer(from: NodeId, answer: PollAnswer, done: DoneCallback): void {
-    const poll = this.#context.poll();
+    this.#accept(from, answer, done);
+    this.publishCount();
+  }
+
+  #accept(from: NodeId, answer: PollAnswer, done: DoneCallback): void {
+    const poll = this.#poll;
     const refusal = checkAnswer(poll, answer.serial, answer.choice);
     if (refusal !== null) return done(refusal);
     if (poll?.by !== this.#context.self)
       return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
-    if (!this.#context.isParticipant(from))
+    if (this.#context.tunnels.recordOf(from)?.watching !== false)
       return done(new QuorateError('watching', 'An observer cannot answer.'));
     const isRecorded = this.#put(from, answer.choice);
     done(isRecorded ? null : new QuorateError('busy', `A poll accepts at most ${maxTabs} answers.`));
@@ -162,21 +179,35 @@ export class PollAnswers {
   }
 
   /**
-   * Returns the poll's state for display. `people` lists the tabs from which the participants are counted.
-   * An absent tab counts only if it has answered.
+   * Publishes the number of answers to the poll that this tab opened. Only large rooms need this, but once a
+   * count has been published, it is kept up to date even if the room shrinks.
    */
-  info(people: () => readonly TabRecord[], isPresent: (node: NodeId) => boolean): PollInfo | null {
-    const poll = this.#context.poll();
+  publishCount(): void {
+    const { self, roster, reachability, presence } = this.#context;
+    const poll = this.info();
+    if (poll?.by !== self) return;
+    const last = roster.get(self)?.answerCount;
+    const isPublished = last?.serial === poll.serial;
+    const isDue = isPublished ? last.count !== poll.answered : reachability.isLargeRoom;
+    if (isDue) presence.own.write({ answerCount: { serial: poll.serial, count: poll.answered } });
+  }
+
+  /** Returns the poll's state for display. An absent tab counts as a participant only if it has answered. */
+  info(): PollInfo | null {
+    const poll = this.#poll;
     if (poll === null) return null;
     const { outcome, keepsRunPaused: _, ...rest } = poll;
     // The poll's owner has the answers themselves; other tabs have only the unsigned records.
     const received = new Set(this.#current()?.choices.map(({ node }) => node));
     const hasAnswered = ({ id, answered }: TabRecord): boolean =>
       poll.by === this.#context.self ? received.has(id) : answered === poll.serial;
-    const tabs = people();
+    const { document, roster, reachability, presence } = this.#context;
+    const tabs = roster
+      .list()
+      .filter(({ id }) => (reachability.isPresent(id) || presence.isVerified(id)) && !document.isRemoved(id));
     const eligible = tabs.filter((tab) => !tab.watching && tab.id !== poll.by);
     const participants = eligible.filter(
-      (tab) => hasAnswered(tab) || (isPresent(tab.id) && tab.extra !== true),
+      (tab) => hasAnswered(tab) || (reachability.isPresent(tab.id) && tab.extra !== true),
     );
     const reported = tabs.find(({ id }) => id === poll.by && id !== this.#context.self)?.answerCount;
     const reportedCount = reported?.serial === poll.serial ? Math.min(reported.count, eligible.length) : 0;
@@ -206,19 +237,18 @@ export class PollAnswers {
   }
 
   #save(stored: StoredPollAnswers, done: DoneCallback): void {
-    this.#stored = stored;
-    this.#context.save(stored, done);
-    this.#context.onChange();
+    this.#context.saver.saveSecrets({ answers: stored }, done);
+    this.#context.changed.emit();
   }
 
   /** Returns the stored answers if they belong to the current poll, and null otherwise. */
   #current(): StoredPollAnswers | null {
-    const poll = this.#context.poll();
+    const poll = this.#poll;
     return poll !== null && this.#stored.serial === poll.serial ? this.#stored : null;
   }
 
   #empty(): StoredPollAnswers {
-    return { ...emptyStoredAnswers, serial: this.#context.poll()?.serial ?? 0 };
+    return { ...emptyStoredAnswers, serial: this.#poll?.serial ?? 0 };
   }
 }
 

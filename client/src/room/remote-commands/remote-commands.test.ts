@@ -10,6 +10,7 @@ import {
   testRoomCode,
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
+import { Listeners } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
@@ -48,7 +49,7 @@ function openTab(
 ): Tab {
   const self = signer.node;
   const [done, sent]: [string[], ControlMessage[]] = [[], []];
-  const nodeHandle: Pick<NodeHandle, 'crash' | 'restart' | 'control' | 'request'> = {
+  const nodeHandle: Pick<NodeHandle, 'crash' | 'control' | 'request'> = {
     request: (run, kind, operation, answer) => {
       done.push(`${kind} ${run} ${operation.length}`);
       answer(clusterReply ?? 'crashed');
@@ -59,7 +60,6 @@ function openTab(
       if (clusterReply !== null) answer(clusterReply);
     },
     crash: () => done.push('crash'),
-    restart: () => done.push('restart'),
   };
   const document = new RoomDocumentReplica({
     code: testRoomCode,
@@ -68,20 +68,21 @@ function openTab(
     verify: check,
     hostKey: null,
     stored: version,
-    onVersion: (next, mustBroadcast) => {
-      if (!mustBroadcast) return;
-      for (const [node, other] of tabs) if (node !== self) other.document.offer(self, next.signed, false);
-    },
-    onRejected: () => undefined,
-    onChange: () => undefined,
+    changed: new Listeners(),
     dateMs: () => 3_000,
+  });
+  document.onVersion((next, mustBroadcast) => {
+    if (!mustBroadcast) return;
+    for (const [node, other] of tabs) if (node !== self) other.document.offer(self, next.signed, false);
   });
   const roster = new Roster([host, ada, eve, mia].map(({ node }) => createTabRecord(node)));
   const commands = new RemoteCommands({
     self,
     scheduler: new VirtualClock(),
     document,
-    controlPlane: {
+    changed: new Listeners(),
+    tunnels: {
+      recordOf: (node) => roster.get(node),
       send: (to, message) => {
         sent.push(message);
         if (message.type === 'command' || message.type === 'commandReply')
@@ -89,21 +90,14 @@ function openTab(
         return 'sent';
       },
     },
-    links: {
-      isPresent: (node) => tabs.has(node),
-      withLink: (_, use, answered) => use(answered),
-      ensureServerLinks: () => undefined,
-    },
-    roster,
-    nodeHandle: nodeHandle as NodeHandle,
-    receiveAnswer: (_from, _answer, done) => done(null),
-    executeByzantine: (by, command, answer) => {
-      done.push(`${command.kind} by ${by}`);
-      answer(null);
-    },
-    run: () => null,
-    onOffer: () => undefined,
-    onRestart: () => undefined,
+    reachability: { isPresent: (node) => tabs.has(node) },
+    links: { withLink: (_, use, answered) => use(answered), ensureServerLinks: () => undefined },
+    dataPlane: { nodeHandle: nodeHandle as NodeHandle, restartNode: () => done.push('restart') },
+  });
+  commands.onPollAnswer((_from, _answer, done) => done(null));
+  commands.onByzantineCommand((by, command, answer) => {
+    done.push(`${command.kind} by ${by}`);
+    answer(null);
   });
   const tab = { commands, document, done, sent };
   tabs.set(self, tab);

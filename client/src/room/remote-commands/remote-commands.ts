@@ -1,11 +1,11 @@
-import { evictOldest, type NodeId, type RunId } from '@quorate/shared/core';
+import { evictOldest, type NodeId } from '@quorate/shared/core';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages, toResultBytesOrError } from '../../api/request-errors.js';
 import type { CodeOffer } from '../../api/types.js';
 import type { Scheduler, SendOutcome } from '../../net/index.js';
-import type { NodeHandle, RequestOutcome } from '../../node/index.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
+import { Listeners } from '../../net/index.js';
+import type { RequestOutcome } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import {
   type ByzantineCommand,
@@ -14,7 +14,7 @@ import {
   type NodeAction,
   type RemoteCommand,
 } from '../control-plane/remote-command.js';
-import { manualCrashReason } from '../data-plane/data-plane.js';
+import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
 import type { DocumentChange } from '../document/changes.js';
 import type { RoomDocumentReplica } from '../document/document-replica.js';
 import {
@@ -24,13 +24,14 @@ import {
   checkDocumentChangePermission,
   createPermissionDeniedError,
   getRoomRole,
-  isRemovedFromRoom,
   listSigners,
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
-import type { RoomLinks } from '../tabs/room-links.js';
-import { maxTabs, type Roster } from '../tabs/roster.js';
+import type { RoomLinks } from '../links/room-links.js';
+import type { Reachability } from '../tabs/reachability.js';
+import { maxTabs } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';
+import type { Tunnels } from '../tunnels/tunnels.js';
 import { PendingCommands } from './pending-commands.js';
 
 /** Maximum number of commands in progress per sending tab. */
@@ -45,20 +46,11 @@ export type RemoteCommandsDependencies = {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'after'>;
   readonly document: RoomDocumentReplica;
-  readonly controlPlane: Pick<ControlPlane, 'send'>;
-  readonly links: Pick<RoomLinks, 'isPresent' | 'withLink' | 'ensureServerLinks'>;
-  readonly roster: Pick<Roster, 'get'>;
-  /** This tab's node, or null if the page only observes. */
-  readonly nodeHandle: NodeHandle | null;
-  /** Executes a command about this node's Byzantine behaviour, from this tab or another. */
-  readonly executeByzantine: (by: NodeId, command: ByzantineCommand, done: DoneCallback) => void;
-  /** Handles an answer to the poll that this tab opened. */
-  readonly receiveAnswer: (from: NodeId, answer: PollAnswer, done: DoneCallback) => void;
-  /** Returns the run that this tab takes part in, or null if there is none. */
-  readonly run: () => RunId | null;
-  /** Called after the node has been restarted. */
-  readonly onRestart: () => void;
-  readonly onOffer: () => void;
+  readonly changed: Listeners<[]>;
+  readonly reachability: Pick<Reachability, 'isPresent'>;
+  readonly tunnels: Pick<Tunnels, 'send' | 'recordOf'>;
+  readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
+  readonly dataPlane: Pick<DataPlane, 'nodeHandle' | 'restartNode'>;
 };
 
 type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' }>;
@@ -68,6 +60,12 @@ type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' }>;
  * checked before a command is sent, and again by the tab that executes it.
  */
 export class RemoteCommands {
+  readonly #byzantineReceived = new Listeners<[by: NodeId, command: ByzantineCommand, done: DoneCallback]>();
+  readonly #answerReceived = new Listeners<[from: NodeId, answer: PollAnswer, done: DoneCallback]>();
+  /** Subscribes to permitted commands about this node's Byzantine behaviour. The subscriber must call `done`. */
+  readonly onByzantineCommand = this.#byzantineReceived.add;
+  /** Subscribes to other tabs' poll answers. The subscriber must call `done`. */
+  readonly onPollAnswer = this.#answerReceived.add;
   readonly #context: RemoteCommandsDependencies;
   readonly #pending: PendingCommands;
   /** Number of commands in progress, by sender. Senders with none have no entry. */
@@ -80,8 +78,8 @@ export class RemoteCommands {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
       // later.
       const document = context.document.version?.signed ?? null;
-      context.controlPlane.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
-      return context.controlPlane.send(to, { type: 'command', id, command });
+      context.tunnels.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
+      return context.tunnels.send(to, { type: 'command', id, command });
     });
   }
 
@@ -90,13 +88,14 @@ export class RemoteCommands {
    * to.
    */
   change(change: DocumentChange, done: DoneCallback): void {
-    const { self, document, links, nodeHandle } = this.#context;
+    const { self, document, reachability, dataPlane } = this.#context;
     const { version } = document;
     const refusal = checkDocumentChangePermission(version, self, change);
     if (refusal !== null || version === null) return done(createPermissionDeniedError(refusal ?? 'not-host'));
-    if (nodeHandle === null) return done(new QuorateError('watching', 'This page is only an observer.'));
+    if (dataPlane.nodeHandle === null)
+      return done(new QuorateError('watching', 'This page is only an observer.'));
     if (getRoomRole(version, self) !== 'student') return document.change(change, self, done);
-    const signer = listSigners(version).find((id) => links.isPresent(id));
+    const signer = listSigners(version).find((id) => reachability.isPresent(id));
     if (signer === undefined)
       return done(
         new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'),
@@ -110,13 +109,13 @@ export class RemoteCommands {
 
   /** Performs an action on a node, either this tab's or another's, if this tab is permitted to. */
   sendToNode(node: NodeId, action: NodeAction, done: DoneCallback): void {
-    const { self, links, roster } = this.#context;
+    const { self, reachability, tunnels } = this.#context;
     const refusal = this.#refusal(self, node, action);
     if (refusal !== null) return done(refusal);
     if (node === self) return this.#applyToNode(self, action, done);
-    if (roster.get(node) === undefined)
+    if (tunnels.recordOf(node) === undefined)
       return done(new QuorateError('unknown-node', `There is no tab ${node} in this room.`));
-    if (!links.isPresent(node))
+    if (!reachability.isPresent(node))
       return done(
         new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
       );
@@ -125,43 +124,41 @@ export class RemoteCommands {
 
   /** Sends a poll answer to the tab that opened the poll. */
   answer(to: NodeId, answer: PollAnswer, done: DoneCallback): void {
-    if (this.#context.links.isPresent(to)) return this.#send(to, { type: 'answer', answer }, done);
+    if (this.#context.reachability.isPresent(to)) return this.#send(to, { type: 'answer', answer }, done);
     done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
   }
 
   /** The latest program that each student's tab has submitted to this tab. Kept in memory only. */
   get offers(): readonly CodeOffer[] {
-    return [...this.#offers.values()].filter(
-      ({ node }) => !isRemovedFromRoom(this.#context.document.version, node),
-    );
+    return [...this.#offers.values()].filter(({ node }) => !this.#context.document.isRemoved(node));
   }
 
   /** Submits a student's program to the host. */
   offer(submission: Submission, done: DoneCallback): void {
-    const { self, document, links } = this.#context;
+    const { self, document, reachability } = this.#context;
     const host = document.version?.document.host;
     if (host === self) return this.#receiveOffer(self, submission, done);
-    if (host !== undefined && links.isPresent(host))
+    if (host !== undefined && reachability.isPresent(host))
       return this.#send(host, { type: 'offer', submission }, done);
     done(new QuorateError('unreachable', 'The host is not connected.'));
   }
 
   #receiveOffer(node: NodeId, submission: Submission, done: DoneCallback): void {
-    const { self, document, roster, onOffer } = this.#context;
-    if (getRoomRole(document.version, self) !== 'host' || roster.get(node)?.watching !== false)
+    const { self, document, tunnels, changed } = this.#context;
+    if (getRoomRole(document.version, self) !== 'host' || tunnels.recordOf(node)?.watching !== false)
       return done(new QuorateError('not-allowed', 'Only participants can offer code, and only to the host.'));
     this.#offers.set(node, { ...submission, node });
     evictOldest(this.#offers, maxTabs);
-    onOffer();
+    changed.emit();
     done(null);
   }
 
   /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
   receive(from: NodeId, message: Received): void {
     if (message.type === 'commandReply') return this.#pending.onReply(from, message.id, message.error);
-    const { controlPlane, scheduler } = this.#context;
+    const { tunnels, scheduler } = this.#context;
     const reply = (error: QuorateError | null): SendOutcome =>
-      controlPlane.send(from, {
+      tunnels.send(from, {
         type: 'commandReply',
         id: message.id,
         error: error === null ? null : { code: error.code, message: error.message.slice(0, 512) },
@@ -204,7 +201,7 @@ export class RemoteCommands {
   #execute(from: NodeId, command: RemoteCommand, done: DoneCallback): void {
     const { self, document } = this.#context;
     if (command.type === 'change') return document.change(command.change, from, done);
-    if (command.type === 'answer') return this.#context.receiveAnswer(from, command.answer, done);
+    if (command.type === 'answer') return this.#answerReceived.emit(from, command.answer, done);
     if (command.type === 'offer') return this.#receiveOffer(from, command.submission, done);
     const { action } = command;
     const refusal = this.#refusal(from, self, action);
@@ -235,10 +232,11 @@ export class RemoteCommands {
   }
 
   #applyToNode(by: NodeId, action: NodeAction, done: DoneCallback): void {
-    const { nodeHandle, links, executeByzantine, run, onRestart } = this.#context;
+    const { document, links, dataPlane } = this.#context;
+    const { nodeHandle } = dataPlane;
     if (nodeHandle === null)
       return done(new QuorateError('watching', 'This page is only an observer and has no node.'));
-    if (isByzantineCommand(action)) return executeByzantine(by, action, done);
+    if (isByzantineCommand(action)) return this.#byzantineReceived.emit(by, action, done);
     if (typeof action === 'object' && action.kind === 'control') {
       links.ensureServerLinks();
       const { run: runId, action: request } = action;
@@ -252,14 +250,11 @@ export class RemoteCommands {
     }
     if (typeof action === 'object' && action.kind === 'sync') return nodeHandle.sync(() => done(null));
     if (typeof action === 'object')
-      return nodeHandle.step(run() ?? '', action, (code) =>
+      return nodeHandle.step(document.ownRun?.id ?? '', action, (code) =>
         done(code === null ? null : new QuorateError(code, stepErrorMessages[code])),
       );
     if (action === 'crash') nodeHandle.crash(manualCrashReason);
-    else if (!nodeHandle.alive) {
-      nodeHandle.restart();
-      onRestart();
-    }
+    else dataPlane.restartNode();
     done(null);
   }
 }

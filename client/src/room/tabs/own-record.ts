@@ -1,8 +1,10 @@
 import { type NodeId, nextCounterValue } from '@quorate/shared/core';
-import type { LinkInfo, Scheduler } from '../../net/index.js';
-import { unusedLinkLingerMs } from './link-request-set.js';
+import type { Mesh, Scheduler } from '../../net/index.js';
+import { Listeners } from '../../net/index.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
+import { minLinksPerTab, unusedLinkLingerMs } from './link-limits.js';
+import type { Reachability } from './reachability.js';
 import { type ProjectorField, pickProjectorFields, type Roster, type TabRecord } from './roster.js';
-import { minLinksPerTab } from './spare-links.js';
 
 /** Changes to this tab's status record within this many real ms are broadcast together. */
 const recordBatchMs = 150;
@@ -31,27 +33,22 @@ export type OwnRecordDependencies = {
   readonly scheduler: Scheduler;
   /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
-  readonly peers: ReadonlySet<NodeId>;
-  readonly links: () => ReadonlyMap<NodeId, LinkInfo>;
-  /**
-   * Returns whether this tab can take part in a run. It cannot if it is only an observer or has joined the
-   * wrong room.
-   */
-  readonly canTakePart: () => boolean;
-  /** Returns the number of present tabs, including this one. */
-  readonly tabCount: () => number;
-  readonly isLargeRoom: () => boolean;
-  /** Returns whether other tabs depend on learning of each new link promptly. */
-  readonly areLinksUrgent: () => boolean;
-  readonly onWrite: () => void;
-  /** Called to broadcast this tab's record to the room. */
-  readonly onPublish: (own: TabRecord) => void;
+  readonly mesh: Pick<Mesh, 'links'>;
+  readonly changed: Listeners<[]>;
+  readonly document: Pick<RoomDocumentReplica, 'version' | 'ownRun' | 'hasHostMismatch'>;
+  readonly roster: Roster;
+  readonly reachability: Pick<
+    Reachability,
+    'peers' | 'server' | 'tabCount' | 'isLargeRoom' | 'isPresent' | 'isConfirmed'
+  >;
 };
 
 /** Maintains this tab's own record in the roster, and decides when to broadcast it. */
 export class OwnRecord {
+  readonly #published = new Listeners<[own: TabRecord]>();
+  /** Subscribes to the versions of the record that must be broadcast to the room. */
+  readonly onPublish = this.#published.add;
   readonly #context: OwnRecordDependencies;
-  readonly #roster: Roster;
   /** The changes that `writeLazily` has left for the next write. */
   #deferred: RecordChange | null = null;
   /** The deadline for adding newly opened links to this tab's record. */
@@ -59,27 +56,26 @@ export class OwnRecord {
   #isUnpublished = false;
   #cancelTimer: (() => void) | null = null;
 
-  constructor(context: OwnRecordDependencies, roster: Roster) {
+  constructor(context: OwnRecordDependencies) {
     this.#context = context;
-    this.#roster = roster;
   }
 
   /** Updates the record and schedules a broadcast of it. */
   write(given: RecordChange, stampAbove = 0): void {
-    const { self, name, publicKey, browser, scheduler, peers, canTakePart } = this.#context;
+    const { self, name, publicKey, browser, scheduler, reachability } = this.#context;
     const change = { ...this.#deferred, ...given };
     this.#deferred = null;
     this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
-    const before = this.#roster.get(self);
+    const before = this.#context.roster.get(self);
     const indirectLinks = this.#indirectLinks();
     const answerCount = change.answerCount ?? before?.answerCount;
-    this.#roster.merge({
+    this.#context.roster.merge({
       id: self,
       publicKey,
       name,
       joinedMs: before?.joinedMs ?? scheduler.dateMs(),
       stamp: Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove)),
-      watching: !canTakePart(),
+      watching: !this.#canTakePart,
       hidden: this.#context.isHidden(),
       left: change.left ?? before?.left ?? false,
       nodeState: change.nodeState ?? (publicKey === null ? 'idle' : (before?.nodeState ?? 'idle')),
@@ -88,11 +84,11 @@ export class OwnRecord {
       answered: change.answered ?? before?.answered ?? 0,
       ...(answerCount === undefined ? {} : { answerCount }),
       ...pickProjectorFields({ ...before, ...change }),
-      links: [...peers].sort(),
+      links: [...reachability.peers].sort(),
       ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
     });
     this.#isUnpublished = true;
-    this.#context.onWrite();
+    this.#context.changed.emit();
     this.#schedule();
   }
 
@@ -102,9 +98,9 @@ export class OwnRecord {
    * the batching delay.
    */
   writeLazily(change: Pick<RecordChange, 'nodeState' | 'answered'> = {}): void {
-    if (!this.#context.isLargeRoom()) return this.write(change);
+    if (!this.#context.reachability.isLargeRoom) return this.write(change);
     this.#deferred = { ...this.#deferred, ...change };
-    this.#context.onWrite();
+    this.#context.changed.emit();
     this.#schedule();
   }
 
@@ -113,10 +109,10 @@ export class OwnRecord {
    * relay, or if the room is no longer large and changes were deferred. Call it periodically.
    */
   refresh(): void {
-    const { self, peers, scheduler } = this.#context;
-    if (this.#roster.get(self)?.links.length === peers.size)
+    const { self, reachability, scheduler } = this.#context;
+    if (this.#context.roster.get(self)?.links.length === reachability.peers.size)
       this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
-    if (this.#isOutdated() || (this.#deferred !== null && !this.#context.isLargeRoom())) this.writeLazily();
+    if (this.#isOutdated() || (this.#deferred !== null && !reachability.isLargeRoom)) this.writeLazily();
   }
 
   /** Broadcasts the record immediately. */
@@ -124,37 +120,53 @@ export class OwnRecord {
     this.#cancelTimer?.();
     this.#cancelTimer = null;
     this.#isUnpublished = false;
-    const own = this.#roster.get(this.#context.self);
-    if (own !== undefined) this.#context.onPublish(own);
+    const own = this.#context.roster.get(this.#context.self);
+    if (own !== undefined) this.#published.emit(own);
   }
 
   #schedule(): void {
-    const { scheduler, tabCount } = this.#context;
-    this.#cancelTimer ??= scheduler.after(Math.max(recordBatchMs, recordBatchMsPerTab * tabCount()), () => {
-      if (this.#deferred !== null && this.#isOutdated()) this.write({});
-      this.#cancelTimer = null;
-      if (this.#isUnpublished) this.publish();
-    });
+    const { scheduler, reachability } = this.#context;
+    this.#cancelTimer ??= scheduler.after(
+      Math.max(recordBatchMs, recordBatchMsPerTab * reachability.tabCount),
+      () => {
+        if (this.#deferred !== null && this.#isOutdated()) this.write({});
+        this.#cancelTimer = null;
+        if (this.#isUnpublished) this.publish();
+      },
+    );
+  }
+
+  /** False if this page only observes or has joined the wrong room. */
+  get #canTakePart(): boolean {
+    return this.#context.publicKey !== null && !this.#context.document.hasHostMismatch;
+  }
+
+  /** True if other tabs depend on learning of each new link promptly. */
+  get #areLinksUrgent(): boolean {
+    const { self, document, reachability } = this.#context;
+    // Without signaling, only links show who is present. A lesson waits for the links between its voters.
+    return reachability.server !== 'online' || document.ownRun?.servers.includes(self) === true;
   }
 
   #isOutdated(): boolean {
-    const { self, peers, canTakePart, areLinksUrgent, scheduler } = this.#context;
-    const own = this.#roster.get(self);
-    if (own === undefined || own.watching === canTakePart() || this.#havePathsChanged()) return true;
+    const { self, scheduler } = this.#context;
+    const { peers } = this.#context.reachability;
+    const own = this.#context.roster.get(self);
+    if (own === undefined || own.watching === this.#canTakePart || this.#havePathsChanged()) return true;
     // Routes and presence must not rely on a link that has closed.
     if (own.links.some((peer) => !peers.has(peer))) return true;
     const isDue =
-      areLinksUrgent() || own.links.length < minLinksPerTab || scheduler.now() >= this.#newLinksDueMs;
+      this.#areLinksUrgent || own.links.length < minLinksPerTab || scheduler.now() >= this.#newLinksDueMs;
     return isDue && peers.size > own.links.length;
   }
 
   #havePathsChanged(): boolean {
-    const written = this.#roster.get(this.#context.self)?.indirectLinks ?? [];
+    const written = this.#context.roster.get(this.#context.self)?.indirectLinks ?? [];
     return JSON.stringify(written) !== JSON.stringify(this.#indirectLinks());
   }
 
   #indirectLinks(): NonNullable<TabRecord['indirectLinks']> {
-    return [...this.#context.links()].flatMap(([to, { state: by }]) =>
+    return [...this.#context.mesh.links()].flatMap(([to, { state: by }]) =>
       by === 'turn' || by === 'relayed' ? [{ to, by }] : [],
     );
   }

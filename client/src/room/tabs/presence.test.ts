@@ -1,10 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
+import { createSigner } from '../../../testing/room/fixtures.js';
+import { Listeners } from '../../net/index.js';
 import { TabPresenceTracker } from './presence.js';
-import type { TabRecord } from './roster.js';
+import { Roster, type TabRecord } from './roster.js';
 
-const self: NodeId = 'self'.padEnd(26, 'a');
+const { node: self, publicKey } = createSigner();
 
 function presence(tabCount = 2, peers = new Set<NodeId>()) {
   const published: TabRecord[] = [];
@@ -12,25 +14,24 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
   const made = new TabPresenceTracker({
     self,
     name: 'ada',
-    publicKey: null,
+    publicKey,
     browser: 'Chromium',
     scheduler: clock,
     isHidden: () => false,
-    tabs: [],
-    peers,
-    links: () => new Map(),
-    version: () => null,
-    canTakePart: () => true,
-    tabCount: () => tabCount,
-    isLargeRoom: () => tabCount > 12,
-    areLinksUrgent: () => false,
-    isPresent: () => true,
-    isConfirmed: () => true,
-    sendToOwner: () => undefined,
-    onForget: () => undefined,
-    onWrite: () => undefined,
-    onPublish: (own) => published.push(own),
+    mesh: { links: () => new Map() },
+    changed: new Listeners(),
+    document: { version: null, ownRun: null, hasHostMismatch: false },
+    roster: new Roster(),
+    reachability: {
+      peers,
+      server: 'online',
+      tabCount,
+      isLargeRoom: tabCount > 12,
+      isPresent: () => true,
+      isConfirmed: () => true,
+    },
   });
+  made.own.onPublish((own) => published.push(own));
   return { made, published, clock };
 }
 
@@ -56,7 +57,7 @@ test("a tab's instructions for the projector screen are ignored if another tab f
   const [own] = made.sharedRecords();
   if (own === undefined) expect.fail();
   const projectorReplay = { serial: 1, run: 'raft-1-a', from: 1, to: 1, durationMs: 1 };
-  const host = { ...own, id: 'host', stamp: 5 };
+  const host = { ...own, id: 'host', publicKey: null, stamp: 5 };
   const shown = (): unknown => made.roster.get('host')?.projectorReplay;
   made.receiveRecord({ ...host, projectorReplay }, 'joker');
   expect(shown()).toBeNull();

@@ -7,32 +7,21 @@ import type {
   TabInfo,
 } from '../../api/types.js';
 import type { LinkInfo } from '../../net/index.js';
+import { Listeners } from '../../net/index.js';
 import { deriveNodeId } from '../../node/index.js';
 import { findActiveRunForNode, listActiveRuns } from '../document/document.js';
 import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
-import type { RoomDocumentVersion, SignedDocument } from '../document/signed.js';
+import type { SignedDocument } from '../document/signed.js';
 import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
   maxProjectorDataLength,
   maxTabs,
   type ProjectorField,
   pickProjectorFields,
-  Roster,
+  type Roster,
   type TabRecord,
 } from './roster.js';
 import { assignUniqueNames } from './unique-names.js';
-
-export type PresenceDependencies = OwnRecordDependencies & {
-  readonly tabs: readonly TabRecord[];
-  readonly version: () => RoomDocumentVersion | null;
-  /** Returns whether a tab is present. This tab always is. */
-  readonly isPresent: (node: NodeId) => boolean;
-  /** Returns whether a link or the server confirms that a tab is present. */
-  readonly isConfirmed: (node: NodeId) => boolean;
-  readonly onForget: (node: NodeId) => void;
-  /** Sends a connected tab the status record that this tab has stored about it. */
-  readonly sendToOwner: (tab: TabRecord) => void;
-};
 
 /** Maximum number of links kept from a tab record that may be forged. A correct tab rarely has more. */
 const maxUnverifiedLinks = 64;
@@ -52,8 +41,10 @@ function truncateLinks({ links, indirectLinks, ...tab }: TabRecord): TabRecord {
 export class TabPresenceTracker {
   readonly roster: Roster;
   readonly own: OwnRecord;
-  server: RoomInfo['server'] = 'online';
-  readonly #context: PresenceDependencies;
+  readonly #forged = new Listeners<[tab: TabRecord]>();
+  /** Subscribes to records about a linked tab that are newer than any that the tab itself has sent. */
+  readonly onForgedRecord = this.#forged.add;
+  readonly #context: OwnRecordDependencies;
   /**
    * The tabs whose existence a direct link or the signaling server has confirmed at some time. The record of
    * any other tab may be forged.
@@ -61,15 +52,13 @@ export class TabPresenceTracker {
   readonly #verified: Set<NodeId>;
   #removedBefore: readonly NodeId[];
 
-  constructor(context: PresenceDependencies) {
+  constructor(context: OwnRecordDependencies) {
     this.#context = context;
-    this.#removedBefore = context.version()?.document.removed ?? [];
-    this.#verified = new Set(context.tabs.map(({ id }) => id));
-    this.roster = new Roster(context.tabs, (id) => {
-      this.#verified.delete(id);
-      context.onForget(id);
-    });
-    this.own = new OwnRecord(context, this.roster);
+    this.roster = context.roster;
+    this.#removedBefore = context.document.version?.document.removed ?? [];
+    this.#verified = new Set(this.roster.list().map(({ id }) => id));
+    this.roster.onForget((id) => this.#verified.delete(id));
+    this.own = new OwnRecord(context);
   }
 
   /** Returns the `RoomInfo` fields that are derived from the tabs' records. */
@@ -89,11 +78,11 @@ export class TabPresenceTracker {
 
   /** Returns all tabs except those that were removed from the room. */
   #tabs(names: ReadonlyMap<NodeId, string>): TabInfo[] {
-    const { links, version } = this.#context;
-    const linkOf = links();
+    const { version } = this.#context.document;
+    const linkOf = this.#context.mesh.links();
     return this.roster
       .list()
-      .filter((record) => !isRemovedFromRoom(version(), record.id))
+      .filter((record) => !isRemovedFromRoom(version, record.id))
       .map((record) => this.#tabInfo(record, names.get(record.id), linkOf.get(record.id)));
   }
 
@@ -102,10 +91,10 @@ export class TabPresenceTracker {
    * new identity.
    */
   #removed(names: ReadonlyMap<NodeId, string>): RoomInfo['removed'] {
-    const { version } = this.#context;
+    const { version } = this.#context.document;
     return this.roster
       .list()
-      .filter(({ id, watching }) => !watching && isRemovedFromRoom(version(), id))
+      .filter(({ id, watching }) => !watching && isRemovedFromRoom(version, id))
       .map((record) => ({ id: record.id, name: names.get(record.id) ?? record.name }));
   }
 
@@ -114,8 +103,8 @@ export class TabPresenceTracker {
    * present.
    */
   sharedRecords(): TabRecord[] {
-    const { isPresent } = this.#context;
-    return this.roster.list().filter((record) => !record.watching || isPresent(record.id));
+    const { reachability } = this.#context;
+    return this.roster.list().filter((record) => !record.watching || reachability.isPresent(record.id));
   }
 
   /**
@@ -136,7 +125,7 @@ export class TabPresenceTracker {
     this.#removedBefore = removed;
     if (!hasNew) return;
     for (const { id } of this.roster.list())
-      if (!this.isVerified(id) && !this.#context.isPresent(id)) this.roster.forget(id);
+      if (!this.isVerified(id) && !this.#context.reachability.isPresent(id)) this.roster.forget(id);
   }
 
   /**
@@ -145,21 +134,21 @@ export class TabPresenceTracker {
    * forged by a tab that has since been removed.
    */
   filterAcceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
-    const { isPresent, isConfirmed } = this.#context;
-    const version = this.#context.version();
+    const { reachability } = this.#context;
+    const { version } = this.#context.document;
     if (version === null || version.document.removed.length === 0) return tabs;
     if (document !== null && equalBytes(document.signature, version.signed.signature)) return tabs;
-    return tabs.filter(({ id }) => isPresent(id) || isConfirmed(id));
+    return tabs.filter(({ id }) => reachability.isPresent(id) || reachability.isConfirmed(id));
   }
 
   /**
    * Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it.
    */
   isVerified(id: NodeId): boolean {
-    const version = this.#context.version();
+    const { version } = this.#context.document;
     return (
       this.#verified.has(id) ||
-      this.#context.isConfirmed(id) ||
+      this.#context.reachability.isConfirmed(id) ||
       isRemovedFromRoom(version, id) ||
       getRoomRole(version, id) !== 'student' ||
       listActiveRuns(version?.document ?? null).some(({ servers }) => servers.includes(id))
@@ -171,16 +160,16 @@ export class TabPresenceTracker {
    * tab replaces an unverified one.
    */
   #merge(tab: TabRecord): boolean {
-    const { isConfirmed, isPresent } = this.#context;
+    const { reachability } = this.#context;
     if (this.roster.get(tab.id) === undefined && this.roster.size >= maxTabs) {
       // Invented records must not displace real ones, even those of closed tabs.
       if (!this.isVerified(tab.id))
-        return this.roster.merge(tab, (id) => isPresent(id) || this.isVerified(id));
+        return this.roster.merge(tab, (id) => reachability.isPresent(id) || this.isVerified(id));
       const unverified = this.roster.list().findLast(({ id }) => !this.isVerified(id));
       if (unverified !== undefined) this.roster.forget(unverified.id);
     }
-    const isNewer = this.roster.merge(tab, isConfirmed);
-    if (isConfirmed(tab.id) && this.roster.get(tab.id) !== undefined) this.#verified.add(tab.id);
+    const isNewer = this.roster.merge(tab, (id) => reachability.isConfirmed(id));
+    if (reachability.isConfirmed(tab.id) && this.roster.get(tab.id) !== undefined) this.#verified.add(tab.id);
     return isNewer;
   }
 
@@ -191,14 +180,15 @@ export class TabPresenceTracker {
    * republishes its own record to supersede it.
    */
   receiveRecord(tab: TabRecord, from: NodeId): boolean {
-    const { self, peers } = this.#context;
+    const { self } = this.#context;
+    const { peers } = this.#context.reachability;
     const current = this.roster.get(tab.id);
     const isKnownKey = tab.publicKey && current?.publicKey && equalBytes(tab.publicKey, current.publicKey);
     if (tab.publicKey !== null && !isKnownKey && deriveNodeId(tab.publicKey) !== tab.id) return false;
     // Records are not signed, so only a linked tab's own link can update its record.
     if (tab.id !== from && peers.has(tab.id) && current !== undefined) {
       // The sender would keep a forged record for ever, unless its owner learns of the stamp and exceeds it.
-      if (tab.stamp > current.stamp) this.#context.sendToOwner(tab);
+      if (tab.stamp > current.stamp) this.#forged.emit(tab);
       return false;
     }
     // Any tab can forward a forged record, so accept projector settings only over the tab's own link.
@@ -269,10 +259,13 @@ export class TabPresenceTracker {
 
   /** Returns the records of the host and co-hosts, except unlinked ones, whose projector settings may be stale. */
   #hosts(): readonly TabRecord[] {
-    const { self, version, peers } = this.#context;
+    const { self, document, reachability } = this.#context;
     return this.roster
       .list()
-      .filter(({ id }) => (id === self || peers.has(id)) && getRoomRole(version(), id) !== 'student');
+      .filter(
+        ({ id }) =>
+          (id === self || reachability.peers.has(id)) && getRoomRole(document.version, id) !== 'student',
+      );
   }
 
   /**
@@ -280,7 +273,7 @@ export class TabPresenceTracker {
    * was removed does not.
    */
   #displayNames(): ReadonlyMap<NodeId, string> {
-    const version = this.#context.version();
+    const { version } = this.#context.document;
     // A tab reports its own join time and could claim to have been earlier, so whatever the host has signed comes first.
     const rank = ({ id, left }: TabRecord): number => {
       const role = getRoomRole(version, id);
@@ -297,7 +290,7 @@ export class TabPresenceTracker {
 
   /** Returns a tab's name, or the one that the host or a co-host has assigned to it. */
   #nameOf({ id, name }: TabRecord): string {
-    return this.#context.version()?.document.names.find(({ node }) => node === id)?.name ?? name;
+    return this.#context.document.version?.document.names.find(({ node }) => node === id)?.name ?? name;
   }
 
   /**
@@ -305,16 +298,16 @@ export class TabPresenceTracker {
    * `running`, so those states are derived from the room document.
    */
   #nodeStateOf({ id, nodeState, watching }: TabRecord): TabRecord['nodeState'] {
-    const { isLargeRoom, version } = this.#context;
-    if (!isLargeRoom() || nodeState === 'crashed' || watching) return nodeState;
-    return findActiveRunForNode(version()?.document ?? null, id) === null ? 'idle' : 'running';
+    const { document, reachability } = this.#context;
+    if (!reachability.isLargeRoom || nodeState === 'crashed' || watching) return nodeState;
+    return findActiveRunForNode(document.version?.document ?? null, id) === null ? 'idle' : 'running';
   }
 
   /** Builds a `TabInfo` from the tab's own record and this tab's view of it. */
   #tabInfo(record: TabRecord, displayName: string | undefined, link: LinkInfo | undefined): TabInfo {
-    const { self, version, isPresent } = this.#context;
+    const { self, document, reachability } = this.#context;
     const { id, watching, hidden, browser, links, indirectLinks } = record;
-    const role = getRoomRole(version(), id);
+    const role = getRoomRole(document.version, id);
     const isSelf = id === self;
     const chosenName = this.#nameOf(record);
     const name = displayName ?? chosenName;
@@ -326,8 +319,8 @@ export class TabPresenceTracker {
       host: role === 'host',
       coHost: role === 'co-host',
       watching,
-      link: isSelf ? 'self' : (link?.state ?? (isPresent(id) ? 'indirect' : 'closed')),
-      presence: isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
+      link: isSelf ? 'self' : (link?.state ?? (reachability.isPresent(id) ? 'indirect' : 'closed')),
+      presence: reachability.isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
       nodeState: this.#nodeStateOf(record),
       hidden,
       browser,

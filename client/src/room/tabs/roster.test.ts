@@ -31,7 +31,8 @@ describe('Roster', () => {
   test('a full roster evicts departed or long-absent tabs, never a connected one', () => {
     const records = Array.from({ length: maxTabs }, (_, i) => tab(i, { left: i === 7, stamp: 100 + i }));
     const forgotten: string[] = [];
-    const roster = new Roster(records, (id) => forgotten.push(id));
+    const roster = new Roster(records);
+    roster.onForget((id) => forgotten.push(id));
     const isLinked = (id: string): boolean => id !== tab(7).id && id !== tab(9).id && id !== tab(8).id;
     expect(roster.merge(tab(1000), isLinked)).toBe(true);
     expect(roster.get(tab(7).id)).toBeUndefined();

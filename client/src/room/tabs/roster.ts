@@ -1,6 +1,7 @@
 import { CounterSchema, compareIds, maxCounter, type NodeId } from '@quorate/shared/core';
 import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { Listeners } from '../../net/index.js';
 import { RunIdSchema } from '../document/run-id.js';
 
 /** Maximum number of tabs remembered in a room, including closed ones. Tabs that left are evicted first. */
@@ -103,10 +104,10 @@ export class Roster {
   readonly #records = new Map<NodeId, TabRecord>();
   /** The result of `list`, or null if the records have changed since. */
   #sorted: readonly TabRecord[] | null = null;
-  readonly #onForget: (id: NodeId) => void;
+  readonly #forgotten = new Listeners<[id: NodeId]>();
+  readonly onForget = this.#forgotten.add;
 
-  constructor(records: readonly TabRecord[] = [], onForget: (id: NodeId) => void = () => undefined) {
-    this.#onForget = onForget;
+  constructor(records: readonly TabRecord[] = []) {
     for (const record of records) this.merge(record);
   }
 
@@ -116,6 +117,11 @@ export class Roster {
 
   get(id: NodeId): TabRecord | undefined {
     return this.#records.get(id);
+  }
+
+  /** Returns the links that a tab reports having. */
+  linksOf(id: NodeId): readonly NodeId[] {
+    return this.#records.get(id)?.links ?? [];
   }
 
   /**
@@ -145,7 +151,7 @@ export class Roster {
 
   forget(id: NodeId): void {
     this.#sorted = null;
-    if (this.#records.delete(id)) this.#onForget(id);
+    if (this.#records.delete(id)) this.#forgotten.emit(id);
   }
 
   /** Returns all records in join order. */

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { LinkInfo } from '../../net/index.js';
 import type { RoomDocument } from '../document/document.js';
-import type { RoomLinks } from './room-links.js';
+import type { Reachability } from './reachability.js';
 
 /**
  * How long a tab may be cut off from the host before it reconnects to the signaling server, in real ms. It
@@ -48,7 +48,7 @@ export class SignalingPolicy {
 export function computeSignalingConditions(
   document: Pick<RoomDocument, 'host' | 'signalingEnabled' | 'ended'> | null,
   links: ReadonlyMap<NodeId, Pick<LinkInfo, 'state'>>,
-  tabs: Pick<RoomLinks, 'isPresent'>,
+  tabs: Pick<Reachability, 'isPresent'>,
 ): { readonly isStopped: boolean; readonly isWithHost: boolean } {
   if (document === null) return { isStopped: false, isWithHost: false };
   const { host, signalingEnabled, ended } = document;

@@ -105,7 +105,7 @@ test('a page receives non-voters’ traces once a large room has become small', 
   sim.advance(10_000);
   for (const tab of sim.tabs.slice(3)) tab.close();
   const { quorate, room, id } = sim.host;
-  sim.advanceUntil(() => room.links.tabCount === 3);
+  sim.advanceUntil(() => room.reachability.tabCount === 3);
   room.trace.setScope('run');
   await sim.waitFor(quorate.start({ protocol: 'raft', voters: [id] }));
   sim.advance(5_000);

@@ -7,10 +7,12 @@ import type { Scheduler } from '../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
-import { findActiveRun, listActiveRuns, type RunEntry } from '../document/document.js';
-import { getRoomRole } from '../document/permissions.js';
-import type { RoomDocumentVersion } from '../document/signed.js';
+import { findActiveRun, findDisplayedRun, listActiveRuns, type RunEntry } from '../document/document.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
+import { getRoomRole, listSigners } from '../document/permissions.js';
 import { findRoute } from '../tabs/find-route.js';
+import type { Reachability } from '../tabs/reachability.js';
+import type { Roster } from '../tabs/roster.js';
 import { FaultedMessageCounter } from './fault-counts.js';
 import { selectNodesToSubscribeTo, type TraceSubscriptionScope } from './subscriptions.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';
@@ -62,22 +64,12 @@ type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
 export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  readonly controlPlane: Pick<ControlPlane, 'peers' | 'send' | 'broadcast' | 'sendTrace' | 'refuse'>;
   /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
-  readonly version: () => RoomDocumentVersion | null;
-  readonly runInView: () => RunEntry | null;
-  /** Returns whether a tab is present, as far as this tab knows. */
-  readonly isPresent: (node: NodeId) => boolean;
-  /** Returns all tabs that have been in the room. */
-  readonly tabs: () => readonly NodeId[];
-  readonly linksOf: (node: NodeId) => readonly NodeId[];
-  /** Returns the number of present tabs, including this one. */
-  readonly tabCount: () => number;
-  /** Returns whether a tab belongs to this room and was not removed. */
-  readonly isKnown: (node: NodeId) => boolean;
-  /** Returns this tab's node, or null if the page only observes. */
-  readonly nodeHandle: () => Pick<NodeHandle, 'incarnation' | 'settings' | 'requestKeyframe'> | null;
+  readonly document: RoomDocumentReplica;
+  readonly roster: Roster;
+  readonly reachability: Reachability;
+  readonly controlPlane: ControlPlane;
 };
 
 /**
@@ -104,36 +96,42 @@ export class TraceExchange {
   #summaryRun: RunId | null = null;
   readonly #summaryBroadcast: Throttle;
   readonly #summaryReceivedAtMs = new Map<NodeId, number>();
+  /** This tab's node, or null if the page only observes. */
+  #nodeHandle: NodeHandle | null = null;
+  /** The run selected for viewing. If null, the tab views its own run or the first one. */
+  #selectedRun: RunId | null = null;
   #bytesSinceKeyframe = 0;
   #scope: TraceScope = 'nothing';
   /** The time at which this page stops fetching the trace events that a script asked for. */
   #scriptInterestUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(context: TraceExchangeDependencies) {
-    const { self, scheduler, controlPlane, tabCount } = context;
+    const { self, scheduler, document, roster, reachability, controlPlane } = context;
     this.#context = context;
     const refuse = (peer: NodeId, message: string): void =>
       controlPlane.refuse(peer, { plane: 'control', code: 'malformed', message });
     this.#fetcher = new TraceFetcher({
-      ...context,
+      self,
+      scheduler,
+      isKnown: (node) => reachability.isKnown(node) && !document.isRemoved(node),
       send: (to, frame) => controlPlane.sendTrace(to, frame),
       nextHopTo: (node) => {
         // A backup tab serves the trace of a closed tab, and this tab's own trace from before a reload.
-        const source = context.isPresent(node) && node !== self ? node : this.#backupTabOf(node);
+        const source = reachability.isPresent(node) && node !== self ? node : this.#backupTabOf(node);
         return source === null || source === self
           ? null
-          : (findRoute(source, controlPlane.peers, context.linksOf)?.[0] ?? null);
+          : (findRoute(source, reachability.peers, (node) => roster.linksOf(node))?.[0] ?? null);
       },
       traces: this.#traces,
-      incarnation: () => context.nodeHandle()?.incarnation ?? 0,
+      incarnation: () => this.#nodeHandle?.incarnation ?? 0,
       followed: () => this.#followed(),
       pollDelayMs: () => {
         if (this.#effectiveScope === 'nothing' || this.#effectiveScope === 'own')
           return backgroundPollDelayMs;
-        if (tabCount() <= pollDelayFromTabs) return 0;
+        if (reachability.tabCount <= pollDelayFromTabs) return 0;
         // A lesson's cluster keeps running, and tracing for the whole class, until the teacher's tab has seen enough.
-        const isStudent = getRoomRole(context.version(), self) === 'student';
-        return pollDelayMsPerTab * (isStudent ? tabCount() : pollDelayFromTabs);
+        const isStudent = getRoomRole(document.version, self) === 'student';
+        return pollDelayMsPerTab * (isStudent ? reachability.tabCount : pollDelayFromTabs);
       },
       onChunks: (chunks) => {
         this.#reader.readLate(chunks);
@@ -155,7 +153,7 @@ export class TraceExchange {
     this.evidence = new EvidenceLog({
       ...context,
       runOf: (id) => {
-        const run = findActiveRun(context.version()?.document ?? null, id);
+        const run = findActiveRun(document.version?.document ?? null, id);
         const protocol = findManifest(run?.protocol ?? '');
         return run === null || protocol === null ? null : { protocol, voters: run.voters };
       },
@@ -167,6 +165,22 @@ export class TraceExchange {
       summaryIntervalMs,
       scheduler,
     );
+  }
+
+  /** Sets the node whose trace this tab serves. */
+  attachNode(nodeHandle: NodeHandle): void {
+    this.#nodeHandle = nodeHandle;
+  }
+
+  /** The run that this tab is viewing. Null if no run is active. */
+  get runInView(): RunEntry | null {
+    const { self, document } = this.#context;
+    return findDisplayedRun(document.version?.document ?? null, self, this.#selectedRun);
+  }
+
+  selectRun(run: RunId | null): void {
+    this.#selectedRun = run;
+    this.follow();
   }
 
   /** Sets which traces this page shows. They are decoded while the page is visible. */
@@ -181,8 +195,8 @@ export class TraceExchange {
    * run.
    */
   followForScript(run: RunId | null = null): void {
-    const { isHidden, runInView } = this.#context;
-    const isInView = run === null || run === runInView()?.id;
+    const { isHidden } = this.#context;
+    const isInView = run === null || run === this.runInView?.id;
     if (!isHidden() && this.#scope === 'run' && isInView) return;
     const now = this.#context.scheduler.now();
     const wasAsked = this.#scriptInterestUntilMs > now;
@@ -200,7 +214,7 @@ export class TraceExchange {
    * nodes or the peer connections change.
    */
   follow(): void {
-    for (const node of this.#context.version()?.document.removed ?? []) this.faultCounts.forget(node);
+    for (const node of this.#context.document.version?.document.removed ?? []) this.faultCounts.forget(node);
     this.#fetcher.follow();
     this.#reader.readNew();
     this.#updateTraceLive();
@@ -210,14 +224,13 @@ export class TraceExchange {
    * Stores a chunk of trace events from this tab's own node and sends it to the tabs that subscribe to them.
    */
   addOwnChunk(chunk: TraceChunk): void {
-    const { self, nodeHandle } = this.#context;
-    this.#traces.add(self, chunk);
+    this.#traces.add(this.#context.self, chunk);
     this.#fetcher.notifyOwnChunk();
     this.#reader.readNew();
     this.#bytesSinceKeyframe += chunk.detail?.length ?? 0;
     if (this.#bytesSinceKeyframe < keyframeEveryBytes) return;
     this.#bytesSinceKeyframe = 0;
-    nodeHandle()?.requestKeyframe();
+    this.#nodeHandle?.requestKeyframe();
   }
 
   /** Broadcasts this node's latest summary to the room. */
@@ -249,7 +262,7 @@ export class TraceExchange {
 
   /** Broadcasts this node's summary again, for tabs that may have missed it, unless it is obsolete. */
   repeatSummary(): void {
-    const runs = listActiveRuns(this.#context.version()?.document ?? null);
+    const runs = listActiveRuns(this.#context.document.version?.document ?? null);
     const isCurrent = ({ id, faults }: RunEntry): boolean =>
       id === this.#summaryRun || faults.some((fault) => (this.#summary?.faultCounts[fault.id] ?? 0) > 0);
     if (runs.some(isCurrent)) this.#summaryBroadcast.request();
@@ -299,9 +312,9 @@ export class TraceExchange {
    */
   #updateTraceLive(): void {
     const pollDelayMs = this.#fetcher.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
-    this.#context
-      .nodeHandle()
-      ?.settings.setTraceLive(this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs);
+    this.#nodeHandle?.settings.setTraceLive(
+      this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs,
+    );
   }
 
   get #effectiveScope(): TraceSubscriptionScope {
@@ -313,15 +326,15 @@ export class TraceExchange {
   #followed(
     isBackedUpHere = (node: NodeId) => this.#backupTabOf(node) === this.#context.self,
   ): ReadonlySet<NodeId> {
-    const { self, version, runInView, tabs, isPresent } = this.#context;
+    const { self, document, reachability } = this.#context;
     return selectNodesToSubscribeTo({
-      document: version()?.document ?? null,
+      document: document.version?.document ?? null,
       self,
       shown: this.#effectiveScope,
-      inView: runInView(),
+      inView: this.runInView,
       isBackedUpHere,
-      tabs: tabs(),
-      isPresent,
+      tabs: this.#listTabs(),
+      isPresent: (node) => reachability.isPresent(node),
     });
   }
 
@@ -330,10 +343,13 @@ export class TraceExchange {
    * co-host, otherwise the tab that joined first.
    */
   #backupTabOf(node: NodeId): NodeId | null {
-    const { version, isPresent, tabs } = this.#context;
-    const { document, charter } = version() ?? {};
-    const signers = document === undefined ? [] : [document.host, ...(charter?.coHosts ?? [])];
-    const isOther = (tab: NodeId): boolean => tab !== node && isPresent(tab);
-    return signers.find(isOther) ?? tabs().find(isOther) ?? null;
+    const { document, reachability } = this.#context;
+    const signers = document.version === null ? [] : listSigners(document.version);
+    const isOther = (tab: NodeId): boolean => tab !== node && reachability.isPresent(tab);
+    return signers.find(isOther) ?? this.#listTabs().find(isOther) ?? null;
+  }
+
+  #listTabs(): NodeId[] {
+    return this.#context.roster.list().map(({ id }) => id);
   }
 }

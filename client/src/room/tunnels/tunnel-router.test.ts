@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { TunnelRouter } from './tunnel-router.js';
 
 const packet = new Uint8Array(16 * 1024);
@@ -11,11 +12,13 @@ function createRouter(isLargeRoom = true) {
     scheduler: { now: () => 0 },
     controlPlane: { send, refuse },
     neighbours: () => new Set(['a', 'b']),
-    linksOf: (node) => (node === 'z' ? ['a', 'asleep', 'b'] : []),
-    isPresent: () => true,
-    isVerified: (node) => node !== 'invented',
-    isLargeRoom: () => isLargeRoom,
-    isPartial: () => false,
+    document: { isRemoved: () => false },
+    roster: {
+      get: (node) => createTabRecord(node),
+      linksOf: (node) => (node === 'z' ? ['a', 'asleep', 'b'] : []),
+    },
+    reachability: { peers: new Set(), isPresent: () => true, isLargeRoom, isPartial: false },
+    presence: { isVerified: (node) => node !== 'invented' },
     onPacket,
   });
   const receive = (from: string, ...route: string[]) =>

@@ -2,8 +2,11 @@ import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/shared/cor
 import type { Scheduler } from '../../net/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import { findRoute } from '../tabs/find-route.js';
-import { maxTabs } from '../tabs/roster.js';
+import type { TabPresenceTracker } from '../tabs/presence.js';
+import type { Reachability } from '../tabs/reachability.js';
+import { maxTabs, type Roster } from '../tabs/roster.js';
 
 /**
  * Rate limits on the packets received from one neighbour. They are high enough for a full room to open all
@@ -31,17 +34,13 @@ type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
 export type TunnelRouterDependencies = {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now'>;
+  readonly document: Pick<RoomDocumentReplica, 'isRemoved'>;
+  readonly roster: Pick<Roster, 'get' | 'linksOf'>;
+  readonly reachability: Pick<Reachability, 'peers' | 'isPresent' | 'isLargeRoom' | 'isPartial'>;
+  readonly presence: Pick<TabPresenceTracker, 'isVerified'>;
   readonly controlPlane: Pick<ControlPlane, 'send' | 'refuse'>;
   /** Returns the linked tabs that are responding. */
   readonly neighbours: () => ReadonlySet<NodeId>;
-  /** Returns the links that a tab reports having. */
-  readonly linksOf: (node: NodeId) => readonly NodeId[];
-  readonly isPresent: (node: NodeId) => boolean;
-  /** Returns whether a tab is listed in the room and cannot have been invented by another tab. */
-  readonly isVerified: (node: NodeId) => boolean;
-  readonly isLargeRoom: () => boolean;
-  /** Returns whether some tab has no link to this one, as in a room that was large until recently. */
-  readonly isPartial: () => boolean;
   /** Called for a packet that is addressed to this tab. `from` is not authenticated. */
   readonly onPacket: (from: NodeId, packet: Uint8Array) => void;
 };
@@ -66,7 +65,7 @@ export class TunnelRouter {
   }
 
   send(to: NodeId, packet: Uint8Array<ArrayBuffer>): void {
-    if (!this.#context.isPresent(to)) return;
+    if (!this.#context.reachability.isPresent(to)) return;
     const known = this.#routes.get(to);
     const route = known !== undefined && this.#canSendTo(known[1]) ? known : this.#chooseRoute(to);
     if (route === null) return;
@@ -76,7 +75,12 @@ export class TunnelRouter {
 
   /** Makes the next packet to a peer avoid the forwarders of the current route. */
   reroute(to: NodeId): void {
-    const forwarders = this.#routes.get(to)?.slice(1, -1).filter(this.#context.isPresent) ?? [];
+    const { reachability } = this.#context;
+    const forwarders =
+      this.#routes
+        .get(to)
+        ?.slice(1, -1)
+        .filter((node) => reachability.isPresent(node)) ?? [];
     this.#routes.delete(to);
     this.#suspects.set(to, new Set([...(this.#suspects.get(to) ?? []), ...forwarders].slice(-maxTabs)));
     evictOldest(this.#suspects, maxTabs);
@@ -84,7 +88,7 @@ export class TunnelRouter {
 
   /** Delivers or forwards a packet from a neighbour. */
   receive(from: NodeId, { route, packet }: RoutedPacket): void {
-    const { self, scheduler, controlPlane, isPresent, isVerified, isLargeRoom, onPacket } = this.#context;
+    const { self, scheduler, controlPlane, roster, reachability, presence, onPacket } = this.#context;
     const refuse = (code: string, message: string): void =>
       controlPlane.refuse(from, { plane: 'control', code, message });
     const [source, destination, at] = [route[0], route.at(-1), route.indexOf(self)];
@@ -93,11 +97,13 @@ export class TunnelRouter {
     if (!this.#budgets.tryConsume(from, scheduler.now(), packet.length))
       return refuse('too-often', 'too many tunnel packets from one tab');
     if (destination === self) {
-      if (!isPresent(source) || !isVerified(source)) return;
+      const isVerified = roster.get(source) !== undefined && presence.isVerified(source);
+      if (!isVerified || !reachability.isPresent(source)) return;
       this.#setRoute(source, route.toReversed());
       return onPacket(source, packet);
     }
-    if (!isLargeRoom() && !this.#context.isPartial()) return;
+    // A room that was large until recently is still partly linked.
+    if (!reachability.isLargeRoom && !reachability.isPartial) return;
     // The source's copy of the links is a few seconds old, and does not show which tabs are asleep.
     const repaired = this.#canSendTo(route[at + 1])
       ? route
@@ -119,7 +125,8 @@ export class TunnelRouter {
    * no path.
    */
   #extend(start: readonly NodeId[], to: NodeId, suspects: Iterable<NodeId> = []): NodeId[] | null {
-    const { neighbours, linksOf } = this.#context;
+    const { neighbours, roster, document } = this.#context;
+    const linksOf = (node: NodeId): NodeId[] => roster.linksOf(node).filter((id) => !document.isRemoved(id));
     const rest = findRoute(to, neighbours(), linksOf, new Set([...start, ...suspects]));
     return rest === null || start.length + rest.length > maxRouteLength ? null : [...start, ...rest];
   }

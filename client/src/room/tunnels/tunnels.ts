@@ -2,6 +2,7 @@ import { evictOldest, type NodeId } from '@quorate/shared/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import {
   type FrameLane,
+  Listeners,
   type Mesh,
   PeerProtocolViolation,
   type Scheduler,
@@ -9,14 +10,15 @@ import {
   type SingleTransportMesh,
   type TunnelMeshFactory,
 } from '../../net/index.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
 import {
   type ControlMessage,
   decodeControlMessage,
   encodeControlMessage,
 } from '../control-plane/messages.js';
 import { canUseTunnel } from '../control-plane/remote-command.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
 import { maxTabs, type TabRecord } from '../tabs/roster.js';
+import type { TraceExchange } from '../trace/trace-exchange.js';
 import { TunnelRouter, type TunnelRouterDependencies } from './tunnel-router.js';
 
 /**
@@ -43,21 +45,12 @@ const asleepFailureWeight = 0.05;
 const failureMemoryMs = 60_000;
 const tunnelOwner = 'tunnel';
 
-export type TunnelsDependencies = Pick<
-  TunnelRouterDependencies,
-  'self' | 'linksOf' | 'isPresent' | 'isVerified' | 'isLargeRoom' | 'isPartial'
-> & {
+export type TunnelsDependencies = Omit<TunnelRouterDependencies, 'neighbours' | 'onPacket'> & {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
   readonly createTunnelMesh: TunnelMeshFactory;
-  readonly controlPlane: Pick<ControlPlane, 'peers' | 'send' | 'refuse'>;
-  readonly seemsAsleep: (node: NodeId) => boolean;
-  /** Returns a tab's record from the roster. */
-  readonly recordOf: (node: NodeId) => TabRecord | undefined;
-  /** Called when a peer's tunnel or record may have changed. */
-  readonly onChange: (peer: NodeId) => void;
-  readonly onMessage: (from: NodeId, message: ControlMessage) => void;
-  readonly onDataFrame: (from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean) => void;
+  readonly document: RoomDocumentReplica;
+  readonly trace: TraceExchange;
 };
 
 /**
@@ -66,6 +59,13 @@ export type TunnelsDependencies = Pick<
  * that keeps failing is replaced by a direct link.
  */
 export class Tunnels {
+  readonly #messageReceived = new Listeners<[from: NodeId, message: ControlMessage]>();
+  readonly #dataReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean]>();
+  readonly #tunnelChanged = new Listeners<[peer: NodeId]>();
+  readonly onMessage = this.#messageReceived.add;
+  readonly onDataFrame = this.#dataReceived.add;
+  /** Subscribes to possible changes of a peer's tunnel or record. */
+  readonly onTunnelChange = this.#tunnelChanged.add;
   readonly router: TunnelRouter;
   readonly #context: TunnelsDependencies;
   /** The components that want a tunnel, by peer. */
@@ -129,8 +129,8 @@ export class Tunnels {
    * and a tunnel otherwise.
    */
   want(peer: NodeId, owner: string): void {
-    const { mesh, controlPlane, isLargeRoom } = this.#context;
-    if (!isLargeRoom() || controlPlane.peers.has(peer)) return mesh.want(peer, owner);
+    const { mesh, reachability } = this.#context;
+    if (!reachability.isLargeRoom || reachability.peers.has(peer)) return mesh.want(peer, owner);
     this.start();
     this.#owners.set(peer, (this.#owners.get(peer) ?? new Set<string>()).add(owner));
     this.#tunnelMesh?.want(peer, tunnelOwner);
@@ -151,10 +151,17 @@ export class Tunnels {
     return this.#records;
   }
 
+  /** Returns a tab's record. Prefers the copy received from that tab itself, because gossip can be forged. */
+  recordOf(node: NodeId): TabRecord | undefined {
+    const { roster, reachability } = this.#context;
+    const tunnelled = reachability.peers.has(node) ? undefined : this.#records.get(node);
+    return tunnelled ?? roster.get(node);
+  }
+
   /** Returns true if a tunnel to the peer is wanted and can be expected to open. */
   isOpening(peer: NodeId): boolean {
     const isDown = this.#owners.has(peer) && !this.#records.has(peer);
-    return isDown && this.#context.isPresent(peer) && this.#countFailures(peer) < maxFailures;
+    return isDown && this.#context.reachability.isPresent(peer) && this.#countFailures(peer) < maxFailures;
   }
 
   /**
@@ -162,8 +169,8 @@ export class Tunnels {
    * this type of message.
    */
   send(to: NodeId, message: ControlMessage): SendOutcome {
-    const { controlPlane } = this.#context;
-    if (controlPlane.peers.has(to)) return controlPlane.send(to, message);
+    const { controlPlane, reachability } = this.#context;
+    if (reachability.peers.has(to)) return controlPlane.send(to, message);
     return isTunnelCommand(message)
       ? this.sendFrame(to, 'control', encodeControlMessage(message))
       : 'no-link';
@@ -183,23 +190,24 @@ export class Tunnels {
 
   #attach(mesh: SingleTransportMesh): void {
     if (this.#state === 'closed') return mesh.close();
-    const { onChange, onDataFrame } = this.#context;
     this.#tunnelMesh = mesh;
     mesh.on({
       onUp: (peer) => this.#sendOwnRecord(peer),
       onDown: (peer, reason) => {
         this.#records.delete(peer);
         if (reason !== 'released') this.#recordFailure(peer);
-        onChange(peer);
+        this.#tunnelChanged.emit(peer);
       },
       onFrame: (peer, lane, frame) =>
-        lane === 'control' ? this.#receive(peer, frame) : onDataFrame(peer, frame, lane === 'bulk'),
+        lane === 'control'
+          ? this.#receive(peer, frame)
+          : this.#dataReceived.emit(peer, frame, lane === 'bulk'),
     });
     for (const peer of this.#owners.keys()) mesh.want(peer, tunnelOwner);
   }
 
   #sendOwnRecord(peer: NodeId): void {
-    const own = this.#context.recordOf(this.#context.self);
+    const own = this.#context.roster.get(this.#context.self);
     if (own === undefined) return;
     const tab = { ...own, links: [], indirectLinks: [], projectorPanel: null };
     this.sendFrame(peer, 'control', encodeControlMessage({ type: 'tab', tab }));
@@ -214,10 +222,10 @@ export class Tunnels {
     } catch (error) {
       return reject(String(error));
     }
-    if (isTunnelCommand(message)) return this.#context.onMessage(from, message);
+    if (isTunnelCommand(message)) return this.#messageReceived.emit(from, message);
     if (message.type !== 'tab' || message.tab.id !== from) return reject('not allowed in a tunnel');
     this.#records.set(from, message.tab);
-    this.#context.onChange(from);
+    this.#tunnelChanged.emit(from);
   }
 
   #listNeighbours(): ReadonlySet<NodeId> {
@@ -233,30 +241,31 @@ export class Tunnels {
   }
 
   #recordFailure(peer: NodeId): void {
-    const { scheduler, seemsAsleep, isPresent } = this.#context;
+    const { scheduler, document, reachability, trace } = this.#context;
     this.router.reroute(peer);
-    if (!isPresent(peer)) return void this.#failures.delete(peer);
-    const count = this.#countFailures(peer) + (seemsAsleep(peer) ? asleepFailureWeight : 1);
+    if (!reachability.isPresent(peer)) return void this.#failures.delete(peer);
+    const seemsAsleep = document.ownRun?.servers.includes(peer) === true && trace.isSummaryOverdue(peer);
+    const count = this.#countFailures(peer) + (seemsAsleep ? asleepFailureWeight : 1);
     this.#failures.set(peer, { count, atMs: scheduler.now() });
     evictOldest(this.#failures, maxTabs);
   }
 
   /** Periodically closes the tunnels to absent tabs, and requests links in place of those that keep failing. */
   #scheduleCheck(): void {
-    const { scheduler, mesh, isPresent, recordOf, onChange } = this.#context;
+    const { scheduler, mesh, roster, reachability } = this.#context;
     scheduler.after(checkIntervalMs, () => {
       if (this.#state === 'closed') return;
       for (const peer of [...this.#records.keys()])
-        if (!isPresent(peer)) this.#tunnelMesh?.drop(peer, 'lost');
+        if (!reachability.isPresent(peer)) this.#tunnelMesh?.drop(peer, 'lost');
       for (const peer of [...this.#owners.keys()]) {
         const record = this.#records.get(peer);
         if (record === undefined) this.#recordFailure(peer);
         // Nothing else is sent to a crashed node, so a tunnel that ended with a reload would go unnoticed.
-        else if (record.nodeState === 'crashed' && recordOf(peer)?.nodeState !== 'crashed')
+        else if (record.nodeState === 'crashed' && roster.get(peer)?.nodeState !== 'crashed')
           this.#sendOwnRecord(peer);
         if (this.#countFailures(peer) >= maxFailures) mesh.want(peer, tunnelOwner);
         else mesh.release(peer, tunnelOwner);
-        if (!this.#records.has(peer)) onChange(peer);
+        if (!this.#records.has(peer)) this.#tunnelChanged.emit(peer);
       }
       this.#scheduleCheck();
     });

@@ -1,8 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { Member } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
+import { unusedLinkLingerMs } from '../tabs/link-limits.js';
+import { Reachability } from '../tabs/reachability.js';
 import type { DoneCallback } from '../tools/done.js';
-import { unusedLinkLingerMs } from './link-request-set.js';
 import { RoomLinks } from './room-links.js';
 import { RoomTopology } from './room-topology.js';
 
@@ -12,7 +14,6 @@ const member = (node: NodeId) => ({ nodeId: node, name: node, watch: false });
 /** Creates one tab's `RoomLinks` on a fake mesh that only records requests. */
 function roomLinks() {
   const wanted = new Set<string>();
-  const linked = new Set<NodeId>();
   const removed = new Set<NodeId>();
   const reportedLinks = new Map<NodeId, readonly NodeId[]>();
   const looks = { count: 0 };
@@ -28,64 +29,84 @@ function roomLinks() {
     want: (peer: NodeId, owner: string) => wanted.add(`${owner} ${peer}`),
     release: (peer: NodeId, owner: string) => wanted.delete(`${owner} ${peer}`),
   };
-  const links = new RoomLinks({
-    self,
-    mesh: { ...requests, links: () => new Map() },
-    tunnels: { ...requests, peers: new Map() },
-    overlay: new RoomTopology(self, 'room', overlay),
-    linked,
-    linksOf: (node) => {
+  const document = { version: null, isRemoved: (node: NodeId) => removed.has(node) };
+  const roster = {
+    get: () => undefined,
+    linksOf: (node: NodeId) => {
       looks.count += 1;
       return reportedLinks.get(node) ?? [];
     },
-    isRemoved: (node) => removed.has(node),
-    projectorControllers: () => [],
+  };
+  const base = { self, mesh: { ...requests, links: () => new Map() }, document, roster };
+  const reachability = new Reachability(base);
+  const links = new RoomLinks({
+    ...base,
+    reachability,
+    isObserver: false,
     scheduler: clock,
+    topology: new RoomTopology(self, 'room', overlay),
+    tunnels: { ...requests, peers: new Map() },
   });
+  const setMembers = (members: readonly Member[]): void => {
+    reachability.setMembers(members);
+    links.update();
+  };
   const of = (owner: string) =>
     [...wanted]
       .filter((request) => request.startsWith(`${owner} `))
       .map((request) => request.slice(owner.length + 1));
-  return { links, linked, removed, reportedLinks, looks, clock, self, of };
+  return {
+    links,
+    reachability,
+    setMembers,
+    linked: reachability.peers,
+    removed,
+    reportedLinks,
+    looks,
+    clock,
+    self,
+    of,
+  };
 }
 
 const others = (count: number) => Array.from({ length: count }, (_, i) => id(i));
 
 describe('presence', () => {
   test('treats the tabs that the server lists as present while the server is connected', () => {
-    const { links, of } = roomLinks();
-    links.setMembers([member(id(1)), member(id(2))]);
-    expect([links.isPresent(id(1)), links.isPresent(id(3))]).toEqual([true, false]);
+    const { links, reachability, setMembers, of } = roomLinks();
+    setMembers([member(id(1)), member(id(2))]);
+    expect([reachability.isPresent(id(1)), reachability.isPresent(id(3))]).toEqual([true, false]);
     expect(of('room')).toEqual([id(1), id(2)]);
-    links.serverLost();
-    expect(links.isPresent(id(1))).toBe(false);
+    reachability.serverLost();
+    links.update();
+    expect(reachability.isPresent(id(1))).toBe(false);
     expect(of('room')).toEqual([]);
     // The join order is remembered.
-    expect(links.inOrderOfJoining([id(3), id(2), id(1)])).toEqual([id(1), id(2), id(3)]);
+    expect(reachability.inOrderOfJoining([id(3), id(2), id(1)])).toEqual([id(1), id(2), id(3)]);
   });
 
   test('treats tabs that are reachable over any number of links as present without a server', () => {
-    const { links, linked, reportedLinks } = roomLinks();
+    const { links, reachability, linked, reportedLinks } = roomLinks();
     linked.add(id(1));
     reportedLinks.set(id(1), [id(2)]);
     reportedLinks.set(id(2), [id(3), id('self')]);
     reportedLinks.set(id(8), [id(9)]);
     links.update();
-    expect([1, 2, 3, 8, 9].filter((name) => links.isPresent(id(name)))).toEqual([1, 2, 3]);
-    expect(links.isPartial).toBe(true);
+    expect([1, 2, 3, 8, 9].filter((name) => reachability.isPresent(id(name)))).toEqual([1, 2, 3]);
+    expect(reachability.isPartial).toBe(true);
     linked.delete(id(1));
     links.update();
-    expect(links.isPresent(id(2))).toBe(false);
+    expect(reachability.isPresent(id(2))).toBe(false);
   });
 });
 
 test("a tab known only from a peer's report is ignored when the signaling server confirms a full mesh", () => {
-  const { links, linked, reportedLinks, self } = roomLinks();
+  const { reachability, setMembers, linked, reportedLinks, self } = roomLinks();
   for (const node of others(3)) linked.add(node);
   reportedLinks.set(id(0), [id(9)]);
   const isHereWith = (listed: readonly NodeId[]): boolean => {
-    links.setMembers([self, ...listed].map(member));
-    return links.isPresent(id(9));
+    setMembers([self, ...listed].map(member));
+    return reachability.isPresent(id(9));
   };
   expect(isHereWith(others(3))).toBe(false);
   expect(isHereWith([id(1), id(2)])).toBe(false);
@@ -95,11 +116,11 @@ test("a tab known only from a peer's report is ignored when the signaling server
 
 describe('link requests', () => {
   test('switches from a full mesh to gossip neighbours when the room exceeds twelve tabs', () => {
-    const { links, linked, clock, of } = roomLinks();
-    links.setMembers(others(11).map(member));
+    const { links, setMembers, linked, clock, of } = roomLinks();
+    setMembers(others(11).map(member));
     expect(of('room')).toHaveLength(11);
     for (const node of others(11)) linked.add(node);
-    links.setMembers(others(30).map(member));
+    setMembers(others(30).map(member));
     const atFirst = of('room');
     expect(atFirst.length).toBeGreaterThan(11);
     clock.advance(unusedLinkLingerMs);
@@ -109,20 +130,20 @@ describe('link requests', () => {
   });
 
   test('keeps only two links to former neighbours in a large class', () => {
-    const { links, linked, clock, of } = roomLinks();
-    links.setMembers(others(11).map(member));
+    const { links, setMembers, linked, clock, of } = roomLinks();
+    setMembers(others(11).map(member));
     for (const node of [...others(11), ...others(105).slice(100)]) linked.add(node);
-    links.setMembers(others(105).map(member));
+    setMembers(others(105).map(member));
     clock.advance(1_000);
     links.update();
     expect(of('room')).toHaveLength(5 + 2);
   });
 
   test('keeps old links while their replacements are not up', () => {
-    const { links, linked, clock, of } = roomLinks();
-    links.setMembers(others(11).map(member));
+    const { links, setMembers, linked, clock, of } = roomLinks();
+    setMembers(others(11).map(member));
     for (const node of others(11)) linked.add(node);
-    links.setMembers(others(200).slice(8).map(member));
+    setMembers(others(200).slice(8).map(member));
     for (const node of others(8)) linked.add(node);
     const requestedPeers = of('room').length;
     clock.advance(10 * unusedLinkLingerMs);
@@ -131,8 +152,8 @@ describe('link requests', () => {
   });
 
   test('keeps an unused link open if it is needed again before its grace period ends', () => {
-    const { links, linked, clock, of } = roomLinks();
-    links.setMembers(others(5).map(member));
+    const { links, setMembers, linked, clock, of } = roomLinks();
+    setMembers(others(5).map(member));
     for (const node of others(5)) linked.add(node);
     links.setRunServers([id('self'), id(1), id(2)]);
     for (let round = 0; round < 10; round += 1) {
@@ -148,8 +169,8 @@ describe('link requests', () => {
   });
 
   test('connects servers to each other, and a client to the servers from its first request until the run stops', () => {
-    const { links, clock, of } = roomLinks();
-    links.setMembers(others(30).map(member));
+    const { links, setMembers, clock, of } = roomLinks();
+    setMembers(others(30).map(member));
     const servers = others(5);
     links.setRunServers([id('self'), ...servers, id('closed')]);
     expect(of('node/servers')).toEqual(servers);
@@ -166,8 +187,8 @@ describe('link requests', () => {
   });
 
   test('does not recompute links for every request from a busy client', () => {
-    const { links, looks, clock, of } = roomLinks();
-    links.setMembers(others(30).map(member));
+    const { links, setMembers, looks, clock, of } = roomLinks();
+    setMembers(others(30).map(member));
     links.setRunServers(others(5));
     links.ensureServerLinks();
     const { count } = looks;
@@ -216,20 +237,20 @@ describe('on-demand links for commands', () => {
 });
 
 test('does not treat a removed tab as present even if the server and other tabs list it', () => {
-  const { links, linked, removed, reportedLinks, of } = roomLinks();
-  links.setMembers([id(0), id(1), id(2)].map((nodeId) => ({ nodeId, name: nodeId, watch: false })));
+  const { links, reachability, setMembers, linked, removed, reportedLinks, of } = roomLinks();
+  setMembers([id(0), id(1), id(2)].map((nodeId) => ({ nodeId, name: nodeId, watch: false })));
   linked.add(id(0));
   reportedLinks.set(id(0), [id(1)]);
   links.update();
   expect(of('room').sort()).toEqual([id(0), id(1), id(2)].sort());
   removed.add(id(1));
   links.update();
-  expect(links.isPresent(id(1))).toBe(false);
-  expect(links.isPresent(id(0))).toBe(true);
+  expect(reachability.isPresent(id(1))).toBe(false);
+  expect(reachability.isPresent(id(0))).toBe(true);
 });
 
 test('forged link reports cannot make the room appear to have thousands of tabs', () => {
-  const { links, linked, reportedLinks } = roomLinks();
+  const { links, reachability, linked, reportedLinks } = roomLinks();
   linked.add(id('eve'));
   reportedLinks.set(id('eve'), others(100));
   for (const node of others(100))
@@ -238,5 +259,5 @@ test('forged link reports cannot make the room appear to have thousands of tabs'
       others(100).map((other) => node + other),
     );
   links.update();
-  expect(links.tabCount).toBeLessThan(500);
+  expect(reachability.tabCount).toBeLessThan(500);
 });

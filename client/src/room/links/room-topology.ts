@@ -1,8 +1,8 @@
 import { compareIds, type NodeId } from '@quorate/shared/core';
+import type { RoomGossipOverlay } from '../control-plane/room-overlay.js';
+import { maxFullMeshSize } from '../tabs/link-limits.js';
 import { hashText } from '../tools/hash.js';
 
-/** Rooms of up to this many tabs form a full mesh, unless a URL parameter overrides the limit. */
-export const maxFullMeshSize = 12;
 /**
  * A room switches from gossip back to a full mesh only when it shrinks to this fraction of the maximum mesh
  * size. This avoids switching repeatedly near the limit.
@@ -10,14 +10,7 @@ export const maxFullMeshSize = 12;
 const fullMeshHysteresis = 3 / 4;
 
 /** The part of the HyParView overlay that determines which links a tab needs. */
-export type GossipOverlayView = {
-  /** The overlay's neighbours, and the peers that it is inviting to become neighbours. */
-  readonly requestedPeers: ReadonlySet<NodeId>;
-  /** True if the overlay has no neighbour and needs a contact through which to join. */
-  readonly isAlone: boolean;
-  /** Makes the overlay look for a tab that is present but unreachable. */
-  lookFor(peer: NodeId): void;
-};
+type GossipOverlayView = Pick<RoomGossipOverlay, 'requestedPeers' | 'isAlone' | 'lookFor'>;
 
 /**
  * Chooses which tabs this tab connects to, so that broadcasts reach the whole room. A small room is a full
@@ -38,11 +31,6 @@ export class RoomTopology {
     this.#self = self;
     this.#seed = seed;
     this.#overlay = overlay;
-  }
-
-  /** Returns whether a room with this many tabs is too large for a full mesh. */
-  isLarge(tabCount: number): boolean {
-    return tabCount > this.#maxFullSize;
   }
 
   /**

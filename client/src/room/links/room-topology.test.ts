@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { maxFullMeshSize, RoomTopology } from './room-topology.js';
+import { maxFullMeshSize } from '../tabs/link-limits.js';
+import { RoomTopology } from './room-topology.js';
 
 const tabsOf = (count: number): NodeId[] =>
   Array.from({ length: count }, (_, i) => `tab${i}`.padEnd(26, 'a'));

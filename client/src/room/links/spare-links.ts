@@ -1,10 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
+import { minLinksPerTab } from '../tabs/link-limits.js';
 
-/**
- * The minimum number of peer connections that a tab should have. With fewer, it could easily lose them all
- * and be cut off if the signaling server is unavailable.
- */
-export const minLinksPerTab = 4;
 /** The number of neighbours in a full HyParView active view. */
 const fullViewSize = 5;
 /**

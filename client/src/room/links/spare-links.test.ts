@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { minLinksPerTab, SpareLinkSelector } from './spare-links.js';
+import { minLinksPerTab } from '../tabs/link-limits.js';
+import { SpareLinkSelector } from './spare-links.js';
 
 const tabs = Array.from({ length: 9 }, (_, i): NodeId => `tab${i}`.padEnd(26, 'a'));
 

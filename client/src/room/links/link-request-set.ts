@@ -1,8 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh } from '../../net/index.js';
+import { unusedLinkLingerMs } from '../tabs/link-limits.js';
 
-/** An open link is released only after it has been unwanted for this many real ms. */
-export const unusedLinkLingerMs = 10_000;
 const minLingerMs = 250;
 
 /**

@@ -1,0 +1,173 @@
+import type { NodeId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import type { Mesh, Scheduler } from '../../net/index.js';
+import type { RoomDocumentReplica } from '../document/document-replica.js';
+import { listSigners } from '../document/permissions.js';
+import type { Reachability } from '../tabs/reachability.js';
+import type { Roster } from '../tabs/roster.js';
+import type { DoneCallback } from '../tools/done.js';
+import type { Tunnels } from '../tunnels/tunnels.js';
+import { LinkRequestSet } from './link-request-set.js';
+import type { RoomTopology } from './room-topology.js';
+import { SpareLinkSelector } from './spare-links.js';
+
+/**
+ * In rooms with more than `fromTabs` tabs, a tab keeps only this many links to former neighbours. Neighbours change
+ * so quickly while a large class joins that those links would otherwise pile up.
+ */
+const lingerLimit = { fromTabs: 20, links: 2 } as const;
+/** How long to wait for an on-demand link to come up, in real ms. */
+const linkTimeoutMs = 10_000;
+/**
+ * How long to wait for a tunnel (a connection forwarded through other tabs) to open, in real ms. It allows
+ * time to fall back to a direct link if the tunnel fails.
+ */
+const tunnelTimeoutMs = 25_000;
+
+export type RoomLinksDependencies = {
+  readonly self: NodeId;
+  /** True if this page has no node, as in the projector view. */
+  readonly isObserver: boolean;
+  readonly scheduler: Pick<Scheduler, 'now' | 'after' | 'soon'>;
+  readonly mesh: Pick<Mesh, 'want' | 'release'>;
+  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly roster: Pick<Roster, 'linksOf'>;
+  readonly reachability: Reachability;
+  readonly topology: RoomTopology;
+  readonly tunnels: Pick<Tunnels, 'want' | 'release' | 'peers'>;
+};
+
+/**
+ * Decides which of the present tabs this tab connects to:
+ *
+ * - its gossip neighbours, plus extra peers if it has too few;
+ * - the host and co-hosts, if it is one of them or a projector page;
+ * - the servers of its run, if it is a server itself, is the host or a co-host, or is sending them requests.
+ */
+export class RoomLinks {
+  readonly #context: RoomLinksDependencies;
+  readonly #overlay: LinkRequestSet;
+  readonly #spare: LinkRequestSet;
+  readonly #spareLinks = new SpareLinkSelector();
+  readonly #servers: LinkRequestSet;
+  readonly #clientLinks: LinkRequestSet;
+  #runServers: readonly NodeId[] = [];
+  #needsServerLinks = false;
+  #isClient = false;
+  /** Callbacks that are waiting for a link, by tab. */
+  readonly #waiting = new Map<NodeId, Map<DoneCallback, { readonly allowsTunnel: boolean }>>();
+  #uses = 0;
+  #isUpdateScheduled = false;
+
+  constructor(context: RoomLinksDependencies) {
+    this.#context = context;
+    this.#overlay = new LinkRequestSet(context.mesh, 'room');
+    this.#spare = new LinkRequestSet(context.mesh, 'room/spare');
+    this.#servers = new LinkRequestSet(context.mesh, 'node/servers');
+    this.#clientLinks = new LinkRequestSet(context.tunnels, 'node/client');
+  }
+
+  /**
+   * Sets the nodes that are servers in this tab's run, or an empty list if there is no run. `needsLinks` is true
+   * if this tab needs a link to each of them, rather than a tunnel on demand.
+   */
+  setRunServers(servers: readonly NodeId[], needsLinks = servers.includes(this.#context.self)): void {
+    this.#runServers = servers;
+    this.#needsServerLinks = needsLinks;
+    if (servers.length === 0) this.#isClient = false;
+    this.update();
+  }
+
+  /** Connects to the run's servers until no run is active, because this tab is about to send them a request. */
+  ensureServerLinks(): void {
+    if (this.#isClient) return;
+    this.#isClient = true;
+    this.update();
+  }
+
+  /** Recomputes presence and link requests. Call it when a link or record changes, and periodically. */
+  update(): void {
+    const { self, topology, reachability, roster, scheduler } = this.#context;
+    reachability.update();
+    const { peers: linked, present, reachable, tabCount } = reachability;
+    const isUp = (peer: NodeId): boolean => linked.has(peer);
+    const countOf = (node: NodeId): number => roster.linksOf(node).length;
+    const now = scheduler.now();
+    const servers = new Set(this.#runServers.filter((node) => node !== self && present.has(node)));
+    const none: ReadonlySet<NodeId> = new Set();
+    const maxLingering = tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
+    const controllers = this.#listProjectorControllers().filter((node) => present.has(node));
+    const neighbours = new Set([...topology.neighbours(present, reachable), ...controllers]);
+    this.#overlay.set(neighbours, isUp, now, maxLingering);
+    this.#spare.set(this.#spareLinks.choose({ present, linked, countOf, nowMs: now }), isUp, now);
+    this.#servers.set(this.#needsServerLinks ? servers : none, isUp, now);
+    this.#clientLinks.set(this.#isClient && !this.#needsServerLinks ? servers : none, isUp, now);
+  }
+
+  /**
+   * Returns the tabs whose projector settings this tab follows. It needs a direct link to each, because
+   * gossiped settings can be forged.
+   */
+  #listProjectorControllers(): readonly NodeId[] {
+    const { self, document, isObserver } = this.#context;
+    const signers = document.version === null ? [] : listSigners(document.version);
+    return isObserver || signers.includes(self) ? signers : [];
+  }
+
+  /** Schedules one call to `update`, so that several changes in a row are batched. */
+  updateSoon(): void {
+    if (this.#isUpdateScheduled) return;
+    this.#isUpdateScheduled = true;
+    this.#context.scheduler.soon(() => {
+      this.#isUpdateScheduled = false;
+      this.update();
+    });
+  }
+
+  /**
+   * Calls `use` once there is a link to `node`, and holds the link until `use` completes. Calls `done` with
+   * its result, or with `unreachable`. If `allowsTunnel` is set, a tunnel can take the place of the link.
+   */
+  withLink(
+    node: NodeId,
+    use: (answered: DoneCallback) => void,
+    done: DoneCallback,
+    allowsTunnel = false,
+  ): void {
+    const { tunnels, reachability } = this.#context;
+    const mesh = allowsTunnel ? tunnels : this.#context.mesh;
+    this.#uses += 1;
+    // Use a unique owner, so that the first command to finish does not release a link that others still need.
+    const owner = `command/${this.#uses}`;
+    mesh.want(node, owner);
+    const answered: DoneCallback = (error) => {
+      mesh.release(node, owner);
+      done(error);
+    };
+    if (reachability.peers.has(node) || (allowsTunnel && tunnels.peers.has(node))) use(answered);
+    else this.#whenLinked(node, allowsTunnel, (error) => (error === null ? use(answered) : answered(error)));
+  }
+
+  /** Runs the callbacks that were waiting for the link or tunnel to `peer`. */
+  linkUp(peer: NodeId): void {
+    for (const [go, { allowsTunnel }] of [...(this.#waiting.get(peer) ?? [])])
+      if (allowsTunnel || this.#context.reachability.peers.has(peer)) go(null);
+  }
+
+  #whenLinked(node: NodeId, allowsTunnel: boolean, done: DoneCallback): void {
+    const waiting = this.#waiting.get(node) ?? new Map<DoneCallback, { readonly allowsTunnel: boolean }>();
+    this.#waiting.set(node, waiting);
+    const go: DoneCallback = (error) => {
+      cancel();
+      waiting.delete(go);
+      if (waiting.size === 0) this.#waiting.delete(node);
+      done(error);
+    };
+    waiting.set(go, { allowsTunnel });
+    const timeoutMs =
+      allowsTunnel && this.#context.reachability.isLargeRoom ? tunnelTimeoutMs : linkTimeoutMs;
+    const cancel = this.#context.scheduler.after(timeoutMs, () =>
+      go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
+    );
+  }
+}

@@ -1,0 +1,37 @@
+import type { NodeId } from '@quorate/shared/core';
+import { Listeners } from '../../src/net/index.js';
+import type { Poll } from '../../src/room/document/poll.js';
+import { emptyByzantineRecords } from '../../src/room/remote-commands/byzantine-records.js';
+import { PollAnswers, type PollAnswersDependencies } from '../../src/room/remote-commands/poll-answers.js';
+import { emptyStoredAnswers } from '../../src/room/remote-commands/stored-answers.js';
+import { Roster } from '../../src/room/tabs/roster.js';
+import { createSigner, createTabRecord, openTestRoom } from './fixtures.js';
+
+/** Creates a tab's `PollAnswers` in a small room that has this poll, and in which every tab is a participant. */
+export function createPollAnswers(
+  self: NodeId,
+  poll: Poll,
+  commands: PollAnswersDependencies['commands'],
+): PollAnswers {
+  const first = openTestRoom(createSigner());
+  let secrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
+  return new PollAnswers({
+    self,
+    commands,
+    changed: new Listeners(),
+    document: { version: { ...first, document: { ...first.document, poll } }, isRemoved: () => false },
+    roster: new Roster(),
+    reachability: { isPresent: () => true, isLargeRoom: false },
+    presence: { isVerified: () => true, own: { write: () => undefined, writeLazily: () => undefined } },
+    tunnels: { recordOf: (node) => createTabRecord(node) },
+    saver: {
+      get secrets() {
+        return secrets;
+      },
+      saveSecrets: (changed, done) => {
+        secrets = { ...secrets, ...changed };
+        done(null);
+      },
+    },
+  });
+}
