@@ -44,9 +44,9 @@ export const runtimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: instance,
-        find: "this.context.disk.write(this.area, ops, (error) => { if (this.phase === 'closed') return; if (error !== null) return this.context.fail('its disk could not write', error);",
+        find: "options.ports.disk.write(this.area, ops, (error) => { if (this.loop.isClosed()) return; if (error !== null) return runtime.fail('its disk could not write', error);",
         replace:
-          "const early = (done) => { this.context.disk.write(this.area, ops, () => undefined); done(null); }; early((error) => { if (this.phase === 'closed') return;",
+          'const early = (done) => { options.ports.disk.write(this.area, ops, () => undefined); done(null); }; early((error) => { if (this.loop.isClosed()) return;',
       },
     ],
     nodes: 3,
@@ -128,7 +128,7 @@ export const runtimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: authorisation,
-        find: 'requester === null || this.runtime.isAdministrator(requester)',
+        find: 'requester === null || (this.runtime.isAdministrator?.(requester) ?? true)',
         replace: 'true',
       },
     ],

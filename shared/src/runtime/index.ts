@@ -9,7 +9,7 @@ export { LinkRequests } from './links/link-requests.js';
 export { type RuntimeOptions, realTimeTraceOptions } from './options.js';
 export * from './ports.js';
 export { ProgramFailure } from './program-failure.js';
-export { createRun, type Run } from './run.js';
+export type { Run } from './run.js';
 export type { Membership, RunSpec } from './run-spec.js';
 export { Runtime } from './runtime.js';
 export { ClusterClock } from './time/cluster-clock.js';

@@ -1,86 +1,94 @@
 import {
   assert,
-  type DiskOp,
   type Effect,
-  type LeadershipStatus,
-  type LeaseStatus,
+  type InstanceName,
   type NodeId,
+  nextUint32,
   type Observation,
   type Process,
   type ProcessEvent,
+  serverInstanceName,
   unreachable,
   type WriteId,
 } from '../core/index.js';
 import type { RunningTimer, TraceEventBody } from '../trace/index.js';
+import type { BreakpointTable } from './breakpoints/breakpoint-table.js';
 import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
-import type { InstanceContext, UntimedEvent } from './instance-context.js';
-import { maxEventsBeforeStart } from './limits.js';
+import { snapshotAbandonTimeoutMs } from './limits.js';
+import { ConnectionRequests } from './links/connection-requests.js';
+import type { OutboundPipeline } from './messages/outbound.js';
 import { SendAfterWriteQueue } from './messages/send-after-write-queue.js';
 import type { EncodedDiskOp } from './ports.js';
+import { ProcessLoop, type Stepper } from './process-loop.js';
 import { ProgramFailure } from './program-failure.js';
+import type { RunServices } from './run-services.js';
+import { getProcessDefinition } from './run-spec.js';
 import { computeSnapshotDigest } from './snapshots/snapshot-digest.js';
+import type { SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { InstanceStore } from './store/instance-store.js';
 import { Timers } from './time/timers.js';
+import type { UserRequests } from './user-requests.js';
 
-type AnyProcess = Process<unknown, unknown, unknown>;
-type AnyEvent = ProcessEvent<unknown>;
-type AnyEffect = Effect<unknown>;
+type Send = Extract<Effect<unknown>, { type: 'send' }>;
 
-/** A request from the node's local user or administrator. */
-type RequestBody = Extract<UntimedEvent, { type: 'propose' | 'read' | 'control' }>;
-type Send = Extract<AnyEffect, { type: 'send' }>;
-/** A queued event, with the snapshot that accompanied it. */
-type QueuedEvent = { readonly body: UntimedEvent; readonly snapshot?: Uint8Array | null };
+/** The parts of a run that receive the effects of its processes. */
+export type EffectTargets = {
+  readonly outbound: OutboundPipeline;
+  readonly snapshots: SnapshotExchange;
+  readonly breakpoints: BreakpointTable;
+  readonly requests: UserRequests;
+};
 
 /**
  * Runs one `Process` with its timers, disk area and store. Performs the effects of the process and feeds
  * their results back as events.
  */
-export class Instance {
+export class Instance implements Stepper {
+  readonly name: InstanceName;
+  readonly process: Process<unknown, unknown, unknown>;
+  readonly state: unknown;
+  readonly loop: ProcessLoop;
   readonly store: InstanceStore;
-  private readonly context: InstanceContext;
-  private readonly process: AnyProcess;
+  readonly connections: ConnectionRequests;
+  private readonly run: RunServices;
+  private readonly targets: EffectTargets;
   private readonly area: string;
-  private readonly events: QueuedEvent[] = [];
-  /** User requests and other processes' outputs that arrived before the disk was open. */
-  private readonly earlyEvents: UntimedEvent[] = [];
   private readonly processTimers: Timers;
   private readonly heldSends = new SendAfterWriteQueue<Send>();
   /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
   private receivedSnapshot: Uint8Array | null = null;
-  private state: unknown;
-  private phase: 'opening' | 'running' | 'closed' = 'opening';
-  private draining = false;
   private role = '';
   /** The process's state as it was last written to the trace, as JSON. */
   private lastTracedState = '';
 
-  constructor(process: AnyProcess, context: InstanceContext) {
-    this.process = process;
-    this.context = context;
-    this.area = `${context.run}/${context.name}`;
+  constructor(name: InstanceName, run: RunServices, targets: EffectTargets) {
+    const { node, spec, localClock } = run;
+    this.name = name;
+    this.run = run;
+    this.targets = targets;
+    this.area = `${spec.run}/${name}`;
+    this.process = getProcessDefinition(spec.protocol, name).process;
+    this.loop = new ProcessLoop(this, node, localClock);
+    this.store = new InstanceStore(run, this.loop, this.area, targets.requests);
+    this.connections = new ConnectionRequests(run, this.loop, this.area);
     this.processTimers = new Timers(
-      context.localClock,
+      localClock,
       (timer) => this.onTimerFired(timer),
-      context.holdTimer,
+      (timer, ms) =>
+        name === serverInstanceName && targets.breakpoints.holdTimer(this.processTimers, timer, ms),
     );
-    this.store = new InstanceStore(context, {
-      area: this.area,
-      leadershipStatus: () => this.roleState(),
-      isClosed: () => this.isClosed(),
-      dispatch: (event) => this.dispatch(event),
-      enqueueFollowUp: (body) => this.events.push({ body }),
-      runAndDrain: (work) => {
-        this.guard(work);
-        this.drain();
-      },
+    const { voters, options } = spec;
+    this.state = this.process.create({
+      self: node.self,
+      run: spec.run,
+      voters,
+      options,
+      seed: nextUint32(run.random),
     });
-    const { self, run, voters, options, seed } = context;
-    this.state = process.create({ self, run, voters, options, seed });
   }
 
   get running(): boolean {
-    return this.phase === 'running';
+    return this.loop.running;
   }
 
   get digest(): string {
@@ -92,21 +100,7 @@ export class Instance {
   }
 
   observe(): Observation {
-    const observation = this.process.observe(this.state);
-    return observation.lease === undefined
-      ? observation
-      : { ...observation, lease: this.toClusterTime(observation.lease) };
-  }
-
-  /** Converts a lease's deadlines from the node's possibly skewed clock to cluster time. */
-  private toClusterTime({ heldUntilMs, grantedUntilMs }: LeaseStatus): LeaseStatus {
-    const when = (ms: number | null): number | null =>
-      ms === null ? null : this.context.localClock.toParentMs(ms);
-    return { heldUntilMs: when(heldUntilMs), grantedUntilMs: when(grantedUntilMs) };
-  }
-
-  setTimer(timer: string, afterMs: number): void {
-    this.processTimers.set(timer, afterMs);
+    return this.loop.observe();
   }
 
   /** Fires a running timer early. Returns false if no timer has that name. */
@@ -124,134 +118,56 @@ export class Instance {
   }
 
   /** Opens the disk area, recovers the store and dispatches `start` to the `Process`. */
-  start(opened: () => void): void {
-    this.context.disk.open(this.area, (error, contents) => {
-      if (this.phase === 'closed') return;
-      if (error !== null) return this.context.fail('its disk could not be opened', error);
+  start(started: () => void): void {
+    const { node, spec } = this.run;
+    node.options.ports.disk.open(this.area, (error, contents) => {
+      if (this.loop.isClosed()) return;
+      if (error !== null) return node.runtime.fail('its disk could not be opened', error);
       // Check for sleep before this `Process` starts: `start` must be its first event, and it has no timing
       // assumptions yet.
-      this.context.detectSleep();
-      this.guard(() => {
-        if (this.isClosed()) return;
+      node.sleepDetector.check();
+      this.loop.guard(() => {
+        if (this.loop.isClosed()) return;
         const disk = decodeDiskContents(
           contents,
-          this.context.usesSnapshotDigests ? computeSnapshotDigest : undefined,
+          spec.protocol.signed?.provesSnapshots ? computeSnapshotDigest : undefined,
         );
         if (contents.snapshot !== null) this.store.recover(contents.snapshot);
-        this.phase = 'running';
         const recovered = contents.log.length > 0 || contents.values.size > 0 || contents.snapshot !== null;
-        this.context.trace({ type: 'started', recovered });
+        this.trace({ type: 'started', recovered });
         if (contents.snapshot !== null) this.store.traceRestored(contents.snapshot.index);
-        this.dispatch({ type: 'start', disk });
-        opened();
-        for (const event of this.earlyEvents.splice(0)) {
-          if (isRequest(event)) this.request(event);
-          else this.dispatch(event);
-        }
+        this.loop.start({ type: 'start', disk }, started);
       });
     });
   }
 
-  /**
-   * Dispatches a local user's request, deferring it while the instance is starting or the cluster is paused.
-   * The caller limits the number of pending requests.
-   */
-  request(event: RequestBody): void {
-    if (this.phase === 'opening') this.earlyEvents.push(event);
-    // Other nodes may not have paused yet or may have resumed, so a paused leader could answer from stale
-    // state.
-    else if (this.context.clock.paused) this.context.clock.schedule(0, () => this.dispatch(event));
-    else this.dispatch(event);
-  }
-
-  /** Dispatches an event from another process on this node, deferring it until this process has started. */
-  dispatchLocal(event: UntimedEvent): void {
-    if (this.phase !== 'opening') return this.dispatch(event);
-    assert(
-      this.earlyEvents.length < maxEventsBeforeStart,
-      'the number of events queued before the disk is open stays bounded',
-    );
-    this.earlyEvents.push(event);
-  }
-
   /** Stops the instance. Writes in progress may still reach the disk. */
   close(): void {
-    this.phase = 'closed';
+    this.loop.close();
     this.processTimers.cancelAll();
     this.store.sessionExpiry.close();
-    this.events.length = 0;
-    this.earlyEvents.length = 0;
     this.heldSends.clear();
     this.receivedSnapshot = null;
   }
 
-  /** Passes an event to the `Process`, followed in order by any events that its effects cause. */
-  dispatch(body: UntimedEvent): void {
-    this.enqueue({ body });
-  }
-
-  private enqueue(queued: QueuedEvent): void {
-    if (this.phase !== 'running') return;
-    if (this.draining) {
-      this.events.push(queued);
-      return;
-    }
-    this.context.detectSleep();
-    if (!this.running) return;
-    this.events.push(queued);
-    this.drain();
-  }
-
-  private drain(): void {
-    this.draining = true;
-    this.guard(() => {
-      for (let next = this.events.shift(); next !== undefined; next = this.events.shift()) this.step(next);
-    });
-    this.draining = false;
-  }
-
-  /** Delivers a completely received snapshot together with the message that announced it. */
-  deliverSnapshot(from: NodeId, message: unknown, data: Uint8Array): void {
-    this.enqueue({
-      body: { type: 'deliver', from, message, snapshot: this.store.digestField(data) },
-      snapshot: data,
-    });
-  }
-
-  /** Returns whether the instance is closed. A method avoids TypeScript's narrowing of the field. */
-  private isClosed(): boolean {
-    return this.phase === 'closed';
-  }
-
-  private guard(work: () => void): void {
-    try {
-      work();
-    } catch (cause) {
-      this.context.fail(
-        'an internal assertion failed',
-        cause instanceof Error ? cause : new Error(String(cause)),
-      );
-    }
-  }
-
-  private step({ body, snapshot = null }: QueuedEvent): void {
-    // `now` comes first because adding a field after a leading spread is slow in Node 20.
-    const event: AnyEvent = { now: this.context.localClock.nowMs(), ...body };
+  /** Performs one step and its effects. Only the loop calls this, because steps must not nest. */
+  step(event: ProcessEvent<unknown>, snapshot: Uint8Array | null): void {
+    const { node, spec } = this.run;
     if (event.type === 'clockJumped') this.store.sessionExpiry.reset();
     const effects = this.process.step(this.state, event);
-    this.context.onStep?.(this.state, event, effects);
+    node.options.onStep?.(spec.run, this.name, this.state, event, effects);
     this.receivedSnapshot = snapshot;
     for (const effect of effects) {
-      if (this.phase !== 'running') return;
+      if (!this.running) return;
       this.performEffect(effect);
     }
     this.receivedSnapshot = null;
-    if (this.context.tracing) this.traceRole();
-    this.context.stepped(event, effects);
+    if (node.tracing) this.traceRole();
+    if (this.name === serverInstanceName) this.targets.breakpoints.afterStep(event, effects);
   }
 
-  private roleState(): LeadershipStatus {
-    return this.process.leadershipStatus?.(this.state) ?? this.observe();
+  private trace(body: TraceEventBody): void {
+    this.run.tracer.trace(this.name, body);
   }
 
   /**
@@ -259,20 +175,20 @@ export class Instance {
    * `state` event.
    */
   private traceRole(): void {
-    const { role, epoch, leader } = this.roleState();
+    const { role, epoch, leader } = this.loop.leadershipStatus();
     const key = `${role} ${epoch} ${leader}`;
     if (key === this.role) return;
     this.role = key;
-    this.context.trace({ type: 'role', role, epoch, leader });
+    this.trace({ type: 'role', role, epoch, leader });
   }
 
-  private performEffect(effect: AnyEffect): void {
-    const context = this.context;
+  private performEffect(effect: Effect<unknown>): void {
+    const { node, spec, tracer } = this.run;
     switch (effect.type) {
       case 'send':
         return this.send(effect);
       case 'persist':
-        this.traceWritten(effect.ops);
+        if (node.tracing) tracer.reportWrite(this.loop, effect.ops);
         return this.persist(effect.write, encodeDiskOps(effect.ops));
       case 'setTimer':
         return this.processTimers.set(effect.timer, effect.afterMs);
@@ -285,23 +201,23 @@ export class Instance {
       case 'query':
         return this.store.query(effect);
       case 'reply':
-        return context.answer(effect.request, effect.result);
+        return this.targets.requests.answer(effect.request, effect.result);
       case 'refuse':
-        return context.answer(effect.request, effect.error);
+        return this.targets.requests.answer(effect.request, effect.error);
       case 'notify':
-        return context.notify(effect.notice);
+        return node.options.onNotify?.(spec.run, effect.notice);
       case 'crash':
-        return context.fail('its program failed', new ProgramFailure(effect.reason));
+        return node.runtime.fail('its program failed', new ProgramFailure(effect.reason));
       case 'indicate':
-        return context.indicate(effect.output);
+        return this.indicate(effect.output);
       case 'connect':
-        return context.connect(effect.peer, true);
+        return this.connections.connect(effect.peer);
       case 'disconnect':
-        return context.connect(effect.peer, false);
+        return this.connections.disconnect(effect.peer);
       case 'takeSnapshot':
         return this.store.takeSnapshot(effect);
       case 'sendSnapshot':
-        return context.sendSnapshot(effect.to, effect.message, this.store.latestSnapshot);
+        return this.sendSnapshot(effect.to, effect.message);
       case 'installSnapshot': {
         const data = this.receivedSnapshot;
         assert(data !== null, 'a snapshot is installed once, in the step that receives it');
@@ -309,52 +225,70 @@ export class Instance {
         return this.store.installSnapshot(effect, data);
       }
       case 'note':
-        return context.trace({ type: 'note', code: effect.code, data: effect.data });
+        return this.trace({ type: 'note', code: effect.code, data: effect.data });
       default:
         return unreachable(effect);
     }
   }
 
-  private traceWritten(ops: readonly DiskOp[]): void {
-    const { tracing, entryIn, reportEntries, onDiskWrite } = this.context;
-    if (!tracing) return;
-    onDiskWrite(ops);
-    if (entryIn === null || this.roleState().leader !== this.context.self) return;
-    reportEntries(ops.flatMap((op) => entryIn(op) ?? []));
-  }
-
   private persist(write: WriteId, ops: readonly EncodedDiskOp[]): void {
+    const { options, runtime } = this.run.node;
     assert(write > this.heldSends.lastDurable, 'write ids increase');
-    this.context.disk.write(this.area, ops, (error) => {
-      if (this.phase === 'closed') return;
-      if (error !== null) return this.context.fail('its disk could not write', error);
-      this.context.trace({ type: 'persisted', write, ops: ops.length });
+    options.ports.disk.write(this.area, ops, (error) => {
+      if (this.loop.isClosed()) return;
+      if (error !== null) return runtime.fail('its disk could not write', error);
+      this.trace({ type: 'persisted', write, ops: ops.length });
       // Release the held messages first, so that they precede whatever the `Process` sends next.
-      this.guard(() => {
+      this.loop.guard(() => {
         for (const effect of this.heldSends.release(write)) this.emit(effect);
       });
-      this.dispatch({ type: 'persisted', write });
+      this.loop.dispatch({ type: 'persisted', write });
     });
   }
 
   private send(effect: Send): void {
     const held = this.heldSends.hold(effect);
     if (held === 'due') this.emit(effect);
-    else if (held === 'lost') this.context.overflow(effect.to);
+    else if (held === 'lost') this.run.tracer.overflow(this.name, effect.to);
   }
 
-  private emit({ to, instance, message }: Send): void {
-    const { self, name, send } = this.context;
-    if (to === self && (instance ?? name) === name) this.dispatch({ type: 'deliver', from: self, message });
-    else send(to, instance ?? name, message);
+  private emit({ to, instance: target = this.name, message }: Send): void {
+    const { node, loops } = this.run;
+    const { breakpoints, outbound } = this.targets;
+    if (to === node.self) return loops.get(target)?.dispatchLocal({ type: 'deliver', from: to, message });
+    if (this.name === serverInstanceName && breakpoints.holdMessage({ to, target, message })) return;
+    outbound.send(this.name, to, target, message);
+  }
+
+  /** Sends the latest snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer. */
+  private sendSnapshot(to: NodeId, message: unknown): void {
+    const { outbound, snapshots } = this.targets;
+    const snapshot = this.store.latestSnapshot;
+    const isCorrect = outbound.colluders.length === 0 || this.name !== serverInstanceName;
+    if (isCorrect) return snapshots.send(this.name, to, message, snapshot);
+    const outgoing = outbound.mutateAnnouncement(this.name, to, message);
+    this.run.node.clock.schedule(outgoing?.afterMs ?? snapshotAbandonTimeoutMs, () => {
+      if (outgoing === null) this.loop.dispatch({ type: 'snapshotSent', to, ok: false });
+      else if (this.running) snapshots.send(this.name, to, outgoing.message, snapshot);
+    });
+  }
+
+  /** Passes the process's output to the processes layered on it, or to `onIndicate` if there are none. */
+  private indicate(output: unknown): void {
+    const { node, spec, tracer, loops } = this.run;
+    if (node.tracing) tracer.traceDeliveries(this.name, output);
+    let isConsumed = false;
+    for (const [above, loop] of loops) {
+      const read = spec.protocol.instances[above]?.uses?.[this.name];
+      if (read === undefined) continue;
+      isConsumed = true;
+      loop.dispatchLocal(read(output, this.name));
+    }
+    if (!isConsumed) node.options.onIndicate?.(spec.run, this.name, output);
   }
 
   private onTimerFired(timer: string): void {
-    this.context.trace({ type: 'timerFired', timer });
-    this.dispatch({ type: 'timeout', timer });
+    this.trace({ type: 'timerFired', timer });
+    this.loop.dispatch({ type: 'timeout', timer });
   }
-}
-
-function isRequest(event: UntimedEvent): event is RequestBody {
-  return event.type === 'propose' || event.type === 'read' || event.type === 'control';
 }

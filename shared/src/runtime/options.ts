@@ -1,9 +1,8 @@
-import type { ClientNotification, InstanceName, NodeId, RunId } from '../core/index.js';
+import type { ClientNotification, Effect, InstanceName, NodeId, ProcessEvent, RunId } from '../core/index.js';
 import type { TraceEvent, TraceLimits } from '../trace/index.js';
 import type { BreakpointHit } from './breakpoints/breakpoint.js';
-import type { RuntimePlatformServices, StepObserver } from './context.js';
 import type { EquivocationProof } from './evidence/statements.js';
-import type { CreateRun } from './run.js';
+import type { Clock, Crypto, Disk, Network } from './ports.js';
 import type { Membership } from './run-spec.js';
 
 export type RuntimeOptions = {
@@ -16,9 +15,12 @@ export type RuntimeOptions = {
   /** The incarnation number, which increases each time this node's runtime starts. */
   readonly incarnation: number;
   readonly seed: number;
-  readonly ports: RuntimePlatformServices;
-  /** Creates a `Run`, which executes a protocol. It is injected so that its code can be loaded lazily. */
-  readonly createRun: CreateRun;
+  readonly ports: {
+    readonly disk: Disk;
+    readonly network: Network;
+    readonly clock: Clock;
+    readonly crypto: Crypto;
+  };
   /** Returns Unix time in ms. Used only for trace timestamps. */
   readonly wallMs: () => number;
   /** Receives this node's trace events in batches. Null disables tracing. */
@@ -45,7 +47,14 @@ export type RuntimeOptions = {
    * this one as crashed.
    */
   readonly onBreakpoint?: (run: RunId, hit: BreakpointHit) => void;
-  readonly onStep?: StepObserver;
+  /** Called after each step, before its effects are performed. The simulator checks invariants here. */
+  readonly onStep?: (
+    run: RunId,
+    instance: InstanceName,
+    state: unknown,
+    event: ProcessEvent<unknown>,
+    effects: readonly Effect<unknown>[],
+  ) => void;
   /** Returns whether another node may request a change of voters or leader. By default any node may. */
   readonly isAdministrator?: (node: NodeId) => boolean;
   /**

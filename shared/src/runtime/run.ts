@@ -1,37 +1,20 @@
-import {
-  byzantineFaultsTolerated,
-  type InstanceName,
-  type NodeId,
-  nextUint32,
-  type RandomState,
-  seedRandom,
-  serverInstanceName,
-} from '../core/index.js';
+import { type ClockAssumptions, type InstanceName, type NodeId, serverInstanceName } from '../core/index.js';
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
 import type { ChatValueCounts } from '../store/index.js';
 import { maxChatValueCounts, maxCommandTextLength } from '../trace/index.js';
 import { type Frame, truncateText } from '../wire/index.js';
 import { BreakpointTable } from './breakpoints/breakpoint-table.js';
-import type { RuntimeContext } from './context.js';
 import { EquivocationDetector } from './evidence/equivocation-detector.js';
 import { Instance } from './instance.js';
-import type { LocalSnapshot } from './instance-context.js';
-import { maxSignaturesPerMessage, snapshotAbandonTimeoutMs } from './limits.js';
-import { ConnectionRequests } from './links/connection-requests.js';
-import { FaultyLinks } from './links/faulty-links.js';
-import { SenderAuthorisation } from './messages/authorisation.js';
-import { type InboundItem, InboundPipeline } from './messages/inbound.js';
+import { InboundPipeline } from './messages/inbound.js';
 import { formatMessageId } from './messages/message-id.js';
-import { MessageSigner } from './messages/message-signer.js';
 import { OutboundPipeline } from './messages/outbound.js';
-import { Transmitter } from './messages/transmitter.js';
-import { RunTracer } from './record/run-tracer.js';
-import type { RunServices } from './run-services.js';
-import { getProcessDefinition, type RunSpec } from './run-spec.js';
+import type { NodeServices } from './node-services.js';
+import { RunServices } from './run-services.js';
+import type { RunSpec } from './run-spec.js';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { ClockFaults } from './time/clock-faults.js';
-import { ClusterClock } from './time/cluster-clock.js';
-import { getClockDriftBound, notifyProtocolOfClockSpeed } from './time/speed.js';
+import type { ClusterClock } from './time/cluster-clock.js';
 import type { ManualStep, ManualStepError } from './time/stepping.js';
 import { UserRequests } from './user-requests.js';
 
@@ -42,89 +25,30 @@ export class Run {
   readonly spec: RunSpec;
   readonly breakpoints: BreakpointTable;
   readonly requests: UserRequests;
-  private readonly context: RuntimeContext;
-  private readonly tracer: RunTracer;
-  private readonly random: RandomState;
-  private readonly authorisation: SenderAuthorisation;
-  private readonly links: FaultyLinks;
-  private readonly signing: MessageSigner;
-  private readonly transmitter: Transmitter;
+  private readonly services: RunServices;
   private readonly outbound: OutboundPipeline;
-  private readonly instancesByName = new Map<InstanceName, Instance>();
   private readonly inbound: InboundPipeline;
   private readonly snapshots: SnapshotExchange;
   private readonly equivocationDetector: EquivocationDetector;
   private readonly clockFaults: ClockFaults;
-  private readonly connectionRequests = new Map<InstanceName, ConnectionRequests>();
+  private readonly instancesByName = new Map<InstanceName, Instance>();
   private readonly peersUp = new Set<NodeId>();
-  private closed = false;
 
-  constructor(spec: RunSpec, context: RuntimeContext) {
+  constructor(spec: RunSpec, node: NodeServices) {
+    const services = new RunServices(spec, node);
     this.spec = spec;
-    this.context = context;
-    this.random = seedRandom(context.seed, spec.run);
-    this.authorisation = new SenderAuthorisation(spec, context);
-    this.links = new FaultyLinks(context.self, this.random);
-    this.clock = new ClusterClock(context.clock, context.clock.nowMs());
-    this.clockFaults = new ClockFaults(context.self, this.clock);
-    const { self, room, ports } = context;
-    const { run, protocol, voters, options } = spec;
-    const maxParts = protocol.signed?.maxStatements?.(voters.length, options) ?? maxSignaturesPerMessage;
-    this.signing = new MessageSigner({ crypto: ports.crypto, self, room, run, protocol, maxParts });
-    this.tracer = new RunTracer(spec, context);
-    const { trace, lost, onFaultHits } = this.tracer;
-    const transitMs = (fullMs: number): number => fullMs * Math.max(0, 1 - context.clock.speed);
-    const shared: RunServices = {
-      runtime: context,
-      spec,
-      links: this.links,
-      signing: this.signing,
-      trace,
-      lost,
-      onFaultHits,
-      transitMs,
-    };
-    this.transmitter = new Transmitter(shared);
-    this.outbound = new OutboundPipeline({
-      self,
-      protocol,
-      voters,
-      random: this.random,
-      signing: this.signing,
-      schedule: (afterMs, then) => void context.clock.schedule(afterMs, then),
-      transmit: (name, to, target, message) => this.transmitter.transmit(name, to, target, message),
-      overflow: (name, to) => this.transmitter.traceOverflow(name, to),
-    });
-    this.inbound = new InboundPipeline({
-      ...shared,
-      authorisation: this.authorisation,
-      deliver: (name, from, arrived) => context.runForPeer(from, () => this.deliver(name, from, arrived)),
-      onSnapshotDequeued: (name, from) => this.snapshots.onDequeued(name, from),
-    });
-    this.snapshots = new SnapshotExchange({
-      ...shared,
-      instance: (name) => this.instancesByName.get(name),
-      onArrive: (name, from, snapshot) => this.inbound.receiveSnapshot(name, from, snapshot),
-    });
-    this.equivocationDetector = new EquivocationDetector({
-      ...shared,
-      colluders: () => this.outbound.colluders,
-    });
-    this.breakpoints = this.createBreakpoints();
-    this.requests = new UserRequests(this.instancesByName, protocol.voters.canChange);
+    this.services = services;
+    this.clock = services.localClock;
+    this.clockFaults = new ClockFaults(node.self, this.clock);
+    this.outbound = new OutboundPipeline(services);
+    this.snapshots = new SnapshotExchange(services, (name, from, snapshot) =>
+      this.inbound.receiveSnapshot(name, from, snapshot),
+    );
+    this.equivocationDetector = new EquivocationDetector(services, this.outbound);
+    this.inbound = new InboundPipeline(services, this.snapshots, this.equivocationDetector, this.outbound);
+    this.breakpoints = new BreakpointTable(services, this.outbound);
+    this.requests = new UserRequests(services);
     for (const name of spec.instances) this.add(name);
-  }
-
-  private createBreakpoints(): BreakpointTable {
-    return new BreakpointTable({
-      self: this.context.self,
-      protocol: this.spec.protocol,
-      server: () => this.instancesByName.get(serverInstanceName),
-      send: ({ to, target, message }) => this.outbound.send(serverInstanceName, to, target, message),
-      overflow: (to) => this.transmitter.traceOverflow(serverInstanceName, to),
-      onMatch: (breakpoint) => this.tracer.trace(serverInstanceName, { type: 'breakpoint', breakpoint }),
-      stop: (hit) => this.context.stopAtBreakpoint(this.spec.run, hit),
-    });
   }
 
   /** Loads each process's data from disk and calls `ready` once all processes have started. */
@@ -147,9 +71,9 @@ export class Run {
   private open(instances: readonly Instance[], ready: () => void): void {
     for (const instance of instances) {
       instance.start(() => {
-        notifyProtocolOfClockSpeed(this, this.context.clock);
+        this.notifyOfSpeed(this.services.node.clock);
         for (const peer of this.peersUp) {
-          if (!this.links.isPartitionedFrom(peer)) instance.dispatch({ type: 'peerUp', peer });
+          if (!this.services.links.isPartitionedFrom(peer)) instance.loop.dispatch({ type: 'peerUp', peer });
         }
         if (instances.every(({ running }) => running)) ready();
       });
@@ -158,13 +82,12 @@ export class Run {
 
   /** Stops the run. Pending requests fail with `stopped`. */
   close(): void {
-    this.closed = true;
     this.outbound.close();
     this.snapshots.close();
     this.equivocationDetector.close();
     this.inbound.close();
     for (const instance of this.instancesByName.values()) instance.close();
-    for (const connectionRequests of this.connectionRequests.values()) connectionRequests.close();
+    for (const instance of this.instancesByName.values()) instance.connections.close();
     this.requests.close();
   }
 
@@ -178,7 +101,7 @@ export class Run {
 
   /** The latest commands that this node has seen committed since it started, newest last. */
   get recentCommands(): readonly string[] {
-    return this.tracer.recent.texts();
+    return this.services.tracer.recent.texts();
   }
 
   /** Counts the clients by their latest chat message, for the most common messages only. */
@@ -190,7 +113,7 @@ export class Run {
   }
 
   faultCounts(): { readonly [fault: string]: number } {
-    return this.links.counts();
+    return this.services.links.counts();
   }
 
   /** Returns the ids of the queued messages that the `step` method can deliver or drop next. */
@@ -213,7 +136,7 @@ export class Run {
   /** Writes buffered diagnostic data, such as the text of recent commands, to the trace. */
   flushReports(): void {
     this.equivocationDetector.flushClaims();
-    this.tracer.flush();
+    this.services.tracer.flush();
   }
 
   setByzantine(spec: ByzantineSpec | null): void {
@@ -221,17 +144,17 @@ export class Run {
   }
 
   setFaults(entries: readonly FaultWithId[]): void {
-    const before = new Map([...this.peersUp].map((peer) => [peer, this.links.isPartitionedFrom(peer)]));
+    const { links, tracer } = this.services;
+    const before = new Map([...this.peersUp].map((peer) => [peer, links.isPartitionedFrom(peer)]));
     const { voters } = this.spec;
-    const cutBefore = this.links.cutsAmong(voters);
-    this.links.replace(entries);
-    if (this.instancesByName.has(serverInstanceName))
-      this.tracer.traceCuts(cutBefore, this.links.cutsAmong(voters));
+    const cutBefore = links.cutsAmong(voters);
+    links.replace(entries);
+    if (this.instancesByName.has(serverInstanceName)) tracer.traceCuts(cutBefore, links.cutsAmong(voters));
     this.clockFaults.replace(entries);
     this.inbound.dropCutMessages();
     this.snapshots.dropCutFrames();
     for (const [peer, wasCut] of before) {
-      const isCut = this.links.isPartitionedFrom(peer);
+      const isCut = links.isPartitionedFrom(peer);
       if (isCut !== wasCut) this.notifyPeerChange(peer, !isCut);
     }
   }
@@ -242,7 +165,18 @@ export class Run {
       this.peersUp.delete(peer);
       this.snapshots.peerDown(peer);
     }
-    if (!this.links.isPartitionedFrom(peer)) this.notifyPeerChange(peer, up);
+    if (!this.services.links.isPartitionedFrom(peer)) this.notifyPeerChange(peer, up);
+  }
+
+  /** The bound on clock drift that the run's safety assumes, or null if it makes no timing assumptions. */
+  private get clockDriftBound(): ClockAssumptions | null {
+    return this.spec.protocol.faultModel.clocks?.(this.spec.options) ?? null;
+  }
+
+  /** Notifies the server of the cluster's speed and pause state, if the protocol's safety depends on clocks. */
+  notifyOfSpeed({ speed, paused }: { readonly speed: number; readonly paused: boolean }): void {
+    if (this.clockDriftBound === null) return;
+    this.services.loops.get(serverInstanceName)?.dispatch({ type: 'speedChanged', speed, isPaused: paused });
   }
 
   /**
@@ -251,11 +185,12 @@ export class Run {
    * prevent the stale read that the fault is meant to demonstrate.
    */
   speedChanged(): void {
-    if (!this.clockFaults.isSlowerThan(getClockDriftBound(this.spec))) this.clockJumped(0);
+    if (!this.clockFaults.isSlowerThan(this.clockDriftBound)) this.clockJumped(0);
   }
 
   clockJumped(byMs: number): void {
-    for (const instance of this.instancesByName.values()) instance.dispatch({ type: 'clockJumped', byMs });
+    for (const instance of this.instancesByName.values())
+      instance.loop.dispatch({ type: 'clockJumped', byMs });
   }
 
   /**
@@ -263,142 +198,32 @@ export class Run {
    * `parseMessage`.
    */
   receive(from: NodeId, frame: Frame, bytes: number): void {
-    if (!this.authorisation.permitsFrame(from, frame)) {
+    const { node, authorisation, tracer } = this.services;
+    if (!authorisation.permitsFrame(from, frame)) {
       if (frame.kind === 'message')
-        this.tracer.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'unauthorised');
+        tracer.lost(frame.to, formatMessageId(from, frame), from, node.self, 'unauthorised');
       return;
     }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
       return this.snapshots.receive(from, frame, bytes);
     if (frame.kind !== 'message') return this.equivocationDetector.receive(from, frame, bytes);
     if (this.instancesByName.get(frame.to)?.running === true) this.inbound.receiveMessage(from, frame, bytes);
-    else this.tracer.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'no-instance');
-  }
-
-  private createConnectionRequests(name: InstanceName): ConnectionRequests {
-    const { network } = this.context.ports;
-    const connectionRequests = new ConnectionRequests(network, `${this.spec.run}/${name}`, (peer, up) => {
-      // The `Process` sees a link that is partitioned in both directions as down.
-      if (up && !this.links.isPartitionedFrom(peer)) return;
-      this.instancesByName.get(name)?.dispatch({ type: 'connectFailed', peer });
-    });
-    this.connectionRequests.set(name, connectionRequests);
-    return connectionRequests;
+    else tracer.lost(frame.to, formatMessageId(from, frame), from, node.self, 'no-instance');
   }
 
   private add(name: InstanceName): Instance {
-    const context = this.context;
-    const { protocol } = this.spec;
-    const { process } = getProcessDefinition(protocol, name);
-    const toleratesByzantine = this.spec.protocol.faultModel.maxByzantineNodes !== undefined;
-    const connectionRequests = this.createConnectionRequests(name);
-    const instance: Instance = new Instance(process, {
-      self: context.self,
-      run: this.spec.run,
-      name,
-      voters: this.spec.voters,
-      options: this.spec.options,
-      seed: nextUint32(this.random),
-      clock: context.clock,
-      localClock: this.clock,
-      disk: context.ports.disk,
-      usesSnapshotDigests: this.spec.protocol.signed?.provesSnapshots ?? false,
-      ...this.tracer.hooksFor(name),
-      send: (to, target, message) => this.send(name, to, target, message),
-      overflow: (to) => this.transmitter.traceOverflow(name, to),
-      sendSnapshot: (to, message, snapshot) => this.sendSnapshot(name, to, message, snapshot),
-      connect: (peer, wanted) => {
-        if (wanted) connectionRequests.connect(peer);
-        else connectionRequests.disconnect(peer);
-      },
-      answer: (request, answer) => this.requests.answer(request, answer),
-      notify: (notice) => context.onNotify(this.spec.run, notice),
-      expiry: {
-        trustsLeader: !toleratesByzantine,
-        claimsNeeded: toleratesByzantine ? byzantineFaultsTolerated(this.spec.voters.length) + 1 : 1,
-        claim: (operation, done) => this.requests.request('propose', operation, ({ ok }) => done(ok)),
-      },
-      isRemoved: (node) => this.authorisation.isRemoved(node),
-      indicate: (output) => this.indicate(name, output),
-      onStep:
-        context.onStep === null
-          ? null
-          : (state, event, effects) => context.onStep?.(this.spec.run, name, state, event, effects),
-      stepped: (event, effects) => {
-        if (name === serverInstanceName) this.breakpoints.afterStep(event, effects);
-      },
-      holdTimer: (timer, ms) => name === serverInstanceName && this.breakpoints.holdTimer(timer, ms),
-      fail: context.fail,
-      detectSleep: context.detectSleep,
-    });
+    const { outbound, snapshots, breakpoints, requests } = this;
+    const instance = new Instance(name, this.services, { outbound, snapshots, breakpoints, requests });
     this.instancesByName.set(name, instance);
+    this.services.loops.set(name, instance.loop);
     this.inbound.open(name);
     return instance;
   }
 
   private notifyPeerChange(peer: NodeId, up: boolean): void {
     for (const [name, instance] of this.instancesByName) {
-      this.tracer.trace(name, { type: 'peer', peer, up });
-      instance.dispatch({ type: up ? 'peerUp' : 'peerDown', peer });
+      this.services.tracer.trace(name, { type: 'peer', peer, up });
+      instance.loop.dispatch({ type: up ? 'peerUp' : 'peerDown', peer });
     }
-  }
-
-  /** Passes a process's output to the processes layered on it, or to `onIndicate` if there are none. */
-  private indicate(name: InstanceName, output: unknown): void {
-    const { run, protocol } = this.spec;
-    if (this.context.tracing) this.tracer.traceDeliveries(name, output);
-    let isConsumed = false;
-    for (const [above, instance] of this.instancesByName) {
-      const read = protocol.instances[above]?.uses?.[name];
-      if (read === undefined) continue;
-      isConsumed = true;
-      instance.dispatchLocal(read(output, name));
-    }
-    if (!isConsumed) this.context.onIndicate(run, name, output);
-  }
-
-  private send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
-    if (to === this.context.self) {
-      this.instancesByName.get(target)?.dispatchLocal({ type: 'deliver', from: to, message });
-      return;
-    }
-    if (name === serverInstanceName && this.breakpoints.holdMessage({ to, target, message })) return;
-    this.outbound.send(name, to, target, message);
-  }
-
-  /**
-   * Sends a snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer.
-   */
-  private sendSnapshot(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
-    const isCorrect = this.outbound.colluders.length === 0 || name !== serverInstanceName;
-    if (isCorrect) return this.snapshots.send(name, to, message, snapshot);
-    const outgoing = this.outbound.mutateAnnouncement(name, to, message);
-    this.context.clock.schedule(outgoing?.afterMs ?? snapshotAbandonTimeoutMs, () => {
-      if (this.closed) return;
-      if (outgoing === null)
-        this.instancesByName.get(name)?.dispatch({ type: 'snapshotSent', to, ok: false });
-      else this.snapshots.send(name, to, outgoing.message, snapshot);
-    });
-  }
-
-  private deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
-    const { message } = arrived;
-    if (name === serverInstanceName) this.equivocationDetector.observe(from, message);
-    if (arrived.snapshot !== null)
-      return this.instancesByName.get(name)?.deliverSnapshot(from, message, arrived.snapshot);
-    if (this.context.tracing) {
-      this.tracer.trace(name, {
-        type: 'delivered',
-        message: arrived.id,
-        from,
-        info: this.spec.protocol.describe(message),
-      });
-    }
-    if (name === serverInstanceName) this.outbound.observe(message);
-    this.instancesByName.get(name)?.dispatch({ type: 'deliver', from, message });
   }
 }
-
-export type CreateRun = (spec: RunSpec, context: RuntimeContext) => Run;
-
-export const createRun: CreateRun = (spec, context) => new Run(spec, context);

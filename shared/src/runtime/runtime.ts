@@ -1,17 +1,14 @@
 import type { AdminAction, InstanceName, NodeId, RequestId, RunId } from '../core/index.js';
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
-import { type TraceEventBody, type TraceLimits, TraceRecorder } from '../trace/index.js';
-import { decodeFrame, encodeFrame, type Frame } from '../wire/index.js';
+import type { TraceLimits } from '../trace/index.js';
+import { decodeFrame, type Frame } from '../wire/index.js';
 import type { BreakpointHit, BreakpointWithId } from './breakpoints/breakpoint.js';
-import type { RuntimeContext } from './context.js';
 import type { Instance } from './instance.js';
 import { formatMessageId } from './messages/message-id.js';
+import { type NodeControl, NodeServices } from './node-services.js';
 import type { RuntimeOptions } from './options.js';
-import type { Run } from './run.js';
+import { Run } from './run.js';
 import type { RunSpec } from './run-spec.js';
-import { type CancelCallback, ClusterClock } from './time/cluster-clock.js';
-import { SleepDetector } from './time/sleep-detector.js';
-import { notifyProtocolOfClockSpeed } from './time/speed.js';
 import type { ManualStep, ManualStepError } from './time/stepping.js';
 import type { RequestCallback } from './user-requests.js';
 
@@ -20,68 +17,25 @@ import type { RequestCallback } from './user-requests.js';
  * speed changes and injected faults. It does not depend on any protocol or platform, so browser tabs, the
  * simulator and tests all use it.
  */
-export class Runtime {
-  private readonly options: RuntimeOptions;
-  private readonly clock: ClusterClock;
-  private readonly sleepDetector: SleepDetector;
-  private readonly recorder: TraceRecorder;
-  private readonly context: RuntimeContext;
+export class Runtime implements NodeControl {
+  private readonly node: NodeServices;
   private readonly runs = new Map<RunId, Run>();
   private readonly peersUp = new Set<NodeId>();
-  private cancelTrace: CancelCallback | null = null;
-  private closed = false;
-  private traceEveryMs: number;
 
   constructor(options: RuntimeOptions) {
-    this.options = options;
-    const { self, incarnation, seed, ports, wallMs } = options;
-    this.clock = new ClusterClock(ports.clock);
-    const nowMs = (): number => ports.clock.nowMs();
-    this.recorder = new TraceRecorder({
-      node: self,
-      incarnation,
-      wallMs,
-      nowMs,
-      limits: options.traceLimits,
-    });
-    this.sleepDetector = new SleepDetector(ports.clock, this.clock, (byMs) => {
-      for (const run of this.runs.values()) run.clockJumped(byMs);
-    });
-    this.traceEveryMs = options.traceEveryMs;
-    this.context = {
-      self,
-      room: options.room ?? '',
-      incarnation,
-      seed,
-      ports,
-      clock: this.clock,
-      recorder: this.recorder,
-      tracing: options.onTrace !== null,
-      trace: (run, instance, body) => this.trace(run, instance, body),
-      encode: encodeFrame,
-      onNotify: (run, notice) => options.onNotify?.(run, notice),
-      onIndicate: (run, instance, output) => options.onIndicate?.(run, instance, output),
-      onEvidence: (run, contradiction) => options.onEvidence?.(run, contradiction),
-      onStep: options.onStep ?? null,
-      stopAtBreakpoint: (run, hit) => this.stopAtBreakpoint(run, hit),
-      fail: (why, cause) => this.fail(why, cause),
-      runForPeer: (from, work) => this.runForPeer(from, work),
-      detectSleep: () => this.sleepDetector.check(),
-      isAdministrator: options.isAdministrator ?? (() => true),
-      membershipOf: options.membershipOf ?? (() => null),
-    };
+    this.node = new NodeServices(options, this);
   }
 
   get self(): NodeId {
-    return this.options.self;
+    return this.node.self;
   }
 
   get speed(): number {
-    return this.clock.speed;
+    return this.node.clock.speed;
   }
 
   get paused(): boolean {
-    return this.clock.paused;
+    return this.node.clock.paused;
   }
 
   /**
@@ -89,12 +43,12 @@ export class Runtime {
    * started.
    */
   startRun(spec: RunSpec, ready: () => void = () => undefined): void {
-    if (this.closed) return;
+    if (this.node.closed) return;
     this.stopRun(spec.run);
-    this.recorder.openRun(spec.run);
-    const run = this.options.createRun(spec, this.context);
+    this.node.recorder.openRun(spec.run);
+    const run = new Run(spec, this.node);
     this.runs.set(spec.run, run);
-    if (this.runs.size === 1) this.sleepDetector.reset(true);
+    if (this.runs.size === 1) this.node.sleepDetector.reset(true);
     // The speed is otherwise traced only when it changes, so a run that starts in slow motion would never
     // report it.
     this.traceSpeed(spec.run);
@@ -112,9 +66,9 @@ export class Runtime {
     const run = this.runs.get(id);
     if (run === undefined) return;
     this.runs.delete(id);
-    for (const name of run.instances().keys()) this.trace(id, name, { type: 'stopped' });
+    for (const name of run.instances().keys()) this.node.trace(id, name, { type: 'stopped' });
     run.close();
-    if (this.runs.size === 0) this.sleepDetector.stop();
+    if (this.runs.size === 0) this.node.sleepDetector.stop();
   }
 
   run(id: RunId): Run | undefined {
@@ -151,21 +105,13 @@ export class Runtime {
    * effect.
    */
   receive(from: NodeId, bytes: Uint8Array): void {
-    if (this.closed) return;
-    this.runForPeer(from, () => {
+    if (this.node.closed) return;
+    this.node.runForPeer(from, () => {
       const frame = decodeFrame(bytes);
       const run = this.runs.get(frame.run);
       if (run !== undefined) run.receive(from, frame, bytes.length);
       else this.dropStale(from, frame);
     });
-  }
-
-  private runForPeer(from: NodeId, work: () => void): void {
-    try {
-      work();
-    } catch (error) {
-      this.options.onViolation(from, error instanceof Error ? error : new Error(String(error)));
-    }
   }
 
   peerUp(peer: NodeId): void {
@@ -196,11 +142,11 @@ export class Runtime {
    * fires and no message is delivered.
    */
   setSpeed(speed: number, paused: boolean): void {
-    const { speed: previousSpeed, paused: wasPaused } = this.clock;
+    const { speed: previousSpeed, paused: wasPaused } = this.node.clock;
     const isChanged = speed !== previousSpeed || paused !== wasPaused;
     if (isChanged) this.changeSpeed(speed, paused);
     for (const run of this.runs.keys()) this.traceSpeed(run);
-    if (paused !== wasPaused) this.sleepDetector.reset(this.runs.size > 0);
+    if (paused !== wasPaused) this.node.sleepDetector.reset(this.runs.size > 0);
     if (!isChanged || paused) return;
     for (const run of this.runs.values()) run.speedChanged();
   }
@@ -211,16 +157,16 @@ export class Runtime {
    */
   private changeSpeed(speed: number, paused: boolean): void {
     // Sleep is not detected while the clock is stopped.
-    this.sleepDetector.check();
-    this.clock.setPaused(true);
-    this.clock.setSpeed(speed);
-    for (const run of this.runs.values()) notifyProtocolOfClockSpeed(run, { speed, paused });
-    this.clock.setPaused(paused);
+    this.node.sleepDetector.check();
+    this.node.clock.setPaused(true);
+    this.node.clock.setSpeed(speed);
+    for (const run of this.runs.values()) run.notifyOfSpeed({ speed, paused });
+    this.node.clock.setPaused(paused);
   }
 
   /** Performs a single step in a paused run. Returns null on success. */
   step(id: RunId, step: ManualStep): ManualStepError | null {
-    if (!this.clock.paused) return 'not-paused';
+    if (!this.node.clock.paused) return 'not-paused';
     const run = this.runs.get(id);
     return run === undefined ? 'not-pending' : run.step(step);
   }
@@ -230,21 +176,27 @@ export class Runtime {
     this.runs.get(id)?.breakpoints.replace(entries);
   }
 
-  private stopAtBreakpoint(run: RunId, hit: BreakpointHit): void {
-    if (this.closed) return;
-    if (hit.action === 'pause') this.setSpeed(this.clock.speed, true);
+  /** Notifies every process that the machine has slept. */
+  clockJumped(byMs: number): void {
+    for (const run of this.runs.values()) run.clockJumped(byMs);
+  }
+
+  /** Pauses or crashes this node, which has hit a breakpoint. */
+  stopAtBreakpoint(run: RunId, hit: BreakpointHit): void {
+    if (this.node.closed) return;
+    if (hit.action === 'pause') this.setSpeed(this.node.clock.speed, true);
     else {
       // Flush first, so that the trace shows the step that hit the breakpoint.
       this.flushTrace();
       this.close();
     }
-    this.options.onBreakpoint?.(run, hit);
+    this.node.options.onBreakpoint?.(run, hit);
   }
 
   /** Sets the trace flush interval (real ms, effective from the next batch) and the trace rate limits. */
   configureTrace(everyMs: number, limits: TraceLimits): void {
-    this.traceEveryMs = everyMs;
-    this.recorder.setLimits(limits);
+    this.node.traceEveryMs = everyMs;
+    this.node.recorder.setLimits(limits);
   }
 
   /** Writes each process's complete visible state to the trace, for readers that missed earlier events. */
@@ -252,13 +204,13 @@ export class Runtime {
     for (const [id, run] of this.runs) {
       for (const [name, instance] of run.instances()) {
         if (!instance.running) continue;
-        this.trace(id, name, {
+        this.node.trace(id, name, {
           type: 'keyframe',
           observation: instance.observe(),
           digest: instance.digest,
           timers: instance.timers(),
-          speed: this.clock.speed,
-          paused: this.clock.paused,
+          speed: this.node.clock.speed,
+          paused: this.node.clock.paused,
         });
       }
     }
@@ -266,24 +218,26 @@ export class Runtime {
 
   /** Stops everything immediately, like a crash. Writes in progress may still reach the disk. */
   close(): void {
-    if (this.closed) return;
-    this.closed = true;
-    this.sleepDetector.stop();
-    this.cancelTrace?.();
+    if (this.node.closed) return;
+    this.node.closed = true;
+    this.node.sleepDetector.stop();
+    this.node.cancelFlush();
     for (const run of this.runs.values()) run.close();
     this.runs.clear();
-    this.clock.close();
+    this.node.clock.close();
   }
 
-  private fail(why: string, cause: Error): void {
-    if (this.closed) return;
+  /** Stops the node, because a disk operation or an internal assertion failed. */
+  fail(why: string, cause: Error): void {
+    if (this.node.closed) return;
     // The failure ends every run on this node, so it must appear in each run's trace.
     const runs = this.runs.size === 0 ? [''] : [...this.runs.keys()];
-    for (const run of runs) this.trace(run, '', { type: 'crashed', why: `${why}: ${cause.message}` });
+    for (const run of runs) this.node.trace(run, '', { type: 'crashed', why: `${why}: ${cause.message}` });
     this.close();
     // Flush without observing state, because a `Process` that violated an invariant may be inconsistent.
-    while (this.recorder.hasPendingEvents) this.options.onTrace?.(this.recorder.flush(this.clock.nowMs()));
-    this.options.onFailure(why, cause);
+    while (this.node.recorder.hasPendingEvents)
+      this.node.options.onTrace?.(this.node.recorder.flush(this.node.clock.nowMs()));
+    this.node.options.onFailure(why, cause);
   }
 
   /**
@@ -293,36 +247,24 @@ export class Runtime {
   private dropStale(from: NodeId, frame: Frame): void {
     if (frame.kind !== 'message') return;
     const message = formatMessageId(from, frame);
-    this.trace(frame.run, frame.to, {
+    this.node.trace(frame.run, frame.to, {
       type: 'lost',
       message,
       from,
-      to: this.options.self,
+      to: this.self,
       reason: 'stale-run',
     });
   }
 
   private traceSpeed(run: RunId): void {
-    const { speed, paused } = this.clock;
-    this.trace(run, '', { type: 'speed', speed, paused });
-  }
-
-  private trace(run: RunId, instance: InstanceName, body: TraceEventBody): void {
-    if (this.options.onTrace === null) return;
-    this.recorder.record(run, instance, this.clock.nowMs(), body);
-    this.scheduleFlush();
-  }
-
-  private scheduleFlush(): void {
-    if (this.cancelTrace !== null || this.closed) return;
-    this.cancelTrace = this.options.ports.clock.schedule(this.traceEveryMs, () => this.flushTrace());
+    const { speed, paused } = this.node.clock;
+    this.node.trace(run, '', { type: 'speed', speed, paused });
   }
 
   /** Sends the buffered trace events now, together with each process's current state. */
   flushTrace(): void {
-    this.cancelTrace?.();
-    this.cancelTrace = null;
-    const { onTrace } = this.options;
+    this.node.cancelFlush();
+    const { onTrace } = this.node.options;
     if (onTrace === null) return;
     try {
       for (const [id, run] of this.runs) {
@@ -335,12 +277,12 @@ export class Runtime {
         cause instanceof Error ? cause : new Error(String(cause)),
       );
     }
-    onTrace(this.recorder.flush(this.clock.nowMs()));
-    if (this.recorder.hasPendingEvents) this.scheduleFlush();
+    onTrace(this.node.recorder.flush(this.node.clock.nowMs()));
+    if (this.node.recorder.hasPendingEvents) this.node.scheduleFlush();
   }
 
   private traceState(run: RunId, name: InstanceName, instance: Instance): void {
     const stateEvent = instance.running ? instance.takeStateChange() : null;
-    if (stateEvent !== null) this.recorder.record(run, name, this.clock.nowMs(), stateEvent);
+    if (stateEvent !== null) this.node.recorder.record(run, name, this.node.clock.nowMs(), stateEvent);
   }
 }

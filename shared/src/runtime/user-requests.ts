@@ -1,13 +1,13 @@
 import {
   type AdminAction,
   clientInstanceName,
-  type InstanceName,
   type RequestError,
   type RequestId,
   serverInstanceName,
 } from '../core/index.js';
-import type { Instance } from './instance.js';
 import { maxPendingRequests } from './limits.js';
+import type { ProcessLoop } from './process-loop.js';
+import type { RunServices } from './run-services.js';
 
 export type RequestResult =
   | { readonly ok: true; readonly result: Uint8Array }
@@ -18,15 +18,13 @@ export type RequestCallback = (answer: RequestResult) => void;
 
 /** Tracks the pending requests that this node's users have submitted to a run. */
 export class UserRequests {
-  private readonly instances: ReadonlyMap<InstanceName, Instance>;
-  private readonly canChangeVoters: boolean;
+  private readonly run: RunServices;
   private readonly pending = new Map<RequestId, RequestCallback>();
   private next: RequestId = 1;
   private closed = false;
 
-  constructor(instances: ReadonlyMap<InstanceName, Instance>, canChangeVoters: boolean) {
-    this.instances = instances;
-    this.canChangeVoters = canChangeVoters;
+  constructor(run: RunServices) {
+    this.run = run;
   }
 
   /** Submits a write or a read. Returns the request's id, or null if it was rejected immediately. */
@@ -43,16 +41,16 @@ export class UserRequests {
 
   /** Submits an administrator's request to change the voters or the leader. A successful result is empty. */
   control(action: AdminAction, done: RequestCallback): RequestId | null {
-    if (!this.canChangeVoters) return refuse(done, 'unsupported');
+    if (!this.run.spec.protocol.voters.canChange) return refuse(done, 'unsupported');
     return this.submit(done, (target, request) => target.request({ type: 'control', request, action }));
   }
 
   /** Assigns an id to a request and dispatches it to the client process, or to the server if there is none. */
   private submit(
     done: RequestCallback,
-    dispatch: (target: Instance, request: RequestId) => void,
+    dispatch: (target: ProcessLoop, request: RequestId) => void,
   ): RequestId | null {
-    const target = this.instances.get(clientInstanceName) ?? this.instances.get(serverInstanceName);
+    const target = this.run.loops.get(clientInstanceName) ?? this.run.loops.get(serverInstanceName);
     if (target === undefined || this.closed) return refuse(done, 'stopped');
     if (this.pending.size >= maxPendingRequests) return refuse(done, 'busy');
     const request = this.next++;

@@ -160,8 +160,7 @@ export class NodeWorker {
         return { decided: recentCommands, tally };
       },
     });
-    const options = this.#runtimeOptions(message, disk, crypto, trace);
-    const runtime = new registry.Runtime({ ...options, createRun: registry.createRun });
+    const runtime = new registry.Runtime(this.#runtimeOptions(message, disk, crypto, trace));
     for (const peer of this.#network.peers) runtime.peerUp(peer);
     this.#node = { ...loaded, runtime, crypto, trace };
     this.#drainQueue();
@@ -172,7 +171,7 @@ export class NodeWorker {
     disk: Disk,
     crypto: NodeCrypto,
     trace: TraceReporter,
-  ): Omit<RuntimeOptions, 'createRun'> {
+  ): RuntimeOptions {
     const { post, clock, wallMs } = this.#ports;
     return {
       self,

@@ -4,4 +4,4 @@
  */
 
 export { findProtocol } from '@quorate/shared/registry';
-export { createRun, Runtime } from '@quorate/shared/runtime';
+export { Runtime } from '@quorate/shared/runtime';

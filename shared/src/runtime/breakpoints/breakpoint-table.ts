@@ -1,20 +1,17 @@
-import type {
-  AnyProtocol,
-  Effect,
-  InstanceName,
-  MessageDisplayInfo,
-  NodeId,
-  ProcessEvent,
-} from '../../core/index.js';
-import type { Instance } from '../instance.js';
-import { maxHeldMessages } from '../limits.js';
-import { PauseTriggerDetector } from '../time/stepping.js';
 import {
-  type BreakpointEvent,
-  type BreakpointHit,
-  type BreakpointWithId,
-  isPauseTriggerEvent,
-} from './breakpoint.js';
+  type Effect,
+  type InstanceName,
+  type MessageDisplayInfo,
+  type NodeId,
+  type ProcessEvent,
+  serverInstanceName,
+} from '../../core/index.js';
+import { maxHeldMessages } from '../limits.js';
+import type { OutboundPipeline } from '../messages/outbound.js';
+import type { RunServices } from '../run-services.js';
+import { PauseTriggerDetector } from '../time/stepping.js';
+import type { Timers } from '../time/timers.js';
+import { type BreakpointEvent, type BreakpointWithId, isPauseTriggerEvent } from './breakpoint.js';
 
 /** An outgoing message of the server, before it is mutated, signed and framed. */
 export type OutgoingMessage = {
@@ -23,24 +20,10 @@ export type OutgoingMessage = {
   readonly message: unknown;
 };
 
-export type BreakpointTableDependencies = {
-  readonly self: NodeId;
-  readonly protocol: AnyProtocol;
-  /** Returns the node's server, or undefined if the node is only a client. */
-  readonly server: () => Pick<Instance, 'observe' | 'setTimer'> | undefined;
-  /** Sends a message that is no longer held. */
-  readonly send: (outgoing: OutgoingMessage) => void;
-  /** Called when a message is dropped because too many are held. */
-  readonly overflow: (to: NodeId) => void;
-  /** Called whenever a breakpoint holds a message or a timeout, or stops the node. */
-  readonly onMatch: (id: string) => void;
-  /** Pauses or crashes the node. */
-  readonly stop: (hit: BreakpointHit) => void;
-};
-
 /** Applies a run's breakpoints to one node's server, and stores the messages and timeouts that they hold. */
 export class BreakpointTable {
-  private readonly context: BreakpointTableDependencies;
+  private readonly run: RunServices;
+  private readonly outbound: OutboundPipeline;
   private entries: readonly BreakpointWithId[] = [];
   /** The breakpoints that have already stopped this node. */
   private hitIds = new Set<string>();
@@ -48,15 +31,17 @@ export class BreakpointTable {
   private readonly holdingIds = new Set<string>();
   private readonly detectors = new Map<string, PauseTriggerDetector>();
   private heldMessages: OutgoingMessage[] = [];
-  private heldTimers = new Map<string, number>();
+  /** For each held timer, a function that starts it again. */
+  private heldTimers = new Map<string, () => void>();
 
-  constructor(context: BreakpointTableDependencies) {
-    this.context = context;
+  constructor(run: RunServices, outbound: OutboundPipeline) {
+    this.run = run;
+    this.outbound = outbound;
   }
 
   /** Replaces all breakpoints, and releases the messages and timers that none of the new ones holds. */
   replace(entries: readonly BreakpointWithId[]): void {
-    const { self, send } = this.context;
+    const { self } = this.run.node;
     this.entries = entries.filter(({ breakpoint }) => breakpoint.nodes?.includes(self) ?? true);
     const ids = new Set(this.entries.map(({ id }) => id));
     for (const byId of [this.hitIds, this.detectors])
@@ -64,7 +49,7 @@ export class BreakpointTable {
     this.createDetectors();
     for (const outgoing of this.heldMessages.splice(0)) {
       if (this.findSendBreakpoints(outgoing).length > 0) this.heldMessages.push(outgoing);
-      else send(outgoing);
+      else this.outbound.send(serverInstanceName, outgoing.to, outgoing.target, outgoing.message);
     }
     for (const timer of this.heldTimers.keys())
       if (this.findTimerHold(timer) === undefined) this.releaseTimer(timer);
@@ -75,30 +60,28 @@ export class BreakpointTable {
     const matches = this.findSendBreakpoints(outgoing);
     if (matches.length === 0) return false;
     const isFull = this.heldMessages.length >= maxHeldMessages;
-    if (isFull) this.context.overflow(outgoing.to);
+    if (isFull) this.run.tracer.overflow(serverInstanceName, outgoing.to);
     else this.heldMessages.push(outgoing);
     for (const { id, breakpoint } of matches) {
       if (breakpoint.action !== 'hold') this.holdingIds.add(id);
-      else if (!isFull) this.context.onMatch(id);
+      else if (!isFull) this.traceMatch(id);
     }
     return true;
   }
 
   /** Holds an expired timer if a breakpoint matches it. Returns false if the timer should fire. */
-  holdTimer(timer: string, durationMs: number): boolean {
+  holdTimer(timers: Timers, timer: string, durationMs: number): boolean {
     const hold = this.findTimerHold(timer);
     if (hold === undefined) return false;
-    this.heldTimers.set(timer, durationMs);
-    this.context.onMatch(hold.id);
+    this.heldTimers.set(timer, () => timers.set(timer, durationMs));
+    this.traceMatch(hold.id);
     return true;
   }
 
   /** Starts a held timer again with its full duration. Does nothing if the timer is not held. */
   releaseTimer(timer: string): void {
-    const durationMs = this.heldTimers.get(timer);
-    if (durationMs === undefined) return;
+    this.heldTimers.get(timer)?.();
     this.heldTimers.delete(timer);
-    this.context.server()?.setTimer(timer, durationMs);
   }
 
   /** Stops the node if the server's latest step hit a breakpoint. Call it after every step. */
@@ -114,11 +97,16 @@ export class BreakpointTable {
     this.holdingIds.clear();
     for (const { id } of hits) {
       this.hitIds.add(id);
-      this.context.onMatch(id);
+      this.traceMatch(id);
     }
     // A node that has crashed can report nothing more, so pauses come first.
     for (const action of ['pause', 'crash'])
-      for (const hit of hits) if (hit.action === action) this.context.stop(hit);
+      for (const hit of hits)
+        if (hit.action === action) this.run.node.runtime.stopAtBreakpoint(this.run.spec.run, hit);
+  }
+
+  private traceMatch(breakpoint: string): void {
+    this.run.tracer.trace(serverInstanceName, { type: 'breakpoint', breakpoint });
   }
 
   private occurred(
@@ -127,13 +115,14 @@ export class BreakpointTable {
     event: ProcessEvent<unknown>,
     effects: readonly Effect<unknown>[],
   ): boolean {
-    const { self, protocol, server } = this.context;
+    const { node, spec, loops } = this.run;
     switch (on.event) {
       case 'send':
         return this.holdingIds.has(id);
       case 'receive':
-        if (event.type !== 'deliver' || !(on.from?.includes(event.from) ?? event.from !== self)) return false;
-        return matchesMessage(on, protocol.describe(event.message));
+        if (event.type !== 'deliver' || !(on.from?.includes(event.from) ?? event.from !== node.self))
+          return false;
+        return matchesMessage(on, spec.protocol.describe(event.message));
       case 'timeout':
         return event.type === 'timeout' && event.timer === on.timer;
       case 'note':
@@ -142,7 +131,7 @@ export class BreakpointTable {
       case 'vote':
       case 'lead':
       case 'commit': {
-        const observation = server()?.observe();
+        const observation = loops.get(serverInstanceName)?.observe();
         return observation !== undefined && this.detectors.get(id)?.isReached(observation, effects) === true;
       }
     }
@@ -153,14 +142,14 @@ export class BreakpointTable {
    * detector finds its event by comparing the server's state before and after a step.
    */
   private createDetectors(): void {
-    const { self, protocol } = this.context;
-    const server = this.context.server();
+    const { node, spec, loops } = this.run;
+    const server = loops.get(serverInstanceName);
     if (server === undefined) return;
     for (const { id, breakpoint } of this.entries) {
       const { on } = breakpoint;
       if (!isPauseTriggerEvent(on) || this.detectors.has(id)) continue;
       const condition = { milestone: on.event, committed: on.afterIndex ?? 0 };
-      this.detectors.set(id, new PauseTriggerDetector(condition, self, server.observe(), protocol));
+      this.detectors.set(id, new PauseTriggerDetector(condition, node.self, server.observe(), spec.protocol));
     }
   }
 
@@ -170,7 +159,7 @@ export class BreakpointTable {
         on.event === 'send' &&
         (on.to?.includes(to) ?? true) &&
         on.exceptTo?.includes(to) !== true &&
-        matchesMessage(on, this.context.protocol.describe(message)),
+        matchesMessage(on, this.run.spec.protocol.describe(message)),
     );
   }
 

@@ -3,15 +3,11 @@ import { type NodeId, serverInstanceName } from '../../core/index.js';
 import type { SignedBytes } from '../../trace/index.js';
 import { maxEvidenceFrameBytes, maxQueuedEvidenceFrames, slowMotionBulkTransitMs } from '../limits.js';
 import { Inbox } from '../messages/inbox.js';
+import type { OutboundPipeline } from '../messages/outbound.js';
 import type { RunServices } from '../run-services.js';
 import { EvidenceCollector, type EvidenceFrame } from './evidence.js';
 import type { EquivocationProof, SignedStatement } from './statements.js';
 import { UnsignedClaimSampler } from './unsigned-claims.js';
-
-type EquivocationDetectorDependencies = RunServices & {
-  /** Returns the nodes with which this node colludes, including itself. Empty if it is correct. */
-  readonly colluders: () => readonly NodeId[];
-};
 
 /**
  * Detects equivocation in the protocol messages that this node receives. Two conflicting signed messages are
@@ -19,7 +15,7 @@ type EquivocationDetectorDependencies = RunServices & {
  * compared with what other nodes received.
  */
 export class EquivocationDetector {
-  private readonly context: EquivocationDetectorDependencies;
+  private readonly run: RunServices;
   private readonly evidence: EvidenceCollector | null;
   private readonly unsignedClaims: UnsignedClaimSampler | null;
   /**
@@ -28,11 +24,12 @@ export class EquivocationDetector {
    */
   private readonly inbox: Inbox<EvidenceFrame>;
 
-  constructor(context: EquivocationDetectorDependencies) {
-    this.context = context;
-    const { runtime, spec } = context;
+  constructor(services: RunServices, outbound: OutboundPipeline) {
+    this.run = services;
+    const { node, spec } = this.run;
     const { protocol, voters, run } = spec;
-    const { self, room, clock, ports } = runtime;
+    const { self, clock } = node;
+    const { room = '', ports } = node.options;
     this.evidence =
       protocol.signed?.claimOf === undefined
         ? null
@@ -44,18 +41,18 @@ export class EquivocationDetector {
             protocol,
             crypto: ports.crypto,
             clock,
-            send: (to, frame) => this.send(to, frame),
+            send: (to, frame) => services.sendBulk(to, frame),
             onEvidence: (contradiction) => this.reportEvidence(contradiction),
           });
     this.unsignedClaims =
-      protocol.invariants.claims === undefined || !runtime.tracing ? null : new UnsignedClaimSampler();
+      protocol.invariants.claims === undefined || !node.tracing ? null : new UnsignedClaimSampler();
     this.inbox = new Inbox(
       clock,
       { messages: maxQueuedEvidenceFrames, bytes: maxQueuedEvidenceFrames * maxEvidenceFrameBytes },
       {
         deliver: (from, frame) => {
-          if (context.links.isCut(from, self)) return;
-          runtime.runForPeer(from, () => this.evidence?.receive(from, frame, context.colluders()));
+          if (services.links.isCut(from, self)) return;
+          node.runForPeer(from, () => this.evidence?.receive(from, frame, outbound.colluders));
         },
         // The inbox does not verify these frames. `EvidenceCollector` checks each statement's signature.
         refuse: () => undefined,
@@ -65,18 +62,18 @@ export class EquivocationDetector {
 
   /** Checks a delivered protocol message for equivocation. */
   observe(from: NodeId, message: unknown): void {
-    const { runtime, spec } = this.context;
+    const { node, spec } = this.run;
     this.evidence?.observe(from, message);
     if (this.unsignedClaims === null) return;
-    this.unsignedClaims.add(from, spec.protocol.invariants.claims?.(message, runtime.self) ?? []);
+    this.unsignedClaims.add(from, spec.protocol.invariants.claims?.(message, node.self) ?? []);
   }
 
   /** Queues a frame of the given size, or drops it if the inbox is full. */
   receive(from: NodeId, frame: EvidenceFrame, bytes: number): void {
-    const { links, transitMs } = this.context;
+    const { links } = this.run;
     if (this.evidence === null) return;
     const { delayMs } = links.delay(from);
-    this.inbox.add(from, frame, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
+    this.inbox.add(from, frame, bytes, delayMs + this.run.transitMs(slowMotionBulkTransitMs));
   }
 
   /**
@@ -84,7 +81,7 @@ export class EquivocationDetector {
    * they can be compared with what other nodes received.
    */
   flushClaims(): void {
-    for (const body of this.unsignedClaims?.drain() ?? []) this.context.trace(serverInstanceName, body);
+    for (const body of this.unsignedClaims?.drain() ?? []) this.run.tracer.trace(serverInstanceName, body);
   }
 
   close(): void {
@@ -92,29 +89,18 @@ export class EquivocationDetector {
   }
 
   private reportEvidence(contradiction: EquivocationProof): void {
-    const { runtime, spec, trace } = this.context;
+    const { node, spec, tracer } = this.run;
     const { signer, slot, statements } = contradiction;
     const [first, second] = statements;
-    const publicKey = bytesToHex(runtime.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
-    trace(serverInstanceName, {
+    const publicKey = bytesToHex(node.options.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
+    tracer.trace(serverInstanceName, {
       type: 'evidence',
       signer,
       publicKey,
       slot,
       statements: [toSignedBytes(first), toSignedBytes(second)],
     });
-    runtime.onEvidence(spec.run, contradiction);
-  }
-
-  /**
-   * Sends a request for signed evidence, or a reply to one. Injected network faults apply to it, but it does
-   * not appear in the trace.
-   */
-  private send(to: NodeId, frame: EvidenceFrame): void {
-    const { runtime, links } = this.context;
-    const { copies } = links.applyOnSend(to);
-    const bytes = runtime.encode(frame);
-    for (let copy = 0; copy < copies; copy++) runtime.ports.network.send(to, bytes, 'bulk');
+    node.options.onEvidence?.(spec.run, contradiction);
   }
 }
 

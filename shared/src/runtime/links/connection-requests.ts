@@ -1,19 +1,20 @@
 import { assert, type NodeId } from '../../core/index.js';
 import { maxRequestedLinks } from '../limits.js';
-import type { Network } from '../ports.js';
+import type { ProcessLoop } from '../process-loop.js';
+import type { RunServices } from '../run-services.js';
 
 /** The links to peers that one protocol process has requested. They are released when the process stops. */
 export class ConnectionRequests {
-  private readonly network: Network;
+  private readonly run: RunServices;
+  private readonly loop: ProcessLoop;
   private readonly owner: string;
-  private readonly onAnswer: (peer: NodeId, up: boolean) => void;
   /** A token that identifies the latest request for each peer. */
   private readonly requests = new Map<NodeId, symbol>();
 
-  constructor(network: Network, owner: string, onAnswer: (peer: NodeId, up: boolean) => void) {
-    this.network = network;
+  constructor(run: RunServices, loop: ProcessLoop, owner: string) {
+    this.run = run;
+    this.loop = loop;
     this.owner = owner;
-    this.onAnswer = onAnswer;
   }
 
   connect(peer: NodeId): void {
@@ -21,13 +22,15 @@ export class ConnectionRequests {
     assert(isKnown || this.requests.size < maxRequestedLinks, 'an overlay asks for few links');
     const request = Symbol(peer);
     this.requests.set(peer, request);
-    this.network.connect(peer, this.owner, (up) => {
-      if (this.requests.get(peer) === request) this.onAnswer(peer, up);
+    this.run.node.options.ports.network.connect(peer, this.owner, (up) => {
+      if (this.requests.get(peer) !== request) return;
+      // The `Process` sees a link that is partitioned in both directions as down.
+      if (!up || this.run.links.isPartitionedFrom(peer)) this.loop.dispatch({ type: 'connectFailed', peer });
     });
   }
 
   disconnect(peer: NodeId): void {
-    if (this.requests.delete(peer)) this.network.disconnect(peer, this.owner);
+    if (this.requests.delete(peer)) this.run.node.options.ports.network.disconnect(peer, this.owner);
   }
 
   /** Withdraws all requests. */

@@ -5,7 +5,7 @@ import {
   type PermittedSender,
 } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
-import type { RuntimeContext } from '../context.js';
+import type { RuntimeOptions } from '../options.js';
 import type { RunSpec } from '../run-spec.js';
 
 /**
@@ -27,9 +27,9 @@ const frameSenders: { readonly [Kind in Frame['kind']]: PermittedSender } = {
  */
 export class SenderAuthorisation {
   private readonly spec: RunSpec;
-  private readonly runtime: Pick<RuntimeContext, 'membershipOf' | 'isAdministrator'>;
+  private readonly runtime: RuntimeOptions;
 
-  constructor(spec: RunSpec, runtime: Pick<RuntimeContext, 'membershipOf' | 'isAdministrator'>) {
+  constructor(spec: RunSpec, runtime: RuntimeOptions) {
     this.spec = spec;
     this.runtime = runtime;
   }
@@ -45,18 +45,18 @@ export class SenderAuthorisation {
     if (!this.is(from, protocol.senderOf(message, options), allowsRetired)) return false;
     // A new co-host's request may arrive before the room document that appoints it. Its client retries.
     const requester = protocol.voters.changeRequestedBy?.(message) ?? null;
-    return requester === null || this.runtime.isAdministrator(requester);
+    return requester === null || (this.runtime.isAdministrator?.(requester) ?? true);
   }
 
   /** Whether the node has been removed from the room. */
   isRemoved(node: NodeId): boolean {
-    return this.runtime.membershipOf(this.spec.run)?.removed.includes(node) ?? false;
+    return this.runtime.membershipOf?.(this.spec.run)?.removed.includes(node) ?? false;
   }
 
   private is(node: NodeId, sender: PermittedSender, allowsRetired = false): boolean {
     if (sender === 'nobody' || this.isRemoved(node)) return false;
     const { run, protocol, voters } = this.spec;
-    const { servers = voters, retired = [], isGroup = false } = this.runtime.membershipOf(run) ?? {};
+    const { servers = voters, retired = [], isGroup = false } = this.runtime.membershipOf?.(run) ?? {};
     if (sender === 'participant') return !isGroup || servers.includes(node);
     if (retired.includes(node) && !allowsRetired) return false;
     return servers.includes(node) && (protocol.voters.canChange || voters.includes(node));

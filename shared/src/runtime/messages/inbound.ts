@@ -1,47 +1,53 @@
-import type { InstanceName, NodeId } from '../../core/index.js';
+import { type InstanceName, type NodeId, serverInstanceName } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
+import type { EquivocationDetector } from '../evidence/equivocation-detector.js';
 import { maxInboxBytes, maxInboxMessages, slowMotionTransitMs } from '../limits.js';
 import type { RunServices } from '../run-services.js';
-import type { ArrivedSnapshot } from '../snapshots/snapshot-exchange.js';
+import { digestField } from '../snapshots/snapshot-digest.js';
+import type { ArrivedSnapshot, SnapshotExchange } from '../snapshots/snapshot-exchange.js';
 import { type MessageStepKind, messageStepDelayMs } from '../time/message-steps.js';
 import type { ManualStepError } from '../time/stepping.js';
-import type { SenderAuthorisation } from './authorisation.js';
 import { Inbox } from './inbox.js';
 import { formatMessageId } from './message-id.js';
+import type { OutboundPipeline } from './outbound.js';
 
-export type MessageFrame = Extract<Frame, { kind: 'message' }>;
+type MessageFrame = Extract<Frame, { kind: 'message' }>;
 /** An item in an inbox: a message, or a snapshot with the message that announced it. */
-export type InboundItem =
+type InboundItem =
   | { readonly message: unknown; readonly id: string; readonly snapshot: null }
   | { readonly message: unknown; readonly id: null; readonly snapshot: Uint8Array };
-
-type InboundPipelineDependencies = RunServices & {
-  readonly authorisation: SenderAuthorisation;
-  readonly deliver: (name: InstanceName, from: NodeId, arrived: InboundItem) => void;
-  /** Called when a snapshot leaves the inbox, whether it was delivered or dropped. */
-  readonly onSnapshotDequeued: (name: InstanceName, from: NodeId) => void;
-};
 
 /**
  * Processes a run's incoming messages: parses and authorises them, delays them for faults and slow motion,
  * and verifies their signatures.
  */
 export class InboundPipeline {
-  private readonly context: InboundPipelineDependencies;
+  private readonly run: RunServices;
+  private readonly snapshots: SnapshotExchange;
+  private readonly equivocationDetector: EquivocationDetector;
+  private readonly outbound: OutboundPipeline;
   private readonly inboxes = new Map<InstanceName, Inbox<InboundItem>>();
 
-  constructor(context: InboundPipelineDependencies) {
-    this.context = context;
+  constructor(
+    run: RunServices,
+    snapshots: SnapshotExchange,
+    equivocationDetector: EquivocationDetector,
+    outbound: OutboundPipeline,
+  ) {
+    this.run = run;
+    this.snapshots = snapshots;
+    this.equivocationDetector = equivocationDetector;
+    this.outbound = outbound;
   }
 
   open(name: InstanceName): void {
-    const { runtime, lost, onSnapshotDequeued } = this.context;
+    const { node, tracer } = this.run;
     const limits = { messages: maxInboxMessages, bytes: maxInboxBytes };
-    const inbox = new Inbox<InboundItem>(runtime.clock, limits, {
+    const inbox = new Inbox<InboundItem>(node.clock, limits, {
       deliver: (from, arrived) => this.deliver(name, from, arrived),
       refuse: (from, { id, snapshot }) => {
-        if (snapshot !== null) onSnapshotDequeued(name, from);
-        if (id !== null) lost(name, id, from, runtime.self, 'forged');
+        if (snapshot !== null) this.snapshots.onDequeued(name, from);
+        if (id !== null) tracer.lost(name, id, from, node.self, 'forged');
       },
     });
     this.inboxes.set(name, inbox);
@@ -56,28 +62,28 @@ export class InboundPipeline {
    * `parseMessage`.
    */
   receiveMessage(from: NodeId, frame: MessageFrame, bytes: number): void {
-    const { runtime, spec, authorisation, links, signing, onFaultHits, lost, transitMs } = this.context;
-    const { self, clock, recorder } = runtime;
+    const { node, spec, authorisation, links, signing, tracer } = this.run;
+    const { self, clock, recorder } = node;
     const id = formatMessageId(from, frame);
     let message: unknown;
     try {
       message = spec.protocol.parseMessage(frame.body, frame.to);
     } catch (error) {
-      lost(frame.to, id, from, self, 'invalid');
+      tracer.lost(frame.to, id, from, self, 'invalid');
       throw error;
     }
     if (!authorisation.permitsMessage(from, frame.to, message))
-      return lost(frame.to, id, from, self, 'unauthorised');
+      return tracer.lost(frame.to, id, from, self, 'unauthorised');
     recorder.merge(frame.clock);
     const delay = links.delay(from);
-    onFaultHits(frame.to, id, delay.hits);
-    const afterMs = delay.delayMs + transitMs(slowMotionTransitMs);
+    tracer.faultHits(frame.to, id, delay.hits);
+    const afterMs = delay.delayMs + this.run.transitMs(slowMotionTransitMs);
     const arrived: InboundItem = { message, id, snapshot: null };
     const inbox = this.inboxes.get(frame.to);
     if (afterMs > 0 || clock.paused)
       this.traceArrival(frame.to, from, arrived, inbox?.getDueMs(from, afterMs) ?? clock.nowMs());
     const isTaken = inbox?.add(from, arrived, bytes, afterMs, signing.check(message));
-    if (isTaken !== true) lost(frame.to, id, from, self, 'overflow');
+    if (isTaken !== true) tracer.lost(frame.to, id, from, self, 'overflow');
   }
 
   /**
@@ -85,9 +91,9 @@ export class InboundPipeline {
    * inbox's byte limit.
    */
   receiveSnapshot(name: InstanceName, from: NodeId, { message, data }: ArrivedSnapshot): boolean {
-    const { signing, transitMs } = this.context;
+    const { signing } = this.run;
     const arrived: InboundItem = { message, id: null, snapshot: data };
-    const afterMs = transitMs(slowMotionTransitMs);
+    const afterMs = this.run.transitMs(slowMotionTransitMs);
     return this.inboxes.get(name)?.add(from, arrived, 0, afterMs, signing.check(message)) ?? false;
   }
 
@@ -101,13 +107,13 @@ export class InboundPipeline {
 
   /** Delivers or drops one message immediately, regardless of its due time. Returns null on success. */
   deliverOrDrop(message: string, kind: Exclude<MessageStepKind, 'delay'>): ManualStepError | null {
-    const { runtime, lost } = this.context;
+    const { node, tracer } = this.run;
     let error: ManualStepError = 'not-pending';
     for (const [name, inbox] of this.inboxes) {
       const outcome = inbox.takeNow(
         ({ id }) => id === message,
         (from, arrived) => {
-          if (kind === 'lose') return lost(name, message, from, runtime.self, 'drop');
+          if (kind === 'lose') return tracer.lost(name, message, from, node.self, 'drop');
           this.deliver(name, from, arrived);
           if (kind === 'duplicate') this.deliver(name, from, arrived);
         },
@@ -131,10 +137,10 @@ export class InboundPipeline {
 
   /** Drops the waiting messages on links that are now cut, because they count as still in transit. */
   dropCutMessages(): void {
-    const { runtime, links } = this.context;
+    const { node, links } = this.run;
     for (const [name, inbox] of this.inboxes) {
       for (const peer of inbox.senders()) {
-        if (!links.isCut(peer, runtime.self)) continue;
+        if (!links.isCut(peer, node.self)) continue;
         for (const arrived of inbox.drop(peer)) this.dropIfCut(name, peer, arrived);
       }
     }
@@ -146,17 +152,39 @@ export class InboundPipeline {
     { id, message }: InboundItem,
     dueAtMs: number,
   ): void {
-    const { runtime, spec, trace } = this.context;
-    if (!runtime.tracing || id === null) return;
-    trace(name, { type: 'arrived', message: id, from, info: spec.protocol.describe(message), dueAtMs });
+    const { node, spec, tracer } = this.run;
+    if (!node.tracing || id === null) return;
+    tracer.trace(name, {
+      type: 'arrived',
+      message: id,
+      from,
+      info: spec.protocol.describe(message),
+      dueAtMs,
+    });
   }
 
   private deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
-    const { runtime, authorisation, lost, deliver } = this.context;
+    const { node, authorisation, tracer } = this.run;
     if (this.dropIfCut(name, from, arrived)) return;
     // The sender may have lost its permission while the message waited, for example during a pause.
-    if (authorisation.permitsMessage(from, name, arrived.message)) return deliver(name, from, arrived);
-    if (arrived.id !== null) lost(name, arrived.id, from, runtime.self, 'unauthorised');
+    if (authorisation.permitsMessage(from, name, arrived.message))
+      return node.runForPeer(from, () => this.dispatch(name, from, arrived));
+    if (arrived.id !== null) tracer.lost(name, arrived.id, from, node.self, 'unauthorised');
+  }
+
+  private dispatch(name: InstanceName, from: NodeId, { message, id, snapshot }: InboundItem): void {
+    const { node, spec, tracer, loops } = this.run;
+    const loop = loops.get(name);
+    if (name === serverInstanceName) this.equivocationDetector.observe(from, message);
+    if (snapshot !== null)
+      return loop?.dispatch(
+        { type: 'deliver', from, message, snapshot: digestField(spec, snapshot) },
+        snapshot,
+      );
+    if (node.tracing)
+      tracer.trace(name, { type: 'delivered', message: id, from, info: spec.protocol.describe(message) });
+    if (name === serverInstanceName) this.outbound.observe(message);
+    loop?.dispatch({ type: 'deliver', from, message });
   }
 
   /**
@@ -164,13 +192,13 @@ export class InboundPipeline {
    * whether it was dropped.
    */
   private dropIfCut(name: InstanceName, from: NodeId, { id, snapshot }: InboundItem): boolean {
-    const { runtime, links, onFaultHits, lost, onSnapshotDequeued } = this.context;
-    if (snapshot !== null) onSnapshotDequeued(name, from);
+    const { node, links, tracer } = this.run;
+    if (snapshot !== null) this.snapshots.onDequeued(name, from);
     const cut = links.cutOnArrival(from);
     if (cut === null) return false;
     if (id === null) return true;
-    onFaultHits(name, id, [cut]);
-    lost(name, id, from, runtime.self, 'cut');
+    tracer.faultHits(name, id, [cut]);
+    tracer.lost(name, id, from, node.self, 'cut');
     return true;
   }
 }

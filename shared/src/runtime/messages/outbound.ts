@@ -1,45 +1,26 @@
-import {
-  type AnyProtocol,
-  type InstanceName,
-  type NodeId,
-  nextUint32,
-  type RandomState,
-  serverInstanceName,
-} from '../../core/index.js';
+import { type InstanceName, type NodeId, nextUint32, serverInstanceName } from '../../core/index.js';
 import {
   ByzantineAdversary,
   type ByzantineSpec,
   type DelayedMessage,
   getSupportedStrategies,
 } from '../../faults/index.js';
+import { encodeFrame } from '../../wire/index.js';
 import { maxOutboxMessages } from '../limits.js';
-import type { MessageSigner } from './message-signer.js';
+import type { RunServices } from '../run-services.js';
+import { formatMessageId } from './message-id.js';
 import { Outbox } from './outbox.js';
 
-export type OutboundOptions = {
-  readonly self: NodeId;
-  readonly protocol: AnyProtocol;
-  readonly voters: readonly NodeId[];
-  readonly random: RandomState;
-  readonly signing: MessageSigner;
-  /** Schedules a callback after a delay in cluster ms. */
-  readonly schedule: (afterMs: number, then: () => void) => void;
-  /** Sends a message that has been signed, if necessary. */
-  readonly transmit: (name: InstanceName, to: NodeId, target: InstanceName, message: unknown) => void;
-  /** Called when a message is dropped because too many are waiting to be signed. */
-  readonly overflow: (name: InstanceName, to: NodeId) => void;
-};
-
-/** Processes a run's outgoing messages: mutates them if this node is Byzantine, then signs them. */
+/** Processes a run's outgoing messages: mutates them if this node is Byzantine, signs them, and sends them subject to injected faults. */
 export class OutboundPipeline {
-  private readonly options: OutboundOptions;
+  private readonly run: RunServices;
   private readonly outbox = new Outbox(maxOutboxMessages);
   private adversary: ByzantineAdversary | null = null;
   private colludingSet: readonly NodeId[] = [];
   private closed = false;
 
-  constructor(options: OutboundOptions) {
-    this.options = options;
+  constructor(run: RunServices) {
+    this.run = run;
   }
 
   /** The nodes with which this node colludes, including itself. Empty if it is correct. */
@@ -57,7 +38,8 @@ export class OutboundPipeline {
    * signature.
    */
   setByzantine(spec: ByzantineSpec | null): void {
-    const { protocol, voters, self, random } = this.options;
+    const { protocol, voters } = this.run.spec;
+    const { self } = this.run.node;
     this.adversary = null;
     this.colludingSet = [];
     if (spec === null) return;
@@ -71,7 +53,7 @@ export class OutboundPipeline {
       voters,
       spec,
       mutator: mutator ?? null,
-      seed: nextUint32(random),
+      seed: nextUint32(this.run.random),
     });
     this.colludingSet = [self, ...spec.colluders];
   }
@@ -106,14 +88,43 @@ export class OutboundPipeline {
     { message, afterMs }: DelayedMessage,
   ): void {
     if (afterMs === 0) this.sign(name, to, target, message);
-    else this.options.schedule(afterMs, () => this.sign(name, to, target, message));
+    else this.run.node.clock.schedule(afterMs, () => this.sign(name, to, target, message));
   }
 
   private sign(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
     if (this.closed) return;
-    const { signing, transmit, overflow } = this.options;
-    const transmitSigned = (signed: unknown): void => transmit(name, to, target, signed);
+    const { signing, tracer } = this.run;
+    const transmitSigned = (signed: unknown): void => this.transmit(name, to, target, signed);
     if (!signing.needsSigning(message)) return transmitSigned(message);
-    if (!this.outbox.add(to, (done) => signing.sign(message, done), transmitSigned)) overflow(name, to);
+    if (!this.outbox.add(to, (done) => signing.sign(message, done), transmitSigned))
+      tracer.overflow(name, to);
+  }
+
+  /** Sends a message from the local process `name` to the process `target` on node `to`. */
+  private transmit(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    const { node, spec, links, tracer } = this.run;
+    const { self, recorder, options } = node;
+    const frame = {
+      kind: 'message',
+      run: spec.run,
+      from: name,
+      to: target,
+      message: recorder.nextMessageNumber(),
+      incarnation: options.incarnation,
+      clock: recorder.tick(),
+      body: message,
+    } as const;
+    const bytes = encodeFrame(frame);
+    const id = formatMessageId(self, frame);
+    if (node.tracing) {
+      const info = spec.protocol.describe(message);
+      tracer.trace(name, { type: 'sent', message: id, to, info, bytes: bytes.length });
+    }
+    const { copies, hits, lostTo } = links.applyOnSend(to);
+    tracer.faultHits(name, id, hits);
+    if (lostTo === 'cut' || lostTo === 'drop') return tracer.lost(name, id, self, to, lostTo);
+    for (let copy = 0; copy < copies; copy++) {
+      if (!options.ports.network.send(to, bytes, 'protocol')) tracer.lost(name, id, self, to, 'no-link');
+    }
   }
 }

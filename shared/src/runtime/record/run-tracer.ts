@@ -1,15 +1,19 @@
 import {
   type DeliveredBroadcast,
+  type DiskOp,
+  type Effect,
   type InstanceName,
   isDeliveredBroadcast,
   isRecoveredDeliveries,
   type NodeId,
   serverInstanceName,
+  type WrittenEntry,
 } from '../../core/index.js';
 import type { MessageLossReason, TraceEventBody } from '../../trace/index.js';
-import type { RuntimeContext } from '../context.js';
-import type { ProcessTraceHooks } from '../instance-context.js';
 import type { AppliedFault } from '../links/faulty-links.js';
+import { formatMessageId } from '../messages/message-id.js';
+import type { NodeServices } from '../node-services.js';
+import type { ProcessLoop } from '../process-loop.js';
 import type { RunSpec } from '../run-spec.js';
 import { CommandReporter } from './command-reporter.js';
 import { toDeliveryEvent } from './delivery-event.js';
@@ -17,6 +21,7 @@ import { ProposalReporter } from './proposal-reporter.js';
 import { RecentCommands } from './recent-commands.js';
 
 type CutLinks = Extract<TraceEventBody, { type: 'cuts' }>['links'];
+type CommittedEntry = Extract<Effect<unknown>, { type: 'commit' }>['entries'][number];
 
 /** Writes one run's events to the node's trace, and buffers the commands that the UI shows. */
 export class RunTracer {
@@ -24,44 +29,54 @@ export class RunTracer {
   private readonly commandReporter = new CommandReporter();
   private readonly proposalReporter = new ProposalReporter();
   private readonly spec: RunSpec;
-  private readonly runtime: RuntimeContext;
+  private readonly node: NodeServices;
 
-  constructor(spec: RunSpec, runtime: RuntimeContext) {
+  constructor(spec: RunSpec, node: NodeServices) {
     this.spec = spec;
-    this.runtime = runtime;
+    this.node = node;
   }
 
-  readonly trace = (name: InstanceName, body: TraceEventBody): void => {
+  trace(name: InstanceName, body: TraceEventBody): void {
     const { run, protocol } = this.spec;
     const isReport = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
-    this.runtime.trace(run, name, isReport ? { ...body, isReport } : body);
-  };
+    this.node.trace(run, name, isReport ? { ...body, isReport } : body);
+  }
 
-  readonly lost = (
-    name: InstanceName,
-    message: string,
-    from: NodeId,
-    to: NodeId,
-    reason: MessageLossReason,
-  ): void => this.trace(name, { type: 'lost', message, from, to, reason });
+  lost(name: InstanceName, message: string, from: NodeId, to: NodeId, reason: MessageLossReason): void {
+    this.trace(name, { type: 'lost', message, from, to, reason });
+  }
 
-  readonly onFaultHits = (name: InstanceName, message: string, hits: readonly AppliedFault[]): void => {
+  /** Traces that an outgoing message was dropped because a queue was full. */
+  overflow(name: InstanceName, to: NodeId): void {
+    const { self, options, recorder } = this.node;
+    const id = formatMessageId(self, {
+      incarnation: options.incarnation,
+      message: recorder.nextMessageNumber(),
+    });
+    this.lost(name, id, self, to, 'overflow');
+  }
+
+  faultHits(name: InstanceName, message: string, hits: readonly AppliedFault[]): void {
     for (const { by, fault } of hits) this.trace(name, { type: 'faultApplied', message, by, fault });
-  };
+  }
 
-  /** Returns the callbacks through which one process reports to the trace. */
-  hooksFor(name: InstanceName): ProcessTraceHooks {
+  /** Buffers the commands in a server's disk write, so that the UI can show them before they are committed. */
+  reportWrite(loop: ProcessLoop, ops: readonly DiskOp[]): void {
     const { protocol } = this.spec;
-    return {
-      tracing: this.runtime.tracing,
-      trace: (body) => this.trace(name, body),
-      committed: (entries) => this.recent.commit(entries),
-      entryIn: name === serverInstanceName ? (protocol.entryIn ?? null) : null,
-      reportEntries: (entries) => this.commandReporter.add(entries),
-      onDiskWrite: (ops) => {
-        if (name === serverInstanceName) this.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
-      },
-    };
+    if (loop.name !== serverInstanceName) return;
+    this.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
+    if (protocol.entryIn !== undefined && loop.leadershipStatus().leader === this.node.self)
+      this.commandReporter.add(ops.flatMap((op) => protocol.entryIn?.(op) ?? []));
+  }
+
+  /** Buffers the commands of entries that a process has applied. */
+  reportCommit(loop: ProcessLoop, entries: readonly CommittedEntry[]): void {
+    this.recent.commit(entries);
+    // With `entryIn`, the leader has already reported the kind of each entry that has no command.
+    if (loop.name !== serverInstanceName || this.spec.protocol.entryIn === undefined)
+      this.commandReporter.add(entries.map((entry) => ({ ...entry, command: entry.command ?? 'no-op' })));
+    else if (loop.leadershipStatus().leader === this.node.self)
+      this.commandReporter.add(entries.filter(isCommand));
   }
 
   /** Traces the cut links if they have changed. */
@@ -86,4 +101,8 @@ export class RunTracer {
     if (written !== null) this.trace(serverInstanceName, written);
     for (const proposed of this.proposalReporter.takeEvents()) this.trace(serverInstanceName, proposed);
   }
+}
+
+function isCommand(entry: CommittedEntry): entry is CommittedEntry & WrittenEntry {
+  return entry.command !== null;
 }

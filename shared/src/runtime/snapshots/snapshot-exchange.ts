@@ -1,4 +1,5 @@
 import {
+  type Index,
   type InstanceName,
   type NodeId,
   nextUint32,
@@ -7,8 +8,6 @@ import {
   serverInstanceName,
 } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
-import type { Instance } from '../instance.js';
-import type { LocalSnapshot } from '../instance-context.js';
 import {
   maxQueuedSnapshotBytes,
   maxQueuedSnapshotFrames,
@@ -22,6 +21,8 @@ import type { RunServices } from '../run-services.js';
 import type { CancelCallback } from '../time/cluster-clock.js';
 import { SnapshotReceiver, SnapshotSender } from './snapshot-transfer.js';
 
+/** The latest snapshot of a process's store. `serial` distinguishes the snapshots taken since the node last started. */
+export type LocalSnapshot = { readonly serial: number; readonly index: Index; readonly data: Uint8Array };
 /** A chunk or acknowledgement of a snapshot transfer. */
 export type SnapshotTransferFrame = Extract<Frame, { kind: 'snapshotChunk' | 'snapshotAck' }>;
 type ChunkFrame = Extract<SnapshotTransferFrame, { kind: 'snapshotChunk' }>;
@@ -39,18 +40,15 @@ type UnfinishedTransfer = { readonly transfer: number; readonly serial: number }
 /** A completely received snapshot, with the message that announced it. */
 export type ArrivedSnapshot = { readonly message: unknown; readonly data: Uint8Array };
 
-/** The services that a `SnapshotExchange` needs from its run. */
-type SnapshotExchangeDependencies = RunServices & {
-  readonly instance: (name: InstanceName) => Instance | undefined;
-  /** Queues a complete snapshot behind its sender's messages. Returns false if the inbox is full. */
-  readonly onArrive: (name: InstanceName, from: NodeId, snapshot: ArrivedSnapshot) => boolean;
-};
+/** Queues a complete snapshot behind its sender's messages. Returns false if the inbox is full. */
+type OnArrive = (name: InstanceName, from: NodeId, snapshot: ArrivedSnapshot) => boolean;
 
 /**
  * Sends and receives snapshots in chunks for one protocol run, separately from ordinary protocol messages.
  */
 export class SnapshotExchange {
-  private readonly context: SnapshotExchangeDependencies;
+  private readonly run: RunServices;
+  private readonly onArrive: OnArrive;
   /** The queue of incoming snapshot chunks and acknowledgements. */
   private readonly inbox: Inbox<SnapshotTransferFrame>;
   private readonly receivers = new Map<InstanceName, SnapshotReceiver>();
@@ -65,13 +63,17 @@ export class SnapshotExchange {
   private cancelCleanup: CancelCallback | null = null;
   private closed = false;
 
-  constructor(context: SnapshotExchangeDependencies) {
-    this.context = context;
-    const { runtime, spec } = context;
-    const random: RandomState = seedRandom(runtime.seed, `${runtime.incarnation} ${spec.run} transfer`);
+  constructor(run: RunServices, onArrive: OnArrive) {
+    this.run = run;
+    this.onArrive = onArrive;
+    const { node, spec } = this.run;
+    const random: RandomState = seedRandom(
+      node.options.seed,
+      `${node.options.incarnation} ${spec.run} transfer`,
+    );
     this.nextTransfer = nextUint32(random);
     this.inbox = new Inbox(
-      runtime.clock,
+      node.clock,
       { messages: maxQueuedSnapshotFrames, bytes: maxQueuedSnapshotBytes },
       {
         deliver: (from, frame) => this.deliver(from, frame),
@@ -83,12 +85,12 @@ export class SnapshotExchange {
 
   /** Starts sending a snapshot, replacing any transfer in progress to the same process on that node. */
   send(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
-    const { runtime, signing } = this.context;
+    const { node, signing } = this.run;
     signing.sign(message, (announcement) => {
       if (this.closed) return;
       const outgoingSnapshot = { name, to, announcement, snapshot };
-      if (!runtime.clock.paused) return this.begin(outgoingSnapshot);
-      runtime.clock.schedule(0, () => {
+      if (!node.clock.paused) return this.begin(outgoingSnapshot);
+      node.clock.schedule(0, () => {
         if (!this.closed) this.begin(outgoingSnapshot);
       });
     });
@@ -100,16 +102,16 @@ export class SnapshotExchange {
    * `parseMessage`.
    */
   receive(from: NodeId, frame: SnapshotTransferFrame, bytes: number): void {
-    const { links, transitMs } = this.context;
+    const { links } = this.run;
     const parsed = this.parse(frame);
     const delayMs = Math.min(links.delay(from).delayMs, snapshotRetryMs);
     // If the inbox is full, the sender retransmits later.
-    this.inbox.add(from, parsed, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
+    this.inbox.add(from, parsed, bytes, delayMs + this.run.transitMs(slowMotionBulkTransitMs));
   }
 
   private parse(frame: SnapshotTransferFrame): SnapshotTransferFrame {
     if (frame.kind === 'snapshotAck') return frame;
-    const { protocol } = this.context.spec;
+    const { protocol } = this.run.spec;
     const announcement = frame.offset === 0 ? protocol.parseMessage(frame.announcement, frame.to) : null;
     return { ...frame, announcement };
   }
@@ -121,8 +123,8 @@ export class SnapshotExchange {
 
   /** Drops the waiting frames on links that are now cut. */
   dropCutFrames(): void {
-    const { runtime, links } = this.context;
-    for (const peer of this.inbox.senders()) if (links.isCut(peer, runtime.self)) this.inbox.drop(peer);
+    const { node, links } = this.run;
+    for (const peer of this.inbox.senders()) if (links.isCut(peer, node.self)) this.inbox.drop(peer);
   }
 
   /**
@@ -158,62 +160,67 @@ export class SnapshotExchange {
     const unfinished = this.unfinished.get(key);
     this.unfinished.delete(key);
     const transfer = unfinished?.serial === serial ? unfinished.transfer : this.nextTransfer++;
-    this.context.trace(name, { type: 'snapshot', phase: 'sending', index, peer: to, bytes: data.length });
-    const { runtime, spec } = this.context;
+    this.run.tracer.trace(name, { type: 'snapshot', phase: 'sending', index, peer: to, bytes: data.length });
+    const { node, spec } = this.run;
     const sending = new SnapshotSender({
-      clock: runtime.clock,
+      clock: node.clock,
       address: { run: spec.run, to: name },
       transfer,
       data,
       announcement,
-      send: (frame) => this.transmit(to, frame),
+      send: (frame) => this.run.sendBulk(to, frame),
       done: (ok) => this.ended(transfer, outgoingSnapshot, ok),
     });
     this.transfers.set(transfer, { outgoingSnapshot, sending });
   }
 
   private ended(transfer: number, outgoingSnapshot: OutgoingSnapshot, ok: boolean): void {
-    const { trace, instance } = this.context;
+    const { tracer, loops } = this.run;
     const { name, to, snapshot } = outgoingSnapshot;
     const { serial, index, data } = snapshot;
     this.transfers.delete(transfer);
-    if (ok) trace(name, { type: 'snapshot', phase: 'sent', index, peer: to, bytes: data.length });
+    if (ok) tracer.trace(name, { type: 'snapshot', phase: 'sent', index, peer: to, bytes: data.length });
     else this.unfinished.set(keyOf(outgoingSnapshot), { transfer, serial });
-    instance(name)?.dispatch({ type: 'snapshotSent', to, ok });
+    loops.get(name)?.dispatch({ type: 'snapshotSent', to, ok });
   }
 
   private deliver(from: NodeId, frame: SnapshotTransferFrame): void {
-    const { runtime, links } = this.context;
-    if (links.isCut(from, runtime.self)) return;
+    const { node, links } = this.run;
+    if (links.isCut(from, node.self)) return;
     if (frame.kind === 'snapshotChunk') return this.receiveChunk(from, frame);
     const outgoing = this.transfers.get(frame.transfer);
     if (outgoing?.outgoingSnapshot.to === from) outgoing.sending.handleAck(frame);
   }
 
   private receiveChunk(from: NodeId, frame: ChunkFrame): void {
-    const { runtime, trace, onArrive } = this.context;
-    const instance = this.context.instance(frame.to);
-    if (instance?.running !== true) return;
+    const { node, tracer } = this.run;
+    if (this.run.loops.get(frame.to)?.running !== true) return;
     const receiver = this.receiver(frame.to);
     // Only the server has a store.
-    if (frame.to !== serverInstanceName) return this.transmit(from, receiver.refuse(frame));
-    const { ack, whole } = receiver.handleChunk(from, frame, runtime.clock.nowMs());
-    this.transmit(from, ack);
+    if (frame.to !== serverInstanceName) return this.run.sendBulk(from, receiver.refuse(frame));
+    const { ack, whole } = receiver.handleChunk(from, frame, node.clock.nowMs());
+    this.run.sendBulk(from, ack);
     this.scheduleCleanup();
     if (whole === null) return;
     const { announcement: message, data } = whole;
-    trace(frame.to, { type: 'snapshot', phase: 'receiving', index: 0, peer: from, bytes: data.length });
-    if (!onArrive(frame.to, from, { message, data })) receiver.delivered(from);
+    tracer.trace(frame.to, {
+      type: 'snapshot',
+      phase: 'receiving',
+      index: 0,
+      peer: from,
+      bytes: data.length,
+    });
+    if (!this.onArrive(frame.to, from, { message, data })) receiver.delivered(from);
   }
 
   /** Schedules the removal of abandoned transfers, even if no further frame arrives. */
   private scheduleCleanup(): void {
-    const { clock } = this.context.runtime;
+    const { clock } = this.run.node;
     this.cancelCleanup ??= clock.schedule(snapshotAbandonTimeoutMs, () => this.cleanUp());
   }
 
   private cleanUp(): void {
-    const { clock } = this.context.runtime;
+    const { clock } = this.run.node;
     this.cancelCleanup = null;
     const remaining = [...this.receivers.values()].filter((receiver) =>
       receiver.removeAbandoned(clock.nowMs()),
@@ -224,26 +231,15 @@ export class SnapshotExchange {
   private receiver(name: InstanceName): SnapshotReceiver {
     let receiver = this.receivers.get(name);
     if (receiver === undefined) {
-      const { spec, instance } = this.context;
+      const { spec, loops } = this.run;
       const { protocol, voters, options } = spec;
       // Keep one slot free even if every Byzantine node occupies one.
       const maxByzantine = protocol.faultModel.maxByzantineNodes?.(voters.length, options) ?? 0;
-      const isVoter = (node: NodeId): boolean => (instance(name)?.observe().voters ?? voters).includes(node);
+      const isVoter = (node: NodeId): boolean => (loops.get(name)?.observe().voters ?? voters).includes(node);
       receiver = new SnapshotReceiver(Math.max(minConcurrentIncomingSnapshots, maxByzantine + 1), isVoter);
       this.receivers.set(name, receiver);
     }
     return receiver;
-  }
-
-  /**
-   * Sends a snapshot chunk or acknowledgement, subject to injected faults. It is not traced, because there
-   * are too many.
-   */
-  private transmit(to: NodeId, frame: SnapshotTransferFrame): void {
-    const { runtime, links } = this.context;
-    const { copies } = links.applyOnSend(to);
-    const bytes = runtime.encode(frame);
-    for (let copy = 0; copy < copies; copy++) runtime.ports.network.send(to, bytes, 'bulk');
   }
 }
 

@@ -1,19 +1,22 @@
 import {
   type ApplyResult,
   assert,
+  byzantineFaultsTolerated,
   type Effect,
   type Index,
-  type LeadershipStatus,
-  type WrittenEntry,
 } from '../../core/index.js';
 import { type ChatValueCounts, extractChatMessageFromEntry, type Store } from '../../store/index.js';
+import type { TraceEventBody } from '../../trace/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { encodeDiskOps } from '../disk/disk-codec.js';
-import type { InstanceContext, LocalSnapshot, UntimedEvent } from '../instance-context.js';
 import { maxPendingQueries } from '../limits.js';
 import type { DiskAreaContents, EncodedDiskOp } from '../ports.js';
+import type { ProcessLoop } from '../process-loop.js';
 import { toDeliveryEvent } from '../record/delivery-event.js';
-import { computeSnapshotDigest } from '../snapshots/snapshot-digest.js';
+import type { RunServices } from '../run-services.js';
+import { digestField } from '../snapshots/snapshot-digest.js';
+import type { LocalSnapshot } from '../snapshots/snapshot-exchange.js';
+import type { UserRequests } from '../user-requests.js';
 import { SessionExpiry } from './session-expiry.js';
 import { StoreWithTentativeCopy } from './stores.js';
 
@@ -21,24 +24,12 @@ type AnyEffect = Effect<unknown>;
 type Query = Extract<AnyEffect, { type: 'query' }>;
 type Commit = Extract<AnyEffect, { type: 'commit' }>;
 
-/** What an `InstanceStore` needs from the `Instance` that owns it. */
-export type StoreOwner = {
-  /** The name of the process's disk area. */
-  readonly area: string;
-  readonly leadershipStatus: () => LeadershipStatus;
-  readonly isClosed: () => boolean;
-  readonly dispatch: (event: UntimedEvent) => void;
-  /** Queues an event that the current step has caused, to be dispatched after it. */
-  readonly enqueueFollowUp: (event: UntimedEvent) => void;
-  /** Runs `work` between protocol steps, and then dispatches any events that `work` queued. */
-  readonly runAndDrain: (work: () => void) => void;
-};
-
 /** The replicated store of one protocol process. Performs its commit, query and snapshot effects. */
 export class InstanceStore {
   readonly sessionExpiry: SessionExpiry;
-  private readonly context: InstanceContext;
-  private readonly owner: StoreOwner;
+  private readonly run: RunServices;
+  private readonly loop: ProcessLoop;
+  private readonly area: string;
   private readonly stores: StoreWithTentativeCopy;
   private queries: Query[] = [];
   private snapshot: LocalSnapshot | null = null;
@@ -48,18 +39,14 @@ export class InstanceStore {
    */
   private readonly installing = new Set<Store>();
 
-  constructor(context: InstanceContext, owner: StoreOwner) {
-    this.context = context;
-    this.owner = owner;
-    this.stores = new StoreWithTentativeCopy(context.expiry.claimsNeeded);
-    this.sessionExpiry = new SessionExpiry({
-      ...context.expiry,
-      self: context.self,
-      clock: context.localClock,
-      expirableSessions: () => this.stores.committed.expirableSessions(),
-      isRemoved: context.isRemoved,
-      leadershipStatus: owner.leadershipStatus,
-    });
+  constructor(run: RunServices, loop: ProcessLoop, area: string, requests: UserRequests) {
+    const { protocol, voters } = run.spec;
+    const trustsLeader = protocol.faultModel.maxByzantineNodes === undefined;
+    this.run = run;
+    this.loop = loop;
+    this.area = area;
+    this.stores = new StoreWithTentativeCopy(trustsLeader ? 1 : byzantineFaultsTolerated(voters.length) + 1);
+    this.sessionExpiry = new SessionExpiry({ run, loop, stores: this.stores, requests, trustsLeader });
   }
 
   get digest(): string {
@@ -68,7 +55,7 @@ export class InstanceStore {
 
   /** Counts the clients by the chat message that each sent last, according to this node's store. */
   tally(): ChatValueCounts {
-    return this.stores.committed.tally(this.context.isRemoved);
+    return this.stores.committed.tally((node) => this.run.authorisation.isRemoved(node));
   }
 
   /** Call this when a node may have been removed, so that its client sessions expire promptly. */
@@ -103,7 +90,7 @@ export class InstanceStore {
    */
   traceRestored(index: number): void {
     this.sessionExpiry.scheduleCheck();
-    this.context.trace({
+    this.trace({
       type: 'applied',
       first: index,
       last: index,
@@ -111,13 +98,9 @@ export class InstanceStore {
     });
   }
 
-  digestField(data: Uint8Array): { readonly digest?: string } {
-    return this.context.usesSnapshotDigests ? { digest: computeSnapshotDigest(data) } : {};
-  }
-
   apply({ entries, isTentative }: Commit): void {
     if (isTentative) {
-      this.owner.enqueueFollowUp({ type: 'executed', ...this.stores.execute(entries), isTentative });
+      this.loop.enqueueFollowUp({ type: 'executed', ...this.stores.execute(entries), isTentative });
       return;
     }
     const first = entries[0];
@@ -125,18 +108,13 @@ export class InstanceStore {
     if (first === undefined || last === undefined) return;
     const outcomes = this.stores.commit(entries);
     const digest = this.stores.committed.digest();
-    this.context.trace({ type: 'applied', first: first.index, last: last.index, digest });
-    if (this.context.tracing) {
-      this.context.committed(entries);
-      // With `entryIn`, the leader has already reported the kind of each entry that has no command.
-      if (this.context.entryIn === null)
-        this.context.reportEntries(entries.map((entry) => ({ ...entry, command: entry.command ?? 'no-op' })));
-      else if (this.owner.leadershipStatus().leader === this.context.self)
-        this.context.reportEntries(entries.filter(isCommand));
+    this.trace({ type: 'applied', first: first.index, last: last.index, digest });
+    if (this.run.node.tracing) {
+      this.run.tracer.reportCommit(this.loop, entries);
       this.traceBroadcasts(entries, outcomes);
     }
     this.sessionExpiry.scheduleCheck();
-    this.owner.enqueueFollowUp({ type: 'executed', outcomes, digest });
+    this.loop.enqueueFollowUp({ type: 'executed', outcomes, digest });
     this.answerQueries();
   }
 
@@ -151,7 +129,7 @@ export class InstanceStore {
       const { from: origin, payload } = broadcast;
       const delivery = { type: 'delivery', origin, originIncarnation: 1, sequence: index, payload } as const;
       // Every incarnation applies the entry again. Readers deduplicate deliveries by their id.
-      this.context.trace(toDeliveryEvent(delivery, true));
+      this.trace(toDeliveryEvent(delivery, true));
     });
   }
 
@@ -168,7 +146,7 @@ export class InstanceStore {
     if (due.length === 0) return;
     this.queries = this.queries.filter((query) => query.atIndex > index);
     for (const { query, operation } of due) {
-      this.owner.enqueueFollowUp({
+      this.loop.enqueueFollowUp({
         type: 'queried',
         query,
         index,
@@ -181,8 +159,8 @@ export class InstanceStore {
     assert(index === this.stores.committed.appliedIndex, 'a snapshot is taken of what has been applied');
     const data = this.stores.committed.snapshot();
     this.writeSnapshot(index, meta, data, ops, () => {
-      this.context.trace({ type: 'snapshot', phase: 'taken', index, peer: null, bytes: data.length });
-      this.owner.dispatch({ type: 'snapshotTaken', index, ...this.digestField(data) });
+      this.trace({ type: 'snapshot', phase: 'taken', index, peer: null, bytes: data.length });
+      this.loop.dispatch({ type: 'snapshotTaken', index, ...digestField(this.run.spec, data) });
     });
   }
 
@@ -196,18 +174,19 @@ export class InstanceStore {
       assert(restored.appliedIndex === index, 'a snapshot ends at the index that its message announces');
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause);
-      this.context.trace({ type: 'snapshot', phase: 'rejected', index, peer: null, bytes: data.length });
-      this.owner.enqueueFollowUp({ type: 'snapshotRejected', reason });
+      this.trace({ type: 'snapshot', phase: 'rejected', index, peer: null, bytes: data.length });
+      this.loop.enqueueFollowUp({ type: 'snapshotRejected', reason });
       return;
     }
     this.installing.add(restored);
     this.writeSnapshot(index, meta, data, ops, () => {
       this.installing.delete(restored);
       this.stores.replace(restored);
-      this.context.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
+      this.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
       this.traceRestored(index);
-      this.owner.dispatch({ type: 'snapshotInstalled', index });
-      this.owner.runAndDrain(() => this.answerQueries());
+      this.loop.dispatch({ type: 'snapshotInstalled', index });
+      this.loop.guard(() => this.answerQueries());
+      this.loop.drain();
     });
   }
 
@@ -222,20 +201,20 @@ export class InstanceStore {
       { kind: 'snapshot', index, meta: encodeValue(meta), data },
       ...encodeDiskOps(ops),
     ];
-    this.context.disk.write(this.owner.area, stored, (error) => {
-      if (this.owner.isClosed()) return;
-      if (error !== null) return this.context.fail('its disk could not write a snapshot', error);
+    this.run.node.options.ports.disk.write(this.area, stored, (error) => {
+      if (this.loop.isClosed()) return;
+      if (error !== null) return this.run.node.runtime.fail('its disk could not write a snapshot', error);
       this.retainSnapshot(index, data);
       done();
     });
+  }
+
+  private trace(body: TraceEventBody): void {
+    this.run.tracer.trace(this.loop.name, body);
   }
 
   private retainSnapshot(index: Index, data: Uint8Array): void {
     const serial = (this.snapshot?.serial ?? 0) + 1;
     this.snapshot = { serial, index, data };
   }
-}
-
-function isCommand(entry: Commit['entries'][number]): entry is typeof entry & WrittenEntry {
-  return entry.command !== null;
 }

@@ -1,6 +1,9 @@
-import type { LeadershipStatus, NodeId } from '../../core/index.js';
 import { encodeSessionExpiryClaim, type Store, storeLimits } from '../../store/index.js';
-import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
+import type { ProcessLoop } from '../process-loop.js';
+import type { RunServices } from '../run-services.js';
+import type { CancelCallback } from '../time/cluster-clock.js';
+import type { UserRequests } from '../user-requests.js';
+import type { StoreWithTentativeCopy } from './stores.js';
 
 /** Number of checks for idle sessions within the shortest session timeout. */
 const checksPerTimeout = 10;
@@ -11,22 +14,16 @@ type IdleSession = {
   isClaimed: boolean;
 };
 
-export type SessionExpiryDependencies = {
-  readonly self: NodeId;
-  readonly clock: ClusterClock;
-  readonly expirableSessions: Store['expirableSessions'];
-  readonly isRemoved: (client: NodeId) => boolean;
-  readonly leadershipStatus: () => LeadershipStatus;
+type SessionExpiryDependencies = {
+  readonly run: RunServices;
+  readonly loop: ProcessLoop;
+  readonly stores: StoreWithTentativeCopy;
+  readonly requests: UserRequests;
   /**
    * Whether the leader alone decides that a session has timed out. False under Byzantine fault tolerance,
    * where every server measures idle time and several must agree.
    */
   readonly trustsLeader: boolean;
-  /**
-   * Submits an expiry claim: a log command stating that a session has timed out. `done` receives whether it
-   * was committed.
-   */
-  readonly claim: (operation: Uint8Array, done: (ok: boolean) => void) => void;
 };
 
 /**
@@ -54,7 +51,7 @@ export class SessionExpiry {
    * the store changes.
    */
   scheduleCheck(): void {
-    const { clock } = this.context;
+    const clock = this.context.run.localClock;
     const afterMs = Math.min(...this.sessions().map(({ sessionMs }) => sessionMs)) / checksPerTimeout;
     const dueMs = clock.nowMs() + afterMs;
     if (dueMs >= this.dueMs) return;
@@ -77,11 +74,11 @@ export class SessionExpiry {
    * gets the minimum timeout instead of the one it requested.
    */
   private sessions(): ReturnType<Store['expirableSessions']> {
-    const { expirableSessions, isRemoved } = this.context;
+    const { stores, run } = this.context;
     const sessionMs = storeLimits.sessionMs.min;
-    return expirableSessions().map((session) =>
-      isRemoved(session.client) ? { ...session, sessionMs } : session,
-    );
+    return stores.committed
+      .expirableSessions()
+      .map((session) => (run.authorisation.isRemoved(session.client) ? { ...session, sessionMs } : session));
   }
 
   private onCheckTimer(): void {
@@ -92,12 +89,13 @@ export class SessionExpiry {
   }
 
   private check(): void {
-    const { self, clock, leadershipStatus, trustsLeader } = this.context;
-    const { epoch, leader } = leadershipStatus();
+    const { run, loop, trustsLeader } = this.context;
+    const { self } = run.node;
+    const { epoch, leader } = loop.leadershipStatus();
     if (epoch !== this.epoch || (trustsLeader && leader !== self)) this.reset();
     this.epoch = epoch;
     if (trustsLeader && leader !== self) return;
-    const now = clock.nowMs();
+    const now = run.localClock.nowMs();
     const before = this.idleSessions;
     this.idleSessions = new Map();
     for (const { session, lastUse, sessionMs } of this.sessions()) {
@@ -111,7 +109,7 @@ export class SessionExpiry {
   private claim(session: number, idle: IdleSession): void {
     idle.isClaimed = true;
     const claim = encodeSessionExpiryClaim({ session, lastUse: idle.lastUse });
-    this.context.claim(claim, (ok) => {
+    this.context.requests.request('propose', claim, ({ ok }) => {
       idle.isClaimed = ok;
     });
   }

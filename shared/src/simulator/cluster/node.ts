@@ -1,7 +1,6 @@
 import type { AdminAction, NodeId, Scheduler } from '../../core/index.js';
 import {
   type ClusterClock,
-  createRun,
   DiskError,
   LinkRequests,
   type ManualStep,
@@ -138,7 +137,6 @@ export class VirtualNode {
     return {
       self: id,
       incarnation,
-      createRun,
       seed: (seed + Math.imul(incarnation, 0x9e3779b9)) >>> 0,
       ports: {
         disk: this.machine.disk(this.disk),
