@@ -5,7 +5,6 @@ export {
   describeTranscriptDifference,
   formatScriptFile,
   parseScriptFile,
-  type ScriptFileStep,
   updateExpectedOutput,
 } from './script.js';
 export * from './steps.js';
