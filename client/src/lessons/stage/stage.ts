@@ -144,7 +144,10 @@ export class Stage {
       if (found !== false && found !== undefined) return found;
       await this.sleep(pollIntervalMs);
     }
-    throw new QuorateError('timeout', 'The scenario timed out. Clear all faults and try again.');
+    throw new QuorateError(
+      'timeout',
+      'The cluster did not reach the expected state in time. Clear all faults and try again.',
+    );
   }
 
   /** Waits until one of the nodes is a leader, and returns it. If several are, the highest epoch wins. */

@@ -7,21 +7,21 @@ import type { RoomApiPreconditions } from './preconditions.js';
 
 /** Implements `window.quorate.breakpoints`. Like faults, breakpoints are published in the room document. */
 export class RoomBreakpointsApi implements BreakpointsApi {
-  readonly #access: RoomApiPreconditions;
+  readonly #preconditions: RoomApiPreconditions;
   #count = 0;
 
-  constructor(access: RoomApiPreconditions) {
-    this.#access = access;
+  constructor(preconditions: RoomApiPreconditions) {
+    this.#preconditions = preconditions;
   }
 
   list(runId?: string): readonly BreakpointInfo[] {
-    return this.#access.requireRun(runId).run.breakpoints;
+    return this.#preconditions.requireRun(runId).run.breakpoints;
   }
 
   async add(given: Breakpoint, runId?: string): Promise<string> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     const breakpoint = parseBreakpoint(given);
-    for (const node of listBreakpointNodes(breakpoint)) this.#access.requireTab(node);
+    for (const node of listBreakpointNodes(breakpoint)) this.#preconditions.requireTab(node);
     this.#count += 1;
     const id = `breakpoint-${room.page.scheduler.dateMs().toString(36)}-${this.#count}`;
     const add = [{ id, breakpoint, hitBy: null }];
@@ -41,7 +41,7 @@ export class RoomBreakpointsApi implements BreakpointsApi {
   }
 
   async remove(id: string): Promise<void> {
-    const { room, document } = this.#access.requireControl();
+    const { room, document } = this.#preconditions.requireControl();
     const run = listActiveRuns(document).find(({ breakpoints }) =>
       breakpoints.some((each) => each.id === id),
     );
@@ -50,7 +50,7 @@ export class RoomBreakpointsApi implements BreakpointsApi {
   }
 
   async clear(runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: 'all', add: [] });
   }
 }

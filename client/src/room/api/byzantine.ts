@@ -6,10 +6,10 @@ import type { RoomApiPreconditions } from './preconditions.js';
 
 /** Implements `window.quorate.byzantine`, the scripting API that makes a room's nodes Byzantine. */
 export class RoomByzantineApi implements ByzantineApi {
-  readonly #access: RoomApiPreconditions;
+  readonly #preconditions: RoomApiPreconditions;
 
-  constructor(access: RoomApiPreconditions) {
-    this.#access = access;
+  constructor(preconditions: RoomApiPreconditions) {
+    this.#preconditions = preconditions;
   }
 
   async add(
@@ -18,14 +18,14 @@ export class RoomByzantineApi implements ByzantineApi {
     { plan, run: runId }: ByzantineOptions = {},
   ): Promise<void> {
     const fault = parseByzantineFaultOrThrow({ kind: 'byzantine', node, strategy, plan });
-    const { room, run } = this.#access.requireRun(runId);
-    this.#access.requireTab(fault.node);
+    const { room, run } = this.#preconditions.requireRun(runId);
+    this.#preconditions.requireTab(fault.node);
     await promisify((done) => room.byzantine.add(run, fault.node, fault.strategy, fault.plan, done));
   }
 
   async remove(node: string, strategy?: ByzantineStrategy, runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRun(runId);
-    const byzantineNode = this.#access.requireTab(node);
+    const { room, run } = this.#preconditions.requireRun(runId);
+    const byzantineNode = this.#preconditions.requireTab(node);
     await promisify((done) => room.byzantine.end(run, byzantineNode, strategy ?? null, done));
   }
 }

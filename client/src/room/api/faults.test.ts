@@ -37,9 +37,9 @@ beforeEach(() => {
       },
     },
   };
-  const access = new RoomApiPreconditions();
-  access.room = room as unknown as Room;
-  faults = new RoomFaultsApi(access, new RoomByzantineApi(access));
+  const preconditions = new RoomApiPreconditions();
+  preconditions.room = room as unknown as Room;
+  faults = new RoomFaultsApi(preconditions, new RoomByzantineApi(preconditions));
 });
 
 test('replacing the list of network faults leaves Byzantine nodes unchanged', async () => {

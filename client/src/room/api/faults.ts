@@ -17,12 +17,12 @@ import type { RoomApiPreconditions } from './preconditions.js';
  * the whole room. Byzantine faults are secret, so they are sent only to the affected node.
  */
 export class RoomFaultsApi implements FaultsApi {
-  readonly #access: RoomApiPreconditions;
+  readonly #preconditions: RoomApiPreconditions;
   readonly #byzantine: ByzantineApi;
   #faultCount = 0;
 
-  constructor(access: RoomApiPreconditions, byzantine: ByzantineApi) {
-    this.#access = access;
+  constructor(preconditions: RoomApiPreconditions, byzantine: ByzantineApi) {
+    this.#preconditions = preconditions;
     this.#byzantine = byzantine;
   }
 
@@ -44,14 +44,14 @@ export class RoomFaultsApi implements FaultsApi {
       return node;
     }
     const fault = parseFaultOrThrow(given);
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     const add = this.#entries(room, [fault]);
     await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [], add });
     return add[0]?.id ?? '';
   }
 
   async remove(id: string): Promise<void> {
-    const { room, document } = this.#access.requireControl();
+    const { room, document } = this.#preconditions.requireControl();
     const run = listActiveRuns(document).find(({ faults }) => faults.some((entry) => entry.id === id));
     if (run === undefined) throw new QuorateError('bad-fault', `There is no fault ${id}.`);
     await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [id], add: [] });
@@ -62,7 +62,7 @@ export class RoomFaultsApi implements FaultsApi {
   }
 
   async #replace(faults: readonly Fault[], runId: string | undefined): Promise<readonly string[]> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     const add = this.#entries(room, faults);
     await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add });
     return add.map(({ id }) => id);
@@ -74,7 +74,7 @@ export class RoomFaultsApi implements FaultsApi {
    */
   #entries(room: Room, faults: readonly Fault[]): FaultWithId[] {
     checkFaultCount(faults.length);
-    for (const node of faults.flatMap(listFaultNodes)) this.#access.requireTab(node);
+    for (const node of faults.flatMap(listFaultNodes)) this.#preconditions.requireTab(node);
     const page = room.page.scheduler.dateMs().toString(36);
     return faults.map((fault) => {
       this.#faultCount += 1;

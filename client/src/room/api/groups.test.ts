@@ -71,9 +71,9 @@ function room(count: number, ...runs: RunEntry[]): void {
       picked = run;
     },
   };
-  const access = new RoomApiPreconditions();
-  access.room = fake as unknown as Room;
-  groups = new RoomGroupsApi(access, () => new ObservedRuns(node(0), () => true));
+  const preconditions = new RoomApiPreconditions();
+  preconditions.room = fake as unknown as Room;
+  groups = new RoomGroupsApi(preconditions, () => new ObservedRuns(node(0), () => true));
 }
 
 beforeEach(() => {

@@ -19,16 +19,16 @@ export function formatEnglishGroupName(number: number): string {
 
 /** Implements `window.quorate.groups`, the scripting API that splits a room's tabs into separate clusters. */
 export class RoomGroupsApi implements GroupsApi {
-  readonly #access: RoomApiPreconditions;
+  readonly #preconditions: RoomApiPreconditions;
   readonly #observed: () => ObservedRuns | null;
 
-  constructor(access: RoomApiPreconditions, observed: () => ObservedRuns | null) {
-    this.#access = access;
+  constructor(preconditions: RoomApiPreconditions, observed: () => ObservedRuns | null) {
+    this.#preconditions = preconditions;
     this.#observed = observed;
   }
 
   list(): readonly GroupInfo[] {
-    const { room } = this.#access;
+    const { room } = this.#preconditions;
     if (room === null) return [];
     const [own, shown] = [room.run?.id, room.runInView?.id];
     return listActiveRuns(room.document).flatMap((run): readonly GroupInfo[] => {
@@ -62,7 +62,7 @@ export class RoomGroupsApi implements GroupsApi {
     how: number | readonly (readonly string[])[],
     given: GroupOptions = {},
   ): Promise<readonly string[]> {
-    const { room, document } = this.#access.requireControl();
+    const { room, document } = this.#preconditions.requireControl();
     const { protocol = defaultProtocolName, options } = given;
     const found = requireProtocol(protocol);
     const lists = resolveGroups(room, document, how, found.voters.min);
@@ -82,10 +82,10 @@ export class RoomGroupsApi implements GroupsApi {
 
   async stop(runId?: string): Promise<void> {
     if (runId !== undefined) {
-      const { room, run } = this.#access.requireRunControl(runId);
+      const { room, run } = this.#preconditions.requireRunControl(runId);
       return changeRoomDocument(room, { kind: 'stopGroups', runs: [run.id] });
     }
-    const { room, document } = this.#access.requireControl();
+    const { room, document } = this.#preconditions.requireControl();
     const runs = listActiveRuns(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
     if (runs.length === 0)
       throw new QuorateError('not-running', 'No groups are running. Split the room first.');
@@ -93,7 +93,7 @@ export class RoomGroupsApi implements GroupsApi {
   }
 
   show(run?: string): void {
-    const room = this.#access.requireRoom();
+    const room = this.#preconditions.requireRoom();
     if (run !== undefined && findActiveRun(room.document, run) === null)
       throw new QuorateError('not-running', `Run ${String(run)} is not active.`);
     room.show(run ?? null);

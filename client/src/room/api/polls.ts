@@ -12,14 +12,14 @@ type CurrentPoll = { readonly room: Room; readonly poll: Poll };
  * Implements `window.quorate.polls`, the scripting API for putting multiple-choice questions to the class.
  */
 export class RoomPollsApi implements PollsApi {
-  readonly #access: RoomApiPreconditions;
+  readonly #preconditions: RoomApiPreconditions;
 
-  constructor(access: RoomApiPreconditions) {
-    this.#access = access;
+  constructor(preconditions: RoomApiPreconditions) {
+    this.#preconditions = preconditions;
   }
 
   async open(given: PollInput, { pausesRun = true } = {}): Promise<void> {
-    const room = this.#access.requireRoom();
+    const room = this.#preconditions.requireRoom();
     // Scripts can pass a value of any type.
     const parsed = v.safeParse(PollContentSchema, {
       nodeStates: [],
@@ -34,7 +34,7 @@ export class RoomPollsApi implements PollsApi {
   }
 
   async answer(choice: number): Promise<void> {
-    const room = this.#access.requireRoom();
+    const room = this.#preconditions.requireRoom();
     if (room.nodeHandle === null)
       throw new QuorateError('watching', 'This page is only an observer. Join the room to answer.');
     await promisify((done) => room.answers.answer(choice, done));
@@ -74,7 +74,7 @@ export class RoomPollsApi implements PollsApi {
   }
 
   #currentPoll(): CurrentPoll {
-    const room = this.#access.requireRoom();
+    const room = this.#preconditions.requireRoom();
     const poll = room.document?.poll ?? null;
     if (poll === null) throw new QuorateError('no-poll', 'No poll is open.');
     return { room, poll };

@@ -71,30 +71,31 @@ import { waitForLeader } from './wait-for-leader.js';
 
 /** Implements `window.quorate`. It exists before the tab has joined a room. */
 export class Quorate implements QuorateApi {
-  readonly #access = new RoomApiPreconditions();
-  readonly byzantine: ByzantineApi = new RoomByzantineApi(this.#access);
-  readonly faults: FaultsApi = new RoomFaultsApi(this.#access, this.byzantine);
-  readonly breakpoints: BreakpointsApi = new RoomBreakpointsApi(this.#access);
-  readonly groups: GroupsApi = new RoomGroupsApi(this.#access, () => this.#observed);
-  readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#access);
+  readonly #preconditions = new RoomApiPreconditions();
+  readonly byzantine: ByzantineApi = new RoomByzantineApi(this.#preconditions);
+  readonly faults: FaultsApi = new RoomFaultsApi(this.#preconditions, this.byzantine);
+  readonly breakpoints: BreakpointsApi = new RoomBreakpointsApi(this.#preconditions);
+  readonly groups: GroupsApi = new RoomGroupsApi(this.#preconditions, () => this.#observed);
+  readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#preconditions);
   readonly speed: QuorateApi['speed'] = { set: (speed, run) => this.#setSpeed(speed, run) };
   readonly members: MembersApi = {
     appoint: async (node) => {
-      const { tabs } = this.#access.requireRoom().info();
+      const { tabs } = this.#preconditions.requireRoom().info();
       if (tabs.some((tab) => tab.id === node && tab.watching))
         throw new QuorateError('watching', 'An observer has no key to sign with.');
-      await this.#change({ kind: 'appoint', node: this.#access.requireTab(node) });
+      await this.#change({ kind: 'appoint', node: this.#preconditions.requireTab(node) });
     },
-    dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.requireTab(node) }),
+    dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#preconditions.requireTab(node) }),
     rename: async (node, given) => {
       const name = checkDisplayName(given);
-      assertNameIsFree(this.#access.requireRoom().info().tabs, node, name);
-      await this.#change({ kind: 'rename', node: this.#access.requireTab(node), name });
+      assertNameIsFree(this.#preconditions.requireRoom().info().tabs, node, name);
+      await this.#change({ kind: 'rename', node: this.#preconditions.requireTab(node), name });
     },
-    remove: async (node) => this.#change({ kind: 'remove', node: this.#access.requireTab(node) }),
-    readmit: async (node) => this.#change({ kind: 'readmit', node: this.#access.requireRemovedTab(node) }),
+    remove: async (node) => this.#change({ kind: 'remove', node: this.#preconditions.requireTab(node) }),
+    readmit: async (node) =>
+      this.#change({ kind: 'readmit', node: this.#preconditions.requireRemovedTab(node) }),
   };
-  readonly #requests = new RoomRequests(this.#access);
+  readonly #requests = new RoomRequests(this.#preconditions);
   readonly submit: QuorateApi['submit'] = this.#requests.submit.bind(this.#requests);
   readonly openSession: QuorateApi['openSession'] = this.#requests.openSession.bind(this.#requests);
   readonly submitAt: QuorateApi['submitAt'] = (node, command, run) =>
@@ -123,7 +124,7 @@ export class Quorate implements QuorateApi {
   }
 
   #startSafetyMonitor(): void {
-    const { room } = this.#access;
+    const { room } = this.#preconditions;
     if (room === null || this.#createSafetyMonitor === null) return;
     const safety = this.#createSafetyMonitor();
     this.#safety = safety;
@@ -137,7 +138,7 @@ export class Quorate implements QuorateApi {
 
   /** Connects the API to a room. */
   attach(room: Room): void {
-    this.#access.room = room;
+    this.#preconditions.room = room;
     this.#requests.clearHistory();
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
@@ -158,19 +159,19 @@ export class Quorate implements QuorateApi {
   }
 
   nodeId(): string {
-    return this.#access.requireRoom().self;
+    return this.#preconditions.requireRoom().self;
   }
 
   room(): RoomInfo {
-    return this.#access.requireRoom().info();
+    return this.#preconditions.requireRoom().info();
   }
 
   status(): ClusterStatus {
-    return readClusterStatus(this.#access.room, this.#observed);
+    return readClusterStatus(this.#preconditions.room, this.#observed);
   }
 
   async start(given: StartOptions): Promise<string> {
-    const { room, document } = this.#access.requireControl();
+    const { room, document } = this.#preconditions.requireControl();
     // Scripts can pass a value of any type.
     const { protocol, voters, options }: Partial<StartOptions> = given ?? {};
     assertNoActiveRuns(listActiveRuns(document));
@@ -183,12 +184,12 @@ export class Quorate implements QuorateApi {
   }
 
   async stop(runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     await changeRoomDocument(room, { kind: 'stop', run: run.id });
   }
 
   async reconfigure(given: readonly string[], runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     const found = findManifest(run.protocol);
     if (found === null || !Array.isArray(given))
       throw new QuorateError('bad-voters', 'Pass the list of node ids that should vote.');
@@ -214,12 +215,12 @@ export class Quorate implements QuorateApi {
   }
 
   async transferLeadership(to: string, runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     await this.#control(room, run, { kind: 'transferLeadership', to });
   }
 
   safety(runId?: string): SafetyReport | null {
-    const { room } = this.#access;
+    const { room } = this.#preconditions;
     const runs = room === null ? [] : listActiveRuns(room.document);
     const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
     if (room === null || run === null || run === undefined) return null;
@@ -236,13 +237,13 @@ export class Quorate implements QuorateApi {
   }
 
   trace(since?: number): readonly TraceEvent[] {
-    const room = this.#access.requireRoom();
+    const room = this.#preconditions.requireRoom();
     room.trace.followForScript();
     return room.trace.buffer.events(since);
   }
 
   evidence(): readonly EquivocationEvidence[] {
-    return this.#access.room?.trace.evidence.entries ?? noEvidence;
+    return this.#preconditions.room?.trace.evidence.entries ?? noEvidence;
   }
 
   async setLesson(given: LessonProgress | null): Promise<void> {
@@ -276,24 +277,24 @@ export class Quorate implements QuorateApi {
   }
 
   async crash(node?: string): Promise<void> {
-    const room = this.#access.requireRoom();
+    const room = this.#preconditions.requireRoom();
     await sendNodeCommand(room, node ?? room.self, 'crash');
   }
 
   async restart(node?: string): Promise<void> {
-    const room = this.#access.requireRoom();
+    const room = this.#preconditions.requireRoom();
     await sendNodeCommand(room, node ?? room.self, 'restart');
   }
 
   async reveal(node: string, runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRun(runId);
-    const target = this.#access.requireTab(node);
+    const { room, run } = this.#preconditions.requireRun(runId);
+    const target = this.#preconditions.requireTab(node);
     await promisify((done) => room.byzantine.reveal(run, target, done));
   }
 
   async clearFaults(runId?: string): Promise<void> {
-    const { room } = this.#access.requireControl();
-    const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
+    const { room } = this.#preconditions.requireControl();
+    const run = runId === undefined ? room.runInView : this.#preconditions.requireRunControl(runId).run;
     if (run !== null && run.faults.length > 0)
       await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
     if (run !== null) await promisify((done) => room.byzantine.endAll(run, done));
@@ -304,7 +305,7 @@ export class Quorate implements QuorateApi {
   }
 
   async pause(runId?: string, reason?: PauseReason): Promise<void> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     // Scripts can pass a value of any type.
     if (reason !== undefined && !pauseReasons.includes(reason))
       throw new QuorateError('bad-options', `Omit the reason, or use one of: ${pauseReasons.join(', ')}.`);
@@ -313,7 +314,7 @@ export class Quorate implements QuorateApi {
   }
 
   async resume(runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
   }
 
@@ -326,7 +327,7 @@ export class Quorate implements QuorateApi {
   }
 
   async step(next: ManualStepRequest, runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     const step = validateStepInput(next);
     if ('until' in step) {
       const committed = this.#observed?.of(run.id)?.committed ?? 0;
@@ -346,7 +347,7 @@ export class Quorate implements QuorateApi {
   }
 
   #change(change: DocumentChange): Promise<void> {
-    return changeRoomDocument(this.#access.requireRoom(), change);
+    return changeRoomDocument(this.#preconditions.requireRoom(), change);
   }
 
   /** Requests a membership or leader change. A tab outside the run forwards it to the run's leader. */
@@ -367,8 +368,8 @@ export class Quorate implements QuorateApi {
 
   async #setSpeed(given: number, runId?: string): Promise<void> {
     const speed = parseSpeed(given);
-    const { room } = this.#access.requireControl();
-    const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
+    const { room } = this.#preconditions.requireControl();
+    const run = runId === undefined ? room.runInView : this.#preconditions.requireRunControl(runId).run;
     await changeRoomDocument(
       room,
       run === null || run.group === null

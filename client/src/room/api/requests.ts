@@ -11,23 +11,23 @@ import type { RoomApiPreconditions } from './preconditions.js';
 
 /** Sends client requests through this tab's node, or makes another tab's node send them. */
 export class RoomRequests extends NodeClient {
-  readonly #access: RoomApiPreconditions;
+  readonly #preconditions: RoomApiPreconditions;
 
-  constructor(access: RoomApiPreconditions) {
-    super(() => getOwnTarget(access.requireRoom()));
-    this.#access = access;
+  constructor(preconditions: RoomApiPreconditions) {
+    super(() => getOwnTarget(preconditions.requireRoom()));
+    this.#preconditions = preconditions;
   }
 
   /** Makes any node send a request, and resolves once that node has the result. */
   async sendAt(node: string, encode: (kind: ProtocolKind) => EncodedRequest, runId?: string): Promise<void> {
-    const { room, run } = this.#access.requireRunControl(runId);
+    const { room, run } = this.#preconditions.requireRunControl(runId);
     const { kind, operation } = encode(requireProtocol(run.protocol).kind);
     const action = { kind, operation: new Uint8Array(operation) };
     await sendNodeCommand(room, node, { kind: 'control', run: run.id, action });
   }
 
   async offerCode(given: Submission): Promise<void> {
-    const room = this.#access.requireRoom();
+    const room = this.#preconditions.requireRoom();
     const parsed = v.safeParse(submissionSchema, given);
     if (!parsed.success) throw new QuorateError('bad-options', parsed.issues[0].message);
     await promisify((done) => room.offerCode(parsed.output, done));

@@ -25,14 +25,14 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
   const open = (id: string) => {
     const traces = new TraceStore();
     const followed = new Set<string>();
-    const follower = new TraceFetcher({
+    const fetcher = new TraceFetcher({
       self: id,
       incarnation: (): number => incarnation,
       traces,
       scheduler: clock,
       send: (to, frame) => {
         frames.push(`${id} ${to}`);
-        if (!isFull) clock.after(1, () => tabs.get(to)?.follower.receive(id, frame));
+        if (!isFull) clock.after(1, () => tabs.get(to)?.fetcher.receive(id, frame));
         return !isFull;
       },
       followed: () => followed,
@@ -51,9 +51,9 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
     const emitChunk = (bytes = 1): void => {
       number += 1;
       traces.add(id, { incarnation, number, wallMs: number, essential: new Uint8Array(bytes), detail: null });
-      follower.notifyOwnChunk();
+      fetcher.notifyOwnChunk();
     };
-    return { traces, followed, follower, emitChunk };
+    return { traces, followed, fetcher, emitChunk };
   };
   for (const id of new Set(links.flat().map(idOf))) tabs.set(id, open(id));
   const tab = (n: number) => tabs.get(idOf(n)) ?? expect.fail(`there is no ${n}`);
@@ -64,16 +64,16 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
     tab,
     /** Reloads a tab, which discards the traces that its page had stored. */
     reload: (n: number) => {
-      for (const { follower } of tabs.values()) follower.linkLost(idOf(n));
+      for (const { fetcher } of tabs.values()) fetcher.linkLost(idOf(n));
       tabs.set(idOf(n), open(idOf(n)));
-      for (const { follower } of tabs.values()) follower.follow();
+      for (const { fetcher } of tabs.values()) fetcher.follow();
     },
     fill: (isSo: boolean) => {
       isFull = isSo;
     },
     follow: (by: number, node: number) => {
       tab(by).followed.add(idOf(node));
-      tab(by).follower.follow();
+      tab(by).fetcher.follow();
     },
     has: (by: number, node: number) => tab(by).traces.after(idOf(node), initialTraceCursor).length,
   };
@@ -193,7 +193,7 @@ test('trace chunks still arrive after a full send queue or a lost request', () =
   clock.advance(4_000);
   expect(has(2, 1)).toBe(2);
   clock.advance(1_000);
-  tab(2).follower.follow();
+  tab(2).fetcher.follow();
   clock.advance(10);
   expect(has(2, 1)).toBe(3);
 });
@@ -207,13 +207,13 @@ test('a tab ignores trace chunks that it did not request from their sender, and 
     const chunk = [idOf(node), 9, 9, 1, new Uint8Array(1), null];
     return encodeValue([controlPlaneVersion, { type: 'chunks', chunks: [chunk] }]);
   };
-  tab(2).follower.receive(idOf(3), chunkOf(3));
+  tab(2).fetcher.receive(idOf(3), chunkOf(3));
   follow(2, 1);
   clock.advance(10);
-  tab(2).follower.receive(idOf(3), chunkOf(1));
-  tab(2).follower.receive('stranger', chunkOf(1));
+  tab(2).fetcher.receive(idOf(3), chunkOf(1));
+  tab(2).fetcher.receive('stranger', chunkOf(1));
   expect([has(2, 1), has(2, 3), bad.length]).toEqual([0, 0, 0]);
-  tab(2).follower.receive(idOf(3), Uint8Array.of(0xc1));
+  tab(2).fetcher.receive(idOf(3), Uint8Array.of(0xc1));
   expect(bad).toEqual([expect.stringContaining(idOf(3))]);
 });
 
@@ -224,11 +224,11 @@ test('a tab rate-limits its responses to a neighbour that floods it with trace r
     controlPlaneVersion,
     { type: 'follow', pollDelayMs: 1, after: [[idOf(1), 0, 0]] },
   ]);
-  for (let i = 0; i < 2_000; i += 1) tab(1).follower.receive(idOf(2), request);
+  for (let i = 0; i < 2_000; i += 1) tab(1).fetcher.receive(idOf(2), request);
   const answers = (): number => frames.filter((frame) => frame.startsWith(idOf(1))).length;
   expect(answers()).toBe(400);
   clock.advance(1_000);
-  tab(1).follower.receive(idOf(2), request);
+  tab(1).fetcher.receive(idOf(2), request);
   expect(answers()).toBe(401);
 });
 
@@ -242,7 +242,7 @@ test('a tab ignores backed-up chunks of its own trace whose incarnation number i
       essential: new Uint8Array(9),
       detail: null,
     });
-  tab(2).follower.follow();
+  tab(2).fetcher.follow();
   clock.advance(1_000);
   expect(has(2, 2)).toBe(1);
 });
