@@ -59,7 +59,11 @@ export function formatMetrics({
       'Reachable servers in the cluster, including this one.',
       cluster.serverCount,
     ),
-    ...formatMetric('quorate_redis_down', '1 while Redis is unreachable.', Number(cluster.isDisconnected)),
+    ...formatMetric(
+      'quorate_redis_down',
+      '1 while Redis is unreachable or refuses commands.',
+      Number(cluster.isDisconnected),
+    ),
     ...formatMetric('quorate_signals_relayed_total', 'Signals forwarded.', router.signalsRelayed),
     ...formatMetric('quorate_refusals_total', 'Refused requests, by reason.', refusals.counts),
     ...formatMetric(

@@ -208,6 +208,56 @@ it.each(['is killed and restarts empty', 'freezes'])(
   },
 );
 
+it.each([
+  ['channels', 'resetchannels', 'allchannels'],
+  ['SUBSCRIBE', '-subscribe', '+subscribe'],
+  ['PUBLISH', '-publish', '+publish'],
+  ['PUBSUB', '-pubsub', '+pubsub'],
+])(
+  'while Redis refuses %s, the servers report not ready, and they converge afterwards',
+  async (_, revoke, grant) => {
+    const room = [tabAt(one), tabAt(two)] as const;
+    const code = await fillRoom(...room);
+    const waitForHealth = (status: number, redisDown: number) =>
+      expect
+        .poll(
+          () =>
+            Promise.all(
+              site.servers.flatMap((server) => [
+                fetchHttpStatus(`${server.url}/readyz`),
+                server.metric('quorate_redis_down'),
+              ]),
+            ),
+          { timeout: 15_000 },
+        )
+        .toEqual([status, redisDown, status, redisDown]);
+    await site.redisCommand('acl', 'setuser', 'default', revoke);
+    await site.redisCommand('client', 'kill', 'type', 'pubsub');
+    await waitUntil(
+      'the servers have tried again',
+      async () => (await site.redisCommand('acl', 'log')) !== '',
+    );
+    await waitForHealth(503, 1);
+    const teacher = tabAt(two);
+    const newCode = await teacher.open();
+    expect(await tabAt(one).join(newCode)).toBe('internal');
+
+    await site.redisCommand('acl', 'setuser', 'default', grant);
+    await waitForHealth(200, 0);
+    await admit([teacher], newCode, one);
+    await admit([...room], code, two);
+  },
+);
+
+it('a wrong code is reported as unknown once a frozen server has timed out', async () => {
+  await waitForServerCount(two, 2);
+  one.signal('SIGSTOP');
+  // The frozen server may still return with that room.
+  expect(await tabAt(two).join('wrong-guess-11')).toBe('internal');
+  await waitForServerCount(two, 1);
+  expect(await tabAt(two).join('wrong-guess-11')).toBe('unknown-room');
+});
+
 it('repeated Redis disconnections under load may lose packets but never duplicate or reorder them', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   const room = [ann, ben];

@@ -38,7 +38,7 @@ export type ServerCluster = {
   sync(): Promise<boolean>;
   /** Number of reachable servers, including this one. */
   readonly serverCount: number;
-  /** Whether the connection to Redis is down. */
+  /** Whether Redis is unreachable, or refuses to let this server subscribe or publish. */
   readonly isDisconnected: boolean;
   close(): void;
 };

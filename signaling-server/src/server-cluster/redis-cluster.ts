@@ -170,7 +170,7 @@ export class RedisServerCluster implements ServerCluster {
     });
   }
 
-  /** Sends a synchronisation request and resolves to whether all servers replied in time. */
+  /** Sends a synchronisation request and resolves to whether all live servers replied in time. */
   #requestSync(): Promise<boolean> {
     if (this.#isClosed || !this.redis.isUp()) return Promise.resolve(false);
     const synced = [...this.#peers].filter(([, peer]) => peer.isSynced).map(([server]) => server);
@@ -179,6 +179,22 @@ export class RedisServerCluster implements ServerCluster {
       const call = ['syncRequest', synced, (error: Error | null) => resolve(error === null)];
       Promise.resolve(this.io.sockets.adapter.serverSideEmit(call)).catch(() => resolve(false));
     });
-    return Promise.race([answered, sleep(syncTimeoutMs, false, { ref: false })]);
+    return Promise.race([answered, this.#waitForHeartbeats()]);
+  }
+
+  /**
+   * Resolves after the synchronisation timeout to whether Redis has worked and every live server has sent a batch in
+   * the meantime. The adapter waits for all subscribers, including a frozen server that has been declared dead.
+   */
+  async #waitForHeartbeats(): Promise<boolean> {
+    const checks = this.redis.countPassedChecks();
+    const before = new Map([...this.#peers].map(([server, { sequence }]) => [server, sequence]));
+    await sleep(syncTimeoutMs, undefined, { ref: false });
+    // The first batch may have been in flight before the request.
+    const isCurrent = ([server, { sequence }]: [string, PeerServer]) =>
+      sequence > (before.get(server) ?? 0) + 1;
+    return (
+      this.redis.isUp() && this.redis.countPassedChecks() > checks + 1 && [...this.#peers].every(isCurrent)
+    );
   }
 }
