@@ -9,11 +9,17 @@ import { expect, it, onTestFinished } from 'vitest';
 import { requireFreePort } from './port.mjs';
 import { repositoryRoot } from './process.mjs';
 
-async function occupyPort() {
-  const server = createServer().listen(0, '0.0.0.0');
+async function occupyPort(host = '0.0.0.0') {
+  const server = createServer().listen(0, host);
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
+}
+
+/** Returns 127.0.0.1, and ::1 unless this machine has no IPv6. */
+function listLoopbackAddresses() {
+  const own = Object.values(os.networkInterfaces()).flat();
+  return ['127.0.0.1', '::1'].filter((address) => own.some((each) => each?.address === address));
 }
 
 it('`npm start` installs and builds nothing when the server port is already in use', async () => {
@@ -35,6 +41,16 @@ it('`npm start` detects that the port is in use, for every way of passing the po
   for (const args of [['-p', `${port}`], [`-p${port}`], ['--https', `--port=${port}`, '--relay', 'off']])
     await expect(requireFreePort(args)).rejects.toThrow(`Port ${port} is taken`);
 });
+
+it.each([[[]], [['--host', '::']], [['--host', 'localhost']]])(
+  '`npm start` with %j detects a program that has the port at either address of localhost',
+  async (args) => {
+    for (const address of listLoopbackAddresses()) {
+      const port = await occupyPort(address);
+      await expect(requireFreePort([...args, '--port', `${port}`])).rejects.toThrow(`Port ${port} is taken`);
+    }
+  },
+);
 
 it.each([['0'], ['x'], ['70000']])(
   '`npm start` leaves it to the server to reject the invalid argument --port %s',

@@ -1,5 +1,7 @@
+import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { type AddressInfo, createServer } from 'node:net';
+import { networkInterfaces, tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { signalingVersion } from '@quorate/shared/wire';
@@ -24,6 +26,21 @@ async function builtClient(): Promise<string> {
   await writeFile(path.join(folder, 'assets', 'app-1a2b.js.gz'), gzipSync('export {}'));
   return folder;
 }
+
+it.each(['0.0.0.0', '::', 'localhost'])(
+  'does not start on %s if another program has the port at either address of localhost',
+  async (host) => {
+    // A machine without IPv6 has only the first.
+    const own = Object.values(networkInterfaces()).flat();
+    for (const address of ['127.0.0.1', '::1'].filter((each) => own.some((info) => info?.address === each))) {
+      const other = createServer().listen(0, address);
+      onTestFinished(() => void other.close());
+      await once(other, 'listening');
+      const { port } = other.address() as AddressInfo;
+      await expect(startServer({ host, port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
+    }
+  },
+);
 
 it('fails /readyz after drain() but still lets clients join rooms', async () => {
   const server = await startServer();

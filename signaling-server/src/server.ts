@@ -16,6 +16,7 @@ import { IceServerProvider } from './ice/ice.js';
 import { createStunServer, type StunServer } from './ice/stun.js';
 import type { TurnConfig } from './ice/turn.js';
 import { defaultServerLimits, type ServerLimits } from './limits.js';
+import { requireFreeLocalhostPort } from './localhost-port.js';
 import { MessageDispatcher } from './message-dispatcher.js';
 import { MessageRouter } from './message-router.js';
 import { formatMetrics } from './metrics.js';
@@ -175,9 +176,11 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   const limits: ServerLimits = { ...defaultServerLimits, ...options.limits };
   let isStopping = false;
   let port = options.port ?? 3000;
-  const stun = await listenForStun(options, host, log);
   const names = certificate ? getCertificateDnsNames(certificate) : [];
   const listenAddress = (): ListenAddress => ({ scheme: certificate ? 'https' : 'http', host, port, names });
+  if (port !== 0 && new URL(getLocalUrl(listenAddress())).hostname === 'localhost')
+    await requireFreeLocalhostPort(port);
+  const stun = await listenForStun(options, host, log);
   const addresses = new LanAddressMonitor(
     listenAddress,
     options.readNetwork ?? readNetworkSnapshot,
