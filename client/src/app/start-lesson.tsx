@@ -4,6 +4,7 @@ import type { CourseEntry } from '../lessons/curriculum.js';
 import { createLessonActions } from '../lessons/player/actions.js';
 import { LessonPage } from '../lessons/player/LessonPage.js';
 import { type LessonPosition, LessonSession } from '../lessons/player/lesson-session.js';
+import { saveBookmark } from '../lessons/progress.js';
 import { formatLessonQuery } from '../lessons/routes.js';
 import { createStores } from '../stores/index.js';
 import { restoreLanguage } from '../ui/text/language.js';
@@ -17,7 +18,7 @@ export async function openLessonInPlayground(entry: CourseEntry): Promise<void> 
   location.replace(session.formatPlaygroundLink());
 }
 
-/** Shows a lesson in a simulated cluster, and keeps the learner's position in the URL. */
+/** Shows a lesson in a simulated cluster, and keeps the learner's position in the URL and in a bookmark. */
 export async function startLesson(
   entry: CourseEntry,
   first: LessonPosition,
@@ -39,11 +40,14 @@ export async function startLesson(
       page: { name: 'lesson', content: <LessonPage session={session} actions={actions} /> },
       actions: Object.values(actions),
     });
-    const stopUpdatingUrl = effect(() =>
-      history.replaceState(null, '', formatLessonQuery(entry.id, session.position)),
-    );
+    const stopSavingPosition = effect(() => {
+      history.replaceState(null, '', formatLessonQuery(entry.id, session.position));
+      // Merely opening a lesson at its first step must not discard the step that the learner reached earlier.
+      if (session.position.step > 1 || position !== first)
+        saveBookmark({ lesson: entry.id, ...session.position });
+    });
     close = () => {
-      stopUpdatingUrl();
+      stopSavingPosition();
       unmount();
     };
   };

@@ -1,11 +1,24 @@
 import { signal } from '@preact/signals';
+import * as v from 'valibot';
 import { loadPreference, savePreference } from '../preferences.js';
 
 /** A part of the course that a learner can complete. */
 export type CourseItem = `${'lesson' | 'challenge' | 'quiz'}:${string}`;
 
-const storageKey = 'quorate.completed';
+const bookmarkSchema = v.object({
+  lesson: v.string(),
+  step: v.pipe(v.number(), v.safeInteger()),
+  choices: v.record(v.string(), v.string()),
+});
+const storedBookmarksSchema = v.pipe(v.string(), v.parseJson(), v.array(bookmarkSchema));
+
+/** The learner's latest position in a lesson: the step, from 1, and the predictions made so far. */
+export type Bookmark = Readonly<v.InferOutput<typeof bookmarkSchema>>;
+
+const completedKey = 'quorate.completed';
+const bookmarksKey = 'quorate.bookmarks';
 const completed = signal(loadCompleted());
+const bookmarks = signal(loadBookmarks());
 
 /**
  * Returns whether the item has been completed in this browser. It is reactive: a component that calls it
@@ -21,15 +34,39 @@ export function listCompleted(): readonly string[] {
 }
 
 export function markCompleted(item: CourseItem): void {
-  savePreference(storageKey, [...new Set([...loadCompleted(), item])].join(' '));
+  savePreference(completedKey, [...new Set([...loadCompleted(), item])].join(' '));
+  reloadProgress();
+}
+
+/** Returns one bookmark for each lesson that the learner has begun, with the most recent last. It reads a signal. */
+export function listBookmarks(): readonly Bookmark[] {
+  return bookmarks.value;
+}
+
+export function saveBookmark(bookmark: Bookmark): void {
+  const others = loadBookmarks().filter(({ lesson }) => lesson !== bookmark.lesson);
+  savePreference(bookmarksKey, JSON.stringify([...others, bookmark]));
+  reloadProgress();
+}
+
+/** Deletes all completions and bookmarks in this browser. */
+export function resetProgress(): void {
+  savePreference(completedKey, null);
+  savePreference(bookmarksKey, null);
   reloadProgress();
 }
 
 /** Reads the stored progress again, because another page may have changed it. */
 export function reloadProgress(): void {
   completed.value = loadCompleted();
+  bookmarks.value = loadBookmarks();
 }
 
 function loadCompleted(): readonly string[] {
-  return loadPreference(storageKey)?.split(' ') ?? [];
+  return loadPreference(completedKey)?.split(' ') ?? [];
+}
+
+function loadBookmarks(): readonly Bookmark[] {
+  const stored = v.safeParse(storedBookmarksSchema, loadPreference(bookmarksKey));
+  return stored.success ? stored.output : [];
 }

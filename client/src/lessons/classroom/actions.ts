@@ -7,6 +7,7 @@ import { type Action, controlRoom, controlRun } from '../../screens/actions/acti
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
 import { type CourseEntry, course } from '../curriculum.js';
+import { nextStepShortcut } from '../player/actions.js';
 import { playerText } from '../player/text.js';
 import {
   type ClassLesson,
@@ -143,8 +144,7 @@ function createNextAction(lesson: ClassLesson): Action {
       return poll === null ? playerText.value.next : playerText.value.run;
     },
     kind: () => 'main',
-    // A presentation remote sends Page Down.
-    shortcut: { keys: ['ArrowRight', 'PageDown'], help: () => playerText.value.next },
+    shortcut: nextStepShortcut,
     isAvailable: (stores) => isTeaching(stores, lesson),
     disabledReason: (stores) => getBlockedReason(stores, lesson),
     perform: () => latestTeachingSession.value?.next(),

@@ -1,13 +1,15 @@
+import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { defaultTabCount } from '../../features/playground/playground-url.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { formatEditorUrl, isOfflineFile } from '../../ui/platform/page-urls.js';
 import { type CourseEntry, course, type UnitName, unitNames } from '../curriculum.js';
-import { type CourseItem, isCompleted, listCompleted, reloadProgress } from '../progress.js';
+import { type CourseItem, isCompleted, listBookmarks, listCompleted, reloadProgress } from '../progress.js';
 import { formatLessonQuery } from '../routes.js';
 import { unitsText } from '../text.js';
-import { listExercises, listKeyTerms, suggestLesson } from './course-items.js';
+import { findResumePosition, listExercises, listKeyTerms, suggestLesson } from './course-items.js';
+import { ResetProgress } from './ResetProgress.js';
 import { contentsText } from './text.js';
 import './contents.css';
 
@@ -27,7 +29,6 @@ export function TableOfContents({ base }: Props) {
   }, []);
   const text = contentsText.value;
   const playgroundUrl = `${base}?tabs=${defaultTabCount}`;
-  const next = suggestLesson(listCompleted());
   return (
     <section class="contents" aria-label={text.title}>
       <header class="contents-header">
@@ -39,19 +40,18 @@ export function TableOfContents({ base }: Props) {
         <a class="button" href={base + formatEditorUrl()}>
           {topBarText.value.writeProtocol}
         </a>
-        {next !== undefined && (
-          <a class="button main" href={base + formatLessonQuery(next.id)}>
-            {text[course.some(isLessonCompleted) ? 'continue' : 'start'](next.lesson.text.value.title)}
-          </a>
-        )}
+        <SuggestedLessonLink base={base} />
       </header>
-      <nav class="buttons" aria-label={text.units}>
-        {unitNames.map((unit) => (
-          <a key={unit} class="button quiet" href={`#${unit}`}>
-            {unitsText.value[unit].title}
-          </a>
-        ))}
-      </nav>
+      <div class="contents-tools">
+        <nav class="buttons" aria-label={text.units}>
+          {unitNames.map((unit) => (
+            <a key={unit} class="button quiet" href={`#${unit}`}>
+              {unitsText.value[unit].title}
+            </a>
+          ))}
+        </nav>
+        <ResetProgress />
+      </div>
       {unitNames.map((unit) => (
         <UnitSection key={unit} unit={unit} base={base} />
       ))}
@@ -81,6 +81,21 @@ export function TableOfContents({ base }: Props) {
   );
 }
 
+function SuggestedLessonLink({ base }: Props) {
+  const text = contentsText.value;
+  const entry = suggestLesson(listCompleted(), listBookmarks());
+  if (entry === undefined) return null;
+  const { title } = entry.lesson.text.value;
+  const position = findResumePosition(entry, listBookmarks());
+  return (
+    <a class="button main" href={base + formatLessonQuery(entry.id, position)}>
+      {position === undefined
+        ? text[course.some(isLessonCompleted) ? 'continue' : 'start'](title)
+        : text.resume(title, position.step)}
+    </a>
+  );
+}
+
 function UnitSection({ unit, base }: Props & { readonly unit: UnitName }) {
   const text = contentsText.value;
   const { title, summary } = unitsText.value[unit];
@@ -94,13 +109,8 @@ function UnitSection({ unit, base }: Props & { readonly unit: UnitName }) {
         <KeyTermIndex unit={unit} base={base} />
       </div>
       <ol class="unit-lessons">
-        {lessons.map(({ id, lesson, number }) => (
-          <li key={id}>
-            <a class="panel contents-card" href={base + formatLessonQuery(id)}>
-              <ProgressMark item={`lesson:${id}`} number={number} />
-              <CardText title={lesson.text.value.title} summary={lesson.text.value.summary} />
-            </a>
-          </li>
+        {lessons.map((entry) => (
+          <LessonCard key={entry.id} entry={entry} base={base} />
         ))}
       </ol>
       <ul class="buttons unit-exercises">
@@ -116,6 +126,35 @@ function UnitSection({ unit, base }: Props & { readonly unit: UnitName }) {
         ))}
       </ul>
     </section>
+  );
+}
+
+/** A lesson's card. If the learner left the lesson partway, it resumes there and has a second link that starts over. */
+function LessonCard({ entry, base }: Props & { readonly entry: CourseEntry }) {
+  const text = contentsText.value;
+  const { id, lesson, number } = entry;
+  const { title, summary } = lesson.text.value;
+  const position = findResumePosition(entry, listBookmarks());
+  return (
+    <li class="lesson-card">
+      <a class="panel contents-card" href={base + formatLessonQuery(id, position)}>
+        <ProgressMark item={`lesson:${id}`} number={number} />
+        <CardText title={title} summary={summary}>
+          {position !== undefined && (
+            <span class="card-resume">{text.resumeAt(position.step, Object.keys(lesson.steps).length)}</span>
+          )}
+        </CardText>
+      </a>
+      {position !== undefined && (
+        <a
+          class="card-start-over"
+          href={base + formatLessonQuery(id)}
+          aria-label={`${text.startOver}: ${title}`}
+        >
+          {text.startOver}
+        </a>
+      )}
+    </li>
   );
 }
 
@@ -135,10 +174,14 @@ function KeyTermIndex({ unit, base }: Props & { readonly unit: UnitName }) {
   );
 }
 
-function CardText({ title, summary }: { readonly title: string; readonly summary: string }) {
+function CardText(props: {
+  readonly title: string;
+  readonly summary: string;
+  readonly children?: ComponentChildren;
+}) {
   return (
     <span class="card-text">
-      <strong>{title}</strong> <span class="muted">{summary}</span>
+      <strong>{props.title}</strong> <span class="muted">{props.summary}</span> {props.children}
     </span>
   );
 }

@@ -34,5 +34,5 @@ it.each([
   [['lesson:why-3f-plus-1', 'lesson:log-replication', 'lesson:leader-election'], 'election-restriction'],
   [['lesson:best-effort', 'lesson:cost-of-byzantine-tolerance'], 'failure-detection'],
 ])('continues after %j with the lesson %s', (completed, id) => {
-  expect(suggestLesson(completed)?.id).toBe(id);
+  expect(suggestLesson(completed, [])?.id).toBe(id);
 });

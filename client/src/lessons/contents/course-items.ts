@@ -1,6 +1,6 @@
 import { challenges } from '../challenges/all.js';
 import { type CourseEntry, course, type UnitName, unitNames, units } from '../curriculum.js';
-import type { CourseItem } from '../progress.js';
+import type { Bookmark, CourseItem } from '../progress.js';
 import { formatChallengeQuery, formatLessonQuery, formatQuizQuery } from '../routes.js';
 import { unitsText } from '../text.js';
 import { contentsText } from './text.js';
@@ -74,8 +74,25 @@ export function findNextItem(
   return { query: next.query, label };
 }
 
-/** Returns the first unfinished lesson after the last lesson in `completed`, wrapping around at the end of the course. */
-export function suggestLesson(completed: readonly string[]): CourseEntry | undefined {
+/** Returns a lesson's bookmark if it is between the first and the last step. */
+export function findResumePosition(
+  { id, lesson }: CourseEntry,
+  bookmarks: readonly Bookmark[],
+): Bookmark | undefined {
+  const stepCount = Object.keys(lesson.steps).length;
+  return bookmarks.find((each) => each.lesson === id && each.step > 1 && each.step < stepCount);
+}
+
+/**
+ * Returns the most recent lesson if the learner left it partway. Otherwise returns the first unfinished lesson after
+ * the last lesson in `completed`, wrapping around at the end of the course.
+ */
+export function suggestLesson(
+  completed: readonly string[],
+  bookmarks: readonly Bookmark[],
+): CourseEntry | undefined {
+  const interrupted = course.find((entry) => findResumePosition(entry, bookmarks.slice(-1)) !== undefined);
+  if (interrupted !== undefined) return interrupted;
   const latest = completed.findLast((item) => item.startsWith('lesson:'));
   const at = course.findIndex(({ id }) => `lesson:${id}` === latest);
   return [...course.slice(at + 1), ...course].find(({ id }) => !completed.includes(`lesson:${id}`));

@@ -8,6 +8,16 @@ export const contents: typeof contentsText.value = {
   about: '하나에 3분쯤 걸립니다. 혼자서도, 수업에서도 할 수 있습니다.',
   start: (title) => `시작하기: ${title}`,
   continue: (title) => `이어서 하기: ${title}`,
+  resume: (title, step) => `이어서 하기: ${title}, ${step}번째 장면`,
+  resumeAt: (step) => `${step}번째 장면부터 이어서`,
+  startOver: '처음부터',
+  reset: {
+    title: '진도 초기화…',
+    warning:
+      '이 브라우저에 저장된 완료 표시, 레슨별 진행 위치, 도전 과제에 입력한 이름을 지웁니다. 편집기의 코드는 그대로 남습니다.',
+    confirm: '진도 지우기',
+    done: '진도를 초기화했습니다.',
+  },
   openPlayground: '자유 실험 열기',
   units: '주제',
   progress: (completed, count) => (completed === 0 ? `레슨 ${count}개` : `${count}개 중 ${completed}개 완료`),

@@ -9,6 +9,16 @@ export const contentsText = defineText('contents', {
   about: 'About three minutes each, alone or with a class.',
   start: (title: string) => `Start: ${title}`,
   continue: (title: string) => `Continue: ${title}`,
+  resume: (title: string, step: number) => `Resume: ${title}, step ${step}`,
+  resumeAt: (step: number, count: number) => `Resume at step ${step} of ${count}`,
+  startOver: 'Start over',
+  reset: {
+    title: 'Reset progress…',
+    warning:
+      'This deletes the ticks, your place in each lesson and your name for challenges from this browser. Code in the editor is kept.',
+    confirm: 'Delete progress',
+    done: 'Progress was reset.',
+  },
   openPlayground: 'Open the playground',
   units: 'Topics',
   progress: (completed: number, count: number) =>

@@ -1,6 +1,12 @@
-import type { Action } from '../../screens/actions/action.js';
+import type { Action, Shortcut } from '../../screens/actions/action.js';
 import type { LessonSession } from './lesson-session.js';
 import { playerText } from './text.js';
+
+/** The shortcut that advances a lesson, alone or in a room. A presentation remote sends Page Down. */
+export const nextStepShortcut: Shortcut = {
+  keys: ['ArrowRight', 'PageDown'],
+  help: () => playerText.value.next,
+};
 
 export type LessonActions = { readonly back: Action; readonly next: Action };
 
@@ -12,7 +18,7 @@ export function createLessonActions(session: LessonSession, goBack: () => Promis
   return {
     back: {
       label: () => playerText.value.back,
-      shortcut: { keys: ['ArrowLeft'] },
+      shortcut: { keys: ['ArrowLeft', 'PageUp'] },
       disabledReason: () => {
         if (session.isRunning.value) return playerText.value.isRunning;
         return session.position.step === 1 ? playerText.value.isFirstStep : null;
@@ -29,7 +35,7 @@ export function createLessonActions(session: LessonSession, goBack: () => Promis
         return isQuestion() ? text.run : text.next;
       },
       kind: () => (session.isRunning.value ? 'plain' : 'main'),
-      shortcut: { keys: ['ArrowRight'], help: () => playerText.value.next },
+      shortcut: nextStepShortcut,
       isAvailable: () => session.position.step < Object.keys(steps).length,
       disabledReason: () =>
         isQuestion() && session.choices.value[getScene()?.step ?? ''] === undefined

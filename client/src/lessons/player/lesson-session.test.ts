@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { findLesson } from '../curriculum.js';
+import { createLessonActions } from './actions.js';
 import { LessonSession } from './lesson-session.js';
 
 const entry = findLesson('election-restriction') ?? expect.fail('the lesson is missing');
@@ -19,4 +20,10 @@ it('does not run extra steps if a render calls follow() again between two steps'
   session.scenes.subscribe(() => queueMicrotask(() => void calls.push(session.follow(3, false))));
   for (const call of calls) await call;
   expect(session.scenes.value.map(({ step }) => step)).toEqual(['missing', 'crash', 'predict']);
+});
+
+it('binds the arrow keys and the keys of a presentation remote', () => {
+  const { back, next } = createLessonActions(new LessonSession(entry), async () => undefined);
+  expect(back.shortcut?.keys).toEqual(['ArrowLeft', 'PageUp']);
+  expect(next.shortcut?.keys).toEqual(['ArrowRight', 'PageDown']);
 });

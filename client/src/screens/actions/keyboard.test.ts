@@ -7,10 +7,12 @@ import { installKeyboardShortcuts } from './keyboard.js';
 afterEach(() => vi.unstubAllGlobals());
 
 /** Presses keys, and returns how often the action with this shortcut was performed. */
-function countActions(shortcut: Shortcut, presses: readonly KeyboardEventInit[]): number {
+function countActions(shortcut: Shortcut, presses: readonly KeyboardEventInit[], isInDialog = false): number {
   const page = new EventTarget();
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
-  vi.stubGlobal('document', { activeElement: { matches: () => false } });
+  vi.stubGlobal('document', {
+    activeElement: { matches: () => false, closest: () => (isInDialog ? {} : null) },
+  });
   const stores = { navigation: { overlay: signal(null) } } as unknown as Stores;
   const action = { label: () => 'Next', shortcut, perform: vi.fn() };
   installKeyboardShortcuts(stores, () => [action]);
@@ -40,4 +42,10 @@ it.each([
   [{ ctrlKey: true, key: 'c' }, 0],
 ])('matches Ctrl+Z, and leaves other combinations to the browser: %o', (press, count) => {
   expect(countActions({ keys: ['c', 'Ctrl+Z'] }, [{ key: 'z', ...press }])).toBe(count);
+});
+
+it.each(['PageUp', 'PageDown', 'ArrowLeft'])('leaves %s to an open dialog, which scrolls with it', (key) => {
+  expect([false, true].map((isInDialog) => countActions({ keys: [key] }, [{ key }], isInDialog))).toEqual([
+    1, 0,
+  ]);
 });

@@ -41,6 +41,8 @@ function takesKey(focused: Element, key: string, isClicked: boolean): boolean {
   if (key === 'Escape') return focused.closest('.menu[open]') !== null;
   if (focused.matches(fields)) return true;
   if (key === ' ') return !isClicked && focused.matches(buttons);
+  // These keys scroll a dialog, such as a lesson's source code.
+  if (/^(?:Arrow|Page)/.test(key) && focused.closest('dialog') !== null) return true;
   return key.startsWith('Arrow') && focused.matches('input');
 }
 

@@ -85,6 +85,8 @@ const keyLabels: { readonly [key: string]: string } = {
   ' ': 'space',
   ArrowLeft: '←',
   ArrowRight: '→',
+  PageUp: 'PgUp',
+  PageDown: 'PgDn',
   Escape: 'Esc',
 };
 
