@@ -15,7 +15,7 @@ export default defineConfig(({ mode }) => ({
     // This must precede the plugin that compresses the file.
     mode === 'file' && embeddedLicenses,
     ...(page.plugins ?? []),
-    ...(mode === 'file' ? [viteSingleFile(), withoutIcon] : [workerLicenses]),
+    ...(mode === 'file' ? [viteSingleFile(), withoutFolderUrls] : [workerLicenses]),
   ],
   // Chromium cannot start a module worker in a page that was opened from disk.
   worker: { ...page.worker, format: 'iife' },
@@ -68,7 +68,8 @@ const embeddedLicenses: Plugin = {
   },
 };
 
-const withoutIcon = {
-  name: 'without-icon',
-  transformIndexHtml: (html: string) => html.replace(/\s*<link rel="icon"[^>]*>/, ''),
+/** Removes the icon and the script that adds a trailing slash, because the offline file can have any name or URL. */
+const withoutFolderUrls = {
+  name: 'without-folder-urls',
+  transformIndexHtml: (html: string) => html.replace(/\s*<script>.*?<\/script>\s*<link rel="icon"[^>]*>/, ''),
 };

@@ -101,6 +101,23 @@ test('the static site blocks inline scripts without help from its web server @fu
   }
 });
 
+test('every folder of the static site adds its missing trailing slash @full', async ({ page }) => {
+  for (const name of ['playground', 'editor', 'docs', 'docs/ko', 'docs/protocols/raft']) {
+    await page.goto(`${site}${name}?from=a/b#c`, { waitUntil: 'commit' });
+    await expect(page).toHaveURL(`${site}${name}/?from=a/b#c`);
+  }
+});
+
+test('the documentation can be searched in a sandboxed iframe @full', async ({ page, server }) => {
+  await page.goto(`${server.url}/healthz`);
+  await page.setContent(`<iframe sandbox="allow-scripts" src="/docs/" width="1200" height="600"></iframe>`);
+  const frame = page.frameLocator('iframe');
+  await expect.poll(() => frame.locator('#app').evaluate((app) => '__vue_app__' in app)).toBe(true);
+  await frame.getByRole('button', { name: 'Search' }).click();
+  await frame.locator('input[type=search]').fill('coturn');
+  await expect(frame.getByRole('option').first()).toContainText('coturn');
+});
+
 test('the glossary shows its definitions on a phone @full', async ({ page, server }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.url}/docs/glossary.html`);
@@ -118,6 +135,7 @@ test('the server serves accessible documentation that can be searched in both la
   for (const [language, label, query, heading] of [
     ['', 'Search', 'settimer', 'setTimer'],
     ['', 'Search', 'match index', 'match index'],
+    ['ko/', '검색', 'settimer', 'setTimer'],
     ['ko/', '검색', '펜싱', '락과 펜싱 토큰'],
   ] as const) {
     await page.goto(`${server.url}/docs/${language}`);

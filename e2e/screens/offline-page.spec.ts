@@ -21,6 +21,7 @@ import {
   referenceSolutions,
 } from '../../client/testing/challenges/solutions.js';
 import { startFirefox } from '../support/firefox.js';
+import { serveFolder } from '../support/harness.js';
 import { repositoryRoot } from '../support/root.js';
 import { startWebKit } from '../support/safari.js';
 import { chooseScenario, selectPanel } from '../support/screens/cluster-view.js';
@@ -112,6 +113,42 @@ test('the Copy button falls back to copying a text selection when a sandboxed if
   await frame.getByRole('button', { name: /^Cop/ }).click();
   await expect(frame.getByRole('alert')).toContainText('blocked copying');
   await expect(frame.getByRole('alert')).toBeInViewport();
+});
+
+test('a student can enter a name in a sandboxed iframe @full', async ({ context, page }) => {
+  await context.setOffline(false);
+  // A real server, because Playwright adds CORS headers to the responses that it fulfils.
+  const web = await serveFolder(path.join(repositoryRoot, 'client/dist/file'));
+  try {
+    await page.goto(`${web.url}playground/`);
+    await page.setContent(
+      `<iframe sandbox="allow-scripts" src="${web.url}playground?challenge=splitVote" width="360" height="600"></iframe>`,
+    );
+    const frame = page.frameLocator('iframe');
+    await frame.getByText('Hand in', { exact: true }).click();
+    await frame.getByLabel('Your name').fill('Zoe');
+    await frame.getByLabel('Your name').press('Enter');
+    await expect(frame.locator('.student-name')).toContainText('Zoe');
+  } finally {
+    await web.close();
+  }
+});
+
+test('the table of contents resumes a lesson, until the progress is reset @full', async ({ page }) => {
+  await page.goto(`${file}?lesson=leader-election&step=3`);
+  await page.getByLabel('Step 3 of').waitFor();
+  await page.keyboard.press('PageUp');
+  await page.getByLabel('Step 2 of').waitFor();
+  await page.getByRole('link', { name: 'All lessons' }).click();
+  await page.getByRole('link', { name: 'Start over: Leader election' }).click();
+  await page.getByLabel('Step 1 of').waitFor();
+  await page.getByRole('link', { name: 'All lessons' }).click();
+  for (const name of ['Resume: Leader election, step 2', 'Resume at step 2'])
+    await expect(page.getByRole('link', { name })).toHaveAttribute('href', '?lesson=leader-election&step=2');
+  await page.getByText('Reset progress…').click();
+  await page.getByRole('button', { name: 'Delete progress' }).click();
+  await page.reload();
+  await expect(page.getByRole('link', { name: /^Start: / })).toBeVisible();
 });
 
 test('shows a notice when JavaScript is disabled, as in a file preview', async ({ browser }) => {

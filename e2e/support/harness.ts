@@ -53,11 +53,11 @@ export async function serveHarness(name: string): Promise<HarnessServer> {
   };
 }
 
-/** Starts a plain static file server for `folder` on a free loopback port. */
+/** Starts a static file server for `folder` on a free loopback port. Like some hosts, it adds no trailing slashes. */
 export async function serveFolder(folder: string): Promise<HarnessServer> {
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
-    const file = path.posix.normalize(pathname.replace(/\/$/, '/index.html'));
+    const file = path.posix.normalize(path.extname(pathname) === '' ? `${pathname}/index.html` : pathname);
     readFile(path.join(folder, file)).then(
       (body) => response.writeHead(200, { 'content-type': contentTypes[path.extname(file)] ?? '' }).end(body),
       () => response.writeHead(404).end(),

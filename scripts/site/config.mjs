@@ -3,13 +3,25 @@ import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { findTranslation, getAnchor, getSitePath, readSource, sidebar } from './contents.mjs';
+import { extendKoreanSearch } from './search.mjs';
+
+/** The app's script that adds a missing trailing slash. It must be inline, because relative URLs need that slash. */
+const [, addTrailingSlash = ''] = /<script>(.*?)<\/script>/.exec(readSource('client/index.html')) ?? [];
 
 /**
- * The Content-Security-Policy of the documentation. It forbids inline scripts, because these pages share an
+ * The Content-Security-Policy of the documentation. It forbids all other inline scripts, because these pages share an
  * origin with the app, which stores private keys.
  */
-const policy =
-  "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none'";
+const policy = `default-src 'self'; script-src 'self' 'sha256-${createHash('sha256').update(addTrailingSlash).digest('base64')}'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none'`;
+
+/** Replaces blocked storage, as in a sandboxed frame, with one that keeps nothing. VitePress's search would throw. */
+const replaceBlockedStorage = `for (const name of ['localStorage', 'sessionStorage']) {
+  try {
+    window[name].length;
+  } catch {
+    Object.defineProperty(window, name, { value: { getItem: () => null, setItem() {}, removeItem() {} } });
+  }
+}`;
 
 /** @param {import('./contents.mjs').Language} language */
 function createNavigation(language) {
@@ -62,6 +74,7 @@ export default {
       'link',
       { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(readSource('client/public/icon.svg'))}` },
     ],
+    ['script', {}, replaceBlockedStorage],
     ['style', {}, 'body :lang(ko) { word-break: keep-all; text-autospace: no-autospace; }'],
   ],
   markdown: {
@@ -80,17 +93,19 @@ export default {
     i18nRouting: false,
     search: { provider: 'local', options: { locales: { ko: { translations: koreanSearchLabels } } } },
   },
-  vite: { build: { license: { fileName: 'licenses.md' } } },
+  vite: { plugins: [extendKoreanSearch], build: { license: { fileName: 'licenses.md' } } },
   /** Declares the Content-Security-Policy, and moves VitePress's inline scripts to files so that it allows them. */
   transformHtml(html, _file, { page, siteConfig }) {
     const root = '../'.repeat(page.split('/').length - 1);
     const tag = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
+    // Other pages are not folders, although some hosts serve them without `.html`.
+    const redirect = /(?:^|\/)index\.md$/.test(page) ? `<script>${addTrailingSlash}</script>` : '';
     return html
-      .replace(/<meta charset[^>]*>/, `$&${tag}`)
       .replaceAll(/<script( id="[\w-]+")?>(.*?)<\/script>/gs, (_script, id = '', code) => {
         const name = `assets/inline.${createHash('sha256').update(code).digest('hex').slice(0, 8)}.js`;
         writeFileSync(path.join(siteConfig.outDir, name), code);
         return `<script${id} src="${root}${name}"></script>`;
-      });
+      })
+      .replace(/<meta charset[^>]*>/, (charset) => charset + tag + redirect);
   },
 };

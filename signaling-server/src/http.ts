@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname } from 'node:path';
 import { type ServerConfig, signalingVersion } from '@quorate/shared/wire';
-import { serveFile } from './static-files.js';
+import { hasFile, serveFile } from './static-files.js';
 
 export type HttpHandlerOptions = {
   readonly staticDir: string | undefined;
@@ -24,8 +24,8 @@ export const securityHeaders = {
   'Content-Security-Policy': [
     "default-src 'self'",
     // `blob:` lets a page start its worker from memory while the server is down. The hash allows the inline
-    // script in client/index.html. The sandbox for users' protocols needs WebAssembly.
-    "script-src 'self' blob: 'wasm-unsafe-eval' 'sha256-j96WIUHI6fGaP+NuB8v9dxvQv7pdVQ75eji4/e1k3IE='",
+    // script that every page shares with client/index.html. The sandbox for users' protocols needs WebAssembly.
+    "script-src 'self' blob: 'wasm-unsafe-eval' 'sha256-Rvw8jpd9WYkqprP/CeNqSl7SH6f+HcvM5ZOwCEeDD2w='",
     "worker-src 'self' blob:",
     "connect-src 'self'",
     "img-src 'self' data: blob:",
@@ -56,17 +56,33 @@ async function serveClient(
   response: ServerResponse,
 ): Promise<void> {
   const [path = ''] = (request.url ?? '/').split('?', 1);
+  const page = staticDir === undefined ? undefined : await findDocumentationPage(staticDir, path);
+  if (page !== undefined) return redirect(response, page + (request.url ?? '').slice(path.length));
+  if (addTrailingSlash(request, response)) return;
   if (staticDir !== undefined && (await serveFile(staticDir, path, request, response))) return;
   const hint =
     'The built client was not found. Pass its directory with --static. In a source checkout, npm start builds it.';
   if (path === '/') sendText(response, 404, hint);
-  else if (path.startsWith('/docs/'))
+  else if (!path.startsWith('/docs/')) handleUnknownPath(request, response);
+  else if (staticDir !== undefined && (await hasFile(staticDir, '/docs/index.html')))
+    sendText(response, 404, 'The documentation has no such page.');
+  else
     sendText(
       response,
       404,
       'Not found. If you have just run npm start, the documentation is still being built: reload in a moment.',
     );
-  else handleUnknownPath(request, response);
+}
+
+/**
+ * Resolves to the relative URL of the page that an extensionless path names, such as `./hosting.html` for
+ * `/docs/hosting`, or to undefined if there is no such page.
+ */
+async function findDocumentationPage(staticDir: string, path: string): Promise<string | undefined> {
+  const [, folder, name, slash] = /^(\/docs\/(?:[\w-]+\/)*)([\w-]+)(\/?)$/.exec(path) ?? [];
+  if (name === undefined || (await hasFile(staticDir, `${folder}${name}/index.html`))) return undefined;
+  if (!(await hasFile(staticDir, `${folder}${name}.html`))) return undefined;
+  return `${slash === '' ? '.' : '..'}/${name}.html`;
 }
 
 /**
@@ -136,7 +152,7 @@ export function createHttpHandler({
         response.setHeader('Access-Control-Allow-Origin', refusal === undefined ? origin : '*');
       if (refusal === undefined) sendJson(response, config);
       else sendText(response, 403, refusal);
-    } else if (!addTrailingSlash(request, response)) {
+    } else {
       await serveClient(staticDir, request, response);
     }
   };

@@ -38,14 +38,17 @@ it('sends a Content-Security-Policy that restricts connections to its own origin
   expect(headers.get('content-security-policy')?.split('; ')).toContain("connect-src 'self'");
 });
 
-it('allows the inline script of the client’s page by its hash', async () => {
-  const html = readFileSync(new URL('../../client/index.html', import.meta.url), 'utf8');
-  const [, script = ''] = /<script>(.*?)<\/script>/s.exec(html) ?? [];
-  const { headers } = await fetch((await startServer()).url);
-  expect(headers.get('content-security-policy')).toContain(
-    `'sha256-${createHash('sha256').update(script).digest('base64')}'`,
-  );
-});
+it.each(['.', 'playground', 'editor', 'check'])(
+  'allows the script that adds the trailing slash in %s/index.html by its hash',
+  async (folder) => {
+    const html = readFileSync(new URL(`../../client/${folder}/index.html`, import.meta.url), 'utf8');
+    const [, script = ''] = /<script>(.*?)<\/script>/s.exec(html) ?? [];
+    const { headers } = await fetch((await startServer()).url);
+    expect(headers.get('content-security-policy')).toContain(
+      `'sha256-${createHash('sha256').update(script).digest('base64')}'`,
+    );
+  },
+);
 
 it('accepts its own origin when a proxy adds the default port to Host', () => {
   expect(checkOrigin('https://school.example', 'School.example:443', [])).toBeUndefined();

@@ -140,3 +140,35 @@ it.each([
   const { headers } = await fetch(`${url}/assets/app.js`, { headers: { 'accept-encoding': accepted } });
   expect([headers.get('content-encoding'), headers.get('vary')]).toEqual([encoding, 'Accept-Encoding']);
 });
+
+async function serveDocumentation() {
+  const { url, write } = await serve();
+  for (const page of ['index', 'hosting', 'ko/index', 'ko/lessons']) write(`docs/${page}.html`, page);
+  return url;
+}
+
+it.each([
+  ['docs', 'docs/'],
+  ['docs/ko?q=1', 'docs/ko/?q=1'],
+  ['docs/hosting', 'docs/hosting.html'],
+  ['docs/hosting/?q=1', 'docs/hosting.html?q=1'],
+  ['docs/ko/lessons?q=a.b', 'docs/ko/lessons.html?q=a.b'],
+])('redirects /%s to the documentation page /%s', async (from, to) => {
+  const url = await serveDocumentation();
+  const response = await fetch(`${url}/${from}`);
+  expect([response.status, response.url]).toEqual([200, `${url}/${to}`]);
+});
+
+it.each(['docs/missing', 'docs/ko/missing/', 'docs/missing.html', 'docs/..%2f..%2fdist/index'])(
+  'reports that /%s does not exist once the documentation is built',
+  async (target) => {
+    const response = await fetch(`${await serveDocumentation()}/${target}`);
+    expect([response.status, await response.text()]).toEqual([404, 'The documentation has no such page.\n']);
+  },
+);
+
+it('lets a sandboxed frame, whose origin is opaque, load scripts', async () => {
+  const { url } = await serve();
+  const { headers } = await fetch(`${url}/assets/app.js`, { headers: { origin: 'null' } });
+  expect(headers.get('access-control-allow-origin')).toBe('*');
+});

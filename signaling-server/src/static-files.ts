@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import type { ReadStream } from 'node:fs';
+import { access } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { extname } from 'node:path';
+import { extname, join } from 'node:path';
 import send from 'send';
 
 /** Content types of the files for which the build writes a `.gz` copy (client/vite.config.ts). */
@@ -34,6 +35,8 @@ export async function serveFile(
   const headers = {
     // The names below assets/ contain a content hash.
     'Cache-Control': file.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',
+    // A sandboxed frame has an opaque origin, so it requests even its own scripts and fonts with CORS.
+    'Access-Control-Allow-Origin': '*',
     ...(type === undefined ? {} : { 'Content-Type': type, Vary: 'Accept-Encoding' }),
   };
   if (type !== undefined && acceptsGzip.test(request.headers['accept-encoding'] ?? '')) {
@@ -41,6 +44,14 @@ export async function serveFile(
     if (await streamFile(root, `${file}.gz`, gzipHeaders, request, response)) return true;
   }
   return streamFile(root, file, headers, request, response);
+}
+
+/** Resolves to whether `root` has an accessible file at `path`. The caller must ensure that `path` has no `..`. */
+export function hasFile(root: string, path: string): Promise<boolean> {
+  return access(join(root, path)).then(
+    () => true,
+    () => false,
+  );
 }
 
 function streamFile(

@@ -116,8 +116,9 @@ export function formatPlaygroundLink(nodeCount: number, run: SavedRun): string {
  * leaves the current page open.
  */
 export async function navigateTo(search: string): Promise<void> {
-  if (window.location.protocol !== 'file:')
-    await fetch(window.location.pathname, { method: 'HEAD' }).catch(() => {
+  // In a sandboxed frame the page's origin is opaque, so a CORS request for its own URL would fail.
+  if (/^https?:$/.test(window.location.protocol))
+    await fetch(window.location.pathname, { method: 'HEAD', mode: 'no-cors' }).catch(() => {
       throw new Error(playgroundSetupText.peek().isGone);
     });
   window.location.assign(search);
