@@ -45,3 +45,12 @@ test('explains the outcome of an election with a reason specific to each protoco
   expect(why('pbft', 0)).toBe('Each view change rotates the primary, and jun was next.');
   expect(why('multi-paxos', 0)).toBe('jun got promises from a quorum in phase 1.');
 });
+
+test.each([
+  ['raft', 'when-committed'],
+  ['multi-paxos', 'when-committed'],
+  ['reliable', 'will-deliver'],
+])('has no explanation in %s for the choice `constructor` of the topic %s', (protocol, topic) => {
+  const poll: Partial<PollInfo> = { topic, choices: ['constructor', 'b'], correctChoice: 0, nodeStates: [] };
+  expect(explainPollResult(storesFor(protocol, []), poll as PollInfo)).toBe('');
+});

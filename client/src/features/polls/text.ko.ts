@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
@@ -78,11 +79,14 @@ export const polls: typeof pollsText.value = {
       ask: () => '언제 커밋될까요?',
       choices: { now: '바로', 'after-restart': '노드가 재시작하면', never: '커밋되지 않는다' },
       why: ({ choice }) =>
-        ({
-          now: '동작 중인 노드로 정족수를 채웠습니다.',
-          'after-restart': '다시 정족수를 채웠습니다.',
-          never: '정족수는 다시 채웠지만 그 엔트리는 커밋되지 않았습니다.',
-        })[choice] ?? '',
+        getOwn(
+          {
+            now: '동작 중인 노드로 정족수를 채웠습니다.',
+            'after-restart': '다시 정족수를 채웠습니다.',
+            never: '정족수는 다시 채웠지만 그 엔트리는 커밋되지 않았습니다.',
+          },
+          choice,
+        ) ?? '',
     },
     'state-after-restart': {
       before: ([node = '']) => `${appendKoreanParticle(node, '이/가')} 다운된 동안 놓친 엔트리가 있습니다.`,
@@ -97,11 +101,14 @@ export const polls: typeof pollsText.value = {
         `${appendKoreanParticle(text, '은/는')} 결국 ${node}에게 전달될까요?`,
       choices: { yes: '전달된다', no: '전달되지 않는다', 'if-restarted': '송신자가 재시작하면' },
       why: ({ choice }) =>
-        ({
-          yes: '메시지를 받은 노드들이 중계했습니다.',
-          no: '중계하는 노드가 없고, 송신자는 다운되면서 메시지를 잃었습니다.',
-          'if-restarted': '송신자의 디스크에 남아 있었습니다.',
-        })[choice] ?? '',
+        getOwn(
+          {
+            yes: '메시지를 받은 노드들이 중계했습니다.',
+            no: '중계하는 노드가 없고, 송신자는 다운되면서 메시지를 잃었습니다.',
+            'if-restarted': '송신자의 디스크에 남아 있었습니다.',
+          },
+          choice,
+        ) ?? '',
     },
   },
   askClass: (question) => `설문: ${question}`,

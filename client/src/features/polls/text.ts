@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatNumber, pluralize } from '../../ui/text/sentence.js';
@@ -104,11 +105,14 @@ export const pollsText = defineText('polls', {
       ask: () => 'When does it commit?',
       choices: { now: 'immediately', 'after-restart': 'when a node restarts', never: 'never' },
       why: ({ choice }) =>
-        ({
-          now: 'The running nodes formed a quorum.',
-          'after-restart': 'A quorum is up again.',
-          never: 'A quorum is up again, but it has not committed that entry.',
-        })[choice] ?? '',
+        getOwn(
+          {
+            now: 'The running nodes formed a quorum.',
+            'after-restart': 'A quorum is up again.',
+            never: 'A quorum is up again, but it has not committed that entry.',
+          },
+          choice,
+        ) ?? '',
     },
     'state-after-restart': {
       before: ([node]) => `${node} crashed and has missed some entries since.`,
@@ -121,11 +125,14 @@ export const pollsText = defineText('polls', {
       ask: ([, text, node]) => `Will ${node} ever deliver ${text}?`,
       choices: { yes: 'yes', no: 'no', 'if-restarted': 'if the sender restarts' },
       why: ({ choice }) =>
-        ({
-          yes: 'The nodes that had delivered it relayed it.',
-          no: 'No other node relays it, and the sender lost it in the crash.',
-          'if-restarted': 'It was still on the sender’s disk.',
-        })[choice] ?? '',
+        getOwn(
+          {
+            yes: 'The nodes that had delivered it relayed it.',
+            no: 'No other node relays it, and the sender lost it in the crash.',
+            'if-restarted': 'It was still on the sender’s disk.',
+          },
+          choice,
+        ) ?? '',
     },
   } as { readonly [topic: string]: PollTopicText },
   askClass: (question: string) => `Poll: ${question}`,

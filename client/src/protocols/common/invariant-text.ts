@@ -1,3 +1,5 @@
+import { getOwn } from '@quorate/shared/core';
+
 /**
  * An invariant's display name and description. In English, `description` is null, and the description in the
  * protocol's definition is used instead.
@@ -16,9 +18,10 @@ export function describeInvariant(
   table: { readonly [code: string]: InvariantText },
   { invariant, description }: { readonly invariant: string; readonly description: string },
 ): { readonly name: string; readonly description: string } {
+  const text = getOwn(table, invariant);
   const words = invariant.replaceAll('-', ' ');
   return {
-    name: table[invariant]?.name ?? words.charAt(0).toUpperCase() + words.slice(1),
-    description: table[invariant]?.description ?? description,
+    name: text?.name ?? words.charAt(0).toUpperCase() + words.slice(1),
+    description: text?.description ?? description,
   };
 }

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { formatEventField } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
@@ -120,11 +121,14 @@ export const multiPaxos: typeof multiPaxosText.value = {
       ask: () => '언제 선택될까요?',
       choices: { now: '바로', 'after-restart': '노드가 재시작하면', never: '선택되지 않는다' },
       why: ({ choice }) =>
-        ({
-          now: '동작 중인 노드로 정족수가 되었습니다.',
-          'after-restart': '다시 정족수가 되었습니다.',
-          never: '정족수는 돌아왔지만 그 명령은 선택되지 않았습니다.',
-        })[choice] ?? '',
+        getOwn(
+          {
+            now: '동작 중인 노드로 정족수가 되었습니다.',
+            'after-restart': '다시 정족수가 되었습니다.',
+            never: '정족수는 돌아왔지만 그 명령은 선택되지 않았습니다.',
+          },
+          choice,
+        ) ?? '',
     },
   },
   fields: {

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { defineSentences, formatEventField } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
@@ -118,11 +119,14 @@ export const multiPaxosText = defineText('multiPaxos', {
       ask: () => 'When is it chosen?',
       choices: { now: 'immediately', 'after-restart': 'when a node restarts', never: 'never' },
       why: ({ choice }): string =>
-        ({
-          now: 'The running nodes formed a quorum.',
-          'after-restart': 'A quorum is up again.',
-          never: 'A quorum is up again, but it has not chosen that command.',
-        })[choice] ?? '',
+        getOwn(
+          {
+            now: 'The running nodes formed a quorum.',
+            'after-restart': 'A quorum is up again.',
+            never: 'A quorum is up again, but it has not chosen that command.',
+          },
+          choice,
+        ) ?? '',
     },
   },
   fields: {

@@ -1,4 +1,4 @@
-import type { Observation, SequenceWindowProgress } from '@quorate/shared/core';
+import { getOwn, type Observation, type SequenceWindowProgress } from '@quorate/shared/core';
 import { epochColourIndex } from '../../model/layout/diagram-style.js';
 import { computeLogColumns, keepIndexInView, type LogColumn } from '../../model/layout/log-strip.js';
 import type { Member } from '../../model/membership/member.js';
@@ -317,7 +317,7 @@ function Slot(
   const { sequence, phase, epoch, digest, isNull } = slot;
   const about = text.cell(
     sequence,
-    text.phases[phase] ?? phase,
+    getOwn(text.phases, phase) ?? phase,
     epoch,
     isNull ? text.nullRequest : text.digest(digest),
   );

@@ -244,3 +244,15 @@ test('rejects a pending answer when the poll is withdrawn', async () => {
   await sim.waitFor(jun.quorate.polls.withdraw());
   expect(await sim.waitFor(call)).toBe('no-poll');
 });
+
+test('rejects an answer or a correct choice that is not the index of a choice', async () => {
+  const sim = createSimulatedRoom(2, 3);
+  const { polls } = sim.host.quorate;
+  await sim.waitFor(polls.open(lunch));
+  sim.advanceUntil(() => sim.tab(1).quorate.room().poll !== null);
+  // Scripts can pass a value of any type.
+  for (const choice of ['length', 'map', '0', [1], -1, 0.5, 2] as number[]) {
+    expect(await sim.waitFor(errorCodeOf(sim.tab(1).quorate.polls.answer(choice)))).toBe('bad-options');
+    expect(await sim.waitFor(errorCodeOf(polls.reveal(choice)))).toBe('bad-options');
+  }
+});

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { PollInput, PollsApi } from '../../api/polls.js';
-import { type Poll, PollContentSchema } from '../document/poll.js';
+import { checkChoice, type Poll, PollContentSchema } from '../document/poll.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument, promisify } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
@@ -63,6 +63,8 @@ export class RoomPollsApi implements PollsApi {
 
   async reveal(correctChoice: number | null): Promise<void> {
     const { room, poll } = this.#ownPoll();
+    const refusal = correctChoice === null ? null : checkChoice(poll, correctChoice);
+    if (refusal !== null) throw refusal;
     const { first, last } = room.answers.counts() ?? { first: null, last: [] };
     const outcome = { correctChoice, first, last };
     await changeRoomDocument(room, { kind: 'advancePoll', serial: poll.serial, phase: 'revealed', outcome });

@@ -1,6 +1,7 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
 import { RunIdSchema } from './run-id.js';
 
 /**
@@ -81,4 +82,10 @@ export type PollAnswer = v.InferOutput<typeof PollAnswerSchema>;
 /** Returns true if answers can still be submitted or changed. */
 export function isPollAcceptingAnswers({ phase }: Poll): boolean {
   return phase === 'open' || phase === 'discuss';
+}
+
+/** Returns a `bad-options` error unless `choice` is the index of a choice. Scripts can pass a value of any type. */
+export function checkChoice({ choices }: Poll, choice: number): QuorateError | null {
+  if (Number.isInteger(choice) && choice >= 0 && choice < choices.length) return null;
+  return new QuorateError('bad-options', `Pass the index of a choice, from 0 to ${choices.length - 1}.`);
 }

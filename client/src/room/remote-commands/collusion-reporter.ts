@@ -61,8 +61,10 @@ export class CollusionReporter {
     const withdrawal = this.#withdrawals.get(run);
     const plan = getCollusionPlanNumber(spec);
     send(registry, { kind: 'collude', run, plan, members: spec?.colluders ?? [] }, (error) => {
+      // The host refuses a node that cannot collude in this run, and would refuse every repetition too.
+      const isFinal = error === null || error.code === 'unknown-node' || error.code === 'bad-fault';
       // A co-host's acknowledgement is not enough: the host may return with this node still in its registry.
-      const isAcknowledged = error === null && registry === version?.document.host;
+      const isAcknowledged = isFinal && registry === version?.document.host;
       if (isAcknowledged && this.#withdrawals.get(run) === withdrawal) this.#withdrawals.delete(run);
       onSettled?.();
     });

@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
-import { QuorateError } from '../../api/error.js';
+import { QuorateError, type QuorateErrorCode } from '../../api/error.js';
 import type { PollInfo } from '../../api/types.js';
 import type { Listeners } from '../../net/index.js';
 import type { RoomDocumentReplica } from '../document/document-replica.js';
-import { isPollAcceptingAnswers, type Poll, type PollAnswer } from '../document/poll.js';
+import { checkChoice, isPollAcceptingAnswers, type Poll, type PollAnswer } from '../document/poll.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { OwnRecord } from '../tabs/own-record.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
@@ -13,6 +13,12 @@ import { createFailureLogger, type DoneCallback } from '../tools/done.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
 import type { RemoteCommands } from './remote-commands.js';
 import { emptyStoredAnswers, type StoredPollAnswers } from './stored-answers.js';
+
+/**
+ * The errors after which an answer is resent. The tab that opened the poll replies `watching` until it has received the
+ * record of a tab that has just joined.
+ */
+const temporaryErrors: readonly QuorateErrorCode[] = ['unreachable', 'timeout', 'busy', 'watching'];
 
 export type PollAnswersDependencies = {
   readonly self: NodeId;
@@ -95,8 +101,8 @@ export class PollAnswers {
 
   /**
    * Submits this tab's answer to the poll. It is resent, even after a reload, until the tab that opened the
-   * poll acknowledges it. `done` receives a `no-poll` error if the poll closes first, and null if the answer
-   * is acknowledged or replaced by a newer one.
+   * poll acknowledges it. `done` receives a `no-poll` error if the poll closes first, the error of any other
+   * permanent refusal, and null if the answer is acknowledged or replaced by a newer one.
    */
   answer(choice: number, done: DoneCallback): void {
     const poll = this.#poll;
@@ -126,8 +132,7 @@ export class PollAnswers {
     commands.answer(poll.by, { serial, choice }, (error) => {
       this.#isSending = false;
       if (error === null) this.#acknowledged({ serial, choice });
-      else if (error.code === 'no-poll' && this.#stored.serial === serial) this.#finish(closedError());
-      // Any other failure is temporary: the next call retries.
+      else if (!temporaryErrors.includes(error.code)) this.#refused({ serial, choice }, error);
     });
   }
 
@@ -139,6 +144,12 @@ export class PollAnswers {
     }
     if (this.#stored.serial === serial && this.#stored.pending === choice) this.#finish(null);
     else this.sendPending();
+  }
+
+  #refused({ serial, choice }: PollAnswer, error: QuorateError): void {
+    // The next call to `sendPending` sends an answer that has replaced this one.
+    if (this.#stored.serial === serial && this.#stored.pending === choice)
+      this.#finish(error.code === 'no-poll' ? closedError() : error);
   }
 
   #finish(error: QuorateError | null): void {
@@ -167,7 +178,7 @@ export class PollAnswers {
     if (this.#context.tunnels.recordOf(from)?.watching !== false)
       return done(new QuorateError('watching', 'An observer cannot answer.'));
     const isRecorded = this.#put(from, answer.choice);
-    done(isRecorded ? null : new QuorateError('busy', `A poll accepts at most ${maxTabs} answers.`));
+    done(isRecorded ? null : new QuorateError('room-full', `A poll accepts at most ${maxTabs} answers.`));
   }
 
   /**
@@ -262,7 +273,5 @@ function checkAnswer(poll: Poll | null, serial: number, choice: number): Quorate
   if (poll === null || poll.serial !== serial) return new QuorateError('no-poll', 'That poll has ended.');
   if (!isPollAcceptingAnswers(poll))
     return new QuorateError('no-poll', 'The poll no longer accepts answers.');
-  return poll.choices[choice] === undefined
-    ? new QuorateError('bad-options', `Choose one of the ${poll.choices.length} answers.`)
-    : null;
+  return checkChoice(poll, choice);
 }

@@ -55,7 +55,7 @@ export function SpaceTimePanel() {
         describeMessage: (flight) => flightText(flight, nameOf, messageNames),
         crashText: nodeStateText.value.crashed,
         style: getRunProtocol(cluster).diagram,
-        phaseText: (kind) => legend[kind] ?? kind,
+        phaseText: (kind) => getOwn(legend, kind) ?? kind,
       },
     );
     if (Math.abs(drawn - lines) > lines * 0.2) setLines(drawn);

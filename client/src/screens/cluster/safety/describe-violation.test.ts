@@ -5,4 +5,5 @@ test('a violation’s summary says what happened, or else quotes the invariant�
   const summarize = (invariant: string) => summarizeViolation({}, { invariant, description: '' });
   expect(summarize('fresh-reads')).toBe('A stale read occurred.');
   expect(summarize('no-gaps')).toBe('The invariant “No gaps” is violated.');
+  expect(summarize('constructor')).toBe('The invariant “Constructor” is violated.');
 });

@@ -1,4 +1,5 @@
 import type { TraceViolation } from '@quorate/shared/check';
+import { getOwn } from '@quorate/shared/core';
 import { toleratesByzantine } from '../../../cluster/cluster.js';
 import { getProposalCommands } from '../../../model/narration/proposals.js';
 import { describeInvariant, type InvariantText } from '../../../protocols/common/invariant-text.js';
@@ -45,7 +46,9 @@ export function summarizeViolation(
   violated: { readonly invariant: string; readonly description: string },
 ): string {
   const text = safetyText.value;
-  return text.violations[violated.invariant] ?? text.isViolated(describeInvariant(table, violated).name);
+  return (
+    getOwn(text.violations, violated.invariant) ?? text.isViolated(describeInvariant(table, violated).name)
+  );
 }
 
 /** Names the commands on both sides of a conflict. Returns null if the trace no longer has them. */
