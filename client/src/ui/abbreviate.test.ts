@@ -19,3 +19,9 @@ test('keeps the differing end of long texts that share a prefix', () => {
   const words = ['spaghetti with tomatoes and basil', 'spaghetti with tomatoes and onion', 'tea'];
   expect(words.map((word) => elideCommonPrefix(word, words))).toEqual(['spa…basil', 'spa…onion', 'tea']);
 });
+
+test('keeps flags whole in initials and around an elided prefix', () => {
+  expect(abbreviateNames(['🇰🇷Maximilian Huber', '🇰🇷Maximilian Weber'])).toEqual(['🇰🇷. Huber', '🇰🇷. Weber']);
+  const words = [`${'🇰🇷'.repeat(9)}🇩🇪`, `${'🇰🇷'.repeat(9)}🇩🇰`];
+  expect(words.map((word) => elideCommonPrefix(word, words))).toEqual(['🇰🇷🇰🇷🇰🇷…🇰🇷🇰🇷🇰🇷🇩🇪', '🇰🇷🇰🇷🇰🇷…🇰🇷🇰🇷🇰🇷🇩🇰']);
+});

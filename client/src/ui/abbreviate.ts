@@ -1,3 +1,5 @@
+import { splitGraphemes } from '@quorate/shared/core';
+
 /** Names and commands of up to this many characters are not abbreviated. */
 const maxFullLength = 16;
 /** The number of leading characters to keep when a common prefix is elided. */
@@ -35,7 +37,7 @@ function formsOf(name: string): readonly string[] {
   const forms = [
     first.length > maxTitleLength ? first : '',
     `${first} ${second}`.trim(),
-    last === undefined ? '' : `${first.slice(0, 1)}. ${last}`,
+    last === undefined ? '' : `${splitGraphemes(first)[0] ?? ''}. ${last}`,
   ];
   return forms.map((form) => (form.length > maxFullLength ? '' : form));
 }
@@ -43,16 +45,17 @@ function formsOf(name: string): readonly string[] {
 /** Shortens a long text by eliding the prefix that it shares with one of the others, as in `spa…onion`. */
 export function elideCommonPrefix(text: string, others: readonly string[]): string {
   if (text.length <= maxFullLength) return text;
+  const letters = splitGraphemes(text);
   const shared = Math.max(
     0,
-    ...others.map((other) => (other === text ? 0 : commonPrefixLength(text, other))),
+    ...others.map((other) => (other === text ? 0 : commonPrefixLength(letters, splitGraphemes(other)))),
   );
   if (shared < maxFullLength / 2) return text;
-  const from = Math.max(text.lastIndexOf(' ', shared) + 1, shared - maxTitleLength);
-  return `${text.slice(0, prefixLength)}…${text.slice(from)}`;
+  const from = Math.max(letters.lastIndexOf(' ', shared) + 1, shared - maxTitleLength);
+  return [...letters.slice(0, prefixLength), '…', ...letters.slice(from)].join('');
 }
 
-function commonPrefixLength(one: string, other: string): number {
+function commonPrefixLength(one: readonly string[], other: readonly string[]): number {
   let count = 0;
   while (count < one.length && one[count] === other[count]) count++;
   return count;

@@ -1,3 +1,4 @@
+import { splitGraphemes } from '@quorate/shared/core';
 import { fontFamily } from './font.js';
 
 /** Maximum number of cached text widths. The same names and states are measured repeatedly. */
@@ -49,7 +50,7 @@ export function fitTextLines(
 
 function shortened(text: string, maxWidth: number, fontPx: number, weight: 400 | 600): string {
   if (measureTextWidth(text, fontPx, weight) <= maxWidth) return text;
-  const letters = [...text];
+  const letters = splitGraphemes(text);
   for (let count = letters.length - 1; count > 1; count--) {
     const short = `${letters.slice(0, count).join('').trimEnd()}…`;
     if (measureTextWidth(short, fontPx, weight) <= maxWidth) return short;

@@ -1,4 +1,6 @@
-/** Returns the first character of a name in upper case, without splitting a surrogate pair. */
+import { splitGraphemes } from '@quorate/shared/core';
+
+/** Returns the first grapheme of a name in upper case. */
 export function getNameInitial(name: string): string {
-  return [...name.trim()][0]?.toUpperCase() ?? '?';
+  return splitGraphemes(name.trim())[0]?.toUpperCase() ?? '?';
 }

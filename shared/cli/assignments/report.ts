@@ -11,6 +11,7 @@ import {
   type Stall,
   type Violation,
 } from '../../src/assignments/index.js';
+import { clipText } from '../../src/core/index.js';
 
 /** Replaces control characters, with which a program's text could take over a terminal or forge a line. */
 export function sanitise(text: string): string {
@@ -26,8 +27,11 @@ export function formatViolation(
   file: string,
   source: string,
 ): string[] {
-  const code = line === undefined ? undefined : source.split('\n')[line - 1]?.trim().slice(0, 160);
-  return [`${title}: ${explanation}`, ...(code === undefined ? [] : [`  ${file}:${line}  ${code}`])];
+  const code = line === undefined ? undefined : source.split('\n')[line - 1]?.trim();
+  return [
+    `${title}: ${explanation}`,
+    ...(code === undefined ? [] : [`  ${file}:${line}  ${clipText(code, 160)}`]),
+  ];
 }
 
 /** Returns the lines that describe the end of a failed run. */

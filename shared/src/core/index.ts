@@ -21,6 +21,7 @@ export * from './util/counter.js';
 export * from './util/csv.js';
 export * from './util/evict-oldest.js';
 export * from './util/get-own.js';
+export * from './util/graphemes.js';
 export * from './util/minimise.js';
 export * from './util/named-options.js';
 export * from './util/node-name.js';

@@ -11,6 +11,7 @@ import {
 } from '../assignments/index.js';
 import {
   assert,
+  clipText,
   type DiskContents,
   type DiskOp,
   type Effect,
@@ -162,7 +163,7 @@ export class ProgramNode {
     const fields = compareStates(null, sandbox.inspect()).slice(0, maxShownFields);
     this.budget.charge(this.id, this.nowMs, measureWork(0, before, sandbox.usage));
     return Object.fromEntries(
-      fields.map(({ name, after }) => [name.slice(0, maxShownNameLength), summariseField(after)]),
+      fields.map(({ name, after }) => [clipText(name, maxShownNameLength), summariseField(after)]),
     );
   }
 

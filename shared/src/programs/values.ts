@@ -8,9 +8,8 @@ import {
   formatValue,
   type Violation,
 } from '../assignments/index.js';
-import { maxObservationDetailLength, OptionsError } from '../core/index.js';
+import { maxObservationDetailLength, OptionsError, truncateText } from '../core/index.js';
 import { programLimits, type Tagged, taggedSchema } from '../sdk/index.js';
-import { truncateText } from '../wire/index.js';
 
 export const languages = Object.keys(assignmentsText) as readonly AssignmentLanguage[];
 

@@ -1,8 +1,14 @@
-import { type ClockAssumptions, type InstanceName, type NodeId, serverInstanceName } from '../core/index.js';
+import {
+  type ClockAssumptions,
+  type InstanceName,
+  type NodeId,
+  serverInstanceName,
+  truncateText,
+} from '../core/index.js';
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
 import type { ChatValueCounts } from '../store/index.js';
 import { maxChatValueCounts, maxCommandTextLength } from '../trace/index.js';
-import { type Frame, truncateText } from '../wire/index.js';
+import type { Frame } from '../wire/index.js';
 import { BreakpointTable } from './breakpoints/breakpoint-table.js';
 import { EquivocationDetector } from './evidence/equivocation-detector.js';
 import { Instance } from './instance.js';

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { clipText } from '../core/index.js';
 import type { Display, Request, Tagged } from './api.js';
 
 /** The limits on a user's program. Lengths are in characters of source or JSON. */
@@ -55,7 +56,7 @@ export class ProgramError extends Error {
     /** The line in the user's source, counting from 1. */
     readonly line: number | null = null,
   ) {
-    super(message.slice(0, programLimits.logLength));
+    super(clipText(message, programLimits.logLength));
   }
 }
 
@@ -68,6 +69,18 @@ export function listNodeIds(count: number): string[] {
 export function isWithinDepthLimit(value: unknown, depth: number = programLimits.valueDepth): boolean {
   if (typeof value !== 'object' || value === null) return true;
   return depth > 0 && Object.values(value).every((child) => isWithinDepthLimit(child, depth - 1));
+}
+
+/**
+ * Returns the schema of a text that is clipped to `maxLength`. The sandbox cannot find grapheme boundaries, so it sends
+ * two more code units, which show whether the text ends inside a grapheme.
+ */
+export function clippedText(maxLength: number) {
+  return v.pipe(
+    v.string(),
+    v.maxLength(maxLength + 2),
+    v.transform((text) => clipText(text, maxLength)),
+  );
 }
 
 const name = v.pipe(v.string(), v.maxLength(programLimits.nameLength));
@@ -91,5 +104,5 @@ export const nodeActionSchema: v.GenericSchema<unknown, NodeAction> = v.variant(
   v.object({ kind: v.literal('clearTimer'), line, name }),
   v.object({ kind: v.literal('reply'), line, requestId: name, result: boundedValue }),
   v.object({ kind: v.literal('output'), line, output: taggedSchema }),
-  v.object({ kind: v.literal('log'), line, text: v.pipe(v.string(), v.maxLength(programLimits.logLength)) }),
+  v.object({ kind: v.literal('log'), line, text: clippedText(programLimits.logLength) }),
 ]);

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import {
   CounterSchema,
+  clipText,
   maxClaimLength,
   maxCounter,
   maxObservationDetailLength,
@@ -313,6 +314,6 @@ function bad(
   // Valibot's own messages are avoided because they quote the input, however long it is.
   return {
     kind: 'bad',
-    why: `${what} has an invalid field: ${v.getDotPath(issue)?.slice(0, maxNameLength) ?? 'form'}`,
+    why: `${what} has an invalid field: ${clipText(v.getDotPath(issue) ?? 'form', maxNameLength)}`,
   };
 }

@@ -15,7 +15,7 @@ export {
   maxSignedStatementsPerFrame,
 } from './frames.js';
 export { deriveNodeId } from './node-id.js';
-export { decodePayloadForDisplay, formatPayloadPreview, truncateText } from './preview.js';
+export { decodePayloadForDisplay, formatPayloadPreview } from './preview.js';
 export * from './signaling.js';
 export { encodedValueLimits } from './validate-structure.js';
 export {

@@ -9,4 +9,5 @@ test('truncates a payload preview with an ellipsis only if it is too long', () =
   expect(formatPayloadPreview(encodeValue([new Uint8Array(9)]), 64)).toBe('["9 bytes"]');
   // The emoji is a surrogate pair, which truncation must not split.
   expect(formatPayloadPreview(encodeValue('abc😀de'), 5)).toBe('abc…');
+  expect(formatPayloadPreview(encodeValue('ab🇰🇷de'), 5)).toBe('ab…');
 });

@@ -1,4 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { truncateText } from '../core/index.js';
 import { decodeValue } from './value.js';
 import { WireError } from './wire-error.js';
 
@@ -9,13 +10,6 @@ export function formatPayloadPreview(payload: Uint8Array, maxLength: number): st
     (typeof value === 'string' ? value : JSON.stringify(value, summariseBinary)) ?? '',
     maxLength,
   );
-}
-
-/** Truncates text to `maxLength` characters, ending it with an ellipsis if anything was removed. */
-export function truncateText(text: string, maxLength: number): string {
-  if (text.length <= maxLength) return text;
-  // Do not split a surrogate pair.
-  return `${text.slice(0, maxLength - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
 }
 
 /**

@@ -1,4 +1,5 @@
 import { useSignal } from '@preact/signals';
+import { clipText } from '@quorate/shared/core';
 import type { EquivocationEvidence as Piece } from '../../api/types.js';
 import {
   buildEvidenceRows,
@@ -197,7 +198,7 @@ function Row({ row }: { readonly row: EvidenceRow }) {
 }
 
 function shortened(value: string): string {
-  return value.length > shownDigits + 2 ? `${value.slice(0, shownDigits)}…` : value;
+  return value.length > shownDigits + 2 ? `${clipText(value, shownDigits)}…` : value;
 }
 
 /**

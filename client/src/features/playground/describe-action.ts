@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { clipText, getOwn } from '@quorate/shared/core';
 import { affectsLink, anyNodeWildcard, type FaultWithId } from '@quorate/shared/faults';
 import type { SimulationAction } from '@quorate/shared/simulator';
 import { formatCommandForDisplay, formatValueText, tryDecodeOperation } from '@quorate/shared/store';
@@ -81,7 +81,7 @@ function describeStep(
     messageKind === undefined
       ? text.message
       : (getOwn(getRunProtocolText(cluster).messageNames, messageKind) ??
-        messageKind.slice(0, maxLabelLength));
+        clipText(messageKind, maxLabelLength));
   return text[step.kind](message, roster.nameOf(from), roster.nameOf(node));
 }
 
@@ -132,5 +132,5 @@ function describeRequest(cluster: Cluster, operation: Uint8Array): string {
     command === null
       ? formatValueText(decodePayloadForDisplay(operation, maxLabelLength) as Json)
       : formatCommandForDisplay(command);
-  return `“${redact(text).slice(0, maxLabelLength)}”`;
+  return `“${clipText(redact(text), maxLabelLength)}”`;
 }

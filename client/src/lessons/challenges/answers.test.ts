@@ -4,6 +4,7 @@ import {
   type ChallengeAnswer,
   formatStudentAnswer,
   maxStudentAnswers,
+  normaliseStudentName,
   type ParsedStudentAnswer,
   parseStudentAnswers,
   toStudentNameKey,
@@ -108,4 +109,8 @@ test('finds valid answers that follow thousands of junk lines', () => {
   );
   expect(lines.slice(-2)).toMatchObject([{ problem: 'damaged', name: 'Jun' }, answer]);
   expect([lines.length, lines.length + omitted]).toEqual([maxStudentAnswers, scraps.length + 2]);
+});
+
+test('does not truncate a student’s name inside an emoji', () => {
+  expect(normaliseStudentName(`${'a'.repeat(59)}😀`)).toBe('a'.repeat(59));
 });

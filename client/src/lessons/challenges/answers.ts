@@ -1,4 +1,4 @@
-import { quorateVersion } from '@quorate/shared/core';
+import { clipText, quorateVersion } from '@quorate/shared/core';
 import { type ChallengeName, challengeNames, challenges, formerChallengeIds } from './all.js';
 
 /** A student's solution to a challenge, with their explanation of why it worked. */
@@ -142,7 +142,7 @@ function firstLine(text: string): string {
 }
 
 function excerptOf(text: string): string {
-  return firstLine(text).slice(0, maxExcerptLength);
+  return clipText(firstLine(text), maxExcerptLength);
 }
 
 /** Normalises and truncates a student's name for use in submitted answers and URLs. */
@@ -160,10 +160,6 @@ export function toStudentNameKey(name: string): string {
 
 /** Collapses text to one truncated line, and removes anything that would start another field or answer. */
 function sanitise(text: string, maxLength: number): string {
-  return text
-    .replace(separator, ' ')
-    .replace(marker, 'quorate ')
-    .replace(/\s+/g, ' ')
-    .trim()
-    .slice(0, maxLength);
+  const line = text.replace(separator, ' ').replace(marker, 'quorate ').replace(/\s+/g, ' ');
+  return clipText(line.trim(), maxLength);
 }

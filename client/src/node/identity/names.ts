@@ -1,3 +1,4 @@
+import { clipTextToCodePoints } from '@quorate/shared/core';
 import { signalingLimits } from '@quorate/shared/wire';
 
 const numbered = /^(.*\S) ([2-9]|[1-9]\d{1,2})$/u;
@@ -10,5 +11,5 @@ export function getNextNumberedName(name: string): string {
   const [, base = name, number = '1'] = numbered.exec(name) ?? [];
   const suffix = ` ${Number(number) + 1}`;
   const maxBaseLength = signalingLimits.maxNameCodePoints - suffix.length;
-  return [...base].slice(0, maxBaseLength).join('').trimEnd() + suffix;
+  return clipTextToCodePoints(base, maxBaseLength).trimEnd() + suffix;
 }

@@ -1,4 +1,4 @@
-import { CounterSchema } from '@quorate/shared/core';
+import { CounterSchema, clipText } from '@quorate/shared/core';
 import { maxFaults } from '@quorate/shared/faults';
 import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
@@ -143,7 +143,7 @@ const refusedTag = 'refused';
 const maxRefusalLengths = { plane: 16, code: 32, message: 300 } as const;
 
 export function encodeRejectionNotice({ plane, code, message }: RejectionNotice): Uint8Array<ArrayBuffer> {
-  return encodeValue([refusedTag, plane, code, message.slice(0, maxRefusalLengths.message)]);
+  return encodeValue([refusedTag, plane, code, clipText(message, maxRefusalLengths.message)]);
 }
 
 /**
@@ -155,7 +155,7 @@ export function readRejectionNotice(value: unknown): RejectionNotice | null {
   const parts: readonly unknown[] = value;
   const part = (at: number, maxLength: number): string => {
     const given = parts[at];
-    return typeof given === 'string' ? given.slice(0, maxLength) : '';
+    return typeof given === 'string' ? clipText(given, maxLength) : '';
   };
   const { plane, code, message } = maxRefusalLengths;
   return { plane: part(1, plane), code: part(2, code), message: part(3, message) };

@@ -1,4 +1,4 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
+import { clipText, evictOldest, type NodeId } from '@quorate/shared/core';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages, toResultBytesOrError } from '../../api/request-errors.js';
@@ -161,7 +161,7 @@ export class RemoteCommands {
       tunnels.send(from, {
         type: 'commandReply',
         id: message.id,
-        error: error === null ? null : { code: error.code, message: error.message.slice(0, 512) },
+        error: error === null ? null : { code: error.code, message: clipText(error.message, 512) },
       });
     if ((this.#inProgress.get(from) ?? 0) >= maxInProgress) {
       reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
+import { getNextNumberedName } from '../../node/identity/names.js';
 import { abbreviateNames } from '../../ui/abbreviate.js';
 import { checkDisplayName } from '../index.js';
 import { assignUniqueNames } from './unique-names.js';
@@ -84,4 +85,10 @@ test('a voter that rejoins as a new node is recognised by its name, despite the 
   const old = { ...self, id: 'old', name: 'Ada', presence: 'crashed' } as const;
   const back = { ...self, id: 'new', name: 'Ada (2)', chosenName: 'Ada' };
   expect(findRejoinedVoters([old, back], ['old']).get('old')).toBe(back);
+});
+
+test('drops a whole flag to make room for the number of a repeated name', () => {
+  const name = `a${'🇰🇷'.repeat(15)}`;
+  expect(unique(name, name)[1]).toBe(`a${'🇰🇷'.repeat(13)} (2)`);
+  expect(getNextNumberedName(name)).toBe(`a${'🇰🇷'.repeat(14)} 2`);
 });

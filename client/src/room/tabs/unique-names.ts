@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import { clipTextToCodePoints, type NodeId } from '@quorate/shared/core';
 import { signalingLimits } from '@quorate/shared/wire';
 
 /** Returns a key that is equal for names that differ only in case, width, spacing or invisible characters. */
@@ -31,5 +31,5 @@ export function assignUniqueNames(
 }
 
 function withSuffix(name: string, suffix: string): string {
-  return [...name].slice(0, signalingLimits.maxNameCodePoints - suffix.length).join('') + suffix;
+  return clipTextToCodePoints(name, signalingLimits.maxNameCodePoints - suffix.length) + suffix;
 }

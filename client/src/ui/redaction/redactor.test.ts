@@ -1,5 +1,5 @@
+import { truncateText } from '@quorate/shared/core';
 import { maxCommandTextLength, maxPayloadPreviewLength } from '@quorate/shared/trace';
-import { truncateText } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { createRedactor } from './redactor.js';
 
@@ -62,3 +62,10 @@ test.each(['.*x', '(x', '[a-', '\\w', 'a|b', 'x…', '😀', 'a'.repeat(64), '({
     expect(redact(`put /lunch ${word}`)).toBe('put /lunch ***');
   },
 );
+
+test('redacts a long text whose truncation dropped a whole emoji sequence', () => {
+  const long = `${'a'.repeat(maxCommandTextLength - 8)}👩‍👩‍👧‍👦 and more`;
+  const truncated = truncateText(long, maxCommandTextLength);
+  expect(truncated).toMatch(/a…$/);
+  expect(createRedactor([truncated])(`Ada: ${long}`)).toBe('Ada: ***');
+});

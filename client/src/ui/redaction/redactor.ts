@@ -1,3 +1,4 @@
+import { maxGraphemeLength } from '@quorate/shared/core';
 import { maxCommandTextLength, maxPayloadPreviewLength } from '@quorate/shared/trace';
 
 /**
@@ -45,13 +46,12 @@ function normalise(text: string): string {
 
 /**
  * Returns whether `word` is the start of a longer text that a node truncated for its trace.
- * Such a word may be one character shorter than the truncation limit, because surrogate pairs are never
- * split.
+ * Such a word may be shorter than the truncation limit, because graphemes are not split.
  */
 function isTruncated(word: string): boolean {
   return (
     word.endsWith(ellipsis) &&
-    truncationLengths.some((most) => word.length === most || word.length === most - 1)
+    truncationLengths.some((most) => word.length <= most && word.length >= most - maxGraphemeLength)
   );
 }
 

@@ -1,3 +1,4 @@
+import { truncateText } from '../../core/index.js';
 import type { NodeAction, NodeState, ProgramError } from '../../sdk/index.js';
 import type { HarnessText } from './text.js';
 import type { RunEvent, Step, Violation } from './types.js';
@@ -49,8 +50,7 @@ export function formatValue(value: unknown, maxLength = 200): string {
     const fields = Object.entries(part).map(([name, field]) => `${name}: ${write(field)}`);
     return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
   };
-  const text = write(value);
-  return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
+  return truncateText(write(value), maxLength);
 }
 
 /** Writes an action as the call that caused it, such as `setTimer("election", 150)`. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { clipText } from '../../core/index.js';
 import { type NodeAction, programLimits, type Tagged } from '../../sdk/index.js';
 import type { HarnessText } from './text.js';
 import type { Step, Violation } from './types.js';
@@ -73,7 +74,7 @@ export function findFormatError(formats: readonly Format[], value: Tagged, text:
   if (issues === undefined) return null;
   return text.wrongField(
     v.getDotPath(issues[0]) ?? '',
-    issues[0].received.slice(0, 40),
+    clipText(issues[0].received, 40),
     describeFormat(format),
   );
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { checkLinearizability, type HistoryLine } from '../../check/index.js';
-import { minimiseFailingInput } from '../../core/index.js';
+import { clipText, minimiseFailingInput } from '../../core/index.js';
 import { ElectionChecker } from '../election/checker.js';
 import { formatValue } from '../harness/describe.js';
 import type { Checker, Violation } from '../harness/types.js';
@@ -126,5 +126,5 @@ function toHistory(operations: readonly Operation[]): HistoryLine[] {
 function formatCommand(command: Command): string {
   if (command === null) return 'no-op';
   const value = command.type === 'put' ? ` = ${formatValue(command.value)}` : '';
-  return `${command.id.slice(0, 64)}: ${command.type} ${formatValue(command.key)}${value}`;
+  return `${clipText(command.id, 64)}: ${command.type} ${formatValue(command.key)}${value}`;
 }

@@ -1,4 +1,4 @@
-import { evictOldest, type WrittenEntry } from '../../core/index.js';
+import { evictOldest, truncateText, type WrittenEntry } from '../../core/index.js';
 import { decodeLogCommand, describeEntry } from '../../store/index.js';
 import {
   type InternalLogEntryKind,
@@ -6,7 +6,6 @@ import {
   maxLogEntriesPerEvent,
   type TraceEventBody,
 } from '../../trace/index.js';
-import { truncateText } from '../../wire/index.js';
 
 /**
  * Number of recently reported log positions to remember, so that an entry reported when written is not

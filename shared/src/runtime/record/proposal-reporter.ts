@@ -1,7 +1,6 @@
-import type { AcceptedCommandBatch } from '../../core/index.js';
+import { type AcceptedCommandBatch, truncateText } from '../../core/index.js';
 import { describeEntry } from '../../store/index.js';
 import { maxCommandTextLength, maxProposedCommandsPerEvent, type TraceEventBody } from '../../trace/index.js';
-import { truncateText } from '../../wire/index.js';
 
 /** Maximum number of proposals reported per flush. If more were accepted, the newest are reported. */
 const maxPending = 8;

@@ -1,7 +1,7 @@
-import type { DeliveredBroadcast } from '../../core/index.js';
+import { type DeliveredBroadcast, truncateText } from '../../core/index.js';
 import { formatLogEntryText } from '../../store/index.js';
 import { maxCommandTextLength, maxRecentCommands } from '../../trace/index.js';
-import { formatPayloadPreview, truncateText } from '../../wire/index.js';
+import { formatPayloadPreview } from '../../wire/index.js';
 
 /**
  * Maximum number of recent commands that are stored. It is more than the UI shows, because commands that open

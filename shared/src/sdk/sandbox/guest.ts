@@ -81,7 +81,7 @@ export const guestSource = String.raw`(() => {
   function log(...values) {
     if (actions === null) return;
     const text = values.map((value) => (typeof value === 'object' ? inspect(value) : String(value))).join(' ');
-    act('log', '"text":' + stringify(text.slice(0, limits.logLength)));
+    act('log', '"text":' + stringify(text.slice(0, limits.logLength + 2)));
   }
 
   const createNode = (id, peers) => Object.seal({
@@ -153,7 +153,7 @@ export const guestSource = String.raw`(() => {
       for (const name of Object.keys(protocol))
         if (/^on[A-Z]/.test(name) && !functionNames.includes(name))
           fail(name + ' is not a handler. The handlers are onStart, onMessage, onTimer and onRequest.');
-      const name = String(protocol.name ?? 'protocol').slice(0, limits.nameLength);
+      const name = String(protocol.name ?? 'protocol').slice(0, limits.nameLength + 2);
       return stringify({ name, hasInvariants: Object.keys(protocol.invariants ?? {}).length > 0 });
     },
     handle(input, timeMs, start) {

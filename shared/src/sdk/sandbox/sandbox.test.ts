@@ -99,6 +99,11 @@ describe('a sandbox', () => {
     expect(() => sandbox.handle(tick, 1)).toThrow('cannot store NaN (in "term")');
   });
 
+  it('truncates a long log line between two emoji', async () => {
+    const sandbox = await load(define("onStart(node) { node.log('a' + '🇰🇷'.repeat(200)); }"));
+    expect(sandbox.start(options, 0).actions).toMatchObject([{ text: `a${'🇰🇷'.repeat(124)}` }]);
+  });
+
   it('lets a program declare its own Promise', async () => {
     const sandbox = await load(`const Promise = 'P'; ${define('onStart(node) { node.log(Promise); }')}`);
     expect(sandbox.start(options, 0).actions).toMatchObject([{ text: 'P' }]);

@@ -1,7 +1,9 @@
 import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
 import * as v from 'valibot';
+import { clipText } from '../../core/index.js';
 import type { Display } from '../api.js';
 import {
+  clippedText,
   type HandlerResult,
   isWithinDepthLimit,
   type NodeAction,
@@ -34,7 +36,7 @@ export type StartOptions = {
 };
 
 const descriptionSchema = v.object({
-  name: v.pipe(v.string(), v.maxLength(programLimits.nameLength)),
+  name: clippedText(programLimits.nameLength),
   hasInvariants: v.boolean(),
 });
 const durableSchema = v.pipe(
@@ -129,9 +131,8 @@ export class Sandbox {
    */
   findViolatedInvariant(nodes: readonly (NodeState & { readonly id: string })[]): string | null {
     this.#reset();
-    return (
-      this.#call(v.nullable(v.string()), 'checkInvariants', nodes)?.slice(0, programLimits.logLength) ?? null
-    );
+    const violated = this.#call(v.nullable(v.string()), 'checkInvariants', nodes);
+    return violated === null ? null : clipText(violated, programLimits.logLength);
   }
 
   #callHandler(input: NodeInput, nowMs: number, start: StartOptions | null): HandlerResult {

@@ -1,4 +1,5 @@
 import type { RunEvent } from '@quorate/shared/assignments';
+import { truncateText } from '@quorate/shared/core';
 import { crownPath } from '../../../ui/icons.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { editorText } from '../text/index.js';
@@ -143,7 +144,7 @@ function NodeDisc({
       <text class="run-node-id">{isLarge ? node.id.slice(1) : node.id}</text>
       {!isLarge && (
         <text class="run-caption" y={at.y > 130 ? 34 : isLeader ? -50 : -34}>
-          {caption.length > maxCaptionLength ? `${caption.slice(0, maxCaptionLength - 1)}…` : caption}
+          {truncateText(caption, maxCaptionLength)}
         </text>
       )}
     </g>

@@ -6,6 +6,7 @@ import {
   type RunEvent,
   type StepEvent,
 } from '@quorate/shared/assignments';
+import { clipText } from '@quorate/shared/core';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { editorText, harnessText } from '../text/index.js';
@@ -106,8 +107,7 @@ function StateTable({ replay, event: { node, before, after } }: Omit<Props<StepE
                   title={text.previousChange}
                   onClick={() => replay.selectPreviousChange(node, row.field)}
                 >
-                  {row.name
-                    .slice(0, previewLength)
+                  {clipText(row.name, previewLength)
                     .split(/(?=\.)/)
                     .flatMap((part, i) => [<wbr key={i} />, part])}
                 </button>
@@ -145,7 +145,7 @@ export function NodeStates({ cluster }: { readonly cluster: ClusterState }) {
               <strong>{node.id}</strong> <span class="muted">{describeNode(node)}</span>
               {fields.slice(0, maxRows).map(({ name, after }) => (
                 <p key={name}>
-                  <code class="muted">{name.slice(0, previewLength)}:</code> <Value value={after} />
+                  <code class="muted">{clipText(name, previewLength)}:</code> <Value value={after} />
                 </p>
               ))}
               <OmittedRows count={fields.length} />
@@ -169,7 +169,7 @@ function LongCode({ text }: { readonly text: string }) {
   if (text.length <= previewLength) return <code>{text}</code>;
   return (
     <span>
-      <code>{isExpanded ? text : `${text.slice(0, previewLength)}…`}</code>{' '}
+      <code>{isExpanded ? text : `${clipText(text, previewLength)}…`}</code>{' '}
       <button type="button" class="run-jump" onClick={() => setExpanded(!isExpanded)}>
         {editorText.value[isExpanded ? 'showLess' : 'showMore']}
       </button>

@@ -5,6 +5,7 @@ import {
   type Stall,
   type Violation,
 } from '@quorate/shared/assignments';
+import { clipText } from '@quorate/shared/core';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
@@ -37,7 +38,7 @@ export function FailureView({ workspace, violation }: Props & { readonly violati
       <div role="alert">
         <h2>{violation.title}</h2>
         <p>
-          <TextWithCode text={violation.explanation.slice(0, maxExplanationLength)} />
+          <TextWithCode text={clipText(violation.explanation, maxExplanationLength)} />
         </p>
       </div>
       <SourceLine workspace={workspace} line={violation.line} />

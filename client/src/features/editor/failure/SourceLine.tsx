@@ -1,3 +1,4 @@
+import { clipText } from '@quorate/shared/core';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { mapLine } from '../code/lines.js';
 import { editorText } from '../text/index.js';
@@ -32,7 +33,7 @@ export function SourceLine({
       <button type="button" class="run-jump" disabled={current === null} onClick={show}>
         {editorText.value.line(current ?? line)}
       </button>
-      <code>{code.trim().slice(0, maxQuotedLength)}</code>
+      <code>{clipText(code.trim(), maxQuotedLength)}</code>
     </p>
   );
 }

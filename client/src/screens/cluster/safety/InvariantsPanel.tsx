@@ -1,4 +1,5 @@
 import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
+import { clipText } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../../cluster/cluster.js';
@@ -266,7 +267,7 @@ function reasonOf(
       return subject === '' ? reasons.chosen(first, second) : reasons.accepted(last, first, second);
     case 'applied':
       if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
-      return reasons.applied(last, first, one.value.slice(0, 6), second, other.value.slice(0, 6));
+      return reasons.applied(last, first, clipText(one.value, 6), second, clipText(other.value, 6));
     case 'prepared':
       return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
     case 'in-order':
