@@ -1,3 +1,4 @@
+import type { Effect } from '../../core/index.js';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import {
@@ -183,4 +184,62 @@ it.each([
   { action: 'crash', on: { event: 'lead' }, nodes: Array.from({ length: 17 }, () => 'n1') },
 ])('rejects the invalid breakpoint %#', (given) => {
   expect(v.is(breakpointSchema, given)).toBe(false);
+});
+
+describe('matching and replacing breakpoints', () => {
+  const note = (code: string) => ({ type: 'note', code, data: {} }) as const;
+
+  it('sends a held message once the last breakpoint that holds it is removed', () => {
+    const { harness, set, one, two } = startWith(holdAllMessages, holdAllMessages);
+    one.sendText(two, 'a');
+    set([holdAllMessages]);
+    set([]);
+    harness.run(10);
+    expect(two.texts()).toEqual(['a']);
+  });
+
+  it('holds only the named timer, traces that, and keeps holding it when other breakpoints change', () => {
+    const { harness, set, one, two } = startWith(holdTimer);
+    one.performEffects([setTimer, { ...setTimer, timer: 'other' }, sendText('n2', 'a')]);
+    harness.run(500);
+    set([holdTimer, holdAllMessages]);
+    harness.run(500);
+    expect(two.texts()).toEqual(['a']);
+    expect(one.eventsOfType('timeout')).toMatchObject([{ timer: 'other' }]);
+    expect(one.traced('breakpoint')).toHaveLength(1);
+  });
+
+  it('releases a held timer only once', () => {
+    const { harness, set, one } = startWith(holdTimer);
+    one.performEffects([setTimer]);
+    for (let i = 0; i < 3; i++) {
+      harness.run(200);
+      set([]);
+    }
+    expect(one.eventsOfType('timeout')).toHaveLength(1);
+  });
+
+  it.each<[Breakpoint['on'], Effect<never>, Effect<never>]>([
+    [{ event: 'note', code: 'lunch' }, note('dinner'), note('lunch')],
+    [{ event: 'timeout', timer: 't' }, { ...setTimer, timer: 'other' }, setTimer],
+  ])('pauses at %j and at no other event of that kind', (on, other, matching) => {
+    const { harness, hits, one } = startWith({ action: 'pause', on });
+    const counts = [other, matching].map((effect) => {
+      one.performEffects([effect]);
+      harness.run(200);
+      return hits.length;
+    });
+    expect(counts).toEqual([0, 1]);
+  });
+
+  it('pauses on receiving a message only from the listed nodes', () => {
+    const on = { event: 'receive', from: ['n3'] } as const;
+    const { harness, hits, one, two, three } = startWith({ action: 'pause', on, nodes: ['n1'] });
+    const counts = [two, three].map((sender) => {
+      sender.sendText(one, 'a');
+      harness.run(10);
+      return hits.length;
+    });
+    expect(counts).toEqual([0, 1]);
+  });
 });

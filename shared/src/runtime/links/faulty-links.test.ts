@@ -74,3 +74,9 @@ describe('faults on incoming messages', () => {
     ]);
   });
 });
+
+it('counts a message that a cut blocks on arrival', () => {
+  const links = linksWith({ kind: 'cut', ...back });
+  expect([links.cutOnArrival('b'), links.cutOnArrival('c')]).toEqual([{ by: 'cut', fault: 'f1' }, null]);
+  expect(links.counts()).toEqual({ f1: 1 });
+});

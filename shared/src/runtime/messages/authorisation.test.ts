@@ -29,6 +29,7 @@ describe('a message that only servers may send', () => {
     ['the initial voters, if there is no membership', true, null, ['n2']],
     ['added servers, too', true, all, ['n2', 'n3']],
     ['no added server, if the voters cannot change', false, all, ['n2']],
+    ['no retired server', true, { ...all, retired: ['n2'] }, ['n3']],
     ['no removed tab', true, { ...all, removed: ['n2'] }, ['n3']],
     ['no voter that has left its group', true, { ...all, servers: ['n1', 'n3'], isGroup: true }, ['n3']],
   ])('is accepted from %s', (_, canChange, current, accepted) => {
@@ -57,4 +58,25 @@ test('snapshots from clients cannot crowd out a snapshot from a newly added serv
   harness.run(10);
   harness.n1.receive('n3', encodeSnapshotChunk());
   expect(acceptedSenders(harness)).toEqual(['n3']);
+});
+
+describe('a message that the protocol restricts', () => {
+  function deliver(protocol: typeof toyProtocol): RuntimeHarness {
+    const runtime = { isAdministrator: (node: string) => node === 'n3' };
+    const harness = new RuntimeHarness({ nodes: 3, runtime }).start({ protocol });
+    for (const from of ['n2', 'n3']) harness.n1.receive(from, encodeTestMessageFrame({ ...say, text: from }));
+    return harness;
+  }
+
+  test('is dropped, and traced as unauthorised, if no peer may send it', () => {
+    const harness = deliver({ ...toyProtocol, senderOf: () => 'nobody' });
+    expect(acceptedSenders(harness)).toEqual([]);
+    expect(harness.n1.traced('lost')).toMatchObject([{ reason: 'unauthorised' }, { reason: 'unauthorised' }]);
+  });
+
+  test('is accepted only from an administrator if it requests a change of voters', () => {
+    const changeRequestedBy = (message: object) => ('text' in message ? String(message.text) : null);
+    const harness = deliver({ ...toyProtocol, voters: { ...toyProtocol.voters, changeRequestedBy } });
+    expect(acceptedSenders(harness)).toEqual(['n3']);
+  });
 });

@@ -96,6 +96,29 @@ describe('Inbox', () => {
     run();
     expect(out).toHaveLength(40_000);
   });
+
+  it('postpones a message from its due time, together with the later ones that would overtake it', () => {
+    const { inbox, add, out, run } = setUp({ messages: 100, bytes: 10_000 });
+    add('other', 'x', undefined, 10);
+    for (const [item, delayMs] of [['first', 5], ['second', 10], ['third', 20], ['last', 110]] as const)
+      add('a', item, undefined, delayMs);
+    expect(inbox.postpone((item) => item === 'second', 100)).toEqual({ from: 'a', items: ['second', 'third'], dueMs: 110 });
+    run(109);
+    expect(out).toEqual(['a first', 'other x']);
+    expect(inbox.postpone((item) => item === 'first', 100)).toBeNull();
+    inbox.postpone((item) => item === 'last', 100);
+    expect(inbox.getDueMs('a', 0)).toBe(210);
+  });
+
+  it('starts no signature check for a message that it has dropped', () => {
+    const { inbox, add } = setUp({ messages: 1_000, bytes: 1_000_000 });
+    const begun: Done[] = [];
+    for (let i = 0; i < 100; i++) add('a', `${i}`, (done) => begun.push(done));
+    const count = begun.length;
+    inbox.drop('a');
+    begun[0]?.(true);
+    expect(begun).toHaveLength(count);
+  });
 });
 
 describe('messages from one peer', () => {

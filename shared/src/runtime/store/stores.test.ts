@@ -76,4 +76,12 @@ describe('StoreWithTentativeCopy', () => {
       digestAfter(open, one, { index: 3, command: put(2, 4) }),
     );
   });
+
+  it('names the clients to notify with the entry that fires their watches', () => {
+    const operation = encodeOperation({ op: 'watch', path: '/a', of: 'value' });
+    const watch = encodeEnvelope({ client: 'watcher', session: 2, sequence: 1, firstUnanswered: 1, operation });
+    const commands = [open.command, encodeOpenSession('watcher', 'b'), watch, put(1, 1)];
+    const outcomes = new StoreWithTentativeCopy().commit(commands.map((command, i) => ({ index: i + 1, command })));
+    expect(outcomes.map(({ clientsToNotify }) => clientsToNotify)).toEqual([undefined, undefined, undefined, ['watcher']]);
+  });
 });

@@ -1,6 +1,7 @@
+import { encodeEnvelope, encodeOperation, encodeOpenSession } from '../../store/index.js';
+import { emptyLogObservation, type Observation, type ProtocolKind } from '../../core/index.js';
 import { describe, expect, it } from 'vitest';
 import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
-import type { Observation, ProtocolKind } from '../../core/index.js';
 import type { PauseTrigger } from '../breakpoints/breakpoint.js';
 import { messageStepDelayMs } from './message-steps.js';
 import { PauseTriggerDetector } from './stepping.js';
@@ -182,4 +183,38 @@ describe('pausing automatically at a protocol event', () => {
   });
 
   // The toy protocol has no leaders or user commands, so treat it as a single-decree protocol.
+});
+
+describe('a pause trigger in a replicated log', () => {
+  const follower: Observation = { ...emptyLogObservation, role: 'follower', epoch: 1, leader: null };
+  const candidate: Observation = { ...follower, role: 'candidate', votes: { a: 'yes' } };
+  const createDetector = (milestone: PauseTrigger, initial = follower) =>
+    new PauseTriggerDetector({ milestone, committed: 5 }, 'a', initial, { kind: 'log' });
+
+  it('counts only the final commit of a user’s command that was not committed before', () => {
+    const operation = encodeOperation({ op: 'put', path: '/lunch', value: 'pizza' });
+    const put = encodeEnvelope({ client: 'z', session: 1, sequence: 1, firstUnanswered: 1, operation });
+    const isReachedBy = (index: number, command: Uint8Array | null, extra = {}): boolean =>
+      createDetector('commit').isReached(follower, [
+        { type: 'cancelTimer', timer: 't' },
+        { type: 'commit', entries: [{ index, command }], ...extra },
+      ]);
+    expect(isReachedBy(6, put)).toBe(true);
+    expect(isReachedBy(5, put)).toBe(false);
+    expect(isReachedBy(6, put, { isTentative: true })).toBe(false);
+    expect([isReachedBy(6, null), isReachedBy(6, encodeOpenSession('z', ''))]).toEqual([false, false]);
+  });
+
+  it('counts neither a PreVote nor a candidacy that had already begun', () => {
+    expect(createDetector('candidacy').isReached(candidate)).toBe(true);
+    expect(createDetector('candidacy').isReached({ ...candidate, role: 'pre-candidate' })).toBe(false);
+    expect(createDetector('candidacy', candidate).isReached(candidate)).toBe(false);
+  });
+
+  it('counts neither another node’s leadership nor one that had already begun', () => {
+    const leader = { ...follower, role: 'leader', leader: 'a' };
+    expect(createDetector('lead').isReached(leader)).toBe(true);
+    expect(createDetector('lead').isReached({ ...follower, leader: 'b' })).toBe(false);
+    expect(createDetector('lead', leader).isReached(leader)).toBe(false);
+  });
 });
