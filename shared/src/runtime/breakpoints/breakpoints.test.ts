@@ -1,4 +1,3 @@
-import type { Effect } from '../../core/index.js';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import {
@@ -8,6 +7,7 @@ import {
   sendText,
   toyProtocol,
 } from '../../../testing/runtime/index.js';
+import type { Effect } from '../../core/index.js';
 import { Checkpoint } from '../../simulator/index.js';
 import { maxHeldMessages } from '../limits.js';
 import { type Breakpoint, type BreakpointEvent, type BreakpointHit, breakpointSchema } from './breakpoint.js';

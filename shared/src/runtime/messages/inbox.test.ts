@@ -100,9 +100,18 @@ describe('Inbox', () => {
   it('postpones a message from its due time, together with the later ones that would overtake it', () => {
     const { inbox, add, out, run } = setUp({ messages: 100, bytes: 10_000 });
     add('other', 'x', undefined, 10);
-    for (const [item, delayMs] of [['first', 5], ['second', 10], ['third', 20], ['last', 110]] as const)
+    for (const [item, delayMs] of [
+      ['first', 5],
+      ['second', 10],
+      ['third', 20],
+      ['last', 110],
+    ] as const)
       add('a', item, undefined, delayMs);
-    expect(inbox.postpone((item) => item === 'second', 100)).toEqual({ from: 'a', items: ['second', 'third'], dueMs: 110 });
+    expect(inbox.postpone((item) => item === 'second', 100)).toEqual({
+      from: 'a',
+      items: ['second', 'third'],
+      dueMs: 110,
+    });
     run(109);
     expect(out).toEqual(['a first', 'other x']);
     expect(inbox.postpone((item) => item === 'first', 100)).toBeNull();

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Scheduler } from '../../core/index.js';
 import { storeLimits } from '../../store/index.js';
+import type { RequestResult } from '../index.js';
 import { ClusterClock } from '../time/cluster-clock.js';
 import { SessionExpiry } from './session-expiry.js';
 
@@ -12,15 +13,21 @@ const checkMs = sessionMs / 10;
 function start(trustsLeader = true) {
   const scheduler = new Scheduler();
   const cluster = { epoch: 1, leader: 'a', lastUse: 1, removed: '' };
-  const claims: ((ok: boolean) => void)[] = [];
+  const claims: ((result: RequestResult) => void)[] = [];
   const expiry = new SessionExpiry({
-    self: 'a',
-    clock: new ClusterClock(scheduler.clock(() => true)),
-    expirableSessions: () => [{ session: 1, client: 'z', lastUse: cluster.lastUse, sessionMs }],
-    isRemoved: (client) => client === cluster.removed,
-    leadershipStatus: () => ({ role: 'server', epoch: cluster.epoch, leader: cluster.leader }),
+    run: {
+      node: { self: 'a' },
+      localClock: new ClusterClock(scheduler.clock(() => true)),
+      authorisation: { isRemoved: (client) => client === cluster.removed },
+    },
+    loop: { leadershipStatus: () => ({ role: 'server', epoch: cluster.epoch, leader: cluster.leader }) },
+    stores: {
+      committed: {
+        expirableSessions: () => [{ session: 1, client: 'z', lastUse: cluster.lastUse, sessionMs }],
+      },
+    },
+    requests: { request: (_kind, _operation, done) => claims.push(done) },
     trustsLeader,
-    claim: (_operation, done) => claims.push(done),
   });
   expiry.scheduleCheck();
   /** Advances the clock and returns the number of claims so far. */
@@ -35,7 +42,7 @@ describe('session expiry', () => {
   it('claims an idle session once, and again only if that claim is not committed', () => {
     const { claims, claimsAfter } = start();
     expect([claimsAfter(checkMs + sessionMs - 1), claimsAfter(1), claimsAfter(sessionMs)]).toEqual([0, 1, 1]);
-    claims[0]?.(false);
+    claims[0]?.({ ok: false, error: 'timeout' });
     expect(claimsAfter(checkMs)).toBe(2);
   });
 

@@ -3,7 +3,6 @@ import type { ProcessLoop } from '../process-loop.js';
 import type { RunServices } from '../run-services.js';
 import type { CancelCallback } from '../time/cluster-clock.js';
 import type { UserRequests } from '../user-requests.js';
-import type { StoreWithTentativeCopy } from './stores.js';
 
 /** Number of checks for idle sessions within the shortest session timeout. */
 const checksPerTimeout = 10;
@@ -15,10 +14,13 @@ type IdleSession = {
 };
 
 type SessionExpiryDependencies = {
-  readonly run: RunServices;
-  readonly loop: ProcessLoop;
-  readonly stores: StoreWithTentativeCopy;
-  readonly requests: UserRequests;
+  readonly run: Pick<RunServices, 'localClock'> & {
+    readonly node: Pick<RunServices['node'], 'self'>;
+    readonly authorisation: Pick<RunServices['authorisation'], 'isRemoved'>;
+  };
+  readonly loop: Pick<ProcessLoop, 'leadershipStatus'>;
+  readonly stores: { readonly committed: Pick<Store, 'expirableSessions'> };
+  readonly requests: Pick<UserRequests, 'request'>;
   /**
    * Whether the leader alone decides that a session has timed out. False under Byzantine fault tolerance,
    * where every server measures idle time and several must agree.

@@ -79,9 +79,22 @@ describe('StoreWithTentativeCopy', () => {
 
   it('names the clients to notify with the entry that fires their watches', () => {
     const operation = encodeOperation({ op: 'watch', path: '/a', of: 'value' });
-    const watch = encodeEnvelope({ client: 'watcher', session: 2, sequence: 1, firstUnanswered: 1, operation });
+    const watch = encodeEnvelope({
+      client: 'watcher',
+      session: 2,
+      sequence: 1,
+      firstUnanswered: 1,
+      operation,
+    });
     const commands = [open.command, encodeOpenSession('watcher', 'b'), watch, put(1, 1)];
-    const outcomes = new StoreWithTentativeCopy().commit(commands.map((command, i) => ({ index: i + 1, command })));
-    expect(outcomes.map(({ clientsToNotify }) => clientsToNotify)).toEqual([undefined, undefined, undefined, ['watcher']]);
+    const outcomes = new StoreWithTentativeCopy().commit(
+      commands.map((command, i) => ({ index: i + 1, command })),
+    );
+    expect(outcomes.map(({ clientsToNotify }) => clientsToNotify)).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      ['watcher'],
+    ]);
   });
 });

@@ -10,7 +10,9 @@ function createDetector() {
   let sleptMs = 0;
   const machineClock = { ...scheduler.clock(() => true), dateMs: () => scheduler.nowMs + sleptMs };
   const sleeps: number[] = [];
-  const detector = new SleepDetector(machineClock, new ClusterClock(machineClock), (byMs) => sleeps.push(byMs));
+  const detector = new SleepDetector(machineClock, new ClusterClock(machineClock), (byMs) =>
+    sleeps.push(byMs),
+  );
   const run = (ms: number): void => scheduler.advanceTo(scheduler.nowMs + ms);
   const sleep = (ms: number): void => {
     sleptMs += ms;

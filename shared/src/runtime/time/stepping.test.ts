@@ -1,7 +1,7 @@
-import { encodeEnvelope, encodeOperation, encodeOpenSession } from '../../store/index.js';
-import { emptyLogObservation, type Observation, type ProtocolKind } from '../../core/index.js';
 import { describe, expect, it } from 'vitest';
 import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
+import { emptyLogObservation, type Observation, type ProtocolKind } from '../../core/index.js';
+import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
 import type { PauseTrigger } from '../breakpoints/breakpoint.js';
 import { messageStepDelayMs } from './message-steps.js';
 import { PauseTriggerDetector } from './stepping.js';
@@ -186,7 +186,13 @@ describe('pausing automatically at a protocol event', () => {
 });
 
 describe('a pause trigger in a replicated log', () => {
-  const follower: Observation = { ...emptyLogObservation, role: 'follower', epoch: 1, leader: null };
+  const follower: Observation = {
+    ...emptyLogObservation,
+    role: 'follower',
+    epoch: 1,
+    leader: null,
+    detail: {},
+  };
   const candidate: Observation = { ...follower, role: 'candidate', votes: { a: 'yes' } };
   const createDetector = (milestone: PauseTrigger, initial = follower) =>
     new PauseTriggerDetector({ milestone, committed: 5 }, 'a', initial, { kind: 'log' });
@@ -197,7 +203,7 @@ describe('a pause trigger in a replicated log', () => {
     const isReachedBy = (index: number, command: Uint8Array | null, extra = {}): boolean =>
       createDetector('commit').isReached(follower, [
         { type: 'cancelTimer', timer: 't' },
-        { type: 'commit', entries: [{ index, command }], ...extra },
+        { type: 'commit', entries: [{ index, epoch: 1, command }], ...extra },
       ]);
     expect(isReachedBy(6, put)).toBe(true);
     expect(isReachedBy(5, put)).toBe(false);

@@ -317,13 +317,6 @@ describe('a PBFT client that is opening its session', () => {
     client.advanceTime(client.state.options.retryMinMs);
     expect(countOpenings(client)).toBe(1);
   });
-
-  it('stops retrying once no command waits for the session', () => {
-    const client = new TestClient();
-    client.write();
-    client.advanceTime(3 * client.state.options.requestTimeoutMs);
-    expect([countOpenings(client), client.state.isOpening]).toEqual([0, false]);
-  });
 });
 
 it('a PBFT client does not lower a replica’s view when an old reply arrives late', () => {

@@ -6,6 +6,7 @@ import {
   type InFlightPbftMessage,
   makeCertificate,
   makeNewView,
+  makePrePrepare,
   makeProposal,
   makeRequest,
   makeViewChange,
@@ -273,5 +274,45 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
       const { stable, proposals } = computeNewViewContents(1, ordering);
       expect([stable.sequence, proposals.map(({ sequence }) => sequence)]).toEqual([4, [5, 6]]);
     }
+  });
+
+  /** Creates a group in which r2 has durably accepted `batch` in view 0, and then enters view 1, which orders `a`. */
+  const afterAccepting = (batch: typeof a): PbftCluster => {
+    const group = new PbftCluster();
+    group.markByzantine('r0', 'r1', 'r3');
+    group.sendFrom('r0', makePrePrepare('r0', 0, 1, batch), 'r2');
+    group.flush('r2');
+    group.sendFrom('r1', makeNewView('r1', 1, group.forwardViewChanges([prepared])), 'r2');
+    return group;
+  };
+
+  it('does not treat the new view’s pre-prepare as durable because the old view’s was', () => {
+    expect(afterAccepting(a).state('r2').slots[1]).toMatchObject({ batch: a, isAcceptedDurable: false });
+  });
+
+  it.each([false, true])(
+    'does not use the old view’s batch for a different digest (restarted: %s)',
+    (isRestarted) => {
+      const group = afterAccepting(b);
+      group.flush('r2');
+      if (isRestarted) {
+        group.crash('r2');
+        group.restart('r2');
+      }
+      expect(group.state('r2').slots[1]).toMatchObject({
+        accepted: { body: makeProposal(1, 1, a) },
+        batch: null,
+        ownPrepare: null,
+        isAcceptedDurable: false,
+      });
+    },
+  );
+
+  it('does not accept a missing batch after it has left the view', () => {
+    const group = afterAccepting(b);
+    for (const signer of ['r0', 'r3'])
+      group.sendFrom(signer, { type: 'viewChange', viewChange: makeViewChange(signer, 2) }, 'r2');
+    group.sendFrom('r1', { type: 'batch', batch: a }, 'r2');
+    expect(group.state('r2')).toMatchObject({ view: 2, slots: { 1: { batch: null } } });
   });
 });

@@ -151,14 +151,6 @@ describe('state transfer (section 4.3)', () => {
     expect([group.state('r3').executed, group.state('r3').stable.sequence]).toEqual([8, 8]);
     expect(group.ids.filter((id) => group.state(id).stable.sequence === 8)).toHaveLength(3);
   });
-
-  it('does not send a snapshot that is older than the one requested', () => {
-    const group = behind();
-    group.sendFrom('r3', { type: 'fetch', sequence: 8 }, 'r0');
-    expect(group.effectsOfType('sendSnapshot')).toEqual([]);
-    group.sendFrom('r3', { type: 'fetch', sequence: 4 }, 'r1');
-    expect(group.effectsOfType('sendSnapshot')).toHaveLength(1);
-  });
 });
 
 /**

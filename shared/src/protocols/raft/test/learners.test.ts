@@ -189,6 +189,8 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
     const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
     server.deliver('b', makeAppendSuccess(1, 1));
     server.deliver('z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    server.flush();
+    server.deliver('b', makeAppendSuccess(2, 1));
     server.deliver('z', makeClientMessage([{ request: 8, mode: 'write', body: Uint8Array.of(1) }]));
     server.flush();
     const later = testNowMs + 1_000;
@@ -198,6 +200,14 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
     expect(server.state.configuration.incoming).toBeNull();
     server.deliver('d', makeAppendSuccess(3, 1), later);
     expect(server.state.configuration.incoming).toEqual(['a', 'b', 'd']);
+  });
+
+  it('the leader sends the current servers to a client whose control request names an old configuration', () => {
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    server.deliver('b', makeAppendSuccess(1, 1));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    const sent = getSentMessages(server.deliver('z', makeReconfigureRequest(8, 'a', 'b', 'd')));
+    expect(sent).toContainEqual({ to: 'z', message: expect.objectContaining({ type: 'clusterServers' }) });
   });
 });
 

@@ -333,4 +333,12 @@ describe('renewing a Raft lease', () => {
     const sent = getSentMessages(server.fireAt('heartbeat', testNowMs + 50));
     expect(sent.map(({ to }) => to)).toContain('b');
   });
+
+  it('a delayed response does not undo a follower’s acknowledgement of a later round', () => {
+    const server = electAsLeader(createServer({}, leases));
+    server.fireAt('heartbeat', testNowMs);
+    for (const round of [1, 0]) server.deliver('b', accepted(1, round));
+    server.deliver('c', accepted(1, 1));
+    expect(servesReadLocally(server, testNowMs + 1)).toBe(true);
+  });
 });

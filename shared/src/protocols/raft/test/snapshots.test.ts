@@ -505,6 +505,20 @@ describe('the state of a server after it has installed a snapshot', () => {
     const server = electAsLeader(createServer({ currentTerm: 2 }));
     expect(getNonDiagnosticEffects(arrive(server, install(9, 3)))).toEqual([]);
   });
+
+  it('counts the entries that a matching snapshot covers as durable', () => {
+    const server = createServer({ currentTerm: 1 });
+    server.deliver('b', makeAppendEntries(fiveEntries));
+    arrive(server, install(3, 1, 1));
+    installed(server, 3);
+    expect(server.state.durability.durableIndex).toBe(3);
+  });
+
+  it('answers a stale snapshot without acknowledging committed entries that are not durable', () => {
+    const server = createServer({ currentTerm: 1 });
+    server.deliver('b', makeAppendEntries(fiveEntries, { leaderCommit: 5 }));
+    expect(getSentMessages(arrive(server, install(3, 1, 1)))).toMatchObject([{ message: { matchIndex: 0 } }]);
+  });
 });
 
 describe('a leader that receives the response to a snapshot', () => {
