@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
+import { isSweep, listSeeds } from '../testing/seeds.js';
+import { isFull } from '../testing/suite.js';
 import { fuzzTargetNames, runFuzzTarget } from './index.js';
 
-/** Whether the full test suite is running, in which these tests use about a million fuzz inputs. */
-const full = process.env['QUORATE_FULL'] === '1';
-const seed = 20_251_125;
+const [seed = 1] = listSeeds([20_251_125], 1);
 
 function countFor(target: string): number {
-  if (target === 'codec') return full ? 300_000 : 3_000;
-  return full ? 100_000 : 500;
+  if (target === 'codec') return isSweep ? 300_000 : 3_000;
+  return isSweep ? 100_000 : 500;
 }
 
 // Even the shortest flood simulates minutes on three runtimes. The short suite skips forged messages for
 // protocols that promise little under them.
-describe.each(fuzzTargetNames.filter((target) => full || !target.endsWith('-forged')))(
-  'fuzzing %s',
-  { timeout: full ? 900_000 : 120_000 },
+describe.each(fuzzTargetNames.filter((target) => isFull || !target.endsWith('-forged')))(
+  `fuzzing %s with seed ${seed}`,
+  { timeout: isSweep ? 900_000 : 120_000 },
   (target) => {
     test('throws no uncaught error, keeps memory bounded and reports the sender of each invalid input', () => {
       const count = countFor(target);

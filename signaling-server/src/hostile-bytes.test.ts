@@ -1,5 +1,6 @@
 import { seedRandom } from '@quorate/shared/core';
 import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import {
   JoinRequestSchema,
   OpenRequestSchema,
@@ -11,8 +12,7 @@ import { expect, test } from 'vitest';
 import { sendRawWebSocketData } from './testing/raw-websocket.js';
 import { flushServerEvents, openRoom, openTab, retryUntilPasses, startServer } from './testing/tabs.js';
 
-const full = process.env['QUORATE_FULL'] === '1';
-const timeout = full ? 600_000 : 30_000;
+const [seed = 1] = listSeeds([1], 1);
 const highLimits = { maxMessagePoints: 10_000_000, maxConnections: 10_000 };
 const nodeId = 'a'.repeat(26);
 const requests = {
@@ -22,10 +22,10 @@ const requests = {
 } as const;
 const names = ['open', 'join', 'signal'] as const;
 
-test('request schemas accept or reject fuzzed requests without throwing', () => {
-  const random = seedRandom(1, 'requests');
+test(`request schemas accept or reject fuzzed requests without throwing (seed ${seed})`, () => {
+  const random = seedRandom(seed, 'requests');
   const schemas = { open: OpenRequestSchema, join: JoinRequestSchema, signal: SignalRequestSchema };
-  const count = full ? 150_000 : 2_000;
+  const count = isSweep ? 150_000 : 2_000;
   let passed = 0;
   for (let input = 0; input < count; input++) {
     const name = names[input % 3] ?? 'open';
@@ -35,14 +35,12 @@ test('request schemas accept or reject fuzzed requests without throwing', () => 
   expect(passed).toBeLessThan(count);
 });
 
-test('replies to every fuzzed event without an internal error, and other rooms are unaffected', {
-  timeout,
-}, async () => {
-  const random = seedRandom(2, 'events');
+test(`replies to every fuzzed event without an internal error, and other rooms are unaffected (seed ${seed})`, async () => {
+  const random = seedRandom(seed, 'events');
   const server = await startServer({ limits: highLimits });
   const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
   const eve = await openTab(server, 'eve');
-  const count = full ? 5_000 : 300;
+  const count = isSweep ? 5_000 : 300;
   let refused = 0;
   for (let input = 0; input < count; input++) {
     const name = [...names, 'leave', 'constructor'][input % 5] ?? 'open';
@@ -60,8 +58,8 @@ test('replies to every fuzzed event without an internal error, and other rooms a
   await retryUntilPasses(() => expect(ben.signals).toHaveLength(1));
 });
 
-test('keeps serving clients after other connections send garbage packets', { timeout }, async () => {
-  const random = seedRandom(3, 'packets');
+test(`keeps serving clients after other connections send garbage packets (seed ${seed})`, async () => {
+  const random = seedRandom(seed, 'packets');
   const server = await startServer({ limits: highLimits });
   const valid = [
     `40{"version":${signalingVersion}}`,
@@ -72,7 +70,7 @@ test('keeps serving clients after other connections send garbage packets', { tim
   ].map((packet) => new TextEncoder().encode(packet));
   const garbage = randomBytes(random, 200);
   const hello = new TextEncoder().encode(`40{"version":${signalingVersion}}`);
-  const connections = full ? 300 : 30;
+  const connections = isSweep ? 300 : 30;
   for (let connection = 0; connection < connections; connection++) {
     const packets = Array.from({ length: 20 }, (_, i) =>
       mutateBytes(random, valid[i % 5] ?? garbage, valid[1] ?? garbage),

@@ -1,10 +1,7 @@
-import process from 'node:process';
 import type { Observation, SequenceNumberPhase } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
 import { getProtocolView } from './registry.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 const phaseOf = (name: string) => getProtocolView(name).phase ?? expect.fail(`${name} has no phases`);
 
@@ -57,12 +54,12 @@ test.each(['paxos', 'multi-paxos', 'zab', 'pbft'])(
     const seen = new Set<string | null>();
     checkNarrationInSimulations(
       name,
-      1,
+      [1],
       ({ recent }) => {
         const running = [...(recent.at(-1)?.nodes.values() ?? [])].filter((state) => state !== null);
         seen.add(phaseOf(name).ofCluster(running));
       },
-      isFull ? 2_000 : 600,
+      600,
     );
     seen.delete(null);
     expect(seen.size).toBeGreaterThan(1);

@@ -1,6 +1,7 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import { seedRandom } from '@quorate/shared/core';
 import { generateMalformedBytes, mutateBytes, mutateValue } from '@quorate/shared/fuzz';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { parseTraceEvent } from '@quorate/shared/trace';
 import { decodeValue, encodeValue, inflate, WireError } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
@@ -39,8 +40,8 @@ import { encodeTraceRequest, readTraceMessage } from './trace/trace-messages.js'
 import { TraceReader } from './trace/trace-reader.js';
 import { TraceStore } from './trace/trace-store.js';
 
-const full = process.env['QUORATE_FULL'] === '1';
-const count = full ? 50_000 : 1_500;
+const [seed = 1] = listSeeds([1], 1);
+const count = isSweep ? 50_000 : 1_500;
 const id = 'a'.repeat(26);
 const zeros = new Uint8Array(16);
 const sdp = 'v=0\r\n'.repeat(30);
@@ -66,9 +67,9 @@ function isAccepted(read: () => unknown, refusals: readonly (new (...args: never
   }
 }
 
-describe('malicious input from another tab', () => {
+describe(`malicious input from another tab (seed ${seed})`, () => {
   test('corrupted data channel messages cannot make the receiver buffer more than one incomplete frame', () => {
-    const random = seedRandom(1, 'framing');
+    const random = seedRandom(seed, 'framing');
     const reader = new FrameReader('main');
     const valid = [1, 300, 40_000].flatMap((length) => messagesOf(new Uint8Array(length)));
     let frames = 0;
@@ -90,7 +91,7 @@ describe('malicious input from another tab', () => {
   });
 
   test('decodes or rejects mutated link messages without throwing', () => {
-    const random = seedRandom(2, 'link');
+    const random = seedRandom(seed, 'link');
     const key = new Uint8Array(32);
     const valid = [
       encodeLinkMessage({ type: 'identity', publicKey: key, nonce: key }),
@@ -106,7 +107,7 @@ describe('malicious input from another tab', () => {
   });
 
   test('parses or rejects mutated WebRTC signaling messages without throwing', () => {
-    const random = seedRandom(3, 'signals');
+    const random = seedRandom(seed, 'signals');
     const signals = [
       { kind: 'offer', session: 's', sdp },
       { kind: 'answer', session: 's', initiatorSession: 't', sdp },
@@ -140,7 +141,7 @@ describe('malicious input from another tab', () => {
   });
 
   test('throws only the documented errors when decoding mutated control messages and rejection notices', () => {
-    const random = seedRandom(4, 'system');
+    const random = seedRandom(seed, 'system');
     const valid = [
       encodeControlMessage({ type: 'hello', document: null, tabs: [] }),
       encodeControlMessage({ type: 'command', id: 1, command: { type: 'node', action: 'crash' } }),
@@ -167,7 +168,7 @@ describe('malicious input from another tab', () => {
   });
 
   test('validates mutated trace events without throwing', () => {
-    const random = seedRandom(5, 'trace');
+    const random = seedRandom(seed, 'trace');
     const envelope = {
       node: id,
       incarnation: 1,
@@ -189,8 +190,8 @@ describe('malicious input from another tab', () => {
     feed((input) => parseTraceEvent(mutateValue(random, events[input % 4], events)).kind === 'event');
   });
 
-  test('never accepts a modified room document version', { timeout: full ? 600_000 : 30_000 }, () => {
-    const random = seedRandom(6, 'document');
+  test('never accepts a modified room document version', () => {
+    const random = seedRandom(seed, 'document');
     const { signed } = openTestRoom(createSigner());
     const parts = Object.keys(signed) as (keyof SignedDocument)[];
     const accepted: SignedDocument[] = [];
@@ -232,12 +233,12 @@ function deflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(Buffer.concat([head, deflateRawSync(bytes)]));
 }
 
-describe('a malicious trace', () => {
+describe(`a malicious trace (seed ${seed})`, () => {
   const event = { type: 'role', node: id, incarnation: 1, seq: 2, count: 3, run: 'r', instance: 'server' };
   const story = encodeValue([event]);
 
   test('decodes or rejects mutated trace requests and responses without throwing', () => {
-    const random = seedRandom(7, 'traces');
+    const random = seedRandom(seed, 'traces');
     const chunks = [[id, 1, 1, 5.5, deflated(story), null]];
     const valid = [
       encodeTraceRequest(new Map([[id, [1, 4]]]), 3),
@@ -248,7 +249,7 @@ describe('a malicious trace', () => {
   });
 
   test('names the sending node in the error when a trace chunk does not decompress to a list of events', () => {
-    const random = seedRandom(8, 'chunks');
+    const random = seedRandom(seed, 'chunks');
     const bad: string[] = [];
     const received: unknown[] = [];
     const traces = new TraceStore();

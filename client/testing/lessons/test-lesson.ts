@@ -1,4 +1,6 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
+import { forEachSeed, listSeeds } from '@quorate/shared/testing/seeds';
+import { isFull } from '@quorate/shared/testing/suite';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import type { SafetyReport } from '../../src/api/types.js';
@@ -15,8 +17,6 @@ import { languageCodes, setLanguage } from '../../src/ui/text/language.js';
 import { createRoomStage } from '../dev/room-stage.js';
 import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
 
-const isFull = process.env['QUORATE_FULL'] === '1';
-const seedCount = 50;
 /** The number of tabs in the simulated class, which is more than any lesson needs. */
 const classSize = 8;
 /** The delay after each of a script's actions in the simulated class, as on a busy laptop. */
@@ -43,7 +43,7 @@ type GetStepRecord<Text extends LessonText> = <Name extends keyof Text['steps'] 
 
 /**
  * Defines the tests of a lesson. Each plays it to its conclusion and calls `check`, which must verify the
- * lesson's claim against the trace. The full suite adds 50 seeds and a simulated class.
+ * lesson's claim against the trace. The full suite adds a simulated class.
  */
 export function testLesson<Text extends LessonText>(
   claim: string,
@@ -68,20 +68,17 @@ export function testLesson<Text extends LessonText>(
   };
 
   describe(claim, () => {
-    it('holds with the default seed, and the lesson has complete text in every language', async () => {
-      const stage = simulate(nodes.seed);
-      await checkText(lesson, await playAndCheck(stage), stage.nodes);
-    });
+    it('holds in the playground, and the lesson has complete text in every language', () =>
+      forEachSeed(listSeeds([nodes.seed], 25), async (seed) => {
+        const stage = simulate(seed);
+        await checkText(lesson, await playAndCheck(stage), stage.nodes);
+      }));
     if (!isFull) return;
-    it(`holds for ${seedCount} seeds`, async () => {
-      for (let seed = 1; seed <= seedCount; seed++)
-        await playAndCheck(simulate(seed)).catch((cause: unknown) => {
-          throw new Error(`seed ${seed} failed`, { cause });
-        });
-    });
-    it.each([lesson.nodeCount, classSize])('holds in a slow class of %i tabs', async (tabCount) => {
-      await playAndCheck(createRoomStage(createSimulatedRoom(tabCount, 1, { isFast: true }), lagMs));
-    });
+    it.each([lesson.nodeCount, classSize])('holds in a slow class of %i tabs', (tabCount) =>
+      forEachSeed(listSeeds([1], 1), (seed) =>
+        playAndCheck(createRoomStage(createSimulatedRoom(tabCount, seed, { isFast: true }), lagMs)),
+      ),
+    );
   });
 }
 

@@ -1,7 +1,6 @@
 import { type RandomState, seedRandom } from '@quorate/shared/core';
+import { forEachSeed, listSeeds } from '@quorate/shared/testing/seeds';
 import { expect, it } from 'vitest';
-
-const seeds = process.env['QUORATE_FULL'] === '1' ? 50 : 1;
 
 type Options<Name, Situation> = {
   /** The answer that each case's explanation assumes. */
@@ -22,15 +21,13 @@ export function testQuizCases<Name extends string, Situation extends { readonly 
 ): void {
   it.each(Object.keys(answers) as Name[])(
     'answers the case %s as the paper does, from the displayed facts alone',
-    { timeout: 600_000 },
-    async (name) => {
-      for (let seed = 1; seed <= seeds; seed++) {
+    (name) =>
+      forEachSeed(listSeeds([1], 25), async (seed) => {
         const situation = await play(name, seedRandom(seed, name));
-        const context = `seed ${seed}: ${JSON.stringify(situation)}`;
+        const context = JSON.stringify(situation);
         expect(situation.answer, context).toEqual(answers[name]);
         expect(deriveAnswer(situation), context).toBe(situation.answer);
         check?.(name, situation);
-      }
-    },
+      }),
   );
 }

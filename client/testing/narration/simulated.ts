@@ -67,18 +67,18 @@ const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 
 const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
 
 /**
- * Tests the UI's account of a run (the narration) against simulations with faults, using seeds 1 to `seeds`.
+ * Tests the UI's account of a run (the narration) against simulations with faults, one for each seed.
  * After each step, it calls `check` with the narration and the actual node states.
  */
 export function checkNarrationInSimulations(
   name: string,
-  seeds: number,
+  seeds: readonly number[],
   check: (sample: NarrationSample) => void,
   steps = 2_000,
 ): void {
   const protocol = findSimulatedProtocol(name);
   if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of seeds) {
     let narration: Narration = emptyNarration;
     let recent: readonly ActualNodeStates[] = [];
     const sentAtMs = new Map<MessageId, number>();

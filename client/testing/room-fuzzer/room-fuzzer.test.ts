@@ -1,8 +1,6 @@
-import process from 'node:process';
+import { listSeeds } from '@quorate/shared/testing/seeds';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { computeFuzzFingerprint, fuzzRoom } from './room-fuzzer.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 beforeEach(() => {
   // Tabs log every attack that they detect, which would flood the test output.
@@ -11,18 +9,14 @@ beforeEach(() => {
 });
 
 // `npm run rooms` runs thousands of seeds.
-test.each(Array.from({ length: isFull ? 8 : 4 }, (_, i) => i + 1))(
-  'a fuzzed room with seed %d violates no invariant',
-  async (seed) => {
-    const { violation, transcript } = await fuzzRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
-    expect(violation, transcript.join('\n')).toBeNull();
-  },
-);
+test.each(listSeeds([1, 2, 3, 4], 8))('a fuzzed room with seed %d violates no invariant', async (seed) => {
+  const { violation, transcript } = await fuzzRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
+  expect(violation, transcript.join('\n')).toBeNull();
+});
 
 test('the room fuzzer produces identical runs for the same seed and different runs for different seeds', async () => {
-  const steps = isFull ? 30 : 8;
   const fingerprints = await Promise.all(
-    [5, 5, 6].map((seed) => computeFuzzFingerprint({ seed, tabs: 4, steps })),
+    [5, 5, 6].map((seed) => computeFuzzFingerprint({ seed, tabs: 4, steps: 8 })),
   );
   expect(fingerprints[1]).toBe(fingerprints[0]);
   expect(fingerprints[2]).not.toBe(fingerprints[0]);

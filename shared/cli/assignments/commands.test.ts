@@ -7,9 +7,9 @@ import { decodeReplayFragment } from '../../src/assignments/index.js';
 import { createTester } from '../../src/assignments/test/assignment-suite.js';
 import { hostilePrograms } from '../../testing/hostile-programs.js';
 import { readExample } from '../../testing/programs.js';
+import { isFull } from '../../testing/suite.js';
 
 const main = path.join(import.meta.dirname, '../../dist/cli/main.js');
-const isFull = process.env['QUORATE_FULL'] === '1';
 let folder = '';
 
 beforeEach(() => {

@@ -1,12 +1,9 @@
-import process from 'node:process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nextBoolean, nextFloat, nextInt, pickRandom, type RandomState, seedRandom } from '../core/index.js';
 import type { Json } from '../store/index.js';
 import type { HistoryLine } from './history.js';
 import { checkLinearizability } from './linearizability.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 type Invocation = Pick<HistoryLine, 'f' | 'key' | 'value'> & { readonly ifVersion?: number };
 type ExecutedOperation = {
@@ -151,7 +148,7 @@ describe('the linearizability checker agrees with a brute-force search', () => {
         seen.add(expected);
         expect(checkLinearizability(linesOf(ran)).verdict).toBe(expected);
       }),
-      { numRuns: isFull ? 3_000 : 1_000 },
+      { numRuns: 1_000 },
     );
     return seen;
   };

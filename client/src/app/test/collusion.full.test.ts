@@ -1,4 +1,5 @@
 import { nextInt, pickRandom, seedRandom } from '@quorate/shared/core';
+import { listSeeds } from '@quorate/shared/testing/seeds';
 import { test } from 'vitest';
 import { type CollusionPlan, runCollusion } from '../../../testing/live/collusion.js';
 
@@ -18,7 +19,7 @@ function samplePlan(seed: number): CollusionPlan {
   };
 }
 
-test.each(Array.from({ length: 40 }, (_, seed) => samplePlan(seed)))(
+test.each(listSeeds([0, 1, 2, 3, 4], 20).map(samplePlan))(
   'two colluding Byzantine replicas out of four make PBFT violate agreement with the plan %j',
   async (plan) => {
     await runCollusion(plan);

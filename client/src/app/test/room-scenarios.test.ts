@@ -1,4 +1,4 @@
-import process from 'node:process';
+import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
@@ -23,8 +23,6 @@ import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import type { Stores } from '../../stores/index.js';
 import { getPresets, requireRoom } from '../../stores/room.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 /*
  * Tests the scenarios that a host starts with one button. Each test calls the button's handler on the host's

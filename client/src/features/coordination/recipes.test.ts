@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { listProtocolNames } from '@quorate/shared/manifest';
+import { isFull } from '@quorate/shared/testing/suite';
 import { describe, expect, test } from 'vitest';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
@@ -54,7 +55,7 @@ async function startRoom(protocol: string, seed: number): Promise<SimulatedRoom>
  * The protocols to test. Raft and PBFT cover both client implementations, so the other protocols run only in
  * the full suite.
  */
-const protocols = process.env['QUORATE_FULL'] === '1' ? listProtocolNames('log') : ['raft'];
+const protocols = isFull ? listProtocolNames('log') : ['raft'];
 
 describe.each(protocols)('coordination recipes under %s', (protocol) => {
   test('a lock passes to the next requester when the tab that holds it, the leader, closes', async () => {

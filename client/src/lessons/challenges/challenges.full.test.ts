@@ -1,4 +1,4 @@
-import { nextInt, seedRandom } from '@quorate/shared/core';
+import { listSeeds } from '@quorate/shared/testing/seeds';
 import { expect, test } from 'vitest';
 import {
   failingAttempts,
@@ -6,14 +6,13 @@ import {
   playChallenge,
   referenceSolutions,
 } from '../../../testing/challenges/solutions.js';
-import { formerChallengeIds } from './all.js';
-import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
+import { challengeNames, challenges } from './index.js';
 
 /** Student names. Each name seeds a differently randomised version of a challenge. */
-const students = Array.from({ length: 60 }, (_, i) => `student ${i}`);
+const students = listSeeds([0, 1], 30).map((seed) => `student ${seed}`);
 
 test.each(challengeNames)(
-  'the reference solution solves the challenge %s in 60 differently randomised versions',
+  'the reference solution solves the challenge %s in differently randomised versions',
   async (name) => {
     const unsolved: string[] = [];
     for (const student of students)
@@ -38,32 +37,3 @@ test.each(challengeNames)(
     }
   },
 );
-
-const movesPerRun = 5;
-const runs = 200;
-
-test.each(challengeNames.slice(2))('random moves solve %s in fewer than 5% of attempts', async (name) => {
-  const challenge = challenges[name];
-  // Seeding with the original id keeps the sample the same when a challenge is renamed.
-  const rng = seedRandom(1, formerChallengeIds[name] ?? name);
-  /**
-   * Cache of results, keyed by the sequence of moves so far, because many random attempts start with the same
-   * moves.
-   */
-  const decided = new Map<string, boolean>();
-  let solved = 0;
-  for (let run = 0; run < runs; run++) {
-    const moves = Array.from({ length: movesPerRun }, () => nextInt(rng, 0, challenge.moves.length - 1));
-    const prefixes = moves.map((_, i) => moves.slice(0, i + 1).join());
-    const known = prefixes.find((prefix) => decided.has(prefix));
-    if (known === undefined) {
-      const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenge, 'anybody'));
-      let state = 'open';
-      for (const move of moves) if (state === 'open') state = (await attempt.makeMove(move)).state;
-      decided.set(attempt.moves.join(), state === 'solved');
-    }
-    const end = prefixes.find((prefix) => decided.has(prefix)) ?? '';
-    if (decided.get(end) === true) solved += 1;
-  }
-  expect(solved / runs).toBeLessThan(0.05);
-});

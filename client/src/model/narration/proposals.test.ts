@@ -1,5 +1,6 @@
 import type { Observation } from '@quorate/shared/core';
 import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { computePbftPrepareProgress } from '../../protocols/pbft/PreparedLogView.js';
@@ -110,11 +111,10 @@ test('the PREPARE count shown for a pending command is the lowest that any repli
 test('attributes equivocation only to the Byzantine node, under every kind of fault', () => {
   const protocol = findSimulatedProtocol('pbft');
   if (protocol === null) throw new Error('The simulator has no protocol named pbft.');
-  const seeds = process.env['QUORATE_FULL'] === '1' ? 200 : 1;
   const [byzantineNode, strategies] = ['node1', ['equivocating']] as const;
   const faults = new Set(faultKinds);
   let equivocations = 0;
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of listSeeds([1], 100)) {
     let narration: Narration = emptyNarration;
     const onTrace = (events: readonly TraceEvent[]): void => {
       for (const event of events)
@@ -131,5 +131,5 @@ test('attributes equivocation only to the Byzantine node, under every kind of fa
       expect(event.node, `seed ${seed}`).toBe(byzantineNode);
     }
   }
-  expect(equivocations).toBeGreaterThan(0);
+  if (!isSweep) expect(equivocations).toBeGreaterThan(0);
 });

@@ -1,21 +1,24 @@
 import { majority, type NodeId } from '@quorate/shared/core';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { expect, test } from 'vitest';
 import { type ActualNodeStates, checkNarrationInSimulations } from '../../../testing/narration/simulated.js';
 import { emptyNarration } from '../../model/narration/narration-state.js';
 import { getPaxosNodeState, type PaxosNodeState } from './ballots.js';
 import { computePaxosHeadline, type PaxosHeadline } from './headline.js';
 
-const isFull = process.env['QUORATE_FULL'] === '1';
+/** In seed 171, two nodes once changed state at the same instant. */
+const seeds = listSeeds([1, 2, 3, 4, 5, 6, 171], 100);
 
 test('every Paxos headline matches the actual state of the simulated nodes', () => {
   const headlineKinds = new Set<string>();
-  checkNarrationInSimulations('paxos', isFull ? 200 : 6, ({ seed, narration, when, voters, recent }) => {
+  checkNarrationInSimulations('paxos', seeds, ({ seed, narration, when, voters, recent }) => {
     const quorum = { voters, needed: majority(voters.length) };
     const headline = computePaxosHeadline(narration, quorum, when.seenMs);
     headlineKinds.add(headline.kind);
     if (!recent.some((truth) => isTrue(headline, truth)))
       expect({ seed, when, headline, recent }).toBe('true');
   });
+  if (isSweep) return;
   for (const kind of ['prepare', 'proposes', 'chosen', 'crashed']) expect(headlineKinds).toContain(kind);
 });
 

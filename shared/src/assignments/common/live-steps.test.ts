@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadEngine } from '../../../testing/programs.js';
+import { listSeeds } from '../../../testing/seeds.js';
 import { nextInt, pickRandom, type RandomState, seedRandom } from '../../core/index.js';
 import { compileProgram, listNodeIds, type NodeInput, Sandbox } from '../../sdk/index.js';
 import {
@@ -10,13 +11,13 @@ import {
   findAssignment,
   type Step,
 } from '../index.js';
-import { editReference, isFull } from '../test/assignment-suite.js';
+import { editReference } from '../test/assignment-suite.js';
 import { deferredSends, directCalls } from '../test/variants.js';
 import { NodeHistory } from './history.js';
 
 const nodes = listNodeIds(4);
 const peers = nodes.slice(1);
-const seedCount = isFull ? 200 : 10;
+const seeds = listSeeds([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 200);
 
 function getAssignment(id: string): Assignment {
   const assignment = findAssignment(id, 'en');
@@ -103,7 +104,7 @@ describe('a correct node among faulty peers', () => {
       await (await loadEngine()).instantiate(),
       compileProgram(editReference(id, edits)),
     );
-    for (let seed = 1; seed <= seedCount; seed++) {
+    for (const seed of seeds) {
       const steps = runAmongFaultyPeers(sandbox, assignment, seed);
       const later = steps.slice(steps.findIndex(({ input }, i) => i > 30 && input.kind !== 'start'));
       for (const observed of [steps, later]) {

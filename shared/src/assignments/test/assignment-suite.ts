@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { loadEngine, readExample } from '../../../testing/programs.js';
+import { forEachSeed, listSeeds } from '../../../testing/seeds.js';
+import { isFull } from '../../../testing/suite.js';
 import { assignmentsText, createStarterCode, type Failure, findAssignment, Tester } from '../index.js';
-
-export const isFull = process.env['QUORATE_FULL'] === '1';
 
 /** Replacements in the reference solution's source. Each must match. */
 export type Edits = readonly (readonly [from: string | RegExp, to: string])[];
@@ -59,7 +59,9 @@ export function testAssignment(
     'accepts %s',
     async (_, edits) => {
       const { findFailure } = await createTester(id, editReference(id, edits));
-      expect(await findFailure(undefined, isFull ? undefined : [1])).toBeNull();
+      await forEachSeed(listSeeds([1], 10), async (seed) => {
+        expect(await findFailure(undefined, [seed])).toBeNull();
+      });
     },
   );
 

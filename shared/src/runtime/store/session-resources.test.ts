@@ -1,6 +1,6 @@
-import process from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { type HarnessNode, harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
+import { isFull } from '../../../testing/suite.js';
 import { type ClientNotification, findLeader, type NodeId } from '../../core/index.js';
 import { listProtocolNames, type ProtocolName } from '../../manifest.js';
 import { protocols } from '../../registry.js';
@@ -13,8 +13,6 @@ import {
   encodeSessionExpiryClaim,
 } from '../../store/index.js';
 import type { RequestResult } from '../user-requests.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 const voters: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4'];
 const sessionMs = 3_000;

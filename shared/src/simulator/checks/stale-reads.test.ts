@@ -1,6 +1,6 @@
-import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
+import { forEachSeed, listSeeds } from '../../../testing/seeds.js';
 import { checkLinearizability, type HistoryLine } from '../../check/index.js';
 import type { AnyProtocol } from '../../core/index.js';
 import { multiPaxos } from '../../protocols/multi-paxos/index.js';
@@ -10,7 +10,6 @@ import type { VirtualNode } from '../cluster/node.js';
 import { simulatedRunId } from '../seeds/seed-cluster.js';
 
 const path = '/lunch';
-const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 1;
 
 /**
  * Isolates the lease holder and runs its clock at `rate`. The other nodes overwrite a value while a client
@@ -64,16 +63,10 @@ function readWithSlowClock(protocol: AnyProtocol, seed: number, rate: number): '
 }
 
 describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (protocol) => {
-  const stale = (rate: number): number =>
-    Array.from({ length: seeds }, (_, i) => readWithSlowClock(protocol, i + 1, rate)).filter(
-      (found) => found === 'stale',
-    ).length;
-
   test("are stale, and detected as stale, if the lease holder's clock is ten times too slow", () => {
-    expect(stale(0.1)).toBeGreaterThanOrEqual(0.9 * seeds);
+    expect(readWithSlowClock(protocol, 1, 0.1)).toBe('stale');
   });
 
-  test("are never stale while the lease holder's clock stays within the drift bound", () => {
-    expect(stale(1 / 2)).toBe(0);
-  });
+  test("are never stale while the lease holder's clock stays within the drift bound", () =>
+    forEachSeed(listSeeds([1], 10), (seed) => expect(readWithSlowClock(protocol, seed, 1 / 2)).toBe('fresh')));
 });

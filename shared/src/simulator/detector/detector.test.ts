@@ -1,5 +1,6 @@
-import process from 'node:process';
 import { describe, expect, it } from 'vitest';
+import { listSeeds } from '../../../testing/seeds.js';
+import { isFull } from '../../../testing/suite.js';
 import type { ProcessEvent } from '../../core/index.js';
 import { failureDetector, parseDetectorOptions } from '../../detector/index.js';
 import { faultKinds } from '../faults/fault-kinds.js';
@@ -12,8 +13,6 @@ import {
   measureFalseSuspicions,
 } from './measure.js';
 import { standaloneDetector } from './standalone.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 const faults = new Set(faultKinds);
 const faultFree: MeasurementConditions = {
@@ -28,13 +27,13 @@ const ours: DetectorUnderTest = { process: failureDetector, options: parseDetect
 
 describe('the failure detector under faults', () => {
   it.each([
-    [1, 3],
-    [2, 8],
-    [3, 15],
-    [5, 15],
-    [9, 2],
+    [1, listSeeds([1], 3)],
+    [2, listSeeds([1, 2], 8)],
+    [3, listSeeds([1, 2, 3], 15)],
+    [5, listSeeds([1, 2, 3], 15)],
+    [9, listSeeds([1], 2)],
   ])('keeps its invariants with %i nodes and is eventually complete and accurate', (nodes, seeds) => {
-    for (let seed = 1; seed <= (isFull ? seeds : Math.ceil(seeds / 5)); seed++) {
+    for (const seed of seeds) {
       const { verdict, reason } = runSeedSimulation({
         protocol: standaloneDetector,
         nodes,

@@ -1,6 +1,7 @@
-import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { smallPbftOptions } from '../../../testing/runtime/index.js';
+import { listSeeds } from '../../../testing/seeds.js';
+import { isFull } from '../../../testing/suite.js';
 import { byzantineStrategies } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { protocols } from '../../registry.js';
@@ -8,8 +9,6 @@ import { standaloneDetector } from '../detector/standalone.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import type { ByzantineNodes } from './byzantine-nodes.js';
 import { faultKinds } from './fault-kinds.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 const found = protocols.pbft;
 const protocol = {
@@ -60,9 +59,9 @@ describe('PBFT with f Byzantine nodes', () => {
   });
 
   test('tolerates two colluding nodes out of seven together with other faults', () => {
-    for (const seed of isFull ? [1, 2] : [1]) {
+    for (const seed of listSeeds([1], 2)) {
       const { verdict, reason } = run(7, seed, byzantineNodesWith('colluding', 'node1', 'node4'), false);
-      expect({ verdict, reason }).toEqual({ verdict: 'clean', reason: '' });
+      expect({ verdict, reason }, `seed ${seed}`).toEqual({ verdict: 'clean', reason: '' });
     }
   });
 
@@ -88,18 +87,7 @@ describe('PBFT with f + 1 colluding nodes', () => {
 });
 
 describe('PBFT with f + 1 randomly chosen colluding nodes', () => {
-  test.each(
-    isFull
-      ? [
-          [4, 30],
-          [7, 20],
-          [10, 10],
-        ]
-      : [
-          [4, 10],
-          [7, 3],
-        ],
-  )(
+  test.each([[4, 10], [7, 3], ...(isFull ? [[10, 3] as const] : [])] as const)(
     'makes the correct replicas of a %i-node cluster diverge in at least 90 percent of runs',
     (nodes, count) => {
       const reports = Array.from({ length: count }, (_, i) =>
@@ -187,10 +175,11 @@ describe('a protocol without Byzantine fault tolerance', () => {
   test.each(listProtocolNames().filter((name) => protocols[name].faultModel.maxByzantineNodes === undefined))(
     '%s: random fault selection never makes a node Byzantine',
     (name) => {
-      for (const seed of isFull ? seeds : seeds.slice(0, 3)) {
+      for (const seed of listSeeds([1, 2, 3], 6)) {
         const faults = new Set(faultKinds);
         expect(
           runSeedSimulation({ protocol: protocols[name], nodes: 3, seed, steps: 50, faults }).byzantineNodes,
+          `seed ${seed}`,
         ).toEqual({});
       }
     },

@@ -1,14 +1,16 @@
-import process from 'node:process';
 import { describe, expect, it } from 'vitest';
+import { listSeeds } from '../../../testing/seeds.js';
+import { isFull } from '../../../testing/suite.js';
 import { type AnyProtocol, assert } from '../../core/index.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { findSimulatedProtocol, listSimulatedProtocolNames } from '../simulated.js';
 import { runSeedSimulation } from './run-seed.js';
 
-const isFull = process.env['QUORATE_FULL'] === '1';
-
-/** Number of seeds to test. For more and longer runs, use `npm run sim -- --checkpoints`. */
-const seeds = isFull ? 12 : 1;
+/**
+ * Traces are compared only if the seed is a multiple of ten. For more and longer runs, use
+ * `npm run sim -- --checkpoints`.
+ */
+const seeds = listSeeds([1], 12).map((seed) => 10 * seed);
 /**
  * The faults to inject. Fault-free (stable) periods are left out, because they would fill most of a short
  * run.
@@ -22,12 +24,11 @@ function protocolNamed(name: string): AnyProtocol {
 }
 
 function expectSameTraces(protocol: AnyProtocol): void {
-  // Traces are compared for every tenth seed, and only hashes for the others.
-  for (let seed = 10; seed <= 10 * seeds; seed += 10) {
+  for (const seed of seeds) {
     const report = runSeedSimulation({ protocol, nodes: 4, seed, steps: 400, faults, checkpoints: true });
     expect(report.invariant, `seed ${seed}`).not.toBe('checkpoints');
     expect(report.verdict, `seed ${seed}: ${report.reason}`).not.toBe('violated');
-    expect(report.checkpoints).toBeGreaterThan(0);
+    expect(report.checkpoints, `seed ${seed}`).toBeGreaterThan(0);
   }
 }
 

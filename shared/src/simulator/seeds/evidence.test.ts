@@ -1,5 +1,5 @@
-import process from 'node:process';
 import { describe, expect, it } from 'vitest';
+import { isSweep, listSeeds } from '../../../testing/seeds.js';
 import type { AnyProtocol, InvariantChecker, NodeId, Signed } from '../../core/index.js';
 import type { ByzantineStrategy } from '../../faults/index.js';
 import { pbft } from '../../protocols/pbft/index.js';
@@ -29,19 +29,16 @@ function run(
   });
 }
 
-/** Returns `count` seeds, or `fullCount` in the full suite. */
-const seeds = (count: number, fullCount: number): number[] =>
-  Array.from({ length: process.env['QUORATE_FULL'] === '1' ? fullCount : count }, (_, i) => i + 1);
-
 describe('an equivocating PBFT replica', () => {
   it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])(
     'is exposed by its own conflicting signed messages when it uses the strategy %s',
     (strategy) => {
-      const reports = seeds(1, 12).map((seed) => run(pbft, seed, 4, strategy));
-      const proven = reports.filter((report) => report.provenByzantine.includes('node1'));
-      // In some seeds it is lost, or never becomes primary.
-      expect(proven.length).toBeGreaterThanOrEqual(0.75 * reports.length);
-      expect(reports.map(({ invariant }) => invariant)).not.toContain('false-evidence');
+      for (const seed of listSeeds([1], 12)) {
+        const { provenByzantine, invariant } = run(pbft, seed, 4, strategy);
+        expect(invariant, `seed ${seed}`).not.toBe('false-evidence');
+        // In some seeds it is lost, or never becomes primary.
+        if (!isSweep) expect(provenByzantine).toContain('node1');
+      }
     },
   );
 });
@@ -50,17 +47,21 @@ describe('a Byzantine PBFT replica that does not equivocate', () => {
   it.each<ByzantineStrategy>(['silent', 'delaying', 'corrupt-replies'])(
     'leaves no proof of equivocation when it uses the strategy %s',
     (strategy) => {
-      expect(seeds(1, 6).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
+      for (const seed of listSeeds([1], 6))
+        expect(run(pbft, seed, 4, strategy).provenByzantine, `seed ${seed}`).toEqual([]);
     },
   );
 });
 
 describe('a correct replica', () => {
   it('is never accused of equivocation, even if it crashes or has Byzantine peers', () => {
-    const reports = seeds(2, 18).map((seed) => run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random'));
-    expect(
-      reports.flatMap(({ provenByzantine }) => provenByzantine).filter((node) => node !== 'node1'),
-    ).toEqual([]);
+    for (const seed of listSeeds([1, 3], 18)) {
+      const { provenByzantine } = run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random');
+      expect(
+        provenByzantine.filter((node) => node !== 'node1'),
+        `seed ${seed}`,
+      ).toEqual([]);
+    }
   });
 
   it('fails the simulation if a bug causes it to be accused of equivocation', () => {
@@ -115,9 +116,11 @@ describe('unsigned messages from one sender', () => {
   ] as const)('never contradict each other in %s unless the sender is Byzantine', (name, byzantineNode) => {
     const protocol = protocols[name];
     const contradictions: string[] = [];
-    for (const seed of seeds(2, 15)) run(listeningTo(protocol, contradictions), seed, 3);
-    expect(contradictions).toEqual([]);
-    const isDetected = seeds(10, 30).some((seed) => {
+    for (const seed of listSeeds([1, 2], 15)) {
+      run(listeningTo(protocol, contradictions), seed, 3);
+      expect(contradictions, `seed ${seed}`).toEqual([]);
+    }
+    const isDetected = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].some((seed) => {
       run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
       return contradictions.length > 0;
     });

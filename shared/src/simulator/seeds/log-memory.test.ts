@@ -1,12 +1,10 @@
-import process from 'node:process';
 import { expect, test } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
+import { isFull } from '../../../testing/suite.js';
 import { listProtocolNames } from '../../manifest.js';
 import { protocols } from '../../registry.js';
 import type { DiskAreaContents } from '../../runtime/index.js';
 import { simulatedRunId } from './seed-cluster.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 const commandBytes = 250 * 1024;
 const commands = 100;

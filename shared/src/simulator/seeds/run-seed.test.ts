@@ -1,7 +1,8 @@
-import process from 'node:process';
+import { isFull } from '../../../testing/suite.js';
+import { forEachSeed, isSweep, listSeeds } from '../../../testing/seeds.js';
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
-import { type AnyProtocol, type Effect, nextInt, seedRandom } from '../../core/index.js';
+import type { AnyProtocol, Effect } from '../../core/index.js';
 import { protocols } from '../../registry.js';
 import { decodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
@@ -10,8 +11,6 @@ import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 import { createSimulatedNodeIds } from './seed-cluster.js';
 import { TranscriptLog } from './transcript-log.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const none: ReadonlySet<FaultKind> = new Set();
@@ -146,9 +145,9 @@ describe('runSeedSimulation', () => {
   test('never reports a run as passed if it loses more nodes than the cluster tolerates', () => {
     const verdicts = new Set<string>();
     // About one seed in 25 loses two or all nodes, and some of those runs end before it happens.
-    for (let seed = 95; (isFull && seed <= 115) || (verdicts.size < 2 && seed <= 400); seed++) {
+    for (let seed = 95; verdicts.size < 2 && seed <= 400; seed++) {
       const mayLoseQuorum = sampleFaultBudget(seed, createSimulatedNodeIds(3)).gone.length > 1;
-      if (!isFull && !mayLoseQuorum && verdicts.has('clean')) continue;
+      if (!mayLoseQuorum && verdicts.has('clean')) continue;
       const faults = new Set(['lost-disks', 'left-down'] as const);
       const { verdict, schedule } = runSeedSimulation({
         protocol: raft,
@@ -164,61 +163,30 @@ describe('runSeedSimulation', () => {
   });
 });
 
-/** Reduces a report to what tests compare. `reason` is empty if there was no violation. */
-function summarise({ seed, reason }: SeedSimulationReport): { seed: number; reason: string } {
-  return { seed, reason };
+/** Expects that no seed violates an invariant within the protocol's fault model. */
+function expectNoViolation(protocol: AnyProtocol, nodes: number, seeds: readonly number[]): Promise<void> {
+  return forEachSeed(seeds, (seed) => {
+    const { verdict, reason } = runSeedSimulation({ protocol, nodes, seed, steps, faults: swarm });
+    // A fresh seed may exceed the fault model, and a violation is then expected.
+    if (!isSweep || verdict === 'violated' || verdict === 'undecided') expect(reason).toBe('');
+  });
 }
 
-const raftSeeds = isFull ? 30 : 3;
-
 describe('Raft under all fault kinds', () => {
-  test.each([3, 4, 5, 7])('keeps its invariants on fixed seeds with %i nodes', (nodes) => {
-    for (let seed = 1; seed <= raftSeeds; seed++) {
-      expect(summarise(runSeedSimulation({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({
-        seed,
-        reason: '',
-      });
-    }
-  });
-
-  test("keeps its invariants on seeds derived from today's date", () => {
-    // New seeds each day cover more over time than a fixed set, and the date makes them reproducible.
-    const day = Math.floor(Date.now() / 86_400_000);
-    const random = seedRandom(day, 'seeds of the day');
-    const seeds = Array.from({ length: isFull ? 8 : 2 }, () => nextInt(random, 1, 1_000_000_000));
-    console.info(
-      `raft: seeds 1 to ${raftSeeds} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
-    );
-    for (const seed of seeds) {
-      expect(summarise(runSeedSimulation({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
-        seed,
-        reason: '',
-      });
-    }
-  });
+  test.each([
+    [3, [1, 2, 3]],
+    [4, [1, 2, 3]],
+    [5, [1, 2, 3, 4, 5]],
+    [7, [1, 2, 3]],
+  ])('keeps its invariants with %i nodes', (nodes, seeds) =>
+    expectNoViolation(raft, nodes, listSeeds(seeds, 30)),
+  );
 });
 
 describe('PBFT under all fault kinds, including Byzantine nodes', () => {
-  test.each(
-    isFull
-      ? [
-          [4, 20],
-          [5, 10],
-          [7, 10],
-          [10, 5],
-        ]
-      : [
-          [4, 3],
-          [7, 1],
-        ],
-  )('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
-    for (let seed = 1; seed <= seeds; seed++) {
-      expect(summarise(runSeedSimulation({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({
-        seed,
-        reason: '',
-      });
-    }
-  });
+  test.each(isFull ? [4, 5, 7, 10] : [4, 7])('keeps its invariants with %i nodes', (nodes) =>
+    expectNoViolation(pbft, nodes, nodes === 4 ? listSeeds([1, 2, 3], 20) : listSeeds([1], 8)),
+  );
 });
 
 describe('the invariant checkers', () => {

@@ -1,6 +1,6 @@
-import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
+import { isSweep, listSeeds } from '../../../testing/seeds.js';
 import {
   type AnyProtocol,
   type Effect,
@@ -17,8 +17,6 @@ import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import { shrinkFailingFaults } from '../seeds/shrink.js';
 import { TranscriptLog } from '../seeds/transcript-log.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const steps = 800;
@@ -104,7 +102,7 @@ describe.each(['best-effort', 'reliable'] as const)('simulating %s broadcast', (
 
   test('keeps its invariants under all fault kinds', () => {
     const verdicts = new Set<string>();
-    for (let seed = 1; seed <= (isFull ? 6 : 2); seed++) {
+    for (const seed of listSeeds([1, 2], 6)) {
       const { verdict, acknowledged, reason } = runSeedSimulation({
         protocol,
         nodes: 5,
@@ -112,11 +110,11 @@ describe.each(['best-effort', 'reliable'] as const)('simulating %s broadcast', (
         steps,
         faults: swarm,
       });
-      expect(reason).toBe('');
-      expect(acknowledged).toBeGreaterThan(0);
+      expect(reason, `seed ${seed}`).toBe('');
+      if (!isSweep) expect(acknowledged).toBeGreaterThan(0);
       verdicts.add(verdict);
     }
-    expect(verdicts).toContain('clean');
+    if (!isSweep) expect(verdicts).toContain('clean');
   });
 
   test('executes identically whether or not a transcript is recorded', () => {

@@ -5,6 +5,7 @@ import {
   runSeedSimulation,
   simulatedRunId,
 } from '@quorate/shared/simulator';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { expect, test } from 'vitest';
 import { findLeaders } from '../../../model/narration/current-state.js';
 import { applyTraceEvent, markNodeCrashed } from '../../../model/narration/narration.js';
@@ -13,7 +14,6 @@ import { emptyNarration } from '../../../model/narration/narration-state.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import { findCorrectPollChoice, type PollTopic, type SuggestedPoll, suggestPolls } from './index.js';
 
-const isFull = process.env['QUORATE_FULL'] === '1';
 /**
  * A poll asked this close to the end of a simulation, in simulated ms, is allowed to have no correct answer
  * yet.
@@ -39,8 +39,8 @@ test.each([
   ['pbft', [1], 'state-after-restart'],
 ] as const)(
   '%s: every suggested poll is eventually resolved with the correct answer',
-  (name, few, expected) => {
-    const seeds = isFull ? Array.from({ length: 50 }, (_, i) => i + 1) : few;
+  (name, fixedSeeds, expected) => {
+    const seeds = listSeeds(fixedSeeds, 25);
     const protocol = findSimulatedProtocol(name);
     if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
     const asked = new Set<PollTopic>();
@@ -121,7 +121,7 @@ test.each([
           expect({ seed, topic, atMs }).toBe('answered');
       }
     }
-    expect(asked).toContain(expected);
+    if (!isSweep) expect(asked).toContain(expected);
   },
 );
 

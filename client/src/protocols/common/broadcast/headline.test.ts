@@ -1,3 +1,4 @@
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import type { NodeId } from '@quorate/shared/core';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
@@ -7,8 +8,6 @@ import {
 } from '../../../../testing/narration/simulated.js';
 import { getProtocolView } from '../../registry.js';
 import { type BroadcastHeadline, computeBroadcastHeadline, isPartiallyDelivered } from './headline.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 test.each(listProtocolNames('broadcast'))(
   '%s: every on-screen headline about a broadcast matches the actual state of the simulated nodes',
@@ -24,7 +23,9 @@ test.each(listProtocolNames('broadcast'))(
      * message text.
      */
     const never = new Map<string, readonly NodeId[]>();
-    checkNarrationInSimulations(name, isFull ? 50 : 1, ({ seed, narration, when, recent, inFlight }) => {
+    // In seed 18, best-effort broadcast delivers a message to only some nodes.
+    const seeds = listSeeds(name === 'best-effort' ? [18] : [1], 25);
+    checkNarrationInSimulations(name, seeds, ({ seed, narration, when, recent, inFlight }) => {
       const spreading = { isNeverRelayed: getProtocolView(name).isNeverRelayed === true, inFlight };
       const headline = computeBroadcastHeadline(narration, spreading, when.seenMs);
       headlineKinds.add(headline.kind);
@@ -52,8 +53,10 @@ test.each(listProtocolNames('broadcast'))(
           );
       }
     });
+    if (!getProtocolView(name).isNeverRelayed) expect([...never.keys()]).toEqual([]);
+    if (isSweep) return;
     for (const kind of ['spreading', 'delivered-by-all']) expect(headlineKinds).toContain(kind);
-    if (isFull) expect(never.size > 0).toBe(getProtocolView(name).isNeverRelayed);
+    expect(never.size > 0).toBe(getProtocolView(name).isNeverRelayed);
   },
 );
 

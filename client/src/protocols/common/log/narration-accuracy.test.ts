@@ -1,3 +1,5 @@
+import { isFull } from '@quorate/shared/testing/suite';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { majority, type NodeId, type Observation } from '@quorate/shared/core';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
@@ -13,15 +15,15 @@ import { getProtocolView } from '../../registry.js';
 import { computeHeadline, type Headline } from './headline.js';
 import { type MergedLog, mergeLogs } from './merged-log.js';
 
-const isFull = process.env['QUORATE_FULL'] === '1';
-
 test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
   '%s: everything that the UI says about a run matches the actual state of the simulated nodes',
   (name) => {
     const headlineKinds = new Set<string>();
     const rules = getProtocolView(name).headline ?? expect.fail(`${name} has no headline rules`);
     let forks = 0;
-    checkNarrationInSimulations(name, isFull ? 50 : 1, ({ seed, narration, when, voters, recent }) => {
+    // In seed 10, the logs of Raft's nodes fork.
+    const seeds = listSeeds(name === 'raft' ? [10] : [1], 25);
+    checkNarrationInSimulations(name, seeds, ({ seed, narration, when, voters, recent }) => {
       const history = mergeLogs(narration, voters);
       forks += history.branches.length > 1 ? 1 : 0;
       if (!recent.some((truth) => matchesLogs(history, truth)))
@@ -40,8 +42,9 @@ test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
       if (!recent.some((truth) => isTrue(headline, narration, truth)))
         expect({ seed, when, headline, recent }).toBe('true');
     });
+    if (isSweep) return;
     for (const kind of ['elected', 'committed']) expect(headlineKinds).toContain(kind);
-    if (isFull && name === 'raft') expect(forks).toBeGreaterThan(0);
+    if (name === 'raft') expect(forks).toBeGreaterThan(0);
   },
 );
 
