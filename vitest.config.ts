@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
+import { compiledClientFolder } from './scripts/vitest-setup.mjs';
 
 // `shared/testing/suite.ts` gives tests the same two facts, but is not compiled yet when Vitest loads this file.
 const isSweep = Boolean(process.env['QUORATE_SWEEP_SEED']);
@@ -34,24 +35,28 @@ function listOmittedTests(): string[] {
     .filter((file) => !file.endsWith('.sweep.test.ts') && !isSeeded(file));
 }
 
-/** Returns the test files in a folder that replace modules or globals, directly or through `client/testing/live`. */
-function findTestsWithStubs(folder: string): string[] {
-  const stubs = /vi\.(?:mock|doMock|resetModules|stubGlobal)\(|\/testing\/live\//;
-  return listTests(folder).filter((file) => stubs.test(readSource(file)));
+/** Returns the client's test files whose source matches a pattern. */
+function findClientTests(pattern: RegExp): string[] {
+  return listTests('client').filter((file) => pattern.test(readSource(file)));
 }
 
 /**
- * Test files that need their own copy of every module. All other files share a module cache, because loading the
- * modules takes longer than most tests. Those files must restore whatever they change.
+ * Test files that need their own copy of every module. All other files share a module cache within their project,
+ * because loading and optimising the modules takes longer than most tests. They must restore whatever they change.
  */
 const isolated = [
-  ...['client/src', 'client/testing'].flatMap(findTestsWithStubs),
+  ...findClientTests(/vi\.(?:mock|doMock|resetModules)\(/),
   // These tests change state that a module keeps for the lifetime of a page.
   'client/src/**/{features,group-choice}.test.ts',
   // These tests measure retained memory.
   'shared/fuzz/**/*.test.ts',
-  'client/src/app/test/long-class.full.test.ts',
-  // These tests use real sockets or processes, whose events could arrive during a later file.
+];
+
+/** Tests that replace browser globals. They can leave effects behind that fail without those globals. */
+const stubbed = findClientTests(/vi\.stubGlobal\(|\/testing\/live\//);
+
+/** Tests that use real sockets or processes, whose late events must not reach a test in virtual time. */
+const io = [
   'client/src/net/browser/**/*.test.ts',
   'signaling-server/src/**/*.test.ts',
   'e2e/bench/**/*.full.test.ts',
@@ -72,32 +77,47 @@ const compiledShared: Plugin = {
   },
 };
 
+const client = normalizePath(path.join(import.meta.dirname, 'client'));
+
+/** Makes tests import the client's compiled modules. `vi.mock` cannot replace the imports of those modules. */
+const compiledClient: Plugin = {
+  name: 'compiled-client',
+  enforce: 'pre',
+  resolveId(source, importer) {
+    if (importer === undefined || !source.startsWith('.')) return null;
+    const file = path.posix.relative(client, path.posix.join(importer, '..', source));
+    return /^(?:src|testing)\/.+\.js$/.test(file) ? `${compiledClientFolder}/${file}` : null;
+  },
+};
+
+/** Defines a project whose files share one module cache in each worker. */
+function defineSharedProject(name: string, include: string[], exclude: string[]): TestProjectConfiguration {
+  return { extends: true, plugins: [compiledClient], test: { name, include, exclude, isolate: false } };
+}
+
 export default defineConfig({
   plugins: [compiledShared],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'pure',
-          include: [
-            'shared/{src,mutants,cli,testing}/**/*.test.ts',
-            'client/{src,testing}/**/*.test.{ts,tsx}',
-            'e2e/bench/**/*.test.ts',
-          ],
-          exclude: isolated,
-          isolate: false,
-        },
-      },
+      defineSharedProject(
+        'pure',
+        [
+          'shared/{src,mutants,cli,testing}/**/*.test.ts',
+          'client/{src,testing}/**/*.test.{ts,tsx}',
+          'e2e/bench/**/*.test.ts',
+        ],
+        [...isolated, ...stubbed, ...io],
+      ),
+      defineSharedProject('stubbed', stubbed, isolated),
+      defineSharedProject('io', io, isolated),
       { extends: true, test: { name: 'isolated', include: isolated } },
     ],
     exclude: ['**/node_modules/**', '**/dist/**', ...listOmittedTests()],
     environment: 'node',
-    // Node runs the compiled `shared` package about a third faster than Vitest's module runner runs its sources.
     globalSetup: 'scripts/vitest-setup.mjs',
     setupFiles: 'scripts/vitest-properties.mjs',
-    server: { deps: { external: [/\/shared\/dist\//] } },
+    server: { deps: { external: [/\/shared\/dist\//, /\/compiled-client\//] } },
     pool: 'threads',
     maxWorkers: 2,
     testTimeout: isFull ? 600_000 : 60_000,

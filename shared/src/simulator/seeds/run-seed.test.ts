@@ -1,7 +1,7 @@
-import { isFull } from '../../../testing/suite.js';
-import { forEachSeed, isSweep, listSeeds } from '../../../testing/seeds.js';
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
+import { forEachSeed, isSweep, listSeeds } from '../../../testing/seeds.js';
+import { isFull } from '../../../testing/suite.js';
 import type { AnyProtocol, Effect } from '../../core/index.js';
 import { protocols } from '../../registry.js';
 import { decodeOperation } from '../../store/index.js';

@@ -1,6 +1,6 @@
-import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import type { NodeId } from '@quorate/shared/core';
 import { listProtocolNames } from '@quorate/shared/manifest';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { expect, test } from 'vitest';
 import {
   type ActualNodeStates,

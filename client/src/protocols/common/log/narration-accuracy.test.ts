@@ -1,7 +1,7 @@
-import { isFull } from '@quorate/shared/testing/suite';
-import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { majority, type NodeId, type Observation } from '@quorate/shared/core';
 import { listProtocolNames } from '@quorate/shared/manifest';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
+import { isFull } from '@quorate/shared/testing/suite';
 import { expect, test } from 'vitest';
 import {
   type ActualNodeStates,
