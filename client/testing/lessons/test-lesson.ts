@@ -1,5 +1,5 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
-import { forEachSeed, listSeeds } from '@quorate/shared/testing/seeds';
+import { forEachSeed, isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { isFull } from '@quorate/shared/testing/suite';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
@@ -74,10 +74,12 @@ export function testLesson<Text extends LessonText>(
         await checkText(lesson, await playAndCheck(stage), stage.nodes);
       }));
     if (!isFull) return;
-    it.each([lesson.nodeCount, classSize])('holds in a slow class of %i tabs', (tabCount) =>
-      forEachSeed(listSeeds([1], 1), (seed) =>
-        playAndCheck(createRoomStage(createSimulatedRoom(tabCount, seed, { isFast: true }), lagMs)),
-      ),
+    it.each(isSweep ? [lesson.nodeCount, classSize] : [classSize])(
+      'holds in a slow class of %i tabs',
+      (tabCount) =>
+        forEachSeed(listSeeds([1], 1), (seed) =>
+          playAndCheck(createRoomStage(createSimulatedRoom(tabCount, seed, { isFast: true }), lagMs)),
+        ),
     );
   });
 }

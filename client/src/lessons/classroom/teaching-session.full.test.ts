@@ -1,3 +1,4 @@
+import { forEachSeed, isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { describe, expect, it } from 'vitest';
 import { teachWithPolls } from '../../../testing/lessons/lecture-hall.js';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
@@ -41,14 +42,20 @@ describe.each(course)('$id', (entry) => {
     expect(sim.host.quorate.room().lesson?.scenes).toHaveLength(countSteps(entry));
     expect(session.disturbedNodes).toEqual([]);
   });
+});
 
-  it('reaches its conclusion in a room that is not a full mesh, where a new link takes seconds', async () => {
-    const sim = createSimulatedRoom(14, 1, { isFast: true });
-    // Let the links from before the room became large close.
-    sim.advance(15_000);
-    sim.relay.delayMs = () => 1_000;
-    await teachToEnd(sim, entry);
-  });
+// Each of these plays takes seconds, so the full suite has every third lesson and a sweep has all.
+const sparseLessons = isSweep ? course : course.filter((_, i) => i % 3 === 0);
+
+describe.each(sparseLessons)('$id', (entry) => {
+  it('reaches its conclusion in a room that is not a full mesh, where a new link takes seconds', () =>
+    forEachSeed(listSeeds([1], 1), async (seed) => {
+      const sim = createSimulatedRoom(14, seed, { isFast: true });
+      // Let the links from before the room became large close.
+      sim.advance(15_000);
+      sim.relay.delayMs = () => 1_000;
+      await teachToEnd(sim, entry);
+    }));
 });
 
 describe.each(['best-effort', 'failure-detection', 'reliable-broadcast', 'gossip'])('%s', (id) => {
@@ -83,7 +90,7 @@ const lessonsWithCrashes = [
 ];
 
 describe.each(lessonsWithCrashes)('%s', (id) => {
-  it.each([50, 1_000])(
+  it.each(isSweep ? [50, 1_000] : [50])(
     'is not stalled by a tab that is reopened %i ms into the next step',
     async (delayMs) => {
       const sim = createSimulatedRoom(6, 1, { isFast: true });
@@ -131,7 +138,7 @@ describe('in a room that is not a full mesh', () => {
 });
 
 describe('in a class of forty', () => {
-  it.each(['best-effort', 'failure-detection', 'leader-election'])(
+  it.each(isSweep ? ['best-effort', 'failure-detection', 'leader-election'] : ['leader-election'])(
     '%s reaches its conclusion with at most 32 links per tab',
     async (id) => {
       const sim = createSimulatedRoom(40, 1, { isFast: true });

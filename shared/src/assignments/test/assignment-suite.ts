@@ -65,6 +65,12 @@ export function testAssignment(
     },
   );
 
+  if (isFull)
+    it('accepts the reference solution in the runs that students get by default', async () => {
+      const { findFailure } = await createTester(id, editReference(id, []));
+      expect(await findFailure()).toBeNull();
+    });
+
   it.each(findAssignment(id, 'en')?.starters ?? [])('loads and rejects the starter $id', async (starter) => {
     const { findFailure } = await createTester(id, createStarterCode(starter, readExample(starter.file)));
     expect(await findFailure()).not.toBeNull();

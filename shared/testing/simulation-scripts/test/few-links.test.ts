@@ -1,10 +1,8 @@
-import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { nextBoolean, nextInt, pickRandom, seedRandom } from '../../../src/core/index.js';
 import { findManifest, listProtocolNames } from '../../../src/manifest.js';
+import { listSeeds } from '../../seeds.js';
 import { parseScriptFile, runScript } from '../index.js';
-
-const isFull = process.env['QUORATE_FULL'] === '1';
 
 /** A network topology: the number of nodes and the directed links that are cut. */
 type Graph = { readonly count: number; readonly cuts: readonly (readonly [from: number, to: number])[] };
@@ -51,10 +49,10 @@ const cutsOf = ({ cuts }: Graph): string[] => cuts.map(([from, to]) => `cut ${fr
 const commits = ['put /x 1 at leader as write', 'run until write answered within 1s'];
 
 /**
- * Seeds for random network topologies. The last three reproduce a past bug that left ZAB without a leader for
+ * Seeds for random network topologies. The fixed ones reproduce a past bug that left ZAB without a leader for
  * seconds.
  */
-const seeds = [...(isFull ? [1, 2, 3, 4, 5] : []), 22, 41, 43];
+const seeds = listSeeds([22, 41, 43], 10);
 
 // A Byzantine quorum is larger than the one that these graphs leave.
 describe.each(

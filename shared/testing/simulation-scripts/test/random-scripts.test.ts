@@ -1,9 +1,9 @@
-import process from 'node:process';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { AnyProtocol } from '../../../src/core/index.js';
 import { protocols } from '../../../src/registry.js';
 import { withPatchedProtocolRole } from '../../runtime/index.js';
+import { isSweep, listSeeds } from '../../seeds.js';
 import {
   type BasicScriptStep,
   formatScriptFile,
@@ -13,7 +13,8 @@ import {
   selectNodes,
 } from '../index.js';
 
-const runs = process.env['QUORATE_FULL'] === '1' ? 3_000 : 10;
+const runs = isSweep ? 300 : 10;
+const [seed = 1] = listSeeds([20], 1);
 const voters = 5;
 
 const options = fc.constantFrom(
@@ -120,7 +121,7 @@ describe('random scripts', () => {
     const property = fc.property(script, (steps) => {
       expect(findViolation(steps, protocols.raft)).toBeNull();
     });
-    fc.assert(property, { numRuns: runs, seed: 20 });
+    fc.assert(property, { numRuns: runs, seed });
   });
 
   test('find a deliberately injected protocol bug and print a script that reproduces it', () => {

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
+import { isFull } from '../../suite.js';
 import {
   describeTranscriptDifference,
   formatScriptStep,
@@ -26,7 +27,7 @@ const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
  * The script files that are run twice to check determinism. A sample is enough, because every file is also
  * compared with its recorded output.
  */
-const repeated = process.env['QUORATE_FULL'] === '1' ? files : files.filter((_, at) => at % 8 === 0);
+const repeated = isFull ? files : files.filter((_, at) => at % 8 === 0);
 
 function runSource(source: string) {
   const script = parseScriptFile(source);
