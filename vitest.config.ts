@@ -116,7 +116,7 @@ export default defineConfig({
     exclude: ['**/node_modules/**', '**/dist/**', ...listOmittedTests()],
     environment: 'node',
     globalSetup: 'scripts/vitest-setup.mjs',
-    setupFiles: 'scripts/vitest-properties.mjs',
+    setupFiles: 'scripts/vitest-before-file.mjs',
     server: { deps: { external: [/\/shared\/dist\//, /\/compiled-client\//] } },
     pool: 'threads',
     maxWorkers: 2,

@@ -8,6 +8,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { isFull } from '@quorate/shared/testing/suite';
 import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
@@ -61,7 +62,7 @@ beforeAll(async () => {
   await promisify(execFile)(process.execPath, [tsc, '-b', workspace]);
 }, 120_000);
 
-it.each(['SIGINT', 'SIGTERM'] as const)(
+it.each<NodeJS.Signals>(isFull ? ['SIGINT', 'SIGTERM'] : ['SIGINT'])(
   'exits with code 0 on %s while a client is connected',
   async (signal) => {
     const { child, printed, ended, url } = await start();
@@ -73,72 +74,77 @@ it.each(['SIGINT', 'SIGTERM'] as const)(
   },
 );
 
-it('with --drain, fails /readyz after SIGTERM but keeps serving until a second signal', async () => {
-  const { child, ended, url } = await start('--drain', '3600');
-  expect((await fetch(`${url}/readyz`)).status).toBe(200);
-  const socket = createSocket(url);
-  await waitForConnection(socket);
-  child.kill('SIGTERM');
-  await retryUntilPasses(async () => expect((await fetch(`${url}/readyz`)).status).toBe(503));
-  expect((await fetch(`${url}/healthz`)).status).toBe(200);
-  expect(await socket.emitWithAck('open', { name: 'ann', nodeId: 'a'.repeat(26) })).toMatchObject({
-    ok: true,
+if (isFull)
+  it('with --drain, fails /readyz after SIGTERM but keeps serving until a second signal', async () => {
+    const { child, ended, url } = await start('--drain', '3600');
+    expect((await fetch(`${url}/readyz`)).status).toBe(200);
+    const socket = createSocket(url);
+    await waitForConnection(socket);
+    child.kill('SIGTERM');
+    await retryUntilPasses(async () => expect((await fetch(`${url}/readyz`)).status).toBe(503));
+    expect((await fetch(`${url}/healthz`)).status).toBe(200);
+    expect(await socket.emitWithAck('open', { name: 'ann', nodeId: 'a'.repeat(26) })).toMatchObject({
+      ok: true,
+    });
+    child.kill('SIGTERM');
+    expect(await ended).toEqual({ code: null, signal: 'SIGTERM' });
   });
-  child.kill('SIGTERM');
-  expect(await ended).toEqual({ code: null, signal: 'SIGTERM' });
-});
 
-it('keeps running while clients hold all of its file descriptors', async () => {
-  const args = ['-c', 'ulimit -n 200 && exec "$@"', 'sh', process.execPath, main, '--port', '0'];
-  const child = spawn('sh', args, { stdio: ['ignore', 'pipe', 'ignore'] });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const port = Number(/localhost:(\d+)/.exec(String(await once(child.stdout, 'data')))?.[1]);
-  const first = connect(port, '127.0.0.1');
-  await once(first, 'connect');
-  const others = Array.from({ length: 200 }, () => connect(port, '127.0.0.1').resume());
-  // The server drops the connections for which it has no descriptor.
-  await new Promise((resolve) => {
-    for (const socket of others) socket.on('error', resolve).on('close', resolve);
+if (isFull)
+  it('keeps running while clients hold all of its file descriptors', async () => {
+    const args = ['-c', 'ulimit -n 200 && exec "$@"', 'sh', process.execPath, main, '--port', '0'];
+    const child = spawn('sh', args, { stdio: ['ignore', 'pipe', 'ignore'] });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    const port = Number(/localhost:(\d+)/.exec(String(await once(child.stdout, 'data')))?.[1]);
+    const first = connect(port, '127.0.0.1');
+    await once(first, 'connect');
+    const others = Array.from({ length: 200 }, () => connect(port, '127.0.0.1').resume());
+    // The server drops the connections for which it has no descriptor.
+    await new Promise((resolve) => {
+      for (const socket of others) socket.on('error', resolve).on('close', resolve);
+    });
+    let received = '';
+    first.on('data', (chunk) => {
+      received += String(chunk);
+    });
+    for (const target of ['/config.json', '/metrics', '/', '/healthz'])
+      first.write(`GET ${target} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
+    await retryUntilPasses(() => expect(received).toContain('\nok\n'));
+    for (const socket of [first, ...others]) socket.destroy();
+    await retryUntilPasses(async () =>
+      expect((await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200),
+    );
   });
-  let received = '';
-  first.on('data', (chunk) => {
-    received += String(chunk);
+
+if (isFull)
+  it('prints the LAN address and its QR code', async () => {
+    const running = run('--port', '0');
+    await retryUntilPasses(() => expect(running.printed.stdout).toContain('Ctrl-C'));
+    expect(running.printed.stdout).toMatch(/On this machine: {2}http:\/\/localhost:\d+/);
+    if (/In this network: {2}http/.test(running.printed.stdout))
+      expect(running.printed.stdout).toMatch(/[█▀▄]{8}/);
   });
-  for (const target of ['/config.json', '/metrics', '/', '/healthz'])
-    first.write(`GET ${target} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
-  await retryUntilPasses(() => expect(received).toContain('\nok\n'));
-  for (const socket of [first, ...others]) socket.destroy();
-  await retryUntilPasses(async () =>
-    expect((await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200),
-  );
-});
 
-it('prints the LAN address and its QR code', async () => {
-  const running = run('--port', '0');
-  await retryUntilPasses(() => expect(running.printed.stdout).toContain('Ctrl-C'));
-  expect(running.printed.stdout).toMatch(/On this machine: {2}http:\/\/localhost:\d+/);
-  if (/In this network: {2}http/.test(running.printed.stdout))
-    expect(running.printed.stdout).toMatch(/[█▀▄]{8}/);
-});
+if (isFull)
+  it('with --https, prints https:// addresses and explains the certificate warning', async () => {
+    const home = await mkdtemp(path.join(tmpdir(), 'quorate-home-'));
+    onTestFinished(() => rm(home, { recursive: true }));
+    vi.stubEnv('HOME', home).stubEnv('USERPROFILE', home);
+    const { printed } = run('--port', '0', '--https');
+    vi.unstubAllEnvs();
+    await retryUntilPasses(() => expect(printed.stdout).toContain('Ctrl-C'));
+    expect(printed.stdout).toMatch(/On this machine: {2}https:\/\/localhost:\d+/);
+    expect(printed.stdout).toContain('keep their screens on');
+    expect(printed.stdout).toContain('Press Advanced');
+    expect(printed.stdout).not.toContain('http://');
+  });
 
-it('with --https, prints https:// addresses and explains the certificate warning', async () => {
-  const home = await mkdtemp(path.join(tmpdir(), 'quorate-home-'));
-  onTestFinished(() => rm(home, { recursive: true }));
-  vi.stubEnv('HOME', home).stubEnv('USERPROFILE', home);
-  const { printed } = run('--port', '0', '--https');
-  vi.unstubAllEnvs();
-  await retryUntilPasses(() => expect(printed.stdout).toContain('Ctrl-C'));
-  expect(printed.stdout).toMatch(/On this machine: {2}https:\/\/localhost:\d+/);
-  expect(printed.stdout).toContain('keep their screens on');
-  expect(printed.stdout).toContain('Press Advanced');
-  expect(printed.stdout).not.toContain('http://');
-});
-
-it('reports a missing certificate file in one line that names the option', async () => {
-  const { printed, ended } = run('--port', '0', '--cert', '/nowhere.pem', '--key', '/nowhere.key');
-  expect(await ended).toEqual({ code: 1, signal: null });
-  expect(printed.stderr).toMatch(/^The server could not start: --cert \/nowhere.pem cannot be read.*\n$/);
-});
+if (isFull)
+  it('reports a missing certificate file in one line that names the option', async () => {
+    const { printed, ended } = run('--port', '0', '--cert', '/nowhere.pem', '--key', '/nowhere.key');
+    expect(await ended).toEqual({ code: 1, signal: null });
+    expect(printed.stderr).toMatch(/^The server could not start: --cert \/nowhere.pem cannot be read.*\n$/);
+  });
 
 it('suggests another port when the port is in use', async () => {
   const { port } = await startServer();
@@ -166,26 +172,27 @@ it('logs refusal codes by default, without addresses, names, room codes or node 
     expect(printed.stderr).not.toContain(secret);
 });
 
-it.each(['websocket', 'polling'])(
-  'logs a packet that exceeds the size limit at the default log level, over the %s transport',
-  async (transport) => {
-    const { url, printed } = await start();
-    const socket: Socket = io(url, {
-      transports: [transport],
-      forceNew: true,
-      reconnection: false,
-      auth: { version: signalingVersion },
-    });
-    onTestFinished(() => {
-      socket.disconnect();
-    });
-    await new Promise<void>((resolve) => socket.once('connect', resolve));
-    const ended = new Promise((resolve) => socket.once('disconnect', resolve));
-    socket.emit('signal', 'x'.repeat(70 * 1024));
-    await ended;
-    await retryUntilPasses(() => expect(printed.stderr).toContain('"code":"oversized"'));
-  },
-);
+if (isFull)
+  it.each(['websocket', 'polling'])(
+    'logs a packet that exceeds the size limit at the default log level, over the %s transport',
+    async (transport) => {
+      const { url, printed } = await start();
+      const socket: Socket = io(url, {
+        transports: [transport],
+        forceNew: true,
+        reconnection: false,
+        auth: { version: signalingVersion },
+      });
+      onTestFinished(() => {
+        socket.disconnect();
+      });
+      await new Promise<void>((resolve) => socket.once('connect', resolve));
+      const ended = new Promise((resolve) => socket.once('disconnect', resolve));
+      socket.emit('signal', 'x'.repeat(70 * 1024));
+      await ended;
+      await retryUntilPasses(() => expect(printed.stderr).toContain('"code":"oversized"'));
+    },
+  );
 
 it.each([
   [['--port', 'x'], 'A port is a whole number from 0 to 65535.'],
@@ -212,51 +219,55 @@ it.each([
   expect(printed).toMatch(/^[^\n]+\n$/);
 });
 
-it('does not start the server if an argument is invalid', async () => {
-  const { printed, ended } = run('--port', 'x');
-  expect((await ended).code).toBe(1);
-  expect(printed.stdout).toBe('');
-  expect(printed.stderr).toContain('A port is a whole number');
-});
+if (isFull)
+  it('does not start the server if an argument is invalid', async () => {
+    const { printed, ended } = run('--port', 'x');
+    expect((await ended).code).toBe(1);
+    expect(printed.stdout).toBe('');
+    expect(printed.stderr).toContain('A port is a whole number');
+  });
 
-it('accepts repeated --ice options as URLs or JSON', async () => {
-  const turn = { urls: 'turn:10.0.0.2', username: 'u', credential: 'c' };
-  const { url } = await start('--ice', 'stun:10.0.0.1', '--ice', JSON.stringify([turn]));
-  expect(await fetchIceServers(url)).toEqual([{ urls: 'stun:10.0.0.1' }, turn]);
-});
+if (isFull)
+  it('accepts repeated --ice options as URLs or JSON', async () => {
+    const turn = { urls: 'turn:10.0.0.2', username: 'u', credential: 'c' };
+    const { url } = await start('--ice', 'stun:10.0.0.1', '--ice', JSON.stringify([turn]));
+    expect(await fetchIceServers(url)).toEqual([{ urls: 'stun:10.0.0.1' }, turn]);
+  });
 
-it('reads the --turn secret from the environment, and fails if it is missing', async () => {
-  onTestFinished(() => void vi.unstubAllEnvs());
-  vi.stubEnv('QUORATE_TURN_SECRET', undefined);
-  const { printed, ended } = run('--port', '0', '--turn', 'turn.school.example');
-  expect((await ended).code).toBe(1);
-  expect(printed.stderr).toMatch(/^[^\n]+ QUORATE_TURN_SECRET[^\n]+\n$/);
-  vi.stubEnv('QUORATE_TURN_SECRET', 's'.repeat(32));
-  const { url } = await start('--turn', 'turn:10.0.0.2');
-  expect(await fetchIceServers(url)).toMatchObject([
-    { urls: ['turn:10.0.0.2'], username: expect.any(String) },
-  ]);
-});
+if (isFull)
+  it('reads the --turn secret from the environment, and fails if it is missing', async () => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('QUORATE_TURN_SECRET', undefined);
+    const { printed, ended } = run('--port', '0', '--turn', 'turn.school.example');
+    expect((await ended).code).toBe(1);
+    expect(printed.stderr).toMatch(/^[^\n]+ QUORATE_TURN_SECRET[^\n]+\n$/);
+    vi.stubEnv('QUORATE_TURN_SECRET', 's'.repeat(32));
+    const { url } = await start('--turn', 'turn:10.0.0.2');
+    expect(await fetchIceServers(url)).toMatchObject([
+      { urls: ['turn:10.0.0.2'], username: expect.any(String) },
+    ]);
+  });
 
-it('--help lists every option', async () => {
-  const { printed, ended } = run('--help');
-  expect((await ended).code).toBe(0);
-  expect(printed.stdout).toContain('Usage: npm start -- [options]');
-  for (const option of [
-    '--port',
-    '--host',
-    '--members',
-    '--ice',
-    '--turn',
-    '--stun',
-    '--origin',
-    '--https',
-    '--cert',
-    '--key',
-    '--drain',
-    '--log-level',
-    '--static',
-  ]) {
-    expect(printed.stdout).toContain(option);
-  }
-});
+if (isFull)
+  it('--help lists every option', async () => {
+    const { printed, ended } = run('--help');
+    expect((await ended).code).toBe(0);
+    expect(printed.stdout).toContain('Usage: npm start -- [options]');
+    for (const option of [
+      '--port',
+      '--host',
+      '--members',
+      '--ice',
+      '--turn',
+      '--stun',
+      '--origin',
+      '--https',
+      '--cert',
+      '--key',
+      '--drain',
+      '--log-level',
+      '--static',
+    ]) {
+      expect(printed.stdout).toContain(option);
+    }
+  });

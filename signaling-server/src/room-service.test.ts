@@ -1,4 +1,5 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
+import { isFull } from '@quorate/shared/testing/suite';
 import {
   deriveNodeId,
   encodeMembershipChallenge,
@@ -265,21 +266,22 @@ describe('invalid requests', () => {
 });
 
 describe('limits', () => {
-  it('lets 200 tabs from one IP address join and exchange signals without being rate-limited', async () => {
-    const server = await startServer();
-    const { code, tabs } = await openRoom(server, 'ann');
-    const [ann] = tabs;
-    const others = await Promise.all(Array.from({ length: 199 }, (_, i) => openTab(server, `tab${i}x`)));
-    for (const tab of others) expect(await tab.join(code)).toMatchObject({ ok: true });
-    await retryUntilPasses(() => expect(ann.joined).toHaveLength(199));
-    // One session description and ten ICE candidates per peer.
-    for (const { nodeId } of others)
-      for (const answer of await Promise.all(Array.from({ length: 11 }, () => ann.signal(nodeId))))
-        expect(answer).toMatchObject({ ok: true });
-    await retryUntilPasses(() =>
-      expect(others.map(({ signals: got }) => got.length)).toEqual(others.map(() => 11)),
-    );
-  });
+  if (isFull)
+    it('lets 200 tabs from one IP address join and exchange signals without being rate-limited', async () => {
+      const server = await startServer();
+      const { code, tabs } = await openRoom(server, 'ann');
+      const [ann] = tabs;
+      const others = await Promise.all(Array.from({ length: 199 }, (_, i) => openTab(server, `tab${i}x`)));
+      for (const tab of others) expect(await tab.join(code)).toMatchObject({ ok: true });
+      await retryUntilPasses(() => expect(ann.joined).toHaveLength(199));
+      // One session description and ten ICE candidates per peer.
+      for (const { nodeId } of others)
+        for (const answer of await Promise.all(Array.from({ length: 11 }, () => ann.signal(nodeId))))
+          expect(answer).toMatchObject({ ok: true });
+      await retryUntilPasses(() =>
+        expect(others.map(({ signals: got }) => got.length)).toEqual(others.map(() => 11)),
+      );
+    });
 
   it('rejects new members when the room is full, but lets existing members rejoin', async () => {
     const server = await startServer({ limits: { maxMembers: 2 } });

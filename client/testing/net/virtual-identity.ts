@@ -16,7 +16,7 @@ export function createFakePublicKey(id: string): Uint8Array<ArrayBuffer> {
 }
 
 export function createFakeSignature(key: Uint8Array, bytes: Uint8Array): Uint8Array<ArrayBuffer> {
-  return sha512(new Uint8Array([...key, ...bytes]));
+  return sha512.create().update(key).update(bytes).digest();
 }
 
 let identities = 0;

@@ -38,18 +38,19 @@ describe('the test command', () => {
     );
   });
 
-  it('tests again when a watched file changes', async () => {
-    write('mine.ts', '\nlet 1;');
-    const child = spawn(process.execPath, [main, 'test', 'ping', 'mine.ts', '--watch'], getOptions());
-    onTestFinished(() => void child.kill());
-    let output = '';
-    child.stdout.on('data', (chunk) => {
-      output += chunk;
+  if (isFull)
+    it('tests again when a watched file changes', async () => {
+      write('mine.ts', '\nlet 1;');
+      const child = spawn(process.execPath, [main, 'test', 'ping', 'mine.ts', '--watch'], getOptions());
+      onTestFinished(() => void child.kill());
+      let output = '';
+      child.stdout.on('data', (chunk) => {
+        output += chunk;
+      });
+      await expect.poll(() => output, { timeout: 50_000 }).toMatch(/Syntax error.*mine.ts:2.*Waiting/s);
+      write('mine.ts', readExample('ping.ts'));
+      await expect.poll(() => output, { timeout: 50_000 }).toContain('All tests passed.');
     });
-    await expect.poll(() => output, { timeout: 50_000 }).toMatch(/Syntax error.*mine.ts:2.*Waiting/s);
-    write('mine.ts', readExample('ping.ts'));
-    await expect.poll(() => output, { timeout: 50_000 }).toContain('All tests passed.');
-  });
 });
 
 describe('the grade command', () => {
@@ -67,22 +68,24 @@ describe('the grade command', () => {
     expect(rows.join()).not.toContain('The tests stopped');
   });
 
-  it('grades the other submissions if a subfolder cannot be listed', () => {
-    // Archives made on Korean Windows have names in CP949. Only Linux accepts names that are not UTF-8.
-    const name = process.platform === 'linux' ? Buffer.from([0xb1, 0xe8]) : Buffer.from('김');
-    const subfolder = Buffer.concat([Buffer.from(path.join(folder, 'class/')), name]);
-    mkdirSync(subfolder);
-    writeFileSync(Buffer.concat([subfolder, Buffer.from('/empty.js')]), '');
-    write('class/right.ts', readExample('ping.ts'));
-    expect(cli('grade ping class').status).toBe(0);
-    expect(readGrades().map((row) => row.split(',')[1])).toEqual(['2', '0']);
-  });
+  if (isFull)
+    it('grades the other submissions if a subfolder cannot be listed', () => {
+      // Archives made on Korean Windows have names in CP949. Only Linux accepts names that are not UTF-8.
+      const name = process.platform === 'linux' ? Buffer.from([0xb1, 0xe8]) : Buffer.from('김');
+      const subfolder = Buffer.concat([Buffer.from(path.join(folder, 'class/')), name]);
+      mkdirSync(subfolder);
+      writeFileSync(Buffer.concat([subfolder, Buffer.from('/empty.js')]), '');
+      write('class/right.ts', readExample('ping.ts'));
+      expect(cli('grade ping class').status).toBe(0);
+      expect(readGrades().map((row) => row.split(',')[1])).toEqual(['2', '0']);
+    });
 
-  it('stops a submission that makes the compiler hang', () => {
-    write('class/slow.ts', `${'<T>(a = '.repeat(60)}1${')'.repeat(60)}`);
-    cli('grade ping class --time-limit 2');
-    expect(readGrades()).toEqual([expect.stringContaining('Stopped after 2 s')]);
-  });
+  if (isFull)
+    it('stops a submission that makes the compiler hang', () => {
+      write('class/slow.ts', `${'<T>(a = '.repeat(60)}1${')'.repeat(60)}`);
+      cli('grade ping class --time-limit 2');
+      expect(readGrades()).toEqual([expect.stringContaining('Stopped after 2 s')]);
+    });
 
   if (!isFull) return;
   it("grades the guide's example assignment with private seeds", () => {

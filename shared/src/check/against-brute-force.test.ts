@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { isFull } from '../../testing/suite.js';
 import { nextBoolean, nextFloat, nextInt, pickRandom, type RandomState, seedRandom } from '../core/index.js';
 import type { Json } from '../store/index.js';
 import type { HistoryLine } from './history.js';
@@ -213,15 +214,16 @@ describe('the linearizability checker reaches a verdict on large histories withi
     return ran.flat();
   }
 
-  it.each([
-    ['20,000 operations on 20 paths by 10 processes', 20_000, 20, 10, 0],
-    ['20,000 operations of which one in fifty has an unknown outcome', 20_000, 20, 10, 0.02],
-    ['5,000 operations on one path by 10 processes', 5_000, 1, 10, 0.01],
-    ['5,000 operations on two paths by 50 processes', 5_000, 2, 50, 0],
-  ])('accepts a linearizable history of %s', (_, operations, keys, processes, lostRate) => {
-    const lines = bigHistory(7, operations, keys, processes, lostRate);
-    expect(checkLinearizability(lines)).toEqual({ verdict: 'linearizable' });
-  });
+  if (isFull)
+    it.each([
+      ['20,000 operations on 20 paths by 10 processes', 20_000, 20, 10, 0],
+      ['20,000 operations of which one in fifty has an unknown outcome', 20_000, 20, 10, 0.02],
+      ['5,000 operations on one path by 10 processes', 5_000, 1, 10, 0.01],
+      ['5,000 operations on two paths by 50 processes', 5_000, 2, 50, 0],
+    ])('accepts a linearizable history of %s', (_, operations, keys, processes, lostRate) => {
+      const lines = bigHistory(7, operations, keys, processes, lostRate);
+      expect(checkLinearizability(lines)).toEqual({ verdict: 'linearizable' });
+    });
 
   it('finds a single stale read among 20,000 operations', () => {
     const lines = bigHistory(8, 20_000, 20, 10, 0.01);

@@ -85,7 +85,8 @@ describe('the watches and ephemeral entries of sessions', () => {
     for (let at = 0; at < maxSessions; at++) {
       const session = Number.MAX_SAFE_INTEGER - at;
       sessions.open(session, `${client.slice(4)}${1_000 + at}`, client);
-      const place = createWatchKey('children', `/${at}${'x'.repeat(at % 64 === 0 ? 0 : 1_000)}`);
+      // Three-byte characters fill the same space as ASCII, and are measured in a third of the time.
+      const place = createWatchKey('children', `/${at}${at % 64 === 0 ? '' : `x${'가'.repeat(333)}`}`);
       while (resources.watch(place, { client, session, index }, storeLimits.sessionMs.max)) index -= 1;
       if (at % 64 === 0) resources.fire(place, index);
       const [{ lastUse = 0 } = {}] = resources.expirableSessions().slice(-1);

@@ -1,4 +1,5 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
+import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import type { Json } from '../../api/types.js';
@@ -52,6 +53,7 @@ test.each([
   // Paxos has no leader to crash or partition until a node proposes.
   ...listProtocolNames()
     .filter((protocol) => protocol !== 'paxos')
+    .filter((protocol) => isFull || (protocol !== 'zab' && protocol !== 'multi-paxos'))
     .map((protocol) => [protocol, getChosenOptions(protocol)] as const),
   ['raft', { preVote: true, checkQuorum: true }] as const,
 ])('%s with %j: every available scenario completes without a room', async (protocol, options) => {

@@ -248,15 +248,16 @@ test.each(isFull ? classScenarios : classScenarios.slice(0, 1))(
   },
 );
 
-test('the mid-broadcast crash is disabled for gossip in a room too large to trace every node', async () => {
-  const stores = await openScreen('gossip', 13);
-  expect(scenarioNamed('mid-broadcast-crash').disabledReason?.(stores)).toContain('gossip lesson');
-  connectionOf(stores).sim.tab(12).close();
-  await advanceTimeUntilFound(
-    'it is enabled',
-    () => scenarioNamed('mid-broadcast-crash').disabledReason?.(stores) === null,
-  );
-});
+if (isFull)
+  test('the mid-broadcast crash is disabled for gossip in a room too large to trace every node', async () => {
+    const stores = await openScreen('gossip', 13);
+    expect(scenarioNamed('mid-broadcast-crash').disabledReason?.(stores)).toContain('gossip lesson');
+    connectionOf(stores).sim.tab(12).close();
+    await advanceTimeUntilFound(
+      'it is enabled',
+      () => scenarioNamed('mid-broadcast-crash').disabledReason?.(stores) === null,
+    );
+  });
 
 test('stopping a run cancels a pending mid-broadcast crash, so the sender does not crash in the next run', async () => {
   const stores = await openScreen('best-effort', 3);
@@ -295,17 +296,22 @@ async function lateJoinerScreen(name: string): Promise<Stores> {
   return createTabStores(app);
 }
 
-test.each([
+const recaps = [
   ['leader-crashed', ['committed', 'crashed']],
   ['healed', ['elected', 'committed']],
   ['two-leaders', ['cut', 'elected', 'committed']],
-])('%s: a device that joins late sees a summary of earlier events', async (name, kinds) => {
-  const stores = await lateJoinerScreen(name);
-  const summary = await advanceTimeUntilFound('the summary is available', () => {
-    const lateJoin = stores.timeline.lateJoin;
-    const events =
-      lateJoin.value === null ? [] : createRecapForLateJoiner(narrationOf(stores), lateJoin.value.joinedMs);
-    return events.length === kinds.length && events;
-  });
-  expect(summary.map(({ kind }) => kind)).toEqual(kinds);
-});
+] as const;
+
+test.each(isFull ? recaps : recaps.slice(0, 1))(
+  '%s: a device that joins late sees a summary of earlier events',
+  async (name, kinds) => {
+    const stores = await lateJoinerScreen(name);
+    const summary = await advanceTimeUntilFound('the summary is available', () => {
+      const lateJoin = stores.timeline.lateJoin;
+      const events =
+        lateJoin.value === null ? [] : createRecapForLateJoiner(narrationOf(stores), lateJoin.value.joinedMs);
+      return events.length === kinds.length && events;
+    });
+    expect(summary.map(({ kind }) => kind)).toEqual(kinds);
+  },
+);

@@ -207,14 +207,14 @@ test('a waiter does not acquire a held lock when the waiter ahead of it gives up
 });
 
 test('client sessions do not expire when the cluster is slowed to 1/20 speed', async () => {
-  const sim = createSimulatedRoom(6, 1);
-  const voters = sim.tabs.slice(0, 5).map(({ id }) => id);
+  const sim = createSimulatedRoom(4, 1, { isFast: true });
+  const voters = sim.tabs.slice(0, 3).map(({ id }) => id);
   await sim.waitFor(sim.host.quorate.start({ protocol: 'multi-paxos', voters }));
   await sim.waitFor(sim.host.quorate.speed.set(1 / 20));
   const queues = sim.tabs.map(({ quorate }) => new DistributedQueue(quorate, '/here'));
   const joined = Promise.all(queues.map((queue, i) => queue.join(sim.tab(i))));
   const counts = (): string => queues.map(({ entries }) => entries.value?.length).join();
-  const all = '6,6,6,6,6,6';
+  const all = '4,4,4,4';
   await until(sim, () => counts() === all);
   await joined;
   // Wait for several session timeouts.

@@ -114,4 +114,12 @@ testAssignment('election', {
       report: /when the leader steps down/,
     },
   },
+  quick: [
+    'silent refusals and slow timers',
+    'a vote that is not persisted',
+    'a fixed timeout',
+    'a vote that is counted twice',
+    'a vote from an earlier term',
+    'a single heartbeat',
+  ],
 });

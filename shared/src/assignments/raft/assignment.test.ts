@@ -127,4 +127,13 @@ testAssignment('raft', {
       report: /Linearizability violated: n1/,
     },
   },
+  quick: [
+    'a vote that is not persisted',
+    'a vote without a log check',
+    'a missing consistency check',
+    'truncation on a stale AppendEntries',
+    "a commit of an old term's entry",
+    'a follower that commits its whole log',
+    'a reply before the commit',
+  ],
 });

@@ -68,5 +68,7 @@ describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (p
   });
 
   test("are never stale while the lease holder's clock stays within the drift bound", () =>
-    forEachSeed(listSeeds([1], 10), (seed) => expect(readWithSlowClock(protocol, seed, 1 / 2)).toBe('fresh')));
+    forEachSeed(listSeeds([1], 10), (seed) =>
+      expect(readWithSlowClock(protocol, seed, 1 / 2)).toBe('fresh'),
+    ));
 });

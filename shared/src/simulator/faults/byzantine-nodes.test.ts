@@ -65,10 +65,11 @@ describe('PBFT with f Byzantine nodes', () => {
     }
   });
 
-  test('is deterministic for a seed', () => {
-    const hash = (): string => run(4, 9, byzantineNodesWith('random', 'node2'), false).hash;
-    expect(hash()).toBe(hash());
-  });
+  if (isFull)
+    test('is deterministic for a seed', () => {
+      const hash = (): string => run(4, 9, byzantineNodesWith('random', 'node2'), false).hash;
+      expect(hash()).toBe(hash());
+    });
 });
 
 describe('PBFT with f + 1 colluding nodes', () => {

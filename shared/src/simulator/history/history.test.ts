@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isFull } from '../../../testing/suite.js';
 import { type AnyProtocol, assert, nextFloat, seedRandom, shuffled } from '../../core/index.js';
 import { parseEvidence } from '../../evidence/index.js';
 import { getSupportedStrategies, maxFaults, parseFault } from '../../faults/index.js';
@@ -89,8 +90,7 @@ function scriptFor(protocol: AnyProtocol): readonly SimulationAction[] {
 describe('a cluster restored from a checkpoint', () => {
   it.each([
     ...listProtocolNames().map((name) => [name, {}] as const),
-    ['raft', { leaseReads: true }] as const,
-    ['multi-paxos', { leaseReads: true }] as const,
+    ...(isFull ? ['raft', 'multi-paxos'] : []).map((name) => [name, { leaseReads: true }] as const),
   ])('has the trace of the uninterrupted run with a Byzantine node: %s %j', (name, options) => {
     const trace: string[] = [];
     const cluster = new InteractiveCluster(optionsFor(name, options), {
@@ -113,7 +113,7 @@ describe('a cluster restored from a checkpoint', () => {
     scheduler.advanceTo(endMs);
     const [expected, violations] = [trace.splice(0), [...cluster.monitor.violations]];
     expect(expected.join()).toContain('"delivered"');
-    for (const { checkpoint, length } of shuffled(random, points)) {
+    for (const { checkpoint, length } of shuffled(random, points).slice(0, isFull ? undefined : 3)) {
       checkpoint.restore();
       scheduler.advanceTo(endMs);
       expect(trace.splice(0)).toEqual(expected.slice(length));

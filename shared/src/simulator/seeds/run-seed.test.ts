@@ -38,18 +38,19 @@ function firstViolation(protocol: AnyProtocol, maxSeeds: number): SeedSimulation
 }
 
 describe('runSeedSimulation', () => {
-  test('is deterministic under every kind of fault', () => {
-    const kinds = new Set<string>();
-    for (let seed = 9; kinds.size < 12; seed++) {
-      expect(seed).toBeLessThan(60);
-      const options = { protocol: raft, nodes: 5, seed, steps, faults: swarm };
-      const report = runSeedSimulation(options);
-      // Repeat only the seeds that contain a new kind of fault.
-      if (report.schedule.every(({ fault }) => kinds.has(fault.type))) continue;
-      expect(runSeedSimulation(options)).toEqual(report);
-      for (const { fault } of report.schedule) kinds.add(fault.type);
-    }
-  });
+  if (isFull)
+    test('is deterministic under every kind of fault', () => {
+      const kinds = new Set<string>();
+      for (let seed = 9; kinds.size < 12; seed++) {
+        expect(seed).toBeLessThan(60);
+        const options = { protocol: raft, nodes: 5, seed, steps, faults: swarm };
+        const report = runSeedSimulation(options);
+        // Repeat only the seeds that contain a new kind of fault.
+        if (report.schedule.every(({ fault }) => kinds.has(fault.type))) continue;
+        expect(runSeedSimulation(options)).toEqual(report);
+        for (const { fault } of report.schedule) kinds.add(fault.type);
+      }
+    });
 
   test('executes identically whether or not a transcript is recorded', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };

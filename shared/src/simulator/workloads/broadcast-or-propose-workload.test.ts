@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { isSweep, listSeeds } from '../../../testing/seeds.js';
+import { isFull } from '../../../testing/suite.js';
 import {
   type AnyProtocol,
   type Effect,
@@ -125,26 +126,28 @@ describe.each(['best-effort', 'reliable'] as const)('simulating %s broadcast', (
     expect(transcript.lines().join('\n')).toMatch(/node\d +delivers node\d\/\d+\/\d+, \d+ bytes: m\d+/);
   });
 
-  test('reports a liveness violation if the protocol ignores the completion of its disk writes', () => {
-    const deaf = withPatchedProtocolRole(protocol, 'server', (server) => ({
-      step: (state, event) => (event.type === 'persisted' ? [] : server.step(state, event)),
-    }));
-    const report = runSeedSimulation({ protocol: deaf, nodes: 3, seed: 1, steps: 200, faults: new Set() });
-    expect(report).toMatchObject({ verdict: 'violated', invariant: 'progress' });
-  });
+  if (isFull)
+    test('reports a liveness violation if the protocol ignores the completion of its disk writes', () => {
+      const deaf = withPatchedProtocolRole(protocol, 'server', (server) => ({
+        step: (state, event) => (event.type === 'persisted' ? [] : server.step(state, event)),
+      }));
+      const report = runSeedSimulation({ protocol: deaf, nodes: 3, seed: 1, steps: 200, faults: new Set() });
+      expect(report).toMatchObject({ verdict: 'violated', invariant: 'progress' });
+    });
 });
 
-test('shrinks the faults of a failing run to the single crash that violates agreement', () => {
-  const protocol = withAgreementChecker('best-effort');
-  const faults: ReadonlySet<FaultKind> = new Set(['crashes', 'loss', 'delay', 'clock-jumps', 'pauses']);
-  const report = firstViolation(protocol, 10, faults);
-  if (report === null) throw new Error('no seed broke agreement');
-  const options = { protocol, nodes: 3, seed: report.seed, steps, faults };
-  const shrunk = shrinkFailingFaults(options, report);
-  expect(shrunk.report.invariant).toBe('agreement');
-  expect(shrunk.actions.length).toBeLessThanOrEqual(3);
-  expect([...shrunk.faults]).toContain('crashes');
-});
+if (isFull)
+  test('shrinks the faults of a failing run to the single crash that violates agreement', () => {
+    const protocol = withAgreementChecker('best-effort');
+    const faults: ReadonlySet<FaultKind> = new Set(['crashes', 'loss', 'delay', 'clock-jumps', 'pauses']);
+    const report = firstViolation(protocol, 10, faults);
+    if (report === null) throw new Error('no seed broke agreement');
+    const options = { protocol, nodes: 3, seed: report.seed, steps, faults };
+    const shrunk = shrinkFailingFaults(options, report);
+    expect(shrunk.report.invariant).toBe('agreement');
+    expect(shrunk.actions.length).toBeLessThanOrEqual(3);
+    expect([...shrunk.faults]).toContain('crashes');
+  });
 
 describe('a liveness property that stops holding after it was met', () => {
   /**

@@ -6,6 +6,7 @@ import {
   simulatedRunId,
 } from '@quorate/shared/simulator';
 import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
+import { isFull } from '@quorate/shared/testing/suite';
 import { expect, test } from 'vitest';
 import { findLeaders } from '../../../model/narration/current-state.js';
 import { applyTraceEvent, markNodeCrashed } from '../../../model/narration/narration.js';
@@ -32,12 +33,14 @@ const slower = 20;
 type Asked = { readonly question: SuggestedPoll; readonly atMs: number };
 
 /** Each row gives a protocol, simulation seeds in which a node crashes, and a poll that must be suggested. */
-test.each([
+const cases = [
   ['raft', [1], 'next-leader'],
   ['multi-paxos', [1], 'next-leader'],
   ['zab', [6], 'state-after-restart'],
   ['pbft', [1], 'state-after-restart'],
-] as const)(
+] as const;
+
+test.each(isFull ? cases : cases.slice(0, 1))(
   '%s: every suggested poll is eventually resolved with the correct answer',
   (name, fixedSeeds, expected) => {
     const seeds = listSeeds(fixedSeeds, 25);
