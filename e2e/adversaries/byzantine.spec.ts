@@ -78,9 +78,8 @@ async function countDistinctStates(among: readonly Tab[]): Promise<number> {
 }
 
 /**
- * Commits a command from each of these tabs and waits until their stores agree.
- * It keeps submitting commands meanwhile, because a replica that was misled by the primary only catches up at
- * the next checkpoint.
+ * Commits a command from each of these tabs and waits until their stores agree. It keeps submitting commands
+ * meanwhile, so that a replica that was misled by the primary can also catch up from a checkpoint.
  */
 async function commit(among: readonly Tab[], value: string): Promise<void> {
   const put = async (tab: Tab): Promise<void> => {

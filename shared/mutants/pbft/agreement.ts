@@ -41,8 +41,8 @@ export const agreementMutants: readonly Mutant[] = [
     edits: [
       {
         file: execution,
-        find: 'if (slot === undefined || !isCommitted(state, slot) || slot.preparedBatch === null) break;',
-        replace: 'if (slot === undefined || slot.preparedBatch === null) break;',
+        find: 'preparedBatch !== null && isCommitted(state, slot))',
+        replace: 'preparedBatch !== null)',
       },
     ],
     nodes: 4,
@@ -117,9 +117,9 @@ export const agreementMutants: readonly Mutant[] = [
     edits: [
       {
         file: execution,
-        find: 'const slot = state.slots[state.lastSubmitted + 1]; if (slot === undefined || !isCommitted',
+        find: 'const slot = state.slots[state.lastSubmitted + 1]; const committed',
         replace:
-          'const slot = Object.values(state.slots).find((each) => each.sequence > state.lastSubmitted && isCommitted(state, each)); if (slot === undefined || !isCommitted',
+          'const slot = Object.values(state.slots).find((each) => each.sequence > state.lastSubmitted && isCommitted(state, each)); const committed',
       },
     ],
     nodes: 4,
@@ -152,7 +152,7 @@ export const agreementMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 60,
-    foundBy: ['progress'],
+    foundBy: ['progress', 'convergence'],
   },
   {
     name: 'execute-tentatively-before-durable',

@@ -89,6 +89,6 @@ export const checkpointMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 200,
-    foundBy: ['progress', 'catches-up'],
+    foundBy: ['progress', 'convergence', 'catches-up'],
   },
 ];

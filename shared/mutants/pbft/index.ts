@@ -1,6 +1,7 @@
 import type { MutantList } from '../mutant.js';
 import { agreementMutants } from './agreement.js';
 import { byzantineMutants } from './byzantine.js';
+import { catchUpMutants } from './catch-up.js';
 import { checkpointMutants } from './checkpoints.js';
 import { pbftClientMutants } from './clients.js';
 import { durabilityMutants } from './durability.js';
@@ -15,6 +16,7 @@ export const pbftMutants: MutantList = {
     ...agreementMutants,
     ...durabilityMutants,
     ...viewChangeMutants,
+    ...catchUpMutants,
     ...checkpointMutants,
     ...pbftClientMutants,
     ...byzantineMutants,

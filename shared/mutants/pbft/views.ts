@@ -141,6 +141,6 @@ export const viewChangeMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 300,
-    foundBy: ['progress'],
+    foundBy: ['progress', 'convergence'],
   },
 ];

@@ -133,6 +133,8 @@ export type SequenceNumberProgress = {
   readonly digest: string;
   /** True if the proposal is the null request, which fills a gap. */
   readonly isNull: boolean;
+  /** Present if the node knows only from other nodes' messages that the proposal has committed. */
+  readonly isLearned?: true;
 };
 
 /**

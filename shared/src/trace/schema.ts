@@ -81,6 +81,7 @@ const slot = v.object({
   commits: CounterSchema,
   digest: name,
   isNull: v.boolean(),
+  isLearned: v.exactOptional(v.literal(true)),
 });
 
 const slots = v.object({

@@ -292,8 +292,8 @@ class ViewStateDraft {
   #takeBatches(node: NodeId, { slots }: Observation): void {
     if (slots === undefined) return;
     // A state transfer can skip batches that the node holds but that never got a quorum of commits.
-    const isOwn = ({ phase, commits }: SequenceNumberProgress): boolean =>
-      phase !== 'executed' || commits >= slots.quorum;
+    const isOwn = ({ phase, commits, isLearned }: SequenceNumberProgress): boolean =>
+      phase !== 'executed' || isLearned === true || commits >= slots.quorum;
     const reported = slots.shown.filter(isOwn).map(({ sequence, digest }) => [sequence, digest] as const);
     const batches = addNodeDigests(this.#state.batches, node, reported);
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };

@@ -29,8 +29,8 @@ export function LoneViewChangeNote({ run }: PanelProps) {
  * Returns the primary that a quorum still follows if this PBFT replica has started a view change alone, or
  * null otherwise.
  *
- * Such a replica must not return to the old view (PBFT paper, section 4.4). It waits until the others change
- * view too.
+ * Such a replica must not return to the old view (PBFT paper, section 4.4). It executes what the others
+ * commit, and votes again once they change view too.
  */
 export function findPrimaryDuringLoneViewChange(
   voters: readonly NodeId[],

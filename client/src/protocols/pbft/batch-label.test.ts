@@ -26,3 +26,7 @@ it('labels a batch with no traced proposal as “session”, or by its digest if
   ]);
   expect(describeBatch({ ...empty, tallies }, batch)).toBe('a41f');
 });
+
+it('labels a learned batch by its digest, because the replica traced no proposal for it', () => {
+  expect(describeBatch(empty, { ...batch, isLearned: true })).toBe('a41f');
+});

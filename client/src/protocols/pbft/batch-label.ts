@@ -12,12 +12,14 @@ const shownDigestLength = 4;
  */
 export function describeBatch(
   { narration, tallies }: Pick<ViewState, 'narration' | 'tallies'>,
-  { digest, isNull }: Pick<SequenceNumberProgress, 'digest' | 'isNull'>,
+  { digest, isNull, isLearned }: Pick<SequenceNumberProgress, 'digest' | 'isNull' | 'isLearned'>,
 ): string {
   const text = sequencesText.value;
   if (isNull) return text.isNull;
   const proposal = [...narration.proposals.values()].find((each) => each.digest === digest);
   if (proposal !== undefined) return proposal.commands.map((command) => redact(command.text)).join(', ');
-  // Replicas trace every proposal except those that only maintain a client's session.
-  return countMissingEvents(tallies).events === 0 ? text.session : digest.slice(0, shownDigestLength);
+  // Replicas trace every proposal that they accept, except those that only maintain a client's session.
+  return !isLearned && countMissingEvents(tallies).events === 0
+    ? text.session
+    : digest.slice(0, shownDigestLength);
 }

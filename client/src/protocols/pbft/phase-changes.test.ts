@@ -1,11 +1,12 @@
 import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { detectPbftPhaseChange } from './phase-changes.js';
+import { detectPbftPhaseChange, logPhaseChange } from './phase-changes.js';
 
 function seen(
   executed: number,
   phases: { readonly [sequence: number]: SequenceNumberPhase },
   epoch = 0,
+  learned: { readonly isLearned?: true } = {},
 ): Observation {
   const shown = Object.entries(phases).map(([sequence, phase]) => ({
     sequence: Number(sequence),
@@ -15,6 +16,7 @@ function seen(
     commits: 0,
     digest: 'a41f09c2',
     isNull: false,
+    ...learned,
   }));
   const slots = { low: 0, high: 16, executed, last: 9, quorum: 3, shown };
   return { ...emptyLogObservation, role: 'backup', slots, detail: {} };
@@ -46,4 +48,11 @@ describe('detectPbftPhaseChange', () => {
     expect(detectPbftPhaseChange(seen(1, {}), seen(1, { 2: 'prepared', 3: 'prepared' }))).toBeNull();
     expect(detectPbftPhaseChange(null, seen(1, { 2: 'prepared' }))).toBeNull();
   });
+});
+
+it('logs a learned batch only when it is executed, and not as prepared or committed with COMMITs', () => {
+  const committed = seen(1, { 2: 'committed' }, 0, { isLearned: true });
+  const executed = seen(2, { 2: 'executed' }, 0, { isLearned: true });
+  expect(logPhaseChange(seen(1, {}), committed)).toBeNull();
+  expect(logPhaseChange(committed, executed)).toMatchObject({ code: 'slot:learned' });
 });

@@ -38,7 +38,9 @@ export function detectPbftPhaseChange(
 }
 
 /** Returns the index of the last logged phase that a slot has reached, or -1 if there is none. */
-function rank({ phase }: SequenceNumberProgress): number {
+function rank({ phase, isLearned }: SequenceNumberProgress): number {
+  // A learned batch skips the earlier phases.
+  if (isLearned && phase !== 'executed') return -1;
   if (phase === 'committed' || phase === 'tentative') return loggedPhases.indexOf('prepared');
   return loggedPhases.indexOf(phase);
 }
@@ -47,8 +49,8 @@ function rank({ phase }: SequenceNumberProgress): number {
 export const logPhaseChange: NonNullable<TraceRules['logStateChange']> = (before, after) => {
   const change = detectPbftPhaseChange(before, after);
   if (change === null) return null;
-  const { sequence, digest, epoch, isNull } = change.slot;
+  const { sequence, digest, epoch, isNull, isLearned } = change.slot;
   // Abbreviate the digest in the same way as the table's cells do.
   const data = { sequence, digest: isNull ? 'null' : digest.slice(0, 4), quorum: change.quorum };
-  return { epoch, code: `slot:${change.phase}`, data };
+  return { epoch, code: isLearned ? 'slot:learned' : `slot:${change.phase}`, data };
 };

@@ -12,6 +12,7 @@ import type { pbftText, sequencesText } from './text.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': '요청이 타임아웃되었습니다',
+  'batch-not-committed': '수락한 배치가 제때 커밋되지 않았습니다',
   'no-new-view': '이전 뷰가 제때 시작되지 않았습니다',
   'others-left': '충분히 많은 레플리카가 뷰 변경을 요청했습니다',
   'lone-view-change': '혼자 뷰를 떠난 레플리카의 응답이 필요합니다',
@@ -73,6 +74,7 @@ export const pbft: typeof pbftText.value = {
     Status: '상태 알림',
     Fetch: '상태 요청',
     State: '상태',
+    CommitReport: '커밋 보고',
     Batch: '배치',
   },
   timers: {
@@ -184,6 +186,8 @@ export const pbft: typeof pbftText.value = {
       `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${formatEventField(d, 'quorum')}개가 다이제스트 ${formatEventField(d, 'digest')}에 동의합니다.`,
     'slot:executed': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} COMMIT ${formatEventField(d, 'quorum')}개를 모아 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
+    'slot:learned': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${formatEventField(d, 'sequence')}의 커밋을 다른 레플리카에게서 확인하고 실행했습니다.`,
     'note:view-change': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${appendKoreanParticle(formatEventField(d, 'view'), '으로/로')} 뷰 변경을 요청했습니다: ${getReasonText(viewChangeReasons, d)}.`,
     'note:view-entered': (me, d, name) =>
@@ -254,12 +258,12 @@ export const pbftSequences: typeof sequencesText.value = {
   diverged: (sequence) => `순번 ${formatNumber(sequence)}에서 레플리카들의 요청이 서로 다릅니다.`,
   batchHere: '여기서 다른 레플리카와 다름',
   lacks: (who, sequence) =>
-    `${appendKoreanParticle(who, '은/는')} 순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
+    `${appendKoreanParticle(who, '은/는')} 순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다른 레플리카에 요청하고 있습니다.`,
   youLack: (sequence) =>
-    `순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
+    `순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다른 레플리카에 요청하고 있습니다.`,
   loneViewChange: (who) =>
-    `${appendKoreanParticle(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 채우지 못했습니다. 프라이머리가 바뀌어야 다시 합류합니다.`,
+    `${appendKoreanParticle(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 채우지 못했습니다. 프라이머리가 바뀔 때까지 투표 없이 실행만 합니다.`,
   ownLoneViewChange: (primary) =>
-    `다른 노드는 아직 ${appendKoreanParticle(primary, '을/를')} 따릅니다. 다음 뷰 변경 때 다시 합류합니다.`,
+    `다른 노드는 아직 ${appendKoreanParticle(primary, '을/를')} 따릅니다. 커밋된 요청은 계속 실행하고, 투표는 다음 뷰 변경 뒤에 다시 합니다.`,
   lacksShort: (sequence) => `${formatNumber(sequence)}번 없음`,
 };

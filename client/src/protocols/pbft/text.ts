@@ -14,6 +14,7 @@ import type { LogText } from '../common/log/describe.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': 'a request timed out',
+  'batch-not-committed': 'an accepted batch did not commit in time',
   'no-new-view': 'the previous view did not start in time',
   'others-left': 'enough other replicas have requested one',
   'lone-view-change': 'a replica left the view alone, and its replies are needed',
@@ -79,6 +80,7 @@ export const pbftText = defineText('pbft', {
     Fetch: 'Fetch',
     State: 'State',
     Batch: 'Batch',
+    CommitReport: 'CommitReport',
   },
   timers: {
     view: 'view change timer',
@@ -182,6 +184,8 @@ export const pbftText = defineText('pbft', {
       `Sequence number ${formatEventField(d, 'sequence')} is prepared on ${summarizeNames(getReportingNodeNames(me, d, name))}: a quorum of ${formatEventField(d, 'quorum')} agrees on digest ${formatEventField(d, 'digest')}.`,
     'slot:executed': (me, d, name) =>
       `${summarizeNames(getReportingNodeNames(me, d, name))} committed and executed sequence number ${formatEventField(d, 'sequence')}, with ${formatCount(Number(d['quorum']), 'COMMIT')}.`,
+    'slot:learned': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} learned from other replicas that sequence number ${formatEventField(d, 'sequence')} is committed, and executed it.`,
     'note:view-change': (me, d, name) =>
       `${summarizeNames(getReportingNodeNames(me, d, name))} requested a view change to view ${formatEventField(d, 'view')}: ${getReasonText(viewChangeReasons, d)}.`,
     'note:view-entered': (me, d, name) =>
@@ -262,12 +266,12 @@ export const sequencesText = defineText('pbftSequences', {
   diverged: (sequence: number) => `Replicas differ at sequence number ${formatNumber(sequence)}.`,
   batchHere: 'differs from other replicas here',
   lacks: (who: string, sequence: number) =>
-    `${who} is missing sequence number ${formatNumber(sequence)} and waits for the next checkpoint or view change.`,
+    `${who} is missing sequence number ${formatNumber(sequence)} and is asking the other replicas for it.`,
   youLack: (sequence: number) =>
-    `You are missing sequence number ${formatNumber(sequence)} until the next checkpoint or view change.`,
+    `You are missing sequence number ${formatNumber(sequence)} and are asking the other replicas for it.`,
   loneViewChange: (who: readonly string[]) =>
-    `${summarizeNames(who)} started a view change without a quorum, and can’t rejoin until the primary changes.`,
+    `${summarizeNames(who)} started a view change without a quorum, and will only execute, not vote, until the primary changes.`,
   ownLoneViewChange: (primary: string) =>
-    `The others still follow ${primary}. You rejoin at the next view change.`,
+    `The others still follow ${primary}. You execute what they commit, and vote again after the next view change.`,
   lacksShort: (sequence: number) => `missing ${formatNumber(sequence)}`,
 });

@@ -37,6 +37,7 @@ export const pbftView: ProtocolView = {
         'note:checkpoint-stable': { kind: 'reports', keys: ['sequence'] },
         'slot:pre-prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
         'slot:prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
+        'slot:learned': { kind: 'reports', keys: ['sequence', 'digest'] },
         'slot:executed': { kind: 'reports', keys: ['sequence', 'digest'] },
       },
       logStateChange: logPhaseChange,
@@ -66,7 +67,7 @@ export const pbftView: ProtocolView = {
         NewView: 'triangle',
         State: 'snapshot',
       },
-      epochlessKinds: ['Request', 'Read', 'Checkpoint', 'Batch', 'Fetch', 'State'],
+      epochlessKinds: ['Request', 'Read', 'Checkpoint', 'CommitReport', 'Batch', 'Fetch', 'State'],
       electionKinds: ['ViewChange', 'NewView'],
       legend: [
         { label: 'PrePrepare', kind: 'PrePrepare', entries: 1 },

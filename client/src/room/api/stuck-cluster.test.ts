@@ -133,7 +133,7 @@ describe('a removed tab', () => {
 });
 
 describe('a PBFT replica that was partitioned for a few seconds', () => {
-  test('waits alone for a view change, and rejoins the others in the next view', async () => {
+  test('keeps executing while it waits alone for a view change, and rejoins the others in the next view', async () => {
     const sim = createSimulatedRoom(4, 36);
     const { host, tabs } = sim;
     await sim.waitFor(host.quorate.start({ protocol: 'pbft' }));
@@ -158,6 +158,19 @@ describe('a PBFT replica that was partitioned for a few seconds', () => {
     await sim.waitFor(host.quorate.clearFaults());
     await sim.waitFor(pending);
     sim.advanceUntil(() => left() === primary.id);
+    for (let value = 10; value < 15; value++) await put(primary, value);
+    sim.advance(2_000);
+    const { appliedIndex, digest } = primary.quorate.status();
+    expect(away.quorate.status()).toMatchObject({ role: 'view-change', appliedIndex, digest });
+    const ownSlots = away.quorate
+      .trace()
+      .flatMap((event) =>
+        event.type === 'state' && event.node === away.id ? (event.observation.slots ?? []) : [],
+      )
+      .at(-1);
+    expect(ownSlots?.shown.at(-1)).toMatchObject({ phase: 'executed', epoch: 0, isLearned: true });
+    for (const { quorate } of [host, away])
+      expect(quorate.safety()?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
     await sim.waitFor(host.quorate.crash(primary.id));
     const others = tabsExcept(tabs, primary);
     await put(getTabByIndex(others, 1), 3);

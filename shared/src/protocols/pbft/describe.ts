@@ -22,6 +22,13 @@ export function describePbftMessage(message: PbftMessage): MessageDisplayInfo {
       return { ...base, ...describeProposal(message.prepare.body) };
     case 'commit':
       return { ...base, ...describeProposal(message) };
+    case 'commitReport': {
+      const { proposals } = message;
+      return {
+        ...base,
+        summary: { first: proposals[0]?.sequence ?? 0, last: proposals.at(-1)?.sequence ?? 0 },
+      };
+    }
     case 'reply': {
       const { view, number, tentative } = message;
       return { ...base, epoch: view, answer: 'yes', summary: { number, tentative } };

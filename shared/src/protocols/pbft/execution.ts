@@ -5,11 +5,12 @@ import {
   type CheckpointStateMetadata,
   type LatestExecutedRequest,
   maxTrackedClients,
+  type ProposalBody,
   type Request,
 } from './messages.js';
 import { finishExecutedRequests, sendTentativeReplies } from './requests.js';
 import { isCommitted, isPrepared } from './slots.js';
-import type { PbftState } from './state.js';
+import type { PbftState, SequenceSlot } from './state.js';
 import { isPrimary, type PbftStepContext, sendToClient } from './step.js';
 
 type Entry = { readonly index: number; readonly epoch: number; readonly command: Uint8Array | null };
@@ -28,10 +29,25 @@ export function executeCommittedBatches(step: PbftStepContext): void {
   const entries: Entry[] = [];
   while (state.installing === null && !isAtCheckpoint(state)) {
     const slot = state.slots[state.lastSubmitted + 1];
-    if (slot === undefined || !isCommitted(state, slot) || slot.preparedBatch === null) break;
-    submitToStore(state, slot.sequence, slot.preparedBatch, entries);
+    const committed = slot === undefined ? null : findExecutableBatch(state, slot);
+    if (slot === undefined || committed === null) break;
+    if (state.tentative?.digest !== committed.proposal.digest) rollBackTentativeExecution(step);
+    slot.executedProposal = committed.proposal;
+    submitToStore(state, committed, entries);
   }
   if (entries.length > 0) step.effects.push({ type: 'commit', entries });
+}
+
+type CommittedBatch = { readonly proposal: ProposalBody; readonly batch: Batch };
+
+/** Returns the slot's batch if it has committed and is on this replica's disk, and otherwise null. */
+function findExecutableBatch(state: PbftState, slot: SequenceSlot): CommittedBatch | null {
+  const { prepared, preparedBatch, learned } = slot;
+  if (prepared !== null && preparedBatch !== null && isCommitted(state, slot))
+    return { proposal: prepared.prePrepare.body, batch: preparedBatch };
+  if (learned === null || learned.batch === null || learned.write === null) return null;
+  if (learned.write > state.durability.durableWrite) return null;
+  return { proposal: learned.proposal, batch: learned.batch };
 }
 
 /**
@@ -43,15 +59,18 @@ function isAtCheckpoint({ lastSubmitted, options, snapshot, pendingSnapshot }: P
   return lastSubmitted % options.checkpointInterval === 0 && lastSubmitted > taken;
 }
 
-function submitToStore(state: PbftState, sequence: number, batch: Batch, entries: Entry[]): void {
+function submitToStore(state: PbftState, { proposal, batch }: CommittedBatch, entries: Entry[]): void {
+  const { sequence } = proposal;
+  // A learned batch may be from any view, but the displayed views never decrease or exceed this replica's.
+  const view = Math.max(state.epochs.at(-1)?.[1] ?? 0, Math.min(proposal.view, state.view));
   const { isAnswered } = state.tentative ?? { isAnswered: false };
   state.tentative = null;
-  const made = entriesOf(state, batch, state.submittedIndex + 1);
+  const made = entriesOf({ view, newest: state.newest, group: state.group }, batch, state.submittedIndex + 1);
   entries.push(...made);
   state.lastSubmitted = sequence;
   state.submittedIndex += made.length;
-  if (state.epochs.at(-1)?.[1] !== state.view) {
-    state.epochs.push([state.submittedIndex - made.length + 1, state.view]);
+  if (state.epochs.at(-1)?.[1] !== view) {
+    state.epochs.push([state.submittedIndex - made.length + 1, view]);
     if (state.epochs.length > maxDisplayedEpochs) state.epochs.shift();
   }
   state.executing.push({ sequence, requests: batch, results: [], entries: made.length, isAnswered });

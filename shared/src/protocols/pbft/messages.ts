@@ -91,6 +91,14 @@ export type PrepareMessage = { readonly type: 'prepare'; readonly prepare: Signe
 /** A COMMIT. It is unsigned, because it is never forwarded and the channel authenticates its sender. */
 export type CommitMessage = { readonly type: 'commit' } & ProposalBody;
 /**
+ * Lists proposals that the sender knows to have committed, for a replica that is behind. Like a COMMIT, it is
+ * unsigned and counts only for its sender.
+ */
+export type CommitReportMessage = {
+  readonly type: 'commitReport';
+  readonly proposals: readonly ProposalBody[];
+};
+/**
  * A REPLY with results for some of a request's operations. Each result is identified by the operation's
  * zero-based position in the request. An empty reply tells the client that a key it watches has changed.
  */
@@ -126,8 +134,8 @@ export type CheckpointMessage = {
 export type ViewChangeMessage = { readonly type: 'viewChange'; readonly viewChange: SignedViewChange };
 export type NewViewMessage = { readonly type: 'newView'; readonly newView: SignedNewView };
 /**
- * Supplies a batch that the receiver is missing. The receiver verifies it against the digest in a prepared
- * certificate. It does not verify the clients' signatures: a correct replica did so before the batch
+ * Supplies a batch that the receiver is missing. The receiver verifies it against a prepared or committed
+ * digest. It does not verify the clients' signatures: a correct replica did so before the batch
  * prepared, and the receiver may lack their public keys.
  */
 export type BatchMessage = { readonly type: 'batch'; readonly batch: Batch };
@@ -185,6 +193,7 @@ export type PbftMessage =
   | PrePrepareMessage
   | PrepareMessage
   | CommitMessage
+  | CommitReportMessage
   | ReplyMessage
   | ReadMessage
   | ReadReplyMessage
@@ -251,6 +260,7 @@ export function getSignedStatements(message: PbftMessage): readonly Signed<unkno
       return message.checkpoint.proof;
     case 'batch':
     case 'commit':
+    case 'commitReport':
     case 'reply':
     case 'read':
     case 'readReply':

@@ -2,21 +2,20 @@ import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
 import { markCheckpointStable } from './checkpoints.js';
 import { computeViewChangeDigest, nullRequestDigest } from './digests.js';
 import { rollBackTentativeExecution } from './execution.js';
-import {
-  type Batch,
-  type Digest,
-  nullRequestBatch,
-  type PreparedCertificate,
-  type ProposalBody,
-  type SignedNewView,
-  type SignedViewChange,
-  type StableCheckpoint,
+import type {
+  Batch,
+  Digest,
+  PreparedCertificate,
+  ProposalBody,
+  SignedNewView,
+  SignedViewChange,
+  StableCheckpoint,
 } from './messages.js';
 import { acceptPrePrepare, processEarlyPrePrepares } from './normal-case.js';
 import { getPrimaryForView, type ReplicaGroup } from './replica-group.js';
 import { resubmitPendingRequests } from './requests.js';
-import { findStoredBatch, getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
-import { initialCheckpoint, type NewViewRecord, type PbftState, type SequenceSlot } from './state.js';
+import { findBatchInSlot, getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
+import { initialCheckpoint, type NewViewRecord, type PbftState } from './state.js';
 import {
   broadcast,
   createUnsignedStatement,
@@ -210,14 +209,6 @@ function acceptNewViewPrePrepares(step: PbftStepContext, { body }: SignedNewView
   }
   state.nextSequence = last + 1;
   return requests;
-}
-
-/**
- * Returns the batch with this digest from the state kept for one sequence number (`slot`), or null if it is
- * not there.
- */
-export function findBatchInSlot(slot: SequenceSlot, digest: Digest): Batch | null {
-  return digest === nullRequestDigest ? nullRequestBatch : findStoredBatch(slot, digest);
 }
 
 /** Returns the digests of the batches that this replica must fetch before it can send a PREPARE for them. */

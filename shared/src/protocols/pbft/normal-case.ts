@@ -1,5 +1,6 @@
 import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
 import { computeBatchDigest, nullRequestDigest } from './digests.js';
+import { fillLearnedSlots, keepUnacceptedBatch, learnFromCommits } from './extensions/catch-up.js';
 import type {
   Batch,
   BatchMessage,
@@ -19,6 +20,7 @@ import {
   hasAcceptedPrePrepare,
   isBetweenWatermarks,
   isPrepared,
+  maxSlotsFilledPerStep,
 } from './slots.js';
 import type { PbftState, SequenceSlot, VoteAwaitingDiskWrite } from './state.js';
 import {
@@ -81,6 +83,8 @@ export function onPrePrepare(step: PbftStepContext, { prePrepare, batch }: PrePr
     prePrepare.signer === getPrimaryForView(state.group, view) && prePrepare.signer !== state.self;
   if (isOfPrimary && isOfNextView(state, view))
     return bufferEarlyPrePrepare(state, { type: 'prePrepare', prePrepare, batch });
+  if (isOfPrimary && !state.isActive && view < state.view)
+    return keepUnacceptedBatch(state, { type: 'prePrepare', prePrepare, batch });
   if (!state.isActive || view !== state.view || !isOfPrimary) return;
   if (!isBetweenWatermarks(state, sequence)) return;
   const known = state.slots[sequence];
@@ -190,15 +194,10 @@ function acceptBatch(step: PbftStepContext, slot: SequenceSlot, batch: Batch): v
   broadcast(step, { type: 'prepare', prepare: slot.ownPrepare }, write);
 }
 
-/**
- * Maximum number of sequence numbers for which a received batch is stored at once. A NEW-VIEW may assign one
- * batch to many sequence numbers, and storing all copies could exceed the size limit of a disk write.
- */
-const maxSlotsFilledPerStep = 16;
-
 /** Handles a batch that this replica knew only by its digest. */
 export function onBatch(step: PbftStepContext, { batch }: BatchMessage): void {
   const digest = computeBatchDigest(batch);
+  fillLearnedSlots(step.state, digest, batch);
   const isWanted = (slot: SequenceSlot): boolean =>
     slot.batch === null && hasAcceptedPrePrepare(step.state, slot) && slot.accepted?.body.digest === digest;
   for (const slot of getSortedSlots(step.state).filter(isWanted).slice(0, maxSlotsFilledPerStep))
@@ -225,17 +224,17 @@ export function onPrepare(step: PbftStepContext, prepare: SignedPrepare): void {
   markPreparedIfQuorum(step, slot);
 }
 
-export function onCommit(
-  step: PbftStepContext,
-  from: NodeId,
-  { view, sequence, digest }: CommitMessage,
-): void {
+/** Records a COMMIT for its authenticated sender, even if it is for a view that this replica has left. */
+export function onCommit(step: PbftStepContext, from: NodeId, message: CommitMessage): void {
   const { state } = step;
+  const { view, sequence, digest } = message;
   if (!isReplica(state, from) || from === state.self) return;
-  if (view < state.view || !isBetweenWatermarks(state, sequence)) return;
-  const { commits } = getOrCreateSlot(state, sequence);
+  if (!isBetweenWatermarks(state, sequence)) return;
+  const slot = getOrCreateSlot(state, sequence);
+  const { commits } = slot;
   if ((commits[from]?.view ?? -1) > view) return;
   commits[from] = { view, digest };
+  if (view < state.view) learnFromCommits(state, slot, message);
 }
 
 /**

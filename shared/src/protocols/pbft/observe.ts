@@ -11,7 +11,7 @@ import {
 import type { ProposalBody } from './messages.js';
 import { getPrimaryForView } from './replica-group.js';
 import { getSlotPhase, getSortedSlots } from './slots.js';
-import type { PbftState, SequenceSlot } from './state.js';
+import type { LearnedBatch, PbftState, SequenceSlot } from './state.js';
 import { isPrimary } from './step.js';
 
 /** Maximum number of executed sequence numbers that the UI displays. */
@@ -81,7 +81,11 @@ function describeSlots(state: PbftState): SequenceWindowProgress {
     const phase = displayPhase(state, slot);
     if (phase === null) continue;
     last = Math.max(last, slot.sequence);
-    if (shown.length < maxShownSequenceNumbers) shown.push(describeSlot(state, slot, phase));
+    if (shown.length >= maxShownSequenceNumbers) continue;
+    const learned = getDisplayedLearnedBatch(slot);
+    shown.push(
+      learned === null ? describeSlot(state, slot, phase) : describeLearnedSlot(state, slot, learned, phase),
+    );
   }
   return {
     low: stable.sequence,
@@ -116,6 +120,30 @@ function describeSlot(
       prepared?.prePrepare.body.view === view ? countCommits(state, slot, prepared.prePrepare.body) : 0,
     digest: digest.slice(0, shortDigestLength),
     isNull: batch?.length === 0,
+  };
+}
+
+/** Returns the slot's learned batch, unless this replica's own certificate led to its execution. */
+function getDisplayedLearnedBatch({ learned, executedProposal }: SequenceSlot): LearnedBatch | null {
+  return executedProposal === null || executedProposal === learned?.proposal ? learned : null;
+}
+
+/** Describes a learned batch. It replaces whatever this replica accepted, which may be a different batch. */
+function describeLearnedSlot(
+  state: PbftState,
+  slot: SequenceSlot,
+  { proposal, batch }: LearnedBatch,
+  phase: SequenceNumberPhase,
+): SequenceNumberProgress {
+  return {
+    sequence: slot.sequence,
+    phase,
+    epoch: proposal.view,
+    prepares: 0,
+    commits: countCommits(state, slot, proposal),
+    digest: proposal.digest.slice(0, shortDigestLength),
+    isNull: batch?.length === 0,
+    isLearned: true,
   };
 }
 
@@ -161,9 +189,10 @@ function proposalOf(state: PbftState, { accepted, prepared }: SequenceSlot): Pro
 
 function displayPhase(state: PbftState, slot: SequenceSlot): SequenceNumberPhase | null {
   const { sequence } = slot;
-  if (slot.accepted === null && slot.prepared === null) return null;
+  if (slot.accepted === null && slot.prepared === null && slot.learned === null) return null;
   if (sequence <= state.executed) return 'executed';
   if (sequence <= state.lastSubmitted) return 'committed';
+  if (slot.learned !== null) return slot.learned.batch === null ? 'batch-missing' : 'committed';
   if (state.tentative?.sequence === sequence) return 'tentative';
   const isOfView = state.isActive && slot.accepted?.body.view === state.view;
   if (isOfView && slot.batch === null) return 'batch-missing';

@@ -52,8 +52,7 @@ export const optionSpecs = {
   requestsPerBatchMax: { defaultValue: 64, min: 1, max: maxBatchRequests },
   bytesPerBatchMax: { defaultValue: 256 * 1024, min: 1_024, max: 512 * 1024 },
   pipelineMax: { defaultValue: 8, min: 1, max: maxWatermarkWindow },
-  // The paper uses 100 or more. Students submit few commands and should still see a checkpoint, which also
-  // lets a misled replica catch up.
+  // The paper uses 100 or more. Students submit few commands and should still see a checkpoint.
   checkpointInterval: { defaultValue: 16, min: 1, max: maxWatermarkWindow / 2 },
   window: { defaultValue: 64, min: 2, max: maxWatermarkWindow },
   viewTimeoutMs: { defaultValue: 1_000, min: 50, max: 60_000 },

@@ -18,6 +18,7 @@ const senders: PermittedSenderTable<PbftMessage> = {
   prePrepare: 'server',
   prepare: 'server',
   commit: 'server',
+  commitReport: 'server',
   reply: 'server',
   readReply: 'server',
   checkpoint: 'server',

@@ -1,6 +1,7 @@
 import { assert, type Effect, type NodeId, type Process, type ProcessEvent } from '../../core/index.js';
 import { onCheckpoint, onSnapshotTaken } from './checkpoints.js';
 import { executeCommittedBatches, executeTentatively, onExecuted, takeCheckpointIfDue } from './execution.js';
+import { onCommitReport, persistLearnedBatches } from './extensions/catch-up.js';
 import { onSnapshotInstalled, onSnapshotRejected, onStateTransfer } from './extensions/install.js';
 import { onReadOnlyRequest, onStoreQueryResult } from './extensions/reads.js';
 import { recoverFromDisk } from './extensions/recovery.js';
@@ -47,6 +48,7 @@ import {
   onNewView,
   onViewChange,
   onViewTimeout,
+  startViewChangeIfStalled,
   updateRequestTimer,
 } from './view-change.js';
 
@@ -62,6 +64,7 @@ function step(state: PbftState, event: ProcessEvent<PbftMessage>): Effect<PbftMe
   const current: PbftStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   executeCommittedBatches(current);
+  persistLearnedBatches(current);
   takeCheckpointIfDue(current);
   executeTentatively(current);
   proposeBatches(current);
@@ -141,6 +144,8 @@ function onDeliver(
       return onPrepare(step, message.prepare);
     case 'commit':
       return onCommit(step, from, message);
+    case 'commitReport':
+      return onCommitReport(step, from, message);
     case 'read':
       return onReadOnlyRequest(step, from, message);
     case 'checkpoint':
@@ -169,6 +174,7 @@ function onTimeout(step: PbftStepContext, timer: string): void {
   if (timer === viewTimerName) return onViewTimeout(step);
   if (timer === statusTimerName) {
     onStatusTimeout(step);
+    startViewChangeIfStalled(step);
     return joinSingleReplicaViewChange(step);
   }
   assert(timer === stateTransferTimerName, `unknown timer: ${timer}`);

@@ -144,6 +144,10 @@ const schemas = {
   }),
   prepare: v.strictObject({ type: v.literal('prepare'), prepare: prepareSchema }),
   commit: v.strictObject({ type: v.literal('commit'), ...proposal }),
+  commitReport: v.strictObject({
+    type: v.literal('commitReport'),
+    proposals: v.pipe(v.array(proposalBodySchema), v.maxLength(maxWatermarkWindow)),
+  }),
   reply: v.strictObject({
     type: v.literal('reply'),
     view: nonNegativeInteger,

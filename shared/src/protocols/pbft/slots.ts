@@ -1,7 +1,20 @@
 import type { NodeId } from '../../core/index.js';
-import type { Batch, Digest, SequenceNumber, SignedPrepare } from './messages.js';
+import { nullRequestDigest } from './digests.js';
+import {
+  type Batch,
+  type Digest,
+  nullRequestBatch,
+  type SequenceNumber,
+  type SignedPrepare,
+} from './messages.js';
 import { getPrimaryForView } from './replica-group.js';
 import type { PbftState, SequenceSlot } from './state.js';
+
+/**
+ * Maximum number of sequence numbers for which a received batch is stored at once. One batch may be assigned
+ * to many sequence numbers, and storing all copies could exceed the size limit of a disk write.
+ */
+export const maxSlotsFilledPerStep = 16;
 
 /**
  * Returns whether a sequence number lies between the watermarks: h < n <= h + L (section 4.2). The limit
@@ -30,6 +43,10 @@ export function getOrCreateSlot(state: PbftState, sequence: SequenceNumber): Seq
     preparedBatch: null,
     isPreparedDurable: false,
     storedBatches: [],
+    reports: {},
+    learned: null,
+    unaccepted: null,
+    executedProposal: null,
   };
   state.slots[sequence] = slot;
   return slot;
@@ -100,7 +117,16 @@ export function getSlotPhase(state: PbftState, slot: SequenceSlot | undefined): 
   return isCommitted(state, slot) ? 3 : 2;
 }
 
-/** Returns the slot's stored batch with this digest, or null. */
-export function findStoredBatch({ storedBatches }: SequenceSlot, digest: Digest): Batch | null {
+/**
+ * Returns the batch with this digest from the state kept for one sequence number (`slot`), or null if it is
+ * not there.
+ */
+export function findBatchInSlot(slot: SequenceSlot, digest: Digest): Batch | null {
+  return digest === nullRequestDigest ? nullRequestBatch : findStoredBatch(slot, digest);
+}
+
+/** Returns the slot's accepted or learned batch with this digest, or null. */
+export function findStoredBatch({ storedBatches, learned }: SequenceSlot, digest: Digest): Batch | null {
+  if (learned?.proposal.digest === digest && learned.batch !== null) return learned.batch;
   return storedBatches.find((each) => each.digest === digest)?.batch ?? null;
 }

@@ -14,6 +14,7 @@ import type {
   LatestExecutedRequest,
   PrePrepareMessage,
   PreparedCertificate,
+  ProposalBody,
   Request,
   SequenceNumber,
   SignedCheckpoint,
@@ -31,6 +32,16 @@ import { createReplicaGroup, type ReplicaGroup } from './replica-group.js';
  * and `place` is the number that keeps their disk keys distinct.
  */
 export type StoredBatch = { readonly digest: Digest; readonly batch: Batch; readonly place: number };
+
+/** A batch that is known to have committed from other replicas' messages alone. */
+export type LearnedBatch = {
+  /** Only the sequence number and the digest are proven. The view is for display. */
+  readonly proposal: ProposalBody;
+  /** The batch, or null until it has been fetched. */
+  batch: Batch | null;
+  /** The write that persists the batch, or null until it has started. It is 0 after a restart. */
+  write: WriteId | null;
+};
 
 /** A replica's state for one sequence number between the watermarks (section 4.2). */
 export type SequenceSlot = {
@@ -63,6 +74,13 @@ export type SequenceSlot = {
    * view change may propose one of them again (section 4.3).
    */
   storedBatches: readonly StoredBatch[];
+  /** The proposal that each other replica has most recently reported as committed. */
+  reports: { [replica: NodeId]: ProposalBody };
+  learned: LearnedBatch | null;
+  /** The batch of the last PRE-PREPARE received for a view that this replica had left. It is never voted on. */
+  unaccepted: { readonly digest: Digest; readonly batch: Batch } | null;
+  /** The proposal whose batch this replica has passed to the store since it last started. */
+  executedProposal: ProposalBody | null;
 };
 
 /** A request that this replica has received but not yet executed. */
@@ -181,6 +199,11 @@ export type PbftState = CounterJumpGuard & {
    * read-only optimisation on, it joins that view change after a delay.
    */
   laterViewSeenAt: number | null;
+  /**
+   * The first accepted proposal that is not known to have committed, and the time at which that was noticed.
+   * `deadline` is null until a quorum has been in contact since then.
+   */
+  stall: { readonly proposal: ProposalBody; readonly since: number; deadline: number | null } | null;
   timer: 'none' | 'request' | 'new-view';
   /** The latest VIEW-CHANGE from each replica, and one earlier one that a NEW-VIEW may still reference. */
   readonly viewChanges: {
@@ -218,8 +241,8 @@ export type PbftState = CounterJumpGuard & {
   };
   statusTicks: number;
   /**
-   * True if, while handling the current event, the replica accepted a pre-prepare whose batch it does not
-   * have.
+   * True if, while handling the current event, the replica accepted or learned a digest whose batch it does
+   * not have.
    */
   lacksBatch: boolean;
   /**
@@ -265,6 +288,7 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
     timedRequest: null,
     failedViews: 0,
     laterViewSeenAt: null,
+    stall: null,
     timer: 'none',
     viewChanges: {},
     viewChangesBySender: {},

@@ -23,7 +23,7 @@ export const stateTransferTimerName = 'fetch';
 export const viewStorageKey = 'view';
 export const newViewStorageKey = 'newView';
 export const stableCheckpointStorageKey = 'stable';
-export type SlotStorageKeyPrefix = 'accepted' | 'prepared' | `batch-${number}`;
+export type SlotStorageKeyPrefix = 'accepted' | 'prepared' | 'learned' | `batch-${number}`;
 export function getSlotStorageKey(state: PbftState, what: SlotStorageKeyPrefix, sequence: number): string {
   return `${what}/${sequence % state.options.window}`;
 }

@@ -2,10 +2,11 @@ import { addTraceNote, type Epoch, mayAdoptPeerCounter, type NodeId } from '../.
 import { validateViewChange } from './certificates.js';
 import { onCheckpointProven } from './checkpoints.js';
 import { rollBackTentativeExecution } from './execution.js';
+import { getCommittedProposal } from './extensions/catch-up.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
 import { onNewView as judgeNewView, sendNewViewIfReady } from './new-view.js';
 import { matchesRequest } from './requests.js';
-import { getSortedSlots } from './slots.js';
+import { getSortedSlots, hasAcceptedPrePrepare } from './slots.js';
 import type { PbftState } from './state.js';
 import {
   broadcast,
@@ -20,6 +21,7 @@ import {
 /** The reason why a replica starts a view change. */
 type ViewChangeReason =
   | 'request-not-executed'
+  | 'batch-not-committed'
   | 'no-new-view'
   | 'others-left'
   | 'lone-view-change'
@@ -27,7 +29,7 @@ type ViewChangeReason =
 
 /**
  * Leaves the current view and broadcasts VIEW-CHANGE for `view` (section 4.4). From then on the replica
- * accepts no messages of earlier views, even after a restart.
+ * sends no votes in earlier views, even after a restart.
  */
 export function startViewChange(step: PbftStepContext, view: Epoch, reason: ViewChangeReason): void {
   const { state } = step;
@@ -130,7 +132,7 @@ function laterViews({ viewChanges, view, group, self }: PbftState): readonly Epo
 /**
  * Joins, after a long delay, a view change that fewer than f + 1 replicas have requested. This applies only
  * with the read-only optimisation (section 5.1), where clients need a quorum of replies and a replica that
- * has left the view sends none. The delay limits how often a Byzantine replica can force a view change.
+ * has left the view replies late. The delay limits how often a Byzantine replica can force a view change.
  */
 export function joinSingleReplicaViewChange(step: PbftStepContext): void {
   const { state, now } = step;
@@ -141,6 +143,29 @@ export function joinSingleReplicaViewChange(step: PbftStepContext): void {
   if (state.laterViewSeenAt === null || now - state.laterViewSeenAt < options.viewTimeoutMaxMs) return;
   state.laterViewSeenAt = null;
   startViewChange(step, Math.min(...later), 'lone-view-change');
+}
+
+/**
+ * Starts a view change if an accepted batch has not committed after a long delay, even if no client is
+ * waiting for it. Fewer than f + 1 replicas may know that it committed, and then only a new view lets the
+ * others execute it.
+ *
+ * The delay starts once a quorum is in contact, so that a partitioned replica does not leave the view alone.
+ */
+export function startViewChangeIfStalled(step: PbftStepContext): void {
+  const { state, now } = step;
+  const proposal = getSortedSlots(state).find(
+    (slot) => hasAcceptedPrePrepare(state, slot) && getCommittedProposal(state, slot) === null,
+  )?.accepted?.body;
+  const { stall } = state;
+  if (proposal === undefined) state.stall = null;
+  else if (stall?.proposal.view !== proposal.view || stall.proposal.sequence !== proposal.sequence)
+    state.stall = { proposal, since: now, deadline: null };
+  else if (stall.deadline === null) {
+    const inContact = Object.values(state.lastStatusAnswered).filter(({ at }) => at >= stall.since);
+    if (inContact.length + 1 >= state.group.quorum) stall.deadline = now + state.options.viewTimeoutMaxMs;
+  } else if (now >= stall.deadline && mayStartViewChange(state))
+    startViewChange(step, state.view + 1, 'batch-not-committed');
 }
 
 /** Counts the replicas that have sent VIEW-CHANGE for this view or a later one. */

@@ -3,18 +3,18 @@ import { assert, type DiskContents } from '../../../core/index.js';
 import { recordOwnCheckpoint } from '../checkpoints.js';
 import { computeBatchDigest, computeStateDigest } from '../digests.js';
 import type { SignedPrePrepare } from '../messages.js';
-import { findBatchInSlot } from '../new-view.js';
 import { maxBatchesPerSlot } from '../normal-case.js';
 import {
   batchSchema,
   certificateSchema,
   newViewSchema,
   prePrepareSchema,
+  proposalBodySchema,
   stableCheckpointSchema,
   stateMetaSchema,
   viewChangeSchema,
 } from '../schemas.js';
-import { getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from '../slots.js';
+import { findBatchInSlot, getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from '../slots.js';
 import type { PbftState, SequenceSlot, StoredBatch } from '../state.js';
 import {
   createUnsignedStatement,
@@ -31,12 +31,13 @@ const newViewRecordSchema = v.nullable(
   v.strictObject({ newView: newViewSchema, viewChanges: v.array(viewChangeSchema) }),
 );
 const storedBatchSchema = v.strictObject({ sequence: nonNegativeInteger, batch: batchSchema });
+const learnedBatchSchema = v.strictObject({ proposal: proposalBodySchema, batch: batchSchema });
 
 const noStoredBatch = { sequence: 0, batch: [] };
 
 /**
- * Restores a restarted replica's view and its accepted and prepared batches from disk. Throws if the disk
- * contents are invalid. Commits are not persisted, so execution resumes from the last snapshot.
+ * Restores a restarted replica's view and its accepted, prepared and learned batches from disk. Throws if the
+ * disk contents are invalid. Commits are not persisted, so execution resumes from the last snapshot.
  */
 export function recoverFromDisk(state: PbftState, disk: DiskContents): void {
   const { values } = disk;
@@ -49,8 +50,10 @@ export function recoverFromDisk(state: PbftState, disk: DiskContents): void {
   recoverSnapshot(state, disk);
   const { low, high } = { low: state.stable.sequence, high: state.stable.sequence + state.options.window };
   for (let sequence = low + 1; sequence <= high; sequence++) recoverSlot(state, values, sequence);
-  const prepared = getSortedSlots(state).filter((slot) => slot.prepared !== null);
-  state.readsFrom = prepared.at(-1)?.sequence ?? low;
+  const mayHaveExecuted = getSortedSlots(state).filter(
+    (slot) => slot.prepared !== null || slot.learned !== null,
+  );
+  state.readsFrom = mayHaveExecuted.at(-1)?.sequence ?? low;
   if (state.isActive) recoverView(state);
   const taken = getSortedSlots(state).filter(({ accepted }) => accepted?.body.view === state.view);
   state.nextSequence = (taken.at(-1)?.sequence ?? low) + 1;
@@ -79,6 +82,9 @@ function recoverSlot(state: PbftState, values: DiskContents['values'], sequence:
     if (of === sequence) kept.push({ digest: computeBatchDigest(batch), batch, place });
   }
   if (kept.length > 0) getOrCreateSlot(state, sequence).storedBatches = kept;
+  const learned = read('learned') === undefined ? null : v.parse(learnedBatchSchema, read('learned'));
+  if (learned?.proposal.sequence === sequence)
+    getOrCreateSlot(state, sequence).learned = { ...learned, write: 0 };
   const accepted = read('accepted') === undefined ? null : v.parse(prePrepareSchema, read('accepted'));
   if (accepted !== null && accepted.body.sequence === sequence) {
     recoverAccepted(state, getOrCreateSlot(state, sequence), accepted);

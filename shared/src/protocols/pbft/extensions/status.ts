@@ -20,6 +20,7 @@ import {
   sendToReplica,
   statusTimerName,
 } from '../step.js';
+import { getMissingLearnedDigests, sendCommitReport } from './catch-up.js';
 
 /** An idle replica broadcasts its progress only once in this many timer ticks. */
 const idleFactor = 8;
@@ -50,7 +51,7 @@ export function onStatusTimeout(step: PbftStepContext): void {
 }
 
 /**
- * Immediately requests the batches that a NEW-VIEW references and this replica lacks, because the view may
+ * Immediately requests the batches that this replica knows only by their digests, because a new view may
  * time out before the next status tick.
  */
 export function requestMissingBatches(step: PbftStepContext): void {
@@ -85,6 +86,7 @@ export function createStatusMessage(state: PbftState): StatusMessage {
       phases.push(getSlotPhase(state, state.slots[sequence]));
   }
   const known = Object.values(viewChanges).filter(({ latest }) => latest.body.view === view);
+  const missing = new Set([...getMissingLearnedDigests(state), ...getMissingBatchDigests(state)]);
   return {
     type: 'status',
     view,
@@ -93,7 +95,7 @@ export function createStatusMessage(state: PbftState): StatusMessage {
     executed,
     open,
     phases,
-    missing: getMissingBatchDigests(state),
+    missing: [...missing].slice(0, state.options.window),
     viewChanges: isActive ? [] : known.map(({ latest }) => latest.signer),
   };
 }
@@ -135,6 +137,7 @@ function isBusy(state: PbftState): boolean {
     !isActive ||
     waiting.length > 0 ||
     getSortedSlots(state).some((slot) => isInProgress(state, slot)) ||
+    getMissingLearnedDigests(state).length > 0 ||
     ahead !== null ||
     fetch !== null ||
     isUnstable
@@ -152,12 +155,16 @@ export function onStatus(step: PbftStepContext, from: NodeId, status: StatusMess
   state.lastStatusAnswered[from] = { status: text, at: step.now };
   // A replica that repeats the same status may be unable to receive (a one-way link failure), so send only
   // one slot. The rest follow once its status changes.
-  const maxSlots = last?.status === text ? 1 : state.options.window;
+  const isRepeated = last?.status === text;
+  const maxSlots = isRepeated ? 1 : state.options.window;
   resendCheckpoint(step, from, status);
   resendBatches(step, from, status.missing.slice(0, maxSlots));
   if (status.view < state.view || (status.view === state.view && !status.isActive))
     resendView(step, from, status);
   else if (status.view === state.view && state.isActive) resendSlots(step, from, status, maxSlots);
+  // Within one view, retransmitted votes normally suffice. A repeated status shows that they did not.
+  const isInSameView = status.view === state.view && status.isActive && state.isActive;
+  if (!isInSameView || isRepeated) sendCommitReport(step, from, status.executed);
 }
 
 function resendCheckpoint(step: PbftStepContext, from: NodeId, { stable }: StatusMessage): void {

@@ -112,7 +112,7 @@ describe('a missing batch referenced by a NEW-VIEW', () => {
   it('is no longer requested after the replica leaves the view', () => {
     const group = entered([1, 2]);
     expect(createStatusMessage(group.state('r2'))).toMatchObject({
-      missing: [computeBatchDigest([a]), computeBatchDigest([a])],
+      missing: [computeBatchDigest([a])],
     });
     for (const signer of ['r0', 'r1'])
       group.sendFrom('r1', { type: 'viewChange', viewChange: makeViewChange(signer, 3) }, 'r2');
@@ -163,14 +163,13 @@ describe('a replica that receives messages from other views', () => {
     expect(group.state('r1').slots).toEqual({});
   });
 
-  it('ignores a PREPARE or COMMIT from an earlier view', () => {
+  it('ignores a PREPARE from an earlier view', () => {
     const group = new PbftCluster();
     group.sendRequest('client', ...group.ids);
     for (const id of ['r1', 'r2', 'r3']) group.fire(id, 'view');
     group.settle();
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
     group.sendFrom('r3', { type: 'prepare', prepare: makePrepare('r3', { ...body, sequence: 2 }) }, 'r2');
-    group.sendFrom('r3', { type: 'commit', ...body, sequence: 2 }, 'r2');
     expect(Object.keys(group.state('r2').slots)).toEqual(['1']);
   });
 

@@ -228,6 +228,8 @@ describe('PbftInvariantChecker', () => {
   ): string | null => {
     const state = harness.state(node);
     const body = makeProposal(0, 1, batch);
+    const slot = getOrCreateSlot(state, 1);
+    slot.executedProposal = slot.prepared?.prePrepare.body ?? null;
     for (const committer of committers)
       getOrCreateSlot(state, 1).commits[committer] = { view: 0, digest: body.digest };
     state.executing.push({
@@ -256,11 +258,28 @@ describe('PbftInvariantChecker', () => {
     expect(executes(good, 'r1', a, ['r0', 'r1', 'r2'])).toBeNull();
   });
 
+  it.each([
+    ['commit', ['r0', 'r1', 'r2'], null],
+    ['commit', ['r0', 'r1', 'r1'], 'learned-needs-proof'],
+    ['commitReport', ['r0', 'r1'], null],
+    ['commitReport', ['r0', 'r0', 'client'], 'learned-needs-proof'],
+  ] as const)(
+    'checks a learned batch against the delivered %s messages from %j',
+    (type, senders, violated) => {
+      const harness = new CheckerHarness();
+      const message = type === 'commit' ? { type, ...both } : { type, proposals: [both] };
+      for (const from of senders) harness.checkStep('r3', { type: 'deliver', now: 1, from, message });
+      const ops = [{ kind: 'set', key: 'learned/1', value: { proposal: both, batch: a } }] as const;
+      expect(harness.checkStep('r3', tick, [{ type: 'persist', write: 1, ops }])).toBe(violated);
+    },
+  );
+
   it('detects two replicas that execute one sequence number as different log entries', () => {
     const harness = new CheckerHarness();
     harness.commits(a, 'r0', 'r1', 'r2');
     executes(harness, 'r1', a, ['r0', 'r1', 'r2']);
     const state = harness.state('r2');
+    getOrCreateSlot(state, 1).executedProposal = both;
     for (const committer of ['r0', 'r1', 'r2'])
       getOrCreateSlot(state, 1).commits[committer] = { view: 0, digest: both.digest };
     state.executing.push({

@@ -37,6 +37,7 @@ const messages: readonly PbftMessage[] = [
   makePrePrepare('r3', 3, 7, batch),
   { type: 'prepare', prepare: makePrepare('r1', body) },
   { type: 'commit', ...body },
+  { type: 'commitReport', proposals: [body] },
   { type: 'reply', view: 3, number: 1, tentative: false, results: [{ at: 0, result: Uint8Array.of(1) }] },
   { type: 'read', number: 1, operation: Uint8Array.of(1) },
   { type: 'readReply', view: 3, number: 1, result: Uint8Array.of(1) },
@@ -105,6 +106,7 @@ describe('PBFT messages', () => {
       prePrepare: ['pre-prepare', 'request'],
       prepare: ['prepare'],
       commit: [],
+      commitReport: [],
       reply: [],
       read: [],
       readReply: [],
@@ -129,6 +131,7 @@ describe('PBFT messages', () => {
     ],
     ['an invalid digest', { type: 'commit', ...body, digest: 'x' }],
     ['a digest that is too long', { type: 'commit', ...body, digest: `${digest}d` }],
+    ['a report of too many batches', { type: 'commitReport', proposals: Array(513).fill(body) }],
     ['a negative view', { type: 'commit', ...body, view: -1 }],
     ['sequence 0', { type: 'commit', ...body, sequence: 0 }],
     [

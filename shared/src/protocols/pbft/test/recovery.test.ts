@@ -16,7 +16,7 @@ import {
 /** Extracts the state on which a replica's votes depend. A restart must not change it. */
 function durableStateOf({ view, isActive, newViewRecord, stable, slots, snapshot }: PbftState, self: string) {
   const taken = Object.values(slots).filter(({ accepted }) => accepted !== null);
-  const places = taken.map(({ prepares, commits, ...slot }) => ({
+  const places = taken.map(({ prepares, commits, executedProposal: _executed, ...slot }) => ({
     ...slot,
     // A PREPARE from an earlier view no longer counts.
     prepare: prepares[self]?.body.view === view ? prepares[self] : undefined,

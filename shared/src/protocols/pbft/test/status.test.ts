@@ -62,6 +62,20 @@ describe('the status message in which a replica reports its progress', () => {
   });
 });
 
+describe('retransmission after a view change', () => {
+  it('omits the PRE-PREPAREs of all re-proposed batches, and includes those of later ones', () => {
+    const group = new PbftCluster();
+    group.orderRequests(2, 'r0');
+    group.failFirstPrimary();
+    group.settle();
+    expect(group.state('r1').newViewRecord?.newView.body.prePrepares).toHaveLength(2);
+    group.nowMs += group.options.statusMs;
+    group.sendFrom('r3', { ...status, view: 1 }, 'r1');
+    const resent = group.inFlightOfType('prePrepare').map(({ message }) => message.prePrepare.body.sequence);
+    expect(resent).toEqual([3]);
+  });
+});
+
 describe('a replica that periodically reports its progress in a status message', () => {
   /** Fires the status timer `count` times, and returns how many status messages each tick sent. */
   function ticks(group: PbftCluster, id: string, count: number): readonly number[] {
@@ -173,7 +187,7 @@ describe('a replica that periodically reports its progress in a status message',
 
 describe('a replica that receives another replica’s progress report (status message)', () => {
   /** Delivers a status message (from `r3` by default) to a replica, and returns its effects as text. */
-  function answer(
+  function fullAnswer(
     group: PbftCluster,
     id: string,
     given: Partial<StatusMessage>,
@@ -184,6 +198,19 @@ describe('a replica that receives another replica’s progress report (status me
       group.step(id, { type: 'deliver', from, message: { ...status, ...given } }),
     );
   }
+
+  /** Returns the retransmissions in the answer, without its commit report. */
+  const answer = (...given: Parameters<typeof fullAnswer>): readonly string[] =>
+    fullAnswer(...given).filter((line) => !line.includes('commitReport'));
+
+  it('reports committed batches to a sender that is behind, if it is in another view or repeats its status', () => {
+    const group = new PbftCluster();
+    group.orderRequests(2, 'r0', withoutR3);
+    const hasReport = (given: Partial<StatusMessage>): boolean =>
+      fullAnswer(group, 'r1', given).some((line) => line.includes('commitReport'));
+    const left = { view: 1, isActive: false };
+    expect([{}, {}, left, { ...left, executed: 2 }].map(hasReport)).toEqual([false, true, true, false]);
+  });
 
   it('answers the same sender at most four times per reporting interval', () => {
     const group = new PbftCluster(4, { statusMs: 100 });

@@ -21,6 +21,7 @@ import type {
 } from '../messages.js';
 import type { PbftOptions } from '../options.js';
 import type { PbftState } from '../state.js';
+import { CommitEvidence } from './checker-evidence.js';
 import type { InvariantName } from './invariant-definitions.js';
 
 export type InvariantFinding = readonly [invariant: InvariantName, reason: string];
@@ -31,6 +32,7 @@ export type ReplicaHistory = {
   readonly mirror: DiskMirror;
   /** The digests that the replica has durably accepted, keyed by view and sequence number. */
   readonly acceptedDigests: Map<string, Digest>;
+  readonly evidence: CommitEvidence;
   view: Epoch;
   low: SequenceNumber;
   lastSubmitted: SequenceNumber;
@@ -42,6 +44,7 @@ export function createReplicaHistory(): ReplicaHistory {
   return {
     mirror: createDiskMirror(),
     acceptedDigests: new Map(),
+    evidence: new CommitEvidence(),
     view: 0,
     low: 0,
     lastSubmitted: 0,
@@ -254,6 +257,22 @@ export function checkCommitSent(
   ];
 }
 
-function slotKey(what: 'accepted' | 'prepared', sequence: SequenceNumber, window: number): string {
+/** Returns the proposal that a replica has durably learned at this sequence number, or null. */
+export function getDurableLearnedProposal(
+  { window }: PbftOptions,
+  { mirror }: ReplicaHistory,
+  sequence: SequenceNumber,
+): ProposalBody | null {
+  const held = mirror.values.get(slotKey('learned', sequence, window)) as
+    | { proposal: ProposalBody }
+    | undefined;
+  return held?.proposal.sequence === sequence ? held.proposal : null;
+}
+
+function slotKey(
+  what: 'accepted' | 'prepared' | 'learned',
+  sequence: SequenceNumber,
+  window: number,
+): string {
   return `${what}/${sequence % window}`;
 }

@@ -9,6 +9,8 @@ const descriptions = {
   'only-primary-proposes': 'A replica accepts proposals only from the primary of their view.',
   'commit-needs-quorum':
     'A batch is executed only after a quorum has sent COMMIT, each replica with a durable certificate.',
+  'learned-needs-proof':
+    'A replica executes a batch without its own certificate only after it has directly received a quorum of matching COMMITs or f + 1 matching reports, and has persisted the batch.',
   'tentative-needs-certificate':
     'A batch is executed tentatively only if it has a durable certificate from the current view and all earlier batches have committed.',
   'committed-survives':
@@ -27,7 +29,7 @@ const descriptions = {
     'A replica holds and accepts only sequence numbers between its watermarks. The low watermark is a checkpoint and never decreases.',
   'view-monotonic': 'A replica never returns to an earlier view, even across crashes.',
   'no-messages-in-old-view':
-    'A replica that has started a view change sends no more messages for earlier views.',
+    'A replica that has started a view change sends no more votes for earlier views.',
   'catches-up': 'Once faults stop, every replica reaches the latest stable checkpoint.',
   'durable-before-send': 'A replica persists its state before it sends a message that depends on it.',
 } as const;

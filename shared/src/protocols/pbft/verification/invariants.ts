@@ -15,6 +15,7 @@ import type {
   CheckpointStateMetadata,
   PbftMessage,
   PreparedCertificate,
+  ProposalBody,
   SignedPrePrepare,
   StableCheckpoint,
 } from '../messages.js';
@@ -38,6 +39,7 @@ import {
   checkViewChangeSent,
   createReplicaHistory,
   getAcceptedDigestKey,
+  getDurableLearnedProposal,
   getSnapshotMetadata,
   type InvariantFinding,
   type ReplicaHistory,
@@ -79,6 +81,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     if (event.type === 'start') resetHistoryAfterRestart(memory);
     else if (event.type === 'snapshotInstalled') resetHistoryToSnapshot(memory);
     recordStartedWrites(memory.mirror, effects);
+    memory.evidence.record(event);
     let found: InvariantFinding | null = null;
     for (const { key, value } of durable) found ??= this.checkDurable(node, memory, key, value);
     found ??= checkViewAndWatermarks(this.options, memory, state);
@@ -178,6 +181,8 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
         return this.checkAccepted(node, state, value as SignedPrePrepare);
       case 'prepared':
         return this.checkPrepared(state, value as PreparedCertificate);
+      case 'learned':
+        return this.checkLearned(node, (value as { readonly proposal: ProposalBody }).proposal);
       case 'newView':
         return value === null ? null : this.checkNewView(node, value as NewViewRecord);
       case 'stable':
@@ -222,6 +227,17 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
         ];
     }
     return this.sequences.checkOnePrepared(certificate.prePrepare.body);
+  }
+
+  private checkLearned(node: NodeId, proposal: ProposalBody): InvariantFinding | null {
+    const { view, sequence, digest } = proposal;
+    const prepared = this.sequences.recordOf(sequence).prepared.get(view);
+    const ownVoter = prepared?.digest === digest && prepared.holders.has(node) ? node : null;
+    if (this.memoryOf(node).evidence.proves(this.group, proposal, ownVoter)) return null;
+    return [
+      'learned-needs-proof',
+      `treats ${abbreviateDigest(digest)} as committed at ${sequence} with too few COMMITs or reports`,
+    ];
   }
 
   private checkNewView(node: NodeId, newViewRecord: NewViewRecord): InvariantFinding | null {
@@ -322,9 +338,11 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     let index = memory.submittedIndex;
     for (let sequence = memory.lastSubmitted + 1; sequence <= state.lastSubmitted; sequence++) {
       const given = state.executing.find((each) => each.sequence === sequence);
-      const certificate = state.slots[sequence]?.prepared ?? null;
-      if (given === undefined || certificate === null) return ['executed-in-order', `${sequence} is skipped`];
-      const found = this.checkSubmitted(node, state, certificate, index + 1, given.entries);
+      const proposal = state.slots[sequence]?.executedProposal ?? null;
+      if (given === undefined || proposal === null) return ['executed-in-order', `${sequence} is skipped`];
+      const found =
+        this.checkAgreement(proposal, index + 1, given.entries) ??
+        this.checkCommitted(node, memory, state, proposal);
       if (found !== null) return found;
       index += given.entries;
     }
@@ -335,25 +353,40 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     ];
   }
 
-  private checkSubmitted(
-    node: NodeId,
-    state: PbftState,
-    { prePrepare }: PreparedCertificate,
+  private checkAgreement(
+    { sequence, digest }: ProposalBody,
     firstIndex: number,
     entries: number,
   ): InvariantFinding | null {
-    const { view, sequence, digest } = prePrepare.body;
     const record = this.sequences.recordOf(sequence);
     const known = record.executed;
     record.executed ??= { digest, firstIndex, entries };
     const isSame =
       known === null ||
       (known.digest === digest && known.firstIndex === firstIndex && known.entries === entries);
-    if (!isSame)
+    if (isSame) return null;
+    return [
+      'agreement',
+      `${sequence} is executed as ${abbreviateDigest(known.digest)} from entry ${known.firstIndex} on, and as ${abbreviateDigest(digest)} from ${firstIndex} on`,
+    ];
+  }
+
+  /** Checks that a batch that a replica executes has committed, either locally or as a learned batch. */
+  private checkCommitted(
+    node: NodeId,
+    memory: ReplicaHistory,
+    state: PbftState,
+    proposal: ProposalBody,
+  ): InvariantFinding | null {
+    const { view, sequence, digest } = proposal;
+    // `checkLearned` checked the proof when the batch was written.
+    if (getDurableLearnedProposal(this.options, memory, sequence)?.digest === digest) return null;
+    if (state.slots[sequence]?.prepared?.prePrepare.body !== proposal)
       return [
-        'agreement',
-        `${sequence} is executed as ${abbreviateDigest(known.digest)} from entry ${known.firstIndex} on, and as ${abbreviateDigest(digest)} from ${firstIndex} on`,
+        'learned-needs-proof',
+        `executes ${sequence} without a certificate before persisting the batch`,
       ];
+    const record = this.sequences.recordOf(sequence);
     const commits = Object.entries(state.slots[sequence]?.commits ?? {}).filter(
       ([replica, commit]) =>
         this.group.replicas.includes(replica) && commit.view === view && commit.digest === digest,

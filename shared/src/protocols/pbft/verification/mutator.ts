@@ -139,6 +139,11 @@ function mutate(
       const changed = mutateProposalBody({ view, sequence, digest }, mutation, context);
       return changed === null ? null : { type: 'commit', ...changed };
     }
+    case 'commitReport':
+      return {
+        ...message,
+        proposals: message.proposals.map((body) => mutateProposalBody(body, mutation, context) ?? body),
+      };
     case 'viewChange':
       return mutation === 'omit' ? mutateViewChange(message, context) : null;
     case 'newView':

@@ -1,0 +1,212 @@
+import { describe, expect, it } from 'vitest';
+import { isolating } from '../../../../testing/index.js';
+import { createStatusMessage } from '../extensions/status.js';
+import type { Batch, PbftMessage } from '../messages.js';
+import { summarizePbftState } from '../observe.js';
+import type { PbftOptions } from '../options.js';
+import { createOwnViewChange } from '../view-change.js';
+import { type InFlightPbftMessage, makePrePrepare, makeProposal, makeRequest, PbftCluster } from './index.js';
+
+const batch: Batch = [makeRequest('other', 1)];
+const proposal = makeProposal(0, 1, batch);
+const commit: PbftMessage = { type: 'commit', ...proposal };
+const report: PbftMessage = { type: 'commitReport', proposals: [proposal] };
+const noCheckpoints = { checkpointInterval: 16, window: 32 };
+
+/** Creates four replicas, of which `r3` has started a view change alone while it was partitioned. */
+function withLoneViewChange(options: Partial<PbftOptions> = noCheckpoints): PbftCluster {
+  const group = new PbftCluster(4, options);
+  group.sendRequest('client', 'r3');
+  group.advanceTime(5_000, isolating('r3'));
+  expect(group.state('r3')).toMatchObject({ view: 1, isActive: false });
+  return group;
+}
+
+/** Delivers `message` to `r3` from each sender, then supplies the batch and completes the disk writes. */
+function sendToR3(group: PbftCluster, message: PbftMessage, ...senders: readonly string[]): void {
+  for (const from of senders) group.sendFrom(from, message, 'r3');
+  group.sendFrom('r0', { type: 'batch', batch }, 'r3');
+  group.settle(() => false);
+}
+
+const countStores = (group: PbftCluster, ids = group.ids): number =>
+  new Set(ids.map((id) => group.node(id).store.digest())).size;
+
+describe('a replica that has started a view change alone', () => {
+  it('executes what the others commit during and after its partition, without voting', () => {
+    const group = withLoneViewChange();
+    group.orderRequests(3, 'r0', isolating('r3'));
+    const sent = new Set<string>();
+    const record = ({ from, message }: InFlightPbftMessage): boolean => {
+      if (from === 'r3') sent.add(message.type);
+      return true;
+    };
+    group.orderRequests(5, 'r0', record);
+    group.advanceTime(2_000, record);
+    expect(group.executed()).toEqual([8, 8, 8, 8]);
+    expect(countStores(group)).toBe(1);
+    expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 1]);
+    expect([...sent].sort()).toEqual(['status', 'viewChange']);
+  });
+
+  it('converges if its timer expired just before a crashed primary returned', () => {
+    const group = new PbftCluster(4, noCheckpoints);
+    group.crash('r0');
+    const request = group.sendRequest('client', 'r3');
+    group.advanceTime(600);
+    group.sendFrom('client', { type: 'request', request }, 'r1', 'r2');
+    group.advanceTime(500);
+    group.restart('r0');
+    group.advanceTime(3_000);
+    expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 1]);
+    expect(group.executed()).toEqual([1, 1, 1, 1]);
+  });
+
+  it('keeps up across checkpoints without a state transfer', () => {
+    const group = withLoneViewChange({});
+    for (let i = 0; i < 10; i++) {
+      group.orderRequests(1, 'r0');
+      group.advanceTime(150);
+    }
+    group.advanceTime(500);
+    expect(group.state('r3')).toMatchObject({ executed: 10, stable: { sequence: 8 } });
+    expect(Object.keys(group.state('r3').slots)).toEqual(['9', '10']);
+    expect(group.nodesThatNoted('state-requested')).toEqual([]);
+  });
+
+  it.each([
+    ['a quorum of matching COMMITs', commit, ['r0', 'r1', 'r2'], 1],
+    ['one COMMIT too few', commit, ['r0', 'r1'], 0],
+    ['COMMITs that one replica sends for the others', commit, ['r0', 'r0', 'r0'], 0],
+    ['f + 1 reports', report, ['r0', 'r1'], 1],
+    ['f reports, however often they are repeated', report, ['r0', 'r0'], 0],
+    ['reports from itself and from a client', report, ['r0', 'r3', 'client'], 0],
+  ])('executes a batch only with proof that it committed: %s', (_evidence, message, senders, executed) => {
+    const group = withLoneViewChange();
+    sendToR3(group, message, ...senders);
+    expect(group.state('r3').executed).toBe(executed);
+  });
+
+  it('does not add up COMMITs of different views, or reports of different digests', () => {
+    const group = withLoneViewChange();
+    group.sendFrom('r2', { type: 'commit', ...proposal, view: 1 }, 'r3');
+    sendToR3(group, commit, 'r0', 'r1');
+    sendToR3(group, { type: 'commitReport', proposals: [makeProposal(0, 1, [])] }, 'r0');
+    sendToR3(group, report, 'r1');
+    expect(group.state('r3').executed).toBe(0);
+  });
+
+  it('asks for the committed batch, and accepts no other', () => {
+    const group = withLoneViewChange();
+    for (const from of ['r0', 'r1']) group.sendFrom(from, report, 'r3');
+    expect(group.inFlightOfType('status').at(-1)?.message.missing).toEqual([proposal.digest]);
+    group.sendFrom('r0', { type: 'batch', batch: [makeRequest('other', 2)] }, 'r3');
+    group.settle(() => false);
+    expect(group.state('r3').executed).toBe(0);
+    sendToR3(group, report);
+    expect(group.state('r3').executed).toBe(1);
+    expect(createStatusMessage(group.state('r3')).missing).toEqual([]);
+  });
+
+  it('stores nothing for sequence numbers above the high watermark', () => {
+    const group = withLoneViewChange();
+    const above = makeProposal(0, 33, batch);
+    sendToR3(group, { type: 'commitReport', proposals: [above] }, 'r0', 'r1');
+    sendToR3(group, { type: 'commit', ...above }, 'r0', 'r1', 'r2');
+    expect(group.state('r3').slots).toEqual({});
+  });
+
+  it('executes the batch only once it is on disk, and again after a restart without any help', () => {
+    const group = withLoneViewChange();
+    for (const from of ['r0', 'r1']) group.sendFrom(from, report, 'r3');
+    group.sendFrom('r0', { type: 'batch', batch }, 'r3');
+    expect(group.state('r3').lastSubmitted).toBe(0);
+    group.settle(() => false);
+    group.crash('r3');
+    group.restart('r3');
+    group.settle(() => false);
+    expect(group.state('r3')).toMatchObject({ executed: 1, readsFrom: 1, view: 1, isActive: false });
+  });
+
+  it('claims no certificate for those batches, and takes part in the next view', () => {
+    const group = withLoneViewChange();
+    group.orderRequests(2, 'r0');
+    group.advanceTime(1_000);
+    expect(group.state('r3').executed).toBe(2);
+    expect(createOwnViewChange(group.state('r3')).body.prepared).toEqual([]);
+    group.crash('r0');
+    group.sendRequest('client', 'r1', 'r2');
+    group.advanceTime(3_000);
+    expect(group.state('r3')).toMatchObject({ view: 1, isActive: true, executed: 3 });
+    expect(countStores(group, ['r1', 'r2', 'r3'])).toBe(1);
+  });
+
+  it('shows such a batch as learned, in the view in which it committed', () => {
+    const group = withLoneViewChange();
+    sendToR3(group, report, 'r0', 'r1');
+    expect(summarizePbftState(group.state('r3'))).toMatchObject({
+      role: 'view-change',
+      logEpochs: [[1, 0]],
+      slots: {
+        shown: [{ sequence: 1, phase: 'executed', epoch: 0, prepares: 0, commits: 0, isLearned: true }],
+      },
+    });
+  });
+});
+
+describe('a replica that cannot collect a quorum of COMMITs in its view', () => {
+  it('catches up after a restart while one replica has left the view and another is down', () => {
+    const group = withLoneViewChange();
+    group.orderRequests(3, 'r0');
+    group.advanceTime(1_000);
+    group.crash('r0');
+    group.crash('r1');
+    group.restart('r1');
+    group.advanceTime(2_000);
+    expect(group.state('r1')).toMatchObject({ executed: 3, view: 0 });
+  });
+
+  it('executes the committed batch instead of the one that an equivocating primary sent it', () => {
+    const group = new PbftCluster(4, noCheckpoints);
+    group.markByzantine('r0');
+    group.sendFrom('r0', makePrePrepare('r0', 0, 1, [makeRequest('other', 2)]), 'r3');
+    for (const message of [makePrePrepare('r0', 0, 1, batch), commit])
+      group.sendFrom('r0', message, 'r1', 'r2');
+    group.advanceTime(2_000);
+    expect(group.state('r3')).toMatchObject({
+      executed: 1,
+      view: 0,
+      newest: [{ client: 'other', number: 1 }],
+    });
+  });
+
+  it('rolls back a tentative batch if a later view committed another', () => {
+    const group = new PbftCluster(4, { ...noCheckpoints, tentativeExecution: true });
+    group.orderRequests(1, 'r0', ({ to, message }) => message.type === 'prePrepare' || to === 'r3');
+    expect(group.state('r3').tentative).not.toBeNull();
+    group.markByzantine('r0', 'r1');
+    sendToR3(group, { type: 'commitReport', proposals: [{ ...proposal, view: 1 }] }, 'r0', 'r1');
+    expect(group.rolledBack).toEqual(['r3']);
+    expect(group.state('r3')).toMatchObject({ executed: 1, tentative: null, newest: [{ client: 'other' }] });
+  });
+
+  it('starts a view change if too few replicas know that the batch committed, although no request is pending', () => {
+    const group = withLoneViewChange({ ...noCheckpoints, viewTimeoutMaxMs: 2_000 });
+    group.orderRequests(2, 'r0', isolating('r3'));
+    group.crash('r0');
+    group.crash('r2');
+    group.restart('r2');
+    group.advanceTime(10_000);
+    expect(group.executed().slice(1)).toEqual([2, 2, 2]);
+    expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
+  });
+
+  it('stays in its view while it is partitioned and has no pending request', () => {
+    const group = new PbftCluster(4, { ...noCheckpoints, viewTimeoutMaxMs: 2_000 });
+    group.advanceTime(2_000);
+    group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r3' || message.type === 'prePrepare');
+    group.advanceTime(10_000, isolating('r3'));
+    group.advanceTime(5_000);
+    expect(group.state('r3')).toMatchObject({ executed: 1, view: 0, isActive: true });
+  });
+});
