@@ -65,6 +65,7 @@ export const simulatorInvariantNames: readonly string[] = [
   'administrators',
   'equal-stores',
   'progress',
+  'convergence',
   'quiescence',
   'no-quorum',
   'linearizability',

@@ -13,6 +13,7 @@ const builtInDescriptions: { readonly [invariant: string]: string } = {
   linearizability:
     'Every command appears to take effect at one instant between its request and its response.',
   progress: 'Requests are answered while a majority is up and connected.',
+  convergence: 'Every connected correct replica executes what was committed, even without further requests.',
   quiescence: 'An idle cluster sends little more than heartbeats.',
   'watch-before-read': 'A watch fires before its client can observe the change.',
   'watch-once': 'Watches fire once and in order.',

@@ -11,6 +11,7 @@ import {
 import { isValidationError } from '../../fuzz/index.js';
 import type { EquivocationProof, RuntimeOptions } from '../../runtime/index.js';
 import type { TraceEvent } from '../../trace/index.js';
+import { ConvergenceChecker } from '../checks/convergence.js';
 import type { ProcessStep, SimulationViolation } from '../checks/invariant-monitor.js';
 import { SequentialConsistencyChecker } from '../checks/sequential-consistency.js';
 import { type NetworkConditions, VirtualNetwork } from '../cluster/network.js';
@@ -89,6 +90,7 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   /** Called with every frame that a node sends, except for frames from guests. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
   private readonly seedOptions: SeedClusterOptions;
+  private readonly convergence = new ConvergenceChecker();
   private readonly guests = new Set<NodeId>();
 
   constructor(options: SeedClusterOptions) {
@@ -157,6 +159,15 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
    */
   atQuiescence(nodes = this.remaining): Violation | null {
     return this.monitor.atQuiescence(nodes.map(({ id }) => id));
+  }
+
+  /** Returns a violation for a correct server that has not applied every committed entry, or null. */
+  findLaggingServer(): Violation | null {
+    const servers = this.correctNodes.flatMap(({ id }) => {
+      const observation = this.observed(id);
+      return observation === null ? [] : [[id, observation] as const];
+    });
+    return this.convergence.findLaggingServer(new Map(servers), this.options.protocol.voters.canChange);
   }
 
   /** The nodes that have not been removed permanently. */
@@ -239,6 +250,7 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   private noteStep({ node, instance, event, effects }: ProcessStep): void {
     this.hash.add(`${node} ${instance} ${event.type} ${event.now} ${effects.length}`);
     if (instance !== serverInstanceName) return;
+    if (!this.monitor.isByzantine(node)) this.convergence.afterStep(node, event, effects);
     for (const effect of effects)
       if (effect.type === 'commit') this.consistencyChecker?.committed(effect.entries);
     const requester =
@@ -258,6 +270,7 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   }
 
   private noteCrash(node: NodeId): void {
+    this.convergence.afterCrash(node);
     this.hash.add(`crash ${node} ${this.scheduler.nowMs}`);
     this.log(node, 'has crashed');
   }

@@ -13,6 +13,12 @@ import { createViolationOutcome, type SeedOutcome, type Workload } from './workl
 const healingMs = 30_000;
 /** How long a cluster without a quorum is observed to confirm that it answers no write. */
 const watchingMs = 5_000;
+/**
+ * Time within which every server of a healed cluster must apply what was committed. With the slowest options,
+ * an idle PBFT replica reports its progress only every 20 s, and may then need a view change.
+ */
+const convergenceMs = 150_000;
+const convergencePollMs = 50;
 
 /**
  * The workload for replicated-log protocols. Checks that a healed cluster answers its clients and that their
@@ -63,8 +69,10 @@ export class LogWorkload implements Workload {
     const cluster = this.cluster;
     const goneCount = cluster.nodes.length - cluster.remaining.length;
     const expected = getLivenessExpectation(budget, goneCount);
+    // This comes before the test requests, which could make a stalled server catch up.
+    const lagging = expected === 'progress' ? this.awaitConvergence() : null;
     const { answered, readBack } = this.probeAfterHealing(expected);
-    const open = expected === 'progress' && readBack ? this.awaitLiveness() : null;
+    const open = expected === 'progress' && readBack ? (lagging ?? this.awaitLiveness()) : null;
     if (readBack) this.owners?.checkSessionsSurvive();
     if (cluster.violationOutcome !== null) return cluster.violationOutcome;
     if (expected === 'progress' && !readBack) {
@@ -84,7 +92,7 @@ export class LogWorkload implements Workload {
       const { invariant, node, reason } = open;
       return createViolationOutcome(
         invariant,
-        `${invariant} at ${node}, ${healingMs} ms after clients had their answers: ${reason}`,
+        `${invariant} at ${node}, in a healed and idle cluster: ${reason}`,
       );
     }
     return this.checkHistory(expected, budget, done);
@@ -101,7 +109,22 @@ export class LogWorkload implements Workload {
       Number.POSITIVE_INFINITY,
       () => cluster.atQuiescence() === null,
     );
-    return cluster.atQuiescence();
+    return cluster.atQuiescence() ?? this.awaitConvergence();
+  }
+
+  /**
+   * Runs the simulation without submitting requests until every correct server has applied what was
+   * committed. Returns a violation if one has not in time, and otherwise null.
+   */
+  private awaitConvergence(): Violation | null {
+    const cluster = this.cluster;
+    const untilMs = cluster.scheduler.nowMs + convergenceMs;
+    let lagging = cluster.findLaggingServer();
+    for (let atMs = cluster.scheduler.nowMs; lagging !== null && atMs < untilMs; atMs += convergencePollMs) {
+      cluster.run(atMs + convergencePollMs, Number.POSITIVE_INFINITY);
+      lagging = cluster.findLaggingServer();
+    }
+    return lagging;
   }
 
   private checkHistory(
