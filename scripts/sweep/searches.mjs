@@ -114,6 +114,7 @@ async function listBrowserTargets(seed) {
   const playwright = (args, options) => runPackageCommand('@playwright/test', 'playwright', args, options);
   const code = await playwright(['test', '--list', '-g', '@sweep', '--reporter=json'], {
     env: { ...createSweepEnvironment(seed), PLAYWRIGHT_JSON_OUTPUT_FILE: list },
+    output: 'none',
   });
   if (code !== 0) throw new ToolError(`the browser tests tagged @sweep could not be listed: see ${list}`);
   /** @type {(suite: Suite, titles: readonly string[]) => { place: string, titles: string[] }[]} */
