@@ -50,11 +50,10 @@ export function sendUnauthorisedMessage(
 }
 
 /**
- * Sends a forged record which claims that a random tab has left, to every peer except that tab. Tab records
+ * Sends a forged record which claims that `victim` has left, to every peer except the victim. Tab records
  * are unsigned, so the victim has to correct it.
  */
-export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[], random: RandomState): void {
-  const victim = pickRandom(random, tabs).id;
+export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[], victim: string): void {
   const isRemoved = tabs.every(
     ({ isOpen, version }) => !isOpen || version?.document.removed.includes(tab.id) === true,
   );

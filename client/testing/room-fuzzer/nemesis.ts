@@ -138,6 +138,21 @@ export class RoomNemesis {
     }
   }
 
+  /** Stops the signaling server, and leaves all links up. */
+  stopServer(): void {
+    this.#setServerUp(false);
+  }
+
+  /** Makes the signaling server drop every signal. */
+  loseAllSignals(): void {
+    this.#sim.relay.copies = () => 0;
+  }
+
+  /** Breaks every link at once. */
+  breakAllLinks(): void {
+    for (const connection of this.#sim.network.live) connection.fail('connection-error');
+  }
+
   get hasCuts(): boolean {
     return this.#cuts.size > 0;
   }

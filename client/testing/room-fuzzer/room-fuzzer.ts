@@ -17,6 +17,7 @@ import {
   createTransferLeadershipAction,
   endRoomAction,
   sampleUserAction,
+  stopSignalingAction,
   type UserAction,
 } from './user-actions.js';
 
@@ -26,6 +27,8 @@ const microtasksPerSlice = 8;
 /** Maximum time for the room to converge after the last fault is repaired. */
 const settledWithinMs = 150_000;
 const readWithinMs = 60_000;
+/** Maximum time for a new room document to reach every tab of a full mesh without faults. */
+const broadcastWithinMs = 500;
 /**
  * In a room with more tabs than this, the fuzzer opens all tabs at the start instead of letting some join
  * later.
@@ -135,7 +138,7 @@ export class RoomFuzzer {
       const violation = this.#checker.check();
       if (violation !== null) return violation;
     }
-    return this.#settle();
+    return (await this.#settle()) ?? this.#runDirectedTest();
   }
 
   /** Opens all tabs within a few seconds, as at the start of a class. */
@@ -174,8 +177,8 @@ export class RoomFuzzer {
     this.#perform(actor, sampleUserAction({ tab: actor, tabs, random: this.#random, serial }));
   }
 
-  #forgeTabRecord(tab: VirtualTab): void {
-    sendForgedTabRecord(tab, this.sim.tabs, this.#random);
+  #forgeTabRecord(tab: VirtualTab, victim = pickRandom(this.#random, this.sim.tabs)): void {
+    sendForgedTabRecord(tab, this.sim.tabs, victim.id);
     this.#logEvent(`${tab.name} forges a record saying that another tab has left`);
   }
 
@@ -263,6 +266,64 @@ export class RoomFuzzer {
       this.#logEvent('the server stops permanently');
     } else this.#forgeTabRecord(pickRandom(this.#random, this.sim.openTabs));
     return (await this.#waitForConvergence()) ?? this.#checkDurability();
+  }
+
+  /**
+   * Subjects the converged room to one short sequence of events that random steps rarely produce, or whose effect
+   * a later step would hide. The room must then converge again.
+   */
+  async #runDirectedTest(): Promise<RoomViolation | null> {
+    const { host, openTabs } = this.sim;
+    const others = openTabs.filter((tab) => tab !== host && tab.endReason === null);
+    if (!host.room.isHost || host.endReason !== null || others.length === 0) return null;
+    const other = pickRandom(this.#random, others);
+    // A partial mesh may lack any particular link, and may need the server to replace a lost neighbour.
+    const fullMeshTests = this.#isFullMesh ? (['lose signals', 'kill without a server'] as const) : [];
+    const test = pickRandom(this.#random, [
+      ...fullMeshTests,
+      'lose links without signaling',
+      'forge while closed',
+    ] as const);
+    this.#nemesis.end();
+    this.#logEvent(`all faults are repaired for the directed test "${test}"`);
+    const violation = this.#isFullMesh ? await this.#checkBroadcast(others) : null;
+    if (violation !== null) return violation;
+    switch (test) {
+      case 'lose signals':
+        this.#nemesis.loseAllSignals();
+        this.#nemesis.breakAllLinks();
+        await this.#advance(3_000);
+        this.#nemesis.end();
+        break;
+      case 'kill without a server':
+        this.#nemesis.stopServer();
+        this.#nemesis.kill(other);
+        break;
+      case 'lose links without signaling':
+        this.#perform(host, stopSignalingAction);
+        await this.#advance(1_000);
+        this.#nemesis.breakAllLinks();
+        break;
+      case 'forge while closed':
+        this.actionHistory.onPageClosed(other);
+        other.close();
+        await this.#advance(1_000);
+        this.#forgeTabRecord(host, other);
+        await this.#advance(1_000);
+        other.open();
+    }
+    return this.#waitForConvergence();
+  }
+
+  /** Checks that a change by the host reaches the other tabs sooner than anti-entropy would deliver it. */
+  async #checkBroadcast(others: readonly VirtualTab[]): Promise<RoomViolation | null> {
+    const { host, tabs } = this.sim;
+    const actor = { tab: host, tabs, random: this.#random, serial: this.#seed.steps };
+    this.#perform(host, createRenameAction(actor, 'broadcast'));
+    await this.#advance(broadcastWithinMs);
+    const late = others.find(({ version }) => version?.digest !== host.version?.digest);
+    if (late === undefined) return this.#checker.check();
+    return { invariant: 'one-document', reason: `the host's change did not reach ${late.name} in time` };
   }
 
   async #waitForConvergence(): Promise<RoomViolation | null> {

@@ -43,6 +43,12 @@ export function createRenameAction(actor: SimulatedUser, what: string): UserActi
   return { text: `rename to ${name}`, needs: 'co-host', renames: { node, name }, call };
 }
 
+export const stopSignalingAction: UserAction = {
+  text: 'stop signaling',
+  needs: 'control',
+  call: (quorate) => quorate.stopSignaling(),
+};
+
 /** Returns an action that starts a random protocol on all connected tabs. */
 export function createStartRunAction({ random }: Pick<SimulatedUser, 'random'>): UserAction {
   const protocol = pickRandom(random, protocols);
@@ -293,7 +299,7 @@ const weightedActions: readonly WeightedAction[] = [
     },
   ],
   [1, createTransferLeadershipAction],
-  [1, () => ({ text: 'stop signaling', needs: 'control', call: (quorate) => quorate.stopSignaling() })],
+  [1, () => stopSignalingAction],
   [2, () => ({ text: 'resume signaling', needs: 'control', call: (quorate) => quorate.resumeSignaling() })],
   [16, (actor) => clientRequestAction(actor, actor.tab.room.run?.protocol)],
   [2, (actor) => clientRequestAction(actor, pickRandom(actor.random, protocols))],
