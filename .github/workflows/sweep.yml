@@ -31,6 +31,7 @@ jobs:
         env:
           ONLY: ${{ matrix.only }}
           SEED: ${{ inputs.seed }}
+          QUORATE_FIREFOX: /usr/bin/firefox
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
