@@ -75,13 +75,7 @@ export class RoomNemesis {
         this.#sim.server.setMemberListMutator(null);
       },
     ],
-    [
-      1,
-      'signals are lost',
-      () => {
-        this.#sim.relay.copies = () => nextInt(this.#random, 0, 2);
-      },
-    ],
+    [1, 'signals are lost', () => this.loseSignals()],
     [
       2,
       'signals arrive',
@@ -143,9 +137,9 @@ export class RoomNemesis {
     this.#setServerUp(false);
   }
 
-  /** Makes the signaling server drop every signal. */
-  loseAllSignals(): void {
-    this.#sim.relay.copies = () => 0;
+  /** Makes the signaling server drop a third of the signals, and duplicate another third. */
+  loseSignals(): void {
+    this.#sim.relay.copies = () => nextInt(this.#random, 0, 2);
   }
 
   /** Breaks every link at once. */

@@ -290,7 +290,7 @@ export class RoomFuzzer {
     if (violation !== null) return violation;
     switch (test) {
       case 'lose signals':
-        this.#nemesis.loseAllSignals();
+        this.#nemesis.loseSignals();
         this.#nemesis.breakAllLinks();
         await this.#advance(3_000);
         this.#nemesis.end();
