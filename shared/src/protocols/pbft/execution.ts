@@ -172,7 +172,8 @@ export function onExecuted(
     state.executing.shift();
     state.executed = executing.sequence;
     finishExecutedRequests(step, executing.requests, executing.results, executing.isAnswered);
-    state.failedViews = 0;
+    // A batch that is learned during a view change does not show that the pending view works.
+    if (state.isActive) state.failedViews = 0;
   }
   takeCheckpointIfDue(step);
 }

@@ -14,7 +14,13 @@ import type {
 import { acceptPrePrepare, processEarlyPrePrepares } from './normal-case.js';
 import { getPrimaryForView, type ReplicaGroup } from './replica-group.js';
 import { resubmitPendingRequests } from './requests.js';
-import { findBatchInSlot, getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
+import {
+  findBatchInSlot,
+  getOrCreateSlot,
+  getSortedSlots,
+  isBetweenWatermarks,
+  maxSlotsFilledPerStep,
+} from './slots.js';
 import { initialCheckpoint, type NewViewRecord, type PbftState } from './state.js';
 import {
   broadcast,
@@ -198,13 +204,23 @@ function acceptNewViewPrePrepares(step: PbftStepContext, { body }: SignedNewView
   const { state } = step;
   const requests: Batch[number][] = [];
   let last = state.stable.sequence;
+  let unstoredCount = 0;
   for (const prePrepare of body.prePrepares) {
     const { sequence, digest } = prePrepare.body;
     last = Math.max(last, sequence);
     if (!isBetweenWatermarks(state, sequence)) continue;
     const slot = getOrCreateSlot(state, sequence);
     const batch = findBatchInSlot(slot, digest);
-    acceptPrePrepare(step, slot, prePrepare, batch);
+    // Accepting a learned batch writes it to disk. Those that do not fit in this write are fetched as missing.
+    const isStored =
+      digest === nullRequestDigest || slot.storedBatches.some((each) => each.digest === digest);
+    if (batch !== null && !isStored) unstoredCount += 1;
+    acceptPrePrepare(
+      step,
+      slot,
+      prePrepare,
+      isStored || unstoredCount <= maxSlotsFilledPerStep ? batch : null,
+    );
     if (batch !== null) requests.push(...batch);
   }
   state.nextSequence = last + 1;

@@ -3,6 +3,7 @@ import { validateViewChange } from './certificates.js';
 import { onCheckpointProven } from './checkpoints.js';
 import { rollBackTentativeExecution } from './execution.js';
 import { getCommittedProposal } from './extensions/catch-up.js';
+import { idleFactor } from './extensions/status.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
 import { onNewView as judgeNewView, sendNewViewIfReady } from './new-view.js';
 import { matchesRequest } from './requests.js';
@@ -150,7 +151,8 @@ export function joinSingleReplicaViewChange(step: PbftStepContext): void {
  * waiting for it. Fewer than f + 1 replicas may know that it committed, and then only a new view lets the
  * others execute it.
  *
- * The delay starts once a quorum is in contact, so that a partitioned replica does not leave the view alone.
+ * A quorum must be in contact before, during and after the delay, so that a partitioned replica does not leave
+ * the view alone. The delay restarts if contact is lost.
  */
 export function startViewChangeIfStalled(step: PbftStepContext): void {
   const { state, now } = step;
@@ -158,14 +160,21 @@ export function startViewChangeIfStalled(step: PbftStepContext): void {
     (slot) => hasAcceptedPrePrepare(state, slot) && getCommittedProposal(state, slot) === null,
   )?.accepted?.body;
   const { stall } = state;
+  // Long enough for one status message of an idle replica to be lost.
+  const maxSilenceMs = (2 * idleFactor + 1) * state.options.statusMs;
   if (proposal === undefined) state.stall = null;
   else if (stall?.proposal.view !== proposal.view || stall.proposal.sequence !== proposal.sequence)
     state.stall = { proposal, since: now, deadline: null };
   else if (stall.deadline === null) {
-    const inContact = Object.values(state.lastStatusAnswered).filter(({ at }) => at >= stall.since);
-    if (inContact.length + 1 >= state.group.quorum) stall.deadline = now + state.options.viewTimeoutMaxMs;
-  } else if (now >= stall.deadline && mayStartViewChange(state))
+    if (hasQuorumContactSince(state, stall.since)) stall.deadline = now + state.options.viewTimeoutMaxMs;
+  } else if (!hasQuorumContactSince(state, now - maxSilenceMs)) state.stall = null;
+  else if (hasQuorumContactSince(state, stall.deadline) && mayStartViewChange(state))
     startViewChange(step, state.view + 1, 'batch-not-committed');
+}
+
+/** Returns whether the replicas whose status arrived at or after `since` form a quorum with this one. */
+function hasQuorumContactSince({ lastStatusAnswered, group }: PbftState, since: number): boolean {
+  return Object.values(lastStatusAnswered).filter(({ at }) => at >= since).length + 1 >= group.quorum;
 }
 
 /** Counts the replicas that have sent VIEW-CHANGE for this view or a later one. */

@@ -23,7 +23,7 @@ import {
 import { getMissingLearnedDigests, sendCommitReport } from './catch-up.js';
 
 /** An idle replica broadcasts its progress only once in this many timer ticks. */
-const idleFactor = 8;
+export const idleFactor = 8;
 /**
  * Maximum bytes of batches retransmitted in response to one status message, although a single batch may be
  * larger. Other retransmitted messages are small and not counted.

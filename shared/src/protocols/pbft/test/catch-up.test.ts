@@ -4,6 +4,7 @@ import { createStatusMessage } from '../extensions/status.js';
 import type { Batch, PbftMessage } from '../messages.js';
 import { summarizePbftState } from '../observe.js';
 import type { PbftOptions } from '../options.js';
+import { maxSlotsFilledPerStep } from '../slots.js';
 import { createOwnViewChange } from '../view-change.js';
 import { type InFlightPbftMessage, makePrePrepare, makeProposal, makeRequest, PbftCluster } from './index.js';
 
@@ -141,6 +142,39 @@ describe('a replica that has started a view change alone', () => {
     expect(countStores(group, ['r1', 'r2', 'r3'])).toBe(1);
   });
 
+  it('stores a limited number of learned batches when it enters a view, and the rest afterwards', () => {
+    const group = withLoneViewChange({ checkpointInterval: 32, window: 64 });
+    const last = maxSlotsFilledPerStep + 4;
+    group.markByzantine('r0');
+    // Sequence number 1 is skipped, so r3 can neither execute nor persist what it learns.
+    for (let sequence = 2; sequence <= last; sequence++) {
+      const prePrepare = makePrePrepare('r0', 0, sequence, [makeRequest('other', sequence)]);
+      group.sendFrom('r0', prePrepare, 'r1', 'r2', 'r3');
+      group.sendFrom('r0', { type: 'commit', ...prePrepare.prePrepare.body }, 'r1', 'r2', 'r3');
+    }
+    group.settle();
+    expect(group.state('r3').slots[last]?.learned?.batch).toHaveLength(1);
+    group.sendRequest('client', 'r1', 'r2');
+    group.advanceTime(3_000);
+    const batchesPerWrite = group
+      .effectsOfType('persist')
+      .filter(({ node }) => node === 'r3')
+      .map(({ ops }) => ops.filter((op) => op.kind === 'set' && op.key.startsWith('batch')).length);
+    expect(Math.max(...batchesPerWrite)).toBe(maxSlotsFilledPerStep);
+    // The two pending requests follow, and commit only with r3's votes.
+    expect(group.executed().slice(1)).toEqual([last + 2, last + 2, last + 2]);
+    expect(createStatusMessage(group.state('r3'))).toMatchObject({ view: 1, open: last + 3, missing: [] });
+  });
+
+  it('keeps its view-change backoff when it executes a learned batch', () => {
+    const group = withLoneViewChange();
+    sendToR3(group, report, 'r0', 'r1');
+    expect(group.state('r3').executed).toBe(1);
+    group.failFirstPrimary();
+    group.settle(({ message }) => message.type === 'viewChange');
+    expect(group.timerRemainingMs('r3', 'view')).toBe(2 * group.options.viewTimeoutMs);
+  });
+
   it('shows such a batch as learned, in the view in which it committed', () => {
     const group = withLoneViewChange();
     sendToR3(group, report, 'r0', 'r1');
@@ -209,4 +243,24 @@ describe('a replica that cannot collect a quorum of COMMITs in its view', () => 
     group.advanceTime(5_000);
     expect(group.state('r3')).toMatchObject({ executed: 1, view: 0, isActive: true });
   });
+
+  it.each([
+    ['shorter', 1_000],
+    ['longer', 8_000],
+  ])(
+    'stays in its view if it is partitioned after a stall began, with a delay %s than an idle status interval',
+    (_length, viewTimeoutMaxMs) => {
+      const group = new PbftCluster(4, { ...noCheckpoints, viewTimeoutMaxMs });
+      const withoutCommits = ({ to, message }: InFlightPbftMessage): boolean =>
+        to !== 'r3' || (message.type !== 'commit' && message.type !== 'commitReport');
+      group.orderRequests(1, 'r0', withoutCommits);
+      group.advanceTime(1_500, withoutCommits);
+      expect(group.state('r3').stall?.deadline).toBeGreaterThan(group.nowMs);
+      group.advanceTime(10_000, isolating('r3'));
+      // The others' statuses arrive before their COMMITs do.
+      group.advanceTime(900, withoutCommits);
+      group.advanceTime(2_000);
+      expect(group.state('r3')).toMatchObject({ executed: 1, view: 0, isActive: true });
+    },
+  );
 });
