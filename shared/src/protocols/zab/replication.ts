@@ -176,11 +176,12 @@ export function updateFollowerProgress(
   const { follows, index, next, round } = message;
   // Only a Byzantine follower can acknowledge more than the leader has. Ignore it instead of crashing.
   if (index > lastIndex(state.history)) return;
-  follower.follows ||= follows;
   if (index > follower.index || hasLostAcknowledgedTransactions(follower, message)) {
     follower.index = index;
     follower.indexRound = role.round;
   }
+  // The index kept after FOLLOWERINFO counts only once it is confirmed, because the disk may have been lost.
+  follower.follows ||= follows && index >= follower.index;
   follower.round = Math.max(follower.round, Math.min(round, role.round));
   if (!follower.isSynchronizing && isReadyForProposals(state, from, follower, message))
     startStreamingAt(follower, next);

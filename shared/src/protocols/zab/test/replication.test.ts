@@ -247,6 +247,24 @@ describe('delayed and duplicated messages in ZAB', () => {
     expect(summarizeSent(effects, 'b')).toEqual([[2, 2]]);
   });
 
+  test('a follower that rejoins with an empty disk does not count for what it acknowledged before', () => {
+    const a = createEstablishedLeader(fiveVoters);
+    a.deliver('z', writeRequest(1));
+    a.flush();
+    a.deliver('b', makeAck({ index: 1, next: 2 }));
+    a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
+    a.deliver('b', makeAckEpoch());
+    a.deliver('b', makeAck({ index: 0, next: 1 }));
+    a.deliver('c', makeAck({ index: 1, next: 2 }));
+    expect(a.state.commitIndex).toBe(0);
+    a.fire('tick');
+    const effects = a.deliver('b', makeAck({ index: 0, next: 1, round: 1 }));
+    expect(summarizeSent(effects, 'b')).toEqual([[1, 1]]);
+    expect(a.state.commitIndex).toBe(0);
+    a.deliver('b', makeAck({ index: 1, next: 2, round: 1 }));
+    expect(a.state.commitIndex).toBe(1);
+  });
+
   test('a follower does not echo a ping round from an earlier epoch of the same leader', () => {
     const a = startServer();
     synchronizeWithLeader(a, 'c', 1);
