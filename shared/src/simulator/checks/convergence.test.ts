@@ -1,13 +1,26 @@
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
-import { type ProcessEvent, seedRandom } from '../../core/index.js';
+import { type AnyProtocol, type ProcessEvent, seedRandom } from '../../core/index.js';
 import type { RaftMessage } from '../../protocols/raft/messages.js';
 import { protocols } from '../../registry.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
+import { LogWorkload } from '../workloads/log-workload.js';
 import { StoreClients } from '../workloads/store-clients.js';
+import { WatchAndEphemeralClients } from '../workloads/watch-and-ephemeral-clients.js';
+import type { SeedOutcome } from '../workloads/workload-types.js';
+
+const idle = {
+  clients: 0,
+  readers: 0,
+  keys: 1,
+  thinkMs: 1,
+  readerThinkMs: 1,
+  readChance: 0,
+  usesHomeNode: false,
+};
 
 /** Removes the commit index from a heartbeat, so that only further requests make a follower apply entries. */
 function withoutCommitInHeartbeat(event: ProcessEvent<unknown>): ProcessEvent<unknown> {
@@ -15,6 +28,34 @@ function withoutCommitInHeartbeat(event: ProcessEvent<unknown>): ProcessEvent<un
   const message = event.message as RaftMessage;
   const isHeartbeat = message.type === 'appendEntries' && message.entries.length === 0;
   return isHeartbeat ? { ...event, message: { ...message, leaderCommit: 0 } } : event;
+}
+
+/** Rounds the commit index down, so that a follower catches up only at intervals, as if by checkpoints. */
+function withRoundedCommit(event: ProcessEvent<unknown>): ProcessEvent<unknown> {
+  if (event.type !== 'deliver') return event;
+  const message = event.message as RaftMessage;
+  if (message.type !== 'appendEntries') return event;
+  return {
+    ...event,
+    message: { ...message, leaderCommit: message.leaderCommit - (message.leaderCommit % 16) },
+  };
+}
+
+/**
+ * Runs clients whose sessions need renewing, and returns the outcome of the final checks. Unless `downMs` is
+ * 0, `node4` is down for that long when the checks begin.
+ */
+function checkAfterSessionClients(protocol: AnyProtocol, downMs: number): SeedOutcome {
+  const cluster = startSeedCluster(protocol, 4);
+  const owners = new WatchAndEphemeralClients(cluster, seedRandom(1), true);
+  const workload = new LogWorkload(cluster, idle, seedRandom(1), owners);
+  cluster.run(1_500, Number.POSITIVE_INFINITY);
+  workload.stop();
+  if (downMs > 0) {
+    cluster.crash(cluster.node('node4'));
+    cluster.scheduler.schedule(downMs, () => cluster.node('node4').start());
+  }
+  return workload.check({ tolerated: 1, gone: [], clockBound: null, respectsClockBound: true }, []);
 }
 
 describe('the convergence check', () => {
@@ -26,6 +67,26 @@ describe('the convergence check', () => {
     expect(report).toMatchObject({ verdict: 'violated', invariant: 'convergence' });
   });
 
+  test('detects followers that catch up only because session renewals extend the log', () => {
+    const protocol = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
+      step: (state, event) => server.step(state, withRoundedCommit(event)),
+    }));
+    expect(checkAfterSessionClients(protocol, 0)).toMatchObject({
+      verdict: 'violated',
+      invariant: 'convergence',
+    });
+  });
+
+  test.each(['raft', 'pbft'] as const)(
+    'passes for %s if sessions time out while a server catches up',
+    (name) => {
+      expect(checkAfterSessionClients(protocols[name], 3_000)).toMatchObject({
+        verdict: 'clean',
+        reason: '',
+      });
+    },
+  );
+
   test('passes for a PBFT seed in which a replica used to stay behind', () => {
     const faults = new Set(faultKinds);
     const report = runSeedSimulation({ protocol: protocols.pbft, nodes: 4, seed: 1, steps: 3_000, faults });
@@ -35,15 +96,6 @@ describe('the convergence check', () => {
   test('passes if a PBFT primary restarts just as the view timers expire, so that one backup leaves alone', () => {
     const network = { ...perfectNetwork, delayMinMs: 1, delayMaxMs: 40 };
     const cluster = startSeedCluster(protocols.pbft, 4, { network });
-    const idle = {
-      clients: 0,
-      readers: 0,
-      keys: 1,
-      thinkMs: 1,
-      readerThinkMs: 1,
-      readChance: 0,
-      usesHomeNode: false,
-    };
     const clients = new StoreClients(cluster, idle, seedRandom(1));
     const advance = (ms: number, isDone?: () => boolean): boolean =>
       cluster.run(cluster.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);

@@ -89,6 +89,8 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
   /** Called with every frame that a node sends, except for frames from guests. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
+  /** While true, every message that a client process sends is lost, even to the server on its own node. */
+  areClientsMuted = false;
   private readonly seedOptions: SeedClusterOptions;
   private readonly convergence = new ConvergenceChecker();
   private readonly guests = new Set<NodeId>();
@@ -98,7 +100,7 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
     const servesLocalReads = protocol.voters.allowsObservers?.(protocolOptions) === true;
     super({
       run: simulatedRunId,
-      protocol,
+      protocol: withClientMuting(protocol, () => this.areClientsMuted),
       protocolOptions,
       nodes,
       voters,
@@ -288,6 +290,18 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   private log(who: string, text: string): void {
     this.transcript?.add(this.scheduler.nowMs, who, text);
   }
+}
+
+/** Returns a copy of the protocol whose client sends no messages while `isMuted` returns true. */
+function withClientMuting(protocol: AnyProtocol, isMuted: () => boolean): AnyProtocol {
+  const { client } = protocol.instances;
+  if (client === undefined) return protocol;
+  const step: typeof client.process.step = (state, event) => {
+    const effects = client.process.step(state, event);
+    return isMuted() ? effects.filter(({ type }) => type !== 'send') : effects;
+  };
+  const process = { ...client.process, step };
+  return { ...protocol, instances: { ...protocol.instances, client: { ...client, process } } };
 }
 
 function createNetwork(

@@ -120,10 +120,13 @@ export class LogWorkload implements Workload {
     const cluster = this.cluster;
     const untilMs = cluster.scheduler.nowMs + convergenceMs;
     let lagging = cluster.findLaggingServer();
+    // Session renewals and expiry claims are writes, which could make a stalled server catch up.
+    cluster.areClientsMuted = this.owners !== null;
     for (let atMs = cluster.scheduler.nowMs; lagging !== null && atMs < untilMs; atMs += convergencePollMs) {
       cluster.run(atMs + convergencePollMs, Number.POSITIVE_INFINITY);
       lagging = cluster.findLaggingServer();
     }
+    cluster.areClientsMuted = false;
     return lagging;
   }
 
