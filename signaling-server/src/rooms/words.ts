@@ -48,7 +48,7 @@ export const roomCodeSecondWords: readonly string[] = `
   monocle moth mouse museum napkin narwhal necklace newt notebook ocelot octopus okapi origami oriole osprey
   ostrich otter owl oyster paintbox palette panda panther parade parasol parcel parrot pelican pencil
   penguin phoenix piano pigeon pillow pinwheel pirate platypus pony poodle possum postcard poster puffin
-  pulley puma scriptedPeer puppy puzzle pyramid quail quilt rabbit radio raft raptor raven recipe rhino robin
+  pulley puma puppet puppy puzzle pyramid quail quilt rabbit radio raft raptor raven recipe rhino robin
   robot rocket rooster saddle salmon sandbox sandwich sardine satchel scarf scooter seahorse shovel shrimp
   shuttle skylight slipper sloth snail snorkel snowball snowman sofa sparrow spinner spoon squid squirrel
   stadium stamp stapler starfish statue stencil stool stork suitcase sundial swan sweater swing table
