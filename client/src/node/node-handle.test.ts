@@ -3,7 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../testing/net/virtual-network.js';
 import { createChannelPair } from '../../testing/node/virtual-channel.js';
 import { createFakeKeyPair } from '../../testing/node/virtual-ports.js';
-import { NodeHandle, type NodeHandleOptions, type NodeWorkerCallbacks, type RequestOutcome } from './node-handle.js';
+import {
+  NodeHandle,
+  type NodeHandleOptions,
+  type NodeWorkerCallbacks,
+  type RequestOutcome,
+} from './node-handle.js';
 import { maxCachedPublicKeys } from './node-settings.js';
 import type { FromWorkerMessage, ToWorkerMessage, WorkerRequest } from './worker/messages.js';
 

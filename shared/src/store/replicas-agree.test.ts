@@ -5,10 +5,10 @@ import { createStore, decodeAnswer, encodeEnvelope, encodeOpenSession, storeLimi
 
 /**
  * The source folders whose code must behave identically on every replica. `parse-command.ts` is exempt, because
- * it only validates user input before submission.
+ * it only validates user input before submission, and `graphemes.ts` because it only shortens text for display.
  */
 const folders = ['store', 'protocols', 'core', 'wire'];
-const exempt = ['store/parse-command.ts', 'wire/signaling.ts'];
+const exempt = ['store/parse-command.ts', 'wire/signaling.ts', 'core/util/graphemes.ts'];
 
 /**
  * Patterns for operations that depend on a browser's Unicode tables or locale: categories, case,
@@ -53,6 +53,13 @@ describe('replicas in different browsers', () => {
   it("do not import parse-command.ts, whose validation depends on the browser's Unicode tables", () => {
     const users = sources().filter(([, text]) => text.includes("from './parse-command.js'"));
     expect(users.map(([file]) => file)).toEqual(['store/index.ts']);
+  });
+
+  it('shorten text between graphemes only in previews, which are never replicated', () => {
+    const users = sources().filter(([, text]) =>
+      /\b(?:splitGraphemes|clipText\w*|truncateText)\(/.test(text),
+    );
+    expect(users.map(([file]) => file)).toEqual(['wire/preview.ts']);
   });
 
   it.each([

@@ -74,8 +74,8 @@ export const pbft: typeof pbftText.value = {
     Status: '상태 알림',
     Fetch: '상태 요청',
     State: '상태',
-    CommitReport: '커밋 보고',
     Batch: '배치',
+    CommitReport: '커밋 보고',
   },
   timers: {
     view: '뷰 변경 타이머',

@@ -15,7 +15,7 @@ const poll: Poll = {
   outcome: null,
 };
 
-test('a full poll rejects a new participant with `busy`, but lets the others repeat or change their answers', () => {
+test('a full poll rejects a new participant with `room-full`, but lets the others repeat or change their answers', () => {
   const answers = createPollAnswers('host', poll, {
     change: () => expect.unreachable(),
     answer: () => expect.unreachable(),
@@ -27,6 +27,6 @@ test('a full poll rejects a new participant with `busy`, but lets the others rep
   answer('newcomer', 0);
   answer('tab0', 0);
   answer('tab1', 1);
-  expect(outcomes.slice(maxTabs - 1)).toEqual(['ok', 'busy', 'ok', 'ok']);
+  expect(outcomes.slice(maxTabs - 1)).toEqual(['ok', 'room-full', 'ok', 'ok']);
   expect(answers.counts()?.last).toEqual([maxTabs - 1, 1]);
 });

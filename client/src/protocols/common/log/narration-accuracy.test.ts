@@ -21,8 +21,8 @@ test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
     const headlineKinds = new Set<string>();
     const rules = getProtocolView(name).headline ?? expect.fail(`${name} has no headline rules`);
     let forks = 0;
-    // In seed 10, the logs of Raft's nodes fork.
-    const seeds = listSeeds(name === 'raft' ? [10] : [1], 25);
+    // In seed 22, the logs of Raft's nodes fork.
+    const seeds = listSeeds(name === 'raft' ? [22] : [1], 25);
     checkNarrationInSimulations(name, seeds, ({ seed, narration, when, voters, recent }) => {
       const history = mergeLogs(narration, voters);
       forks += history.branches.length > 1 ? 1 : 0;
