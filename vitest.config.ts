@@ -50,18 +50,15 @@ const isolated = [
   'client/src/**/{features,group-choice}.test.ts',
   // These tests measure retained memory.
   'shared/fuzz/**/*.test.ts',
-];
-
-/** Tests that replace browser globals. They can leave effects behind that fail without those globals. */
-const stubbed = findClientTests(/vi\.stubGlobal\(|\/testing\/live\//);
-
-/** Tests that use real sockets or processes, whose late events must not reach a test in virtual time. */
-const io = [
+  // These tests use real sockets or processes, whose events could arrive during a later file.
   'client/src/net/browser/**/*.test.ts',
   'signaling-server/src/**/*.test.ts',
   'e2e/bench/**/*.full.test.ts',
   'scripts/**/*.test.mjs',
 ];
+
+/** Tests that replace browser globals. They can leave effects behind that fail without those globals. */
+const stubbed = findClientTests(/vi\.stubGlobal\(|\/testing\/live\//);
 
 const shared = normalizePath(path.join(import.meta.dirname, 'shared'));
 
@@ -107,10 +104,9 @@ export default defineConfig({
           'client/{src,testing}/**/*.test.{ts,tsx}',
           'e2e/bench/**/*.test.ts',
         ],
-        [...isolated, ...stubbed, ...io],
+        [...isolated, ...stubbed],
       ),
       defineSharedProject('stubbed', stubbed, isolated),
-      defineSharedProject('io', io, isolated),
       { extends: true, test: { name: 'isolated', include: isolated } },
     ],
     exclude: ['**/node_modules/**', '**/dist/**', ...listOmittedTests()],

@@ -116,12 +116,17 @@ describe('rooms', () => {
     expect(ben.left).toEqual([]);
   });
 
-  it('keeps an empty room for the grace period and then deletes it', async () => {
-    const server = await startServer({ limits: { emptyRoomGraceMs: 50 } });
-    const { code, tabs } = await openRoom(server, 'ann');
+  it('keeps an empty room during the grace period', async () => {
+    const { code, tabs } = await openRoom(await startServer(), 'ann');
     const [ann] = tabs;
     await ann.request('leave', {});
     expect(await ann.join(code)).toMatchObject({ ok: true });
+  });
+
+  it('deletes an empty room after the grace period', async () => {
+    const server = await startServer({ limits: { emptyRoomGraceMs: 50 } });
+    const { code, tabs } = await openRoom(server, 'ann');
+    const [ann] = tabs;
     await ann.request('leave', {});
     await retryUntilPasses(async () => {
       const metrics = await (await fetch(`${server.url}/metrics`)).text();
