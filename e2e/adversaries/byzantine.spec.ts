@@ -12,6 +12,7 @@ import {
   openTab,
   type Tab,
   waitForJoin,
+  waitForStoresToAgree,
 } from '../support/tabs.js';
 import { fullOrSweep } from '../support/tags.js';
 
@@ -71,25 +72,11 @@ const makeByzantine = (
 
 const tabOf = (id: string): Tab => getItemOrThrow(tabs, voters.indexOf(id));
 
-/** Counts the distinct store states among these tabs. */
-async function countDistinctStates(among: readonly Tab[]): Promise<number> {
-  const statuses = await Promise.all(among.map((tab) => tab.status()));
-  return new Set(statuses.map(({ appliedIndex, digest }) => `${appliedIndex} ${digest}`)).size;
-}
-
-/**
- * Commits a command from each of these tabs and waits until their stores agree. It keeps submitting commands
- * meanwhile, so that a replica that was misled by the primary can also catch up from a checkpoint.
- */
+/** Commits a command from each of these tabs and waits until their stores agree. */
 async function commit(among: readonly Tab[], value: string): Promise<void> {
-  const put = async (tab: Tab): Promise<void> => {
+  for (const tab of among)
     expect(await tab.submit({ op: 'put', path: '/a', value }), value).toMatchObject({ ok: true });
-  };
-  for (const tab of among) await put(tab);
-  await expect(async () => {
-    if ((await countDistinctStates(among)) > 1) await put(getItemOrThrow(among, 0));
-    await expect.poll(() => countDistinctStates(among), { timeout: 1_500 }).toBe(1);
-  }).toPass({ timeout: 30_000 });
+  await waitForStoresToAgree(among);
 }
 
 /**

@@ -13,6 +13,7 @@ import { loadEngine, readExample } from '../../shared/testing/programs.js';
 import { startFirefox } from '../support/firefox.js';
 import { test } from '../support/live.js';
 import { getFailurePane, runCode } from '../support/screens/editor.js';
+import { fullOrSweep } from '../support/tags.js';
 
 const text = assignmentsText.en.harness;
 const errorKinds = Object.keys(text.programErrors) as ProgramErrorKind[];
@@ -88,12 +89,14 @@ function replayInPage(): Promise<string> {
   });
 }
 
-test('a replay has identical events in Node, Chromium and Firefox @full', async ({ page, server }) => {
-  test.slow();
-  const firefox = await startFirefox();
-  try {
-    const firefoxPage = await firefox.newPage();
-    for (const assignment of listAssignments('en')) {
+for (const assignment of listAssignments('en'))
+  test(`a replay of ${assignment.id} has identical events in Node, Chromium and Firefox ${fullOrSweep(assignment.id === 'raft')}`, async ({
+    page,
+    server,
+  }) => {
+    const firefox = await startFirefox();
+    try {
+      const firefoxPage = await firefox.newPage();
       const { fragment, events } = await createFailure(assignment);
       expect(events.length).toBeGreaterThan(10);
       const url = `${server.url}/editor/?assignment=${assignment.id}${fragment}`;
@@ -105,8 +108,7 @@ test('a replay has identical events in Node, Chromium and Firefox @full', async 
       expect(JSON.parse(await firefoxPage.evaluate(replayInPage)), `${assignment.id} in Firefox`).toEqual(
         events,
       );
+    } finally {
+      await firefox.close();
     }
-  } finally {
-    await firefox.close();
-  }
-});
+  });

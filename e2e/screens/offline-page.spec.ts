@@ -25,6 +25,7 @@ import { serveFolder } from '../support/harness.js';
 import { repositoryRoot } from '../support/root.js';
 import { startWebKit } from '../support/safari.js';
 import { chooseScenario, selectPanel } from '../support/screens/cluster-view.js';
+import { fullOrSweep } from '../support/tags.js';
 
 /** File URL of the single-file build of the playground, which works offline. */
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
@@ -158,8 +159,14 @@ test('shows a notice when JavaScript is disabled, as in a file preview', async (
   await page.close();
 });
 
+/** Unit tests play every challenge. The full suite also presses the buttons of one for each kind of protocol. */
+const getChallengeTag = (name: string): string =>
+  fullOrSweep(['partialBroadcast', 'figureEight', 'adoptedValue', 'pbftDivergence'].includes(name));
+
 for (const name of challengeNames)
-  test(`following the published solution solves the challenge ${name} @full`, async ({ page }) => {
+  test(`following the published solution solves the challenge ${name} ${getChallengeTag(name)}`, async ({
+    page,
+  }) => {
     await page.goto(`${file}?challenge=${name}&name=Minji`);
     const moves: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
       (move) => move.name,
@@ -174,7 +181,7 @@ for (const name of challengeNames)
   });
 
 for (const name of challengeNames)
-  test(`every failed attempt at the challenge ${name} offers to replay the event that caused the failure @full`, async ({
+  test(`every failed attempt at the challenge ${name} offers to replay the event that caused the failure ${getChallengeTag(name)}`, async ({
     page,
   }) => {
     const all: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
