@@ -15,10 +15,13 @@ if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
 const onePage =
   /\/(?:cluster-view|determinism|disk|editor|editor-sandbox|errors-and-reflow|lesson-layout|lobby|my-node|narration|offline-page|projector|redaction|screens|site|top-bar|views)\.spec\.ts$/;
 /**
- * The multi-tab tests that spend most of their time waiting. The full suite runs them in parallel with the
- * single-page tests, which provide CPU load.
+ * The multi-tab tests that spend much of their time waiting for timeouts, or that create network namespaces. They run
+ * one at a time, beside a room test or a single-page test.
  */
-const mostlyWaiting = isFull ? [/\/(?:browser-api-failures|garbage|lessons|staging)\.spec\.ts$/] : [];
+const mostlyWaiting =
+  /\/(?:browser-api-failures|check|check-networks|https|identity|identity-live|lessons|lock|mesh|networks|partition|school-network|server-outage|start-up|static-copy|turn|upgrade)\.spec\.ts$/;
+/** The largest rooms, which need the whole machine. */
+const large = /\/(?:forty|overlay)\.spec\.ts$/;
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
@@ -37,17 +40,18 @@ export default defineConfig({
     {
       name: 'room',
       workers: 1,
-      testIgnore: [...noTests, onePage, ...mostlyWaiting, screenshots],
+      testIgnore: [...noTests, onePage, mostlyWaiting, large, screenshots],
       outputDir: './test-results/room',
     },
     {
-      name: 'busy',
+      name: 'waiting',
       workers: 1,
       testMatch: mostlyWaiting,
       testIgnore: noTests,
-      outputDir: './test-results/busy',
+      outputDir: './test-results/waiting',
     },
     { name: 'page', testMatch: onePage, testIgnore: noTests, outputDir: './test-results/page' },
+    { name: 'large', workers: 1, testMatch: large, testIgnore: noTests, outputDir: './test-results/large' },
     // `npm test` omits this project, because the pictures depend on the browser's version and the system's fonts.
     {
       name: 'screenshots',

@@ -65,15 +65,14 @@ const stages = {
     await ensureBrowser();
     await compileTypeScript('shared', 'signaling-server');
     await bundleClient();
-    if (!full) return runProjects(['room', 'page'], full);
-    await buildDocumentation();
-    // The largest rooms need the whole machine.
-    return sumTestCounts([await runProjects(['busy', 'page'], full), await runProjects(['room'], full)]);
+    if (full) await buildDocumentation();
+    const counts = await runProjects(['room', 'waiting', 'page'], full);
+    return full ? sumTestCounts([counts, await runProjects(['large'], full)]) : counts;
   },
 };
 
 /**
- * Runs browser tests with two workers, of which at most one runs rooms of several tabs.
+ * Runs browser tests with two workers, of which at most one runs the `room` project.
  * @param {readonly string[]} projects names from playwright.config.ts
  * @param {boolean} full
  */
