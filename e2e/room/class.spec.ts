@@ -24,6 +24,11 @@ const names = ['Prof', 'Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Sora'];
 const room = useSharedRoom(names);
 const { tabs, ids } = room;
 
+// The students use phones, whose screens also cost less to draw.
+test.beforeAll(async () => {
+  for (const { page } of tabs.slice(1)) await page.setViewportSize({ width: 390, height: 844 });
+});
+
 test.beforeEach(() => room.reset());
 
 /** Starts a run whose voters are the first `count` students, and returns their tabs. */
@@ -73,7 +78,7 @@ test('PBFT replaces a primary whose tab closes while a student’s node is Byzan
   const student = getItemOrThrow(getOtherTabs(tabs, primary), 5);
   const correct = tabs.filter((tab) => tab !== primary && tab !== student);
   const [byzantineNode, { epoch }] = [await student.id(), await primary.status()];
-  await student.page.getByRole('button', { name: 'My node' }).click();
+  await student.page.getByRole('button', { name: 'My node', exact: true }).click();
   await student.page.getByRole('button', { name: 'Choose…' }).click();
   await student.page.getByRole('button', { name: /^Equivocate/ }).click();
   await expect(student.page.getByText('Equivocate. This is still secret.')).toBeVisible();
