@@ -98,7 +98,6 @@ export const failingAttempts: {
   pbftDivergence: [
     ['open', 'isDown', 'otherEquivocates'],
     ['open', 'twoByzantine', 'restart', 'leaderEquivocates', 'otherEquivocates'],
-    ['open', 'isBehind', 'restart', 'leaderEquivocates', 'submitTwo', 'otherEquivocates', 'submitTwo'],
     ['open', 'noByzantine', 'restart', 'submitTwo'],
     ['open', 'oneByzantine', 'restart', 'leaderEquivocates', 'submitTwo', 'submitTwo'],
     ['open', 'oneByzantine', 'restart', 'otherEquivocates', 'submitTwo', 'submitTwo'],

@@ -37,3 +37,9 @@ test.each(challengeNames)(
     }
   },
 );
+
+test('a replica that one Byzantine node misled catches up, so a second one can still make it diverge', async () => {
+  const moves = ['restart', 'leaderEquivocates', 'submitTwo', 'otherEquivocates', 'submitTwo'];
+  for (const student of students.slice(0, 5))
+    expect(await playChallenge('pbftDivergence', moves, student)).toMatchObject({ state: 'solved' });
+});

@@ -51,10 +51,7 @@ export const pbftDivergenceChallenge: Challenge<Nodes<4>> = {
     // delivery.
     const decisiveEvent = isDelivered ? findLastDelivery(stage) : undefined;
     if (byzantineNodes.length === 1) return { state: 'open', reason: 'oneByzantine', decisiveEvent };
-    if (byzantineNodes.length === 2)
-      return one.length === two.length
-        ? { state: 'open', reason: 'twoByzantine' }
-        : { state: 'open', reason: 'isBehind', decisiveEvent: findLastDelivery(stage) };
+    if (byzantineNodes.length === 2) return { state: 'open', reason: 'twoByzantine' };
     if (isDelivered) return { state: 'open', reason: 'noByzantine', decisiveEvent };
     return { state: 'open', reason: stage.isUp(other) ? null : 'isDown' };
   },

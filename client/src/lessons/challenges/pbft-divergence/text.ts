@@ -18,8 +18,6 @@ export const text = defineText<ChallengeText>('pbftDivergenceChallenge', {
     oneByzantine: () =>
       'One replica is Byzantine. Each order needs a quorum of three, and any two quorums share a correct replica.',
     twoByzantine: () => 'Two replicas are Byzantine now, but no commands have been submitted since.',
-    isBehind: ([, , one, two]) =>
-      `Two replicas are Byzantine now, but ${one} or ${two} is missing an earlier command and can’t execute new ones until it catches up.`,
     diverged: ([, , one, two]) =>
       `Two Byzantine replicas voted for both orders, so ${one} and ${two} each saw a quorum of three.`,
   },
