@@ -1,10 +1,12 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { type AnyProtocol, assert, serverInstanceName } from '../../core/index.js';
 import { parseFault } from '../../faults/index.js';
 import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import { raft } from '../../protocols/raft/index.js';
+import { Runtime } from '../../runtime/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
+import { Checkpoint } from '../checkpoint.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { PlaybackFaultInjector } from './playback-fault-injector.js';
@@ -238,4 +240,29 @@ describe('speed, pause and stop commands injected as faults', () => {
       expect(seen).toContain(`normal,${command}`);
     },
   );
+
+  test('a checkpoint restores the manual steps that a freeze has delayed until after the next command', () => {
+    const cluster = new Cluster(multiPaxos);
+    const { world } = cluster;
+    const controls = new PlaybackFaultInjector({
+      cluster: world,
+      later: (afterMs, callback) => void world.scheduler.schedule(afterMs, callback),
+      isolate: () => undefined,
+    });
+    for (const { machine } of world.nodes) machine.freeze(world.scheduler.nowMs + 6_100);
+    controls.operate({ type: 'control', command: 'pause', speed: 1, forMs: 1_900, seed: 1 });
+    cluster.run(6_000);
+    controls.operate({ type: 'control', command: 'speed', speed: slow, forMs: 1_000, seed: 2 });
+    const checkpoint = new Checkpoint([world, controls]);
+    const step = vi.spyOn(Runtime.prototype, 'step');
+    onTestFinished(() => step.mockRestore());
+    cluster.run(200);
+    const expected = [...step.mock.calls];
+    expect(expected).not.toEqual([]);
+
+    step.mockClear();
+    checkpoint.restore();
+    cluster.run(200);
+    expect(step.mock.calls).toEqual(expected);
+  });
 });

@@ -46,8 +46,11 @@ export class PlaybackFaultInjector {
   /** The newest speed, pause and stop settings that each node has applied. */
   private readonly applied = new Map<VirtualNode, Settings & { readonly version: number }>();
   private isBusy = false;
-  /** The random generator of the latest command. */
-  private random = seedRandom(0);
+  /**
+   * The random generator of every command so far, kept in a field so that checkpoints save them. A frozen node
+   * may sample the manual steps of one command after the next command has begun.
+   */
+  private readonly generators: RandomState[] = [];
   private latest = { ...normal, version: 0 };
 
   constructor(context: PlaybackFaultDependencies) {
@@ -62,8 +65,8 @@ export class PlaybackFaultInjector {
     if (this.isBusy) return;
     this.isBusy = true;
     const { cluster, later } = this.context;
-    this.random = seedRandom(seed, 'controls');
-    const { random } = this;
+    const random = seedRandom(seed, 'controls');
+    this.generators.push(random);
     const begin = {
       speed: { speed },
       pause: { isPaused: true },
