@@ -169,7 +169,11 @@ export class RoomNemesis {
       if (tab.isOpen) tab.thaw();
       if (tab.isHidden) tab.setHidden(false);
     }
-    for (const tab of this.#closed) tab.open();
+    for (const tab of this.#closed) {
+      tab.open();
+      // A closed tab may still have a superseded page that is frozen.
+      tab.thaw();
+    }
   }
 
   get #closed(): readonly VirtualTab[] {

@@ -318,6 +318,11 @@ export class RoomFuzzer {
   /** Checks that a change by the host reaches the other tabs sooner than anti-entropy would deliver it. */
   async #checkBroadcast(others: readonly VirtualTab[]): Promise<RoomViolation | null> {
     const { host, tabs } = this.sim;
+    // Until a superseded page stops, its signals can close the links of the page that replaced it.
+    while (this.sim.openTabs.some(({ isTakeoverPending }) => isTakeoverPending)) {
+      const violation = await this.#waitForConvergence();
+      if (violation !== null) return violation;
+    }
     const actor = { tab: host, tabs, random: this.#random, serial: this.#seed.steps };
     this.#perform(host, createRenameAction(actor, 'broadcast'));
     await this.#advance(broadcastWithinMs);

@@ -241,6 +241,11 @@ export class VirtualTab {
     this.open();
   }
 
+  /** True if a superseded page has not yet detected that a newer page has taken over the node. */
+  get isTakeoverPending(): boolean {
+    return this.#previousPage !== null && this.#haltedAtMs === Number.POSITIVE_INFINITY;
+  }
+
   /**
    * True if a page that a newer page has replaced failed to shut down in time, and so still runs the node or
    * has open connections.
