@@ -27,8 +27,7 @@ type RoutedMessage = HeldMessage & { readonly frame: Uint8Array };
 type HoldRule = { readonly holds: boolean; readonly filter: MessageFilter };
 
 /**
- * Delivers messages between a script's nodes in order, except for those that a `hold` step has told it to
- * hold back.
+ * Delivers messages between a script's nodes in order, except for those that a `hold` step holds back.
  */
 export class MessageRouter implements ClusterNetwork {
   private readonly scheduler: Scheduler;
