@@ -4,6 +4,11 @@ const disabledFeatures = [
   // Chromium preloads the address bar's pop-ups in every window, which costs a second of CPU time per test.
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
+  // Chromium starts a spare renderer after every navigation, which the next test's context cannot use.
+  'SpareRendererForSitePerProcess',
+  // As root, Chromium lowers the scheduling priority of most pages, despite `--disable-renderer-backgrounding`. On a busy
+  // machine, a page then falls up to a minute behind its node. In a class, each tab is in front on its own device.
+  'PMProcessPriorityPolicy',
   // Chromium reads only the last `--disable-features`, so the rest repeats Playwright's. These contact other hosts.
   'AimEnabled',
   'LensOverlay',
