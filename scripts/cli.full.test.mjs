@@ -35,6 +35,13 @@ it('ends a sweep at its deadline, and reports the jobs that it interrupted', () 
   expect(status).toBe(0);
 });
 
+it('fails a sweep of the mutants that ends before all of them are detected', () => {
+  const args = ['scripts/sweep.mjs', '--only', 'mutants', '--minutes', '0.001'];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: repositoryRoot, encoding: 'utf8' });
+  expect(stderr).toContain('the time ended before every mutant was detected');
+  expect(status).toBe(1);
+});
+
 it('loads the compiled browser benchmarks', () => {
   const options = { cwd: repositoryRoot };
   const { stdout, stderr } = spawnSync(process.execPath, ['scripts/bench.mjs', '--help'], options);

@@ -21,6 +21,7 @@ ${Object.entries(searchDescriptions)
   --workers  number of concurrent processes (default: one per core)
 
 Prints a command that reproduces each failure, and exits with 1 if there is any.
+With --only mutants, it also exits with 1 if the time ends before every mutant is detected.
 `;
 
 await runToolMain(async () => {
@@ -43,6 +44,9 @@ await runToolMain(async () => {
     `sweep with --seed ${seed}: ${failures.length} failed`,
   ];
   process.stdout.write(`${summary.join('\n')}\n`);
+  // An undetected mutant uses up all its seeds, so it is the most likely one to be interrupted.
+  if (outcomes.every(({ search, missed }) => !search.repeats && missed.length > 0))
+    throw new ToolError('the time ended before every mutant was detected; raise --minutes');
   process.exitCode = failures.length === 0 ? 0 : 1;
 });
 
