@@ -135,6 +135,17 @@ test('a student can enter a name in a sandboxed iframe @full', async ({ context,
   }
 });
 
+test('a presentation remote reaches the end of a lesson without making predictions @full', async ({
+  page,
+}) => {
+  await page.goto(`${file}?lesson=election-restriction&step=3`);
+  await expect(page.getByRole('button', { name: /^Run/ })).toBeDisabled();
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    expect(await page.getByRole('link', { name: /^Next/ }).isVisible()).toBe(true);
+  }).toPass({ timeout: 60_000 });
+});
+
 test('the table of contents resumes a lesson, until the progress is reset @full', async ({ page }) => {
   await page.goto(`${file}?lesson=leader-election&step=3`);
   await page.getByLabel('Step 3 of').waitFor();

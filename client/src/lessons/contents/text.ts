@@ -15,7 +15,7 @@ export const contentsText = defineText('contents', {
   reset: {
     title: 'Reset progress…',
     warning:
-      'This deletes the ticks, your place in each lesson and your name for challenges from this browser. Code in the editor is kept.',
+      'This deletes the ticks, your place in each lesson and your name for challenges from this browser. Code and passed assignments in the editor are kept.',
     confirm: 'Delete progress',
     done: 'Progress was reset.',
   },

@@ -8,13 +8,15 @@ export const nextStepShortcut: Shortcut = {
   help: () => playerText.value.next,
 };
 
-export type LessonActions = { readonly back: Action; readonly next: Action };
+export type LessonActions = { readonly back: Action; readonly next: Action; readonly skipPrediction: Action };
 
 /** Returns the actions of a lesson's page. `goBack` replaces the session with one at the previous step. */
 export function createLessonActions(session: LessonSession, goBack: () => Promise<void>): LessonActions {
   const { steps } = session.entry.lesson;
   const getScene = () => session.scenes.value.at(-1);
   const isQuestion = (): boolean => steps[getScene()?.step ?? '']?.answer !== undefined;
+  const needsPrediction = (): boolean =>
+    isQuestion() && !session.isRunning.value && session.choices.value[getScene()?.step ?? ''] === undefined;
   return {
     back: {
       label: () => playerText.value.back,
@@ -37,10 +39,14 @@ export function createLessonActions(session: LessonSession, goBack: () => Promis
       kind: () => (session.isRunning.value ? 'plain' : 'main'),
       shortcut: nextStepShortcut,
       isAvailable: () => session.position.step < Object.keys(steps).length,
-      disabledReason: () =>
-        isQuestion() && session.choices.value[getScene()?.step ?? ''] === undefined
-          ? playerText.value.chooseFirst
-          : null,
+      disabledReason: () => (needsPrediction() ? playerText.value.chooseFirst : null),
+      perform: () => session.next(),
+    },
+    // A presentation remote cannot choose an answer. This action has no button, so that learners still predict.
+    skipPrediction: {
+      label: () => playerText.value.skipPrediction,
+      shortcut: { keys: ['PageDown'] },
+      isAvailable: needsPrediction,
       perform: () => session.next(),
     },
   };

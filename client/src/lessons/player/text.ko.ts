@@ -7,6 +7,7 @@ export const lessonPlayer: typeof playerText.value = {
   next: '다음',
   run: '실행해서 확인하기',
   skip: '건너뛰기',
+  skipPrediction: '예측 없이 실행',
   chooseFirst: '먼저 답을 고르세요.',
   isRunning: '클러스터가 실행 중입니다.',
   isFirstStep: '첫 장면입니다.',

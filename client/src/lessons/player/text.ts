@@ -7,6 +7,7 @@ export const playerText = defineText('lessonPlayer', {
   next: 'Next',
   run: 'Run it and see',
   skip: 'Skip ahead',
+  skipPrediction: 'Run without a prediction',
   chooseFirst: 'Choose an answer first.',
   isRunning: 'The cluster is running.',
   isFirstStep: 'This is the first step.',
