@@ -28,7 +28,7 @@ async function readDownload(page: Page, action: () => Promise<void>): Promise<st
   return readFile(await download.path(), 'utf8');
 }
 
-// The full suite teaches the first lesson of each unit here, and every lesson in a simulated room.
+// The full suite teaches the first lesson of each unit here, and plays every lesson's script in a simulated room.
 for (const entry of course)
   test(`${entry.id} runs to its conclusion on real tabs ${fullOrSweep(entry.number === 1)}`, async ({
     context,

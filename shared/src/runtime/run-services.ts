@@ -6,9 +6,9 @@ import { SenderAuthorisation } from './messages/authorisation.js';
 import { MessageSigner } from './messages/message-signer.js';
 import type { NodeServices } from './node-services.js';
 import type { ProcessLoop } from './process-loop.js';
-import { RunTracer } from './record/run-tracer.js';
 import type { RunSpec } from './run-spec.js';
 import { ClusterClock } from './time/cluster-clock.js';
+import { RunTracer } from './tracing/run-tracer.js';
 
 /** The state and services that all parts of one run share. */
 export class RunServices {

@@ -51,10 +51,6 @@ async function startRoom(protocol: string, seed: number): Promise<SimulatedRoom>
   return sim;
 }
 
-/**
- * The protocols to test. Raft and PBFT cover both client implementations, so the other protocols run only in
- * the full suite.
- */
 const protocols = isFull ? listProtocolNames('log') : ['raft'];
 
 describe.each(protocols)('coordination recipes under %s', (protocol) => {

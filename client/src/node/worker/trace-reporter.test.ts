@@ -42,7 +42,7 @@ function state(commitIndex: number, detail = 0, changes: Partial<Observation> = 
 
 function createReporter() {
   const time = new VirtualClock();
-  const headlines: unknown[] = [];
+  const briefSummaries: unknown[] = [];
   const summaries: TraceEvent[] = [];
   const chunks: number[] = [];
   const sent: TraceEvent[] = [];
@@ -78,7 +78,7 @@ function createReporter() {
           ? [summary.observation.commitIndex, ...(summary.decided ?? [])]
           : [summary.type],
       );
-      headlines.push([...events, { ...message.faultCounts }]);
+      briefSummaries.push([...events, { ...message.faultCounts }]);
     },
   });
   const applyEntries = (batches: number, entriesPerBatch: number): void => {
@@ -91,7 +91,7 @@ function createReporter() {
   return {
     reporter,
     time,
-    headlines,
+    briefSummaries,
     summaries,
     chunks,
     sent,
@@ -103,30 +103,30 @@ function createReporter() {
 }
 
 test('a node sends a summary of its state only when the state changes, and at most five times per second', () => {
-  const { reporter, time, headlines, faultCounts } = createReporter();
+  const { reporter, time, briefSummaries, faultCounts } = createReporter();
   reporter.addEvents([state(1), state(2)]);
   reporter.addEvents([state(3)]);
   reporter.addEvents([state(4)]);
   time.advance(199);
-  expect(headlines).toEqual([[2, {}]]);
+  expect(briefSummaries).toEqual([[2, {}]]);
   time.advance(1);
-  expect(headlines.slice(1)).toEqual([[4, {}]]);
+  expect(briefSummaries.slice(1)).toEqual([[4, {}]]);
   // Only timers and counters have changed.
   reporter.addEvents([state(4, 1)]);
   time.advance(1_000);
-  expect(headlines).toHaveLength(2);
+  expect(briefSummaries).toHaveLength(2);
   faultCounts['f'] = 1;
   reporter.addEvents([state(4, 2)]);
-  expect(headlines.slice(2)).toEqual([[4, { f: 1 }]]);
+  expect(briefSummaries.slice(2)).toEqual([[4, { f: 1 }]]);
 });
 
 test('a node sends a new state summary when only its list of decided commands has changed', () => {
-  const { reporter, time, headlines, decided } = createReporter();
+  const { reporter, time, briefSummaries, decided } = createReporter();
   reporter.addEvents([state(0)]);
   time.advance(200);
   decided['a'] = ['hello'];
   reporter.addEvents([state(0, 1)]);
-  expect(headlines).toEqual([
+  expect(briefSummaries).toEqual([
     [0, {}],
     [0, 'hello', {}],
   ]);
@@ -134,12 +134,12 @@ test('a node sends a new state summary when only its list of decided commands ha
 
 test('sends evidence of equivocation immediately', () => {
   const bytes = { bytes: '', signature: '', from: 'm' };
-  const { reporter, headlines } = createReporter();
+  const { reporter, briefSummaries } = createReporter();
   reporter.addEvents([state(1)]);
   reporter.addEvents([
     event({ type: 'evidence', signer: 'm', publicKey: '', slot: 's', statements: [bytes, bytes] }),
   ]);
-  expect(headlines).toEqual([
+  expect(briefSummaries).toEqual([
     [1, {}],
     ['evidence', {}],
   ]);
@@ -160,12 +160,12 @@ test('trace events are flushed only once a second until a tab displays them', ()
 });
 
 test("a node's state summary contains no data from earlier runs", () => {
-  const { reporter, time, headlines } = createReporter();
+  const { reporter, time, briefSummaries } = createReporter();
   for (let run = 1; run <= 3; run += 1) {
     reporter.addEvents([{ ...state(run), run: `run ${run}` }]);
     time.advance(200);
   }
-  expect(headlines).toEqual([
+  expect(briefSummaries).toEqual([
     [1, {}],
     [2, {}],
     [3, {}],
@@ -205,10 +205,10 @@ test('a summary has the server’s state and the last entry applied in the same 
 });
 
 test('a summary can be refreshed without a trace event', () => {
-  const { reporter, headlines, faultCounts } = createReporter();
+  const { reporter, briefSummaries, faultCounts } = createReporter();
   faultCounts['f'] = 1;
   reporter.refreshSummary();
-  expect(headlines).toEqual([[{ f: 1 }]]);
+  expect(briefSummaries).toEqual([[{ f: 1 }]]);
 });
 
 test('a node is busy from 25 entries per second, except in slow motion, where it traces more', () => {
@@ -222,16 +222,16 @@ test('a node is busy from 25 entries per second, except in slow motion, where it
 });
 
 test('a busy node sends a summary once a second, and at once when the load ends', () => {
-  const { reporter, time, headlines, applyEntries } = createReporter();
+  const { reporter, time, briefSummaries, applyEntries } = createReporter();
   applyEntries(6, 50);
   for (let index = 1; index <= 10; index += 1) {
     const applied = event({ type: 'applied', first: 1, last: 50, digest: '0'.repeat(16) });
     reporter.addEvents([applied, state(index)]);
     time.advance(200);
   }
-  expect(headlines).toHaveLength(2);
+  expect(briefSummaries).toHaveLength(2);
   reporter.addEvents([state(11)]);
-  expect(headlines.at(-1)).toEqual([11, {}]);
+  expect(briefSummaries.at(-1)).toEqual([11, {}]);
 });
 
 describe('trace chunks', () => {

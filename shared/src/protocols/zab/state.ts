@@ -92,7 +92,7 @@ export type FollowerProgress = {
   follows: boolean;
   /** The highest index of this leader's history that is durable on the follower. */
   index: Index;
-  /** The leader's ping round when `index` last increased. Later rounds were sent after that. */
+  /** The leader's ping round when `index` last changed. Later rounds were sent after that. */
   indexRound: number;
   /** Index of the next transaction to send. It advances without waiting for acknowledgements. */
   next: Index;

@@ -58,7 +58,7 @@ export const text = defineText('costOfByzantineToleranceLesson', {
       body: `The same four nodes now run PBFT, whose [replicas](replica) check the [primary](primary) by sending their votes to each other. Committing ${pizza} took ${total} messages: ${prePrepares} PRE-PREPAREs, ${prepares} PREPAREs and ${commits} COMMITs. Next, the primary, ${primary}, will become Byzantine and try the same attack.`,
     }),
     survived: ({ victim, others, tea }: Attack) => ({
-      body: `${joinNames(others)} executed ${tea}. ${victim} received a null request, which is PBFT’s no-op, but no other [backup](backup) voted for it. Without a [quorum](quorum), ${victim} does not execute it, and can catch up later, for example in a [view change](viewChange). Agreement holds.`,
+      body: `${joinNames(others)} executed ${tea}. ${victim} received a null request, which is PBFT’s no-op, but no other [backup](backup) voted for it. Without a [quorum](quorum), ${victim} does not execute it, and will catch up once two replicas report the commit. Agreement holds.`,
     }),
     predictCost: ({ pizza, four }: { pizza: string; four: number }) => ({
       body: `Tolerating two Byzantine nodes takes seven replicas. In this new run all seven are correct, and the primary is about to propose ${pizza}. With four replicas, that took ${four} messages.`,
