@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   createFakeCrypto,
   createStatement,
@@ -14,7 +14,8 @@ import {
 } from '../../../testing/runtime/index.js';
 import type { AnyProtocol } from '../../core/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
-import { maxQueuedSnapshotFrames, snapshotRetryMs } from '../limits.js';
+import { maxQueuedSnapshotFrames, snapshotAbandonTimeoutMs, snapshotRetryMs } from '../limits.js';
+import { SnapshotReceiver } from './snapshot-transfer.js';
 
 const claim = createStatement('n1', 'a claim');
 const sent = (node: HarnessNode): string[] =>
@@ -38,6 +39,13 @@ function harnessWith(options: Partial<HarnessOptions> = {}, protocol: AnyProtoco
   harness.n1.performEffects([{ type: 'takeSnapshot', index: 0, meta: null, ops: [] }]);
   harness.run(20);
   return { harness, frames, chunks: () => frames.filter((frame) => frame.kind === 'snapshotChunk') };
+}
+
+/** Encodes the acknowledgement that completes a chunk's transfer. */
+function encodeFinalAck(chunk: Frame | undefined): Uint8Array {
+  if (chunk?.kind !== 'snapshotChunk') throw new Error('no chunk was sent');
+  const { run, to, transfer, total } = chunk;
+  return encodeFrame({ kind: 'snapshotAck', run, to, transfer, received: total, ok: true });
 }
 
 describe('sending snapshots', () => {
@@ -79,6 +87,51 @@ describe('sending snapshots', () => {
     harness.n1.performEffects([sendSnapshot('n2'), sendSnapshot('n2'), sendSnapshot('n3')]);
     const [first, again, other] = chunks().map(({ transfer }) => transfer);
     expect([again === first, other === first]).toEqual([true, false]);
+  });
+
+  it('replaces a transfer in progress under a new number when the snapshot is newer', () => {
+    const { harness, chunks } = harnessWith({ passes: () => false });
+    harness.n1.performEffects([sendSnapshot('n2'), { type: 'takeSnapshot', index: 0, meta: null, ops: [] }]);
+    harness.run(20);
+    harness.n1.performEffects([sendSnapshot('n2')]);
+    const [older, newer] = chunks().map(({ transfer }) => transfer);
+    expect(newer).not.toBe(older);
+    harness.n1.receive('n2', encodeFinalAck(chunks()[0]));
+    harness.run(snapshotRetryMs + 1);
+    expect(chunks().map(({ transfer }) => transfer)).toEqual([older, newer, newer]);
+    expect(sent(harness.n1)).toEqual([]);
+  });
+
+  it('delivers a snapshot again after a resumed transfer of it has completed', () => {
+    const { harness } = harnessWith();
+    harness.n1.performEffects([sendSnapshot('n2'), sendSnapshot('n2')]);
+    harness.run(50);
+    harness.n1.performEffects([sendSnapshot('n2')]);
+    harness.run(50);
+    expect(arrived(harness.n2)).toEqual(['n1', 'n1']);
+  });
+
+  it('ignores an acknowledgement that arrives after the transfer has failed', () => {
+    const { harness, chunks } = harnessWith({ passes: () => false });
+    harness.n1.performEffects([sendSnapshot('n2')]);
+    harness.run(snapshotAbandonTimeoutMs);
+    harness.n1.receive('n2', encodeFinalAck(chunks()[0]));
+    harness.run(20);
+    expect(sent(harness.n1)).toEqual(['n2 false']);
+    expect(harness.n1.traced('snapshot').at(-1)?.phase).toBe('sending');
+  });
+
+  it('discards a transfer that was waiting for a pause to end when the run stops', () => {
+    const { harness, chunks } = harnessWith({ crypto: slowCrypto([], 10) });
+    harness.n1.performEffects([
+      sendSnapshot('n2', { type: 'claim', claim: createStatement('n1', 'a claim') }),
+    ]);
+    harness.n1.runtime.setSpeed(1, true);
+    harness.run(50);
+    harness.n1.runtime.stopRun(harnessRunId);
+    harness.n1.runtime.setSpeed(1, false);
+    harness.run(50);
+    expect(chunks()).toEqual([]);
   });
 
   it('stops retransmitting when the run stops', () => {
@@ -140,6 +193,37 @@ describe('receiving snapshots', () => {
     expect(arrived(harness.n2)).toEqual(['n3']);
     harness.run(snapshotRetryMs);
     expect(arrived(harness.n2)).toEqual(['n3', 'n1']);
+  });
+
+  it('drops the queued chunks of a peer that disconnects', () => {
+    const { harness } = harnessWith();
+    harness.n2.runtime.setSpeed(1, true);
+    for (const from of ['n1', 'n3']) harness.n2.receive(from, encodeSnapshotChunk());
+    harness.n2.runtime.peerDown('n1');
+    harness.n2.runtime.peerUp('n1');
+    harness.n2.runtime.setSpeed(1, false);
+    harness.run(50);
+    expect(arrived(harness.n2)).toEqual(['n3']);
+  });
+
+  it('runs one cleanup timer until no transfer remains or the run stops', () => {
+    const { harness } = harnessWith();
+    const removeAbandoned = vi.spyOn(SnapshotReceiver.prototype, 'removeAbandoned');
+    onTestFinished(() => removeAbandoned.mockRestore());
+    /** Lets all timers fire, and returns whether any transfer remained after each cleanup. */
+    const runCleanups = (): unknown[] => {
+      removeAbandoned.mockClear();
+      harness.run(4 * snapshotAbandonTimeoutMs);
+      return removeAbandoned.mock.results.map(({ value }) => value);
+    };
+    for (const from of ['n1', 'n3', 'n3']) {
+      harness.n2.receive(from, encodeSnapshotChunk());
+      harness.run(20);
+    }
+    expect(runCleanups()).toEqual([true, false]);
+    harness.n2.receive('n1', encodeSnapshotChunk());
+    harness.n2.runtime.stopRun(harnessRunId);
+    expect(runCleanups()).toEqual([]);
   });
 
   it('does not acknowledge chunks on a cut link', () => {

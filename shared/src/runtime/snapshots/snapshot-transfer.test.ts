@@ -156,6 +156,31 @@ describe('SnapshotReceiver', () => {
     expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBeNull();
   });
 
+  it('copies each chunk out of the frame’s buffer', () => {
+    const receiver = new SnapshotReceiver(1, voters);
+    const first = chunk(0);
+    receiver.handleChunk('v1', first, 0);
+    first.data.fill(9);
+    receiver.handleChunk('v1', chunk(snapshotChunkBytes), 0);
+    expect(receiver.handleChunk('v1', chunk(2 * snapshotChunkBytes), 0).whole?.data[0]).toBe(0);
+  });
+
+  it('does not complete a snapshot again when an empty chunk follows its end', () => {
+    const receiver = new SnapshotReceiver(1, voters);
+    receiver.handleChunk('v1', small(1), 0);
+    const empty = { ...small(1), offset: 1, data: new Uint8Array() };
+    expect(receiver.handleChunk('v1', empty, 0)).toMatchObject({ ack: { ok: false }, whole: null });
+  });
+
+  it('restarts the normal timeout when a disconnected sender delivers a new chunk', () => {
+    const receiver = new SnapshotReceiver(1, voters);
+    receiver.handleChunk('v1', chunk(0), 0);
+    receiver.markDisconnected('v1');
+    receiver.handleChunk('v1', chunk(snapshotChunkBytes), 1_000);
+    const remains = [999, 1_000].map((ms) => receiver.removeAbandoned(snapshotAbandonTimeoutMs + ms));
+    expect(remains).toEqual([true, false]);
+  });
+
   it('discards a stalled transfer after a timeout', () => {
     const at = (nowMs: number, ...isDisconnected: readonly true[]): number | null => {
       const receiver = new SnapshotReceiver(1, voters);
