@@ -154,4 +154,16 @@ describe('the IndexedDB disk', () => {
     expect([...database.stores.groups.keys()]).toEqual([2, 3]);
     expect(await recoverLog()).toEqual([2, 3]);
   });
+
+  it('stores a write only once if it arrives before an aborted compaction is retried', async () => {
+    const disk = await openAndAppend();
+    await writeBatch(disk, appendEntry(1, largeEntryBytes), appendEntry(2));
+    database.shouldAbort.mockImplementationOnce(() => {
+      void writeBatch(disk, appendEntry(3));
+      return true;
+    });
+    await writeBatch(disk, { kind: 'compactTo', index: 1 });
+    await writeBatch(disk, appendEntry(4));
+    expect(await recoverLog()).toEqual([2, 3, 4]);
+  });
 });

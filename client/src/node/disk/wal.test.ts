@@ -109,6 +109,7 @@ const batch = (index: number, area = 'run/server'): DiskBatch => ({
 function stateOf(areas: ReadonlyMap<string, DiskArea>): FullDiskContents {
   return {
     bytes: 0,
+    hasQueuedWrites: () => false,
     batches: () => [...areas].map(([area, content]) => ({ area, ops: [...content.ops()] })),
   };
 }
@@ -310,7 +311,7 @@ describe('the write-ahead log after a power failure', () => {
   it('compacts only a log that exceeds both 4 MiB and three times its live state', () => {
     const mebibyte = 1024 * 1024;
     const isDue = (logBytes: number, bytes: number) =>
-      shouldCompactWal(logBytes, { bytes, batches: () => [] });
+      shouldCompactWal(logBytes, { bytes, batches: () => [], hasQueuedWrites: () => false });
     expect([isDue(4 * mebibyte, 0), isDue(4 * mebibyte + 1, 0)]).toEqual([false, true]);
     expect([isDue(6 * mebibyte, 2 * mebibyte), isDue(6 * mebibyte + 1, 2 * mebibyte)]).toEqual([false, true]);
   });
@@ -320,7 +321,7 @@ describe('the write-ahead log after a power failure', () => {
     const { wal } = open(machine);
     const value = new Uint8Array(4 * 1024 * 1024);
     wal.commit([{ area: 'a', ops: [{ kind: 'set', key: 'k', value }] }], stateOf(new Map()));
-    wal.commit([batch(1)], { bytes: 0, batches: () => [batch(1)] });
+    wal.commit([batch(1)], { bytes: 0, batches: () => [batch(1)], hasQueuedWrites: () => false });
     expect(machine.files.map((file) => file.size())).toEqual([0, wal.bytes]);
     expect(lastOf(open(machine).areas)).toBe(1);
   });

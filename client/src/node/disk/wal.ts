@@ -46,7 +46,7 @@ const minRewriteBytes = 4 * 1024 * 1024;
 const rewriteFactor = 3;
 
 export function shouldCompactWal(logBytes: number, state: FullDiskContents): boolean {
-  return logBytes > minRewriteBytes && logBytes > rewriteFactor * state.bytes;
+  return logBytes > minRewriteBytes && logBytes > rewriteFactor * state.bytes && !state.hasQueuedWrites();
 }
 
 export type OpenedWal = {

@@ -256,6 +256,18 @@ describe('the full disk contents that are passed to the device with each commit'
     expect(fixture.state?.bytes).toBeLessThan(2_200);
   });
 
+  it('report a queued write that did not fit in the current commit, but not a queued read', () => {
+    const fixture = new DiskFixture(true).open('a');
+    fixture.write('a', set('k', maxGroupCommitBytes));
+    fixture.write('a', append(1));
+    fixture.endTurn();
+    expect(fixture.state?.hasQueuedWrites()).toBe(true);
+    fixture.completeCommit();
+    fixture.endTurn();
+    fixture.disk.list(() => undefined);
+    expect(fixture.state?.hasQueuedWrites()).toBe(false);
+  });
+
   it('are reported as corrupt if the stored log has a gap', () => {
     const areas = new Map<string, DiskArea>();
     replayStoredBatch(areas, { area: 'a', ops: [append(1)] });

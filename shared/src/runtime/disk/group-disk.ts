@@ -7,8 +7,16 @@ import { DiskError, type DiskStats } from './disk-error.js';
 /** The changes of one `write` or `remove` call. `ops` is null for a removal. */
 export type DiskBatch = { readonly area: string; readonly ops: readonly EncodedDiskOp[] | null };
 
-/** The complete disk contents after a group commit, for a device that chooses to rewrite everything. */
-export type FullDiskContents = { readonly bytes: number; batches(): Iterable<DiskBatch> };
+/** A live view of the complete disk contents, for a device that chooses to rewrite everything. */
+export type FullDiskContents = {
+  readonly bytes: number;
+  batches(): Iterable<DiskBatch>;
+  /**
+   * Returns whether the contents include writes that are queued for a later commit. The device must not store
+   * such contents, because that commit would store those writes a second time.
+   */
+  hasQueuedWrites(): boolean;
+};
 
 /** The storage backend to which a `GroupCommitDisk` commits groups of batches. */
 export type DiskDevice = {
@@ -176,6 +184,7 @@ export class GroupCommitDisk implements Disk {
     for (const area of areas.values()) bytes += area.bytes;
     return {
       bytes,
+      hasQueuedWrites: () => this.waiting.some(({ batch }) => batch !== null),
       *batches() {
         for (const [area, content] of areas) yield* inBatches(area, content);
       },
