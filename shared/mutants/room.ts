@@ -119,7 +119,7 @@ export const roomMutants: readonly BaseMutant[] = [
         replace: '0',
       },
     ],
-    maxSeeds: 2000,
+    maxSeeds: 500,
     foundBy: ['one-document'],
   },
   {

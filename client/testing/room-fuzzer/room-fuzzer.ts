@@ -218,11 +218,7 @@ export class RoomFuzzer {
     const signers = awake.filter(({ room }) => room.document !== null && (room.isHost || room.info().coHost));
     const [candidate] = awake.filter((tab) => !signers.includes(tab));
     if (signers.length < 2 && candidate !== undefined && signers.includes(host))
-      return this.#perform(host, {
-        text: 'appoint',
-        needs: 'host',
-        call: ({ members }) => members.appoint(candidate.id),
-      });
+      return this.#appoint(candidate);
     const [, coHost] = signers;
     const isStopped = coHost !== undefined && signers.includes(host) && nextBoolean(this.#random, 0.5);
     // The host concurrently dismisses the co-host or, late in the simulation, ends the room.
@@ -236,6 +232,24 @@ export class RoomFuzzer {
           tab,
           createRenameAction({ tab, tabs, random: this.#random, serial }, `${tab.name}, ${time}`),
         );
+    }
+  }
+
+  #appoint({ id }: VirtualTab): void {
+    this.#perform(this.sim.host, {
+      text: 'appoint',
+      needs: 'host',
+      call: ({ members }) => members.appoint(id),
+    });
+  }
+
+  /** Appoints the tabs as co-hosts, and makes each sign a different document with the same version number. */
+  async #signConflictingVersions(coHosts: readonly VirtualTab[]): Promise<void> {
+    for (const tab of coHosts) this.#appoint(tab);
+    await this.#advance(1_000);
+    for (const tab of coHosts) {
+      const actor = { tab, tabs: this.sim.tabs, random: this.#random, serial: this.#seed.steps };
+      this.#perform(tab, createRenameAction(actor, tab.name));
     }
   }
 
@@ -283,6 +297,7 @@ export class RoomFuzzer {
       ...fullMeshTests,
       'lose links without signaling',
       'forge while closed',
+      'co-hosts conflict',
     ] as const);
     this.#nemesis.end();
     this.#logEvent(`all faults are repaired for the directed test "${test}"`);
@@ -303,6 +318,9 @@ export class RoomFuzzer {
         this.#perform(host, stopSignalingAction);
         await this.#advance(1_000);
         this.#nemesis.breakAllLinks();
+        break;
+      case 'co-hosts conflict':
+        await this.#signConflictingVersions(others.slice(0, 2));
         break;
       case 'forge while closed':
         this.actionHistory.onPageClosed(other);
