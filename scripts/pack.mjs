@@ -2,7 +2,6 @@
 import { cpSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import process from 'node:process';
 import { buildDocumentation, bundleClient } from './build.mjs';
 import { repositoryRoot, runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
@@ -49,7 +48,6 @@ await runToolMain(async () => {
   requireSupportedNodeVersion();
   await ensureDependencies();
   await bundleClient({ keepPrevious: false });
-  // `npm test` sets this variable to save time.
-  if (process.env['QUORATE_SKIP_DOCS'] !== '1') await buildDocumentation();
+  await buildDocumentation();
   await bundleCommand();
 });

@@ -32,7 +32,7 @@ test.describe('a page that has not joined a room', () => {
     expect(await page.evaluate(() => window.quorate.history())).toEqual([]);
   });
 
-  test('shows an error for an unknown room code or an invalid name', async ({ page, server }) => {
+  test('shows an error for an unknown room code or an invalid name @full', async ({ page, server }) => {
     for (const [search, message] of [
       ['room=maple-otter-42&name=ada', 'There is no room with this code.'],
       ['room=nonsense&name=ada', 'There is no room with this code.'],
@@ -49,7 +49,7 @@ test.describe('a page that has not joined a room', () => {
     }
   });
 
-  test('cannot join with an empty or overlong name, and does not appear in the room', async ({
+  test('cannot join with an empty or overlong name, and does not appear in the room @full', async ({
     context,
     server,
   }) => {

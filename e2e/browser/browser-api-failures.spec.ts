@@ -121,7 +121,7 @@ for (const isPlain of [false, true])
       expect(wrong).toEqual([]);
     });
 
-test('a browser that blocks storage can join as a spectator, and explains what to allow in order to join as a node', async ({
+test('a browser that blocks storage can join as a spectator, and explains what to allow in order to join as a node @full', async ({
   browser,
   context,
   server,

@@ -35,7 +35,7 @@ test('tabs that share a name, including a duplicated tab, become distinct nodes 
   await waitForStoresToAgree(tabs);
 });
 
-test('opening a room rewrites the URL so that reloading it restores the same node', async ({
+test('opening a room rewrites the URL so that reloading it restores the same node @full', async ({
   context,
   server,
 }) => {
@@ -50,7 +50,10 @@ test('opening a room rewrites the URL so that reloading it restores the same nod
   expect((await back.room()).host).toBe(true);
 });
 
-test('the home page offers to rejoin under the names stored in this browser', async ({ context, server }) => {
+test('the home page offers to rejoin under the names stored in this browser @full', async ({
+  context,
+  server,
+}) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
   const [first, second] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const [code, id] = [await first.code(), await second.id()];

@@ -20,7 +20,7 @@ import {
 const phone = { viewport: { width: 390, height: 844 } };
 const heading = (): string | undefined => document.querySelector('h1')?.textContent;
 
-test("a teacher opens the network check from the home page, sees a phone's results and prints them on one page", async ({
+test("a teacher opens the network check from the home page, sees a phone's results and prints them on one page @full", async ({
   browser,
   context,
   server,

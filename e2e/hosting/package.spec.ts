@@ -7,7 +7,6 @@ import process from 'node:process';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { readExample } from '../../shared/testing/programs.js';
-import { isFull } from '../../shared/testing/suite.js';
 import { repositoryRoot } from '../support/root.js';
 import { openRoom } from '../support/tabs.js';
 
@@ -72,7 +71,7 @@ async function expectAssignmentCommandsToWork(folder: string, tarball: string): 
   expect(grades).toMatch(/solved\.ts.*pass.*\s+.*starter\.js.*fail/);
 }
 
-test('the npm package serves, tests and grades with npx in an empty folder while offline', async ({
+test('the npm package serves, tests and grades with npx in an empty folder while offline @full', async ({
   context,
 }) => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-package-'));
@@ -80,7 +79,6 @@ test('the npm package serves, tests and grades with npx in an empty folder while
     await mkdir(cleanNpmOptions(folder).cwd);
     const packed = await run('npm', ['pack', '--silent', '--pack-destination', folder], {
       cwd: repositoryRoot,
-      env: { ...process.env, QUORATE_SKIP_DOCS: isFull ? '0' : '1' },
     });
     const tarball = `../${packed.stdout.trim()}`;
     await withNpx(folder, [...offlinePrefix, 'npx', tarball, '--port', '0'], (printed) => {
@@ -94,7 +92,7 @@ test('the npm package serves, tests and grades with npx in an empty folder while
     expect(await read('signaling-server/dist/bundle/licenses.md')).toMatch(/## socket\.io - [^#]+Copyright/);
     expect(await read('client/dist/licenses.md')).toMatch(/## preact - [\s\S]+SIL OPEN FONT LICENSE/);
     expect(await read('client/dist/file/playground/index.html')).toContain('SIL OPEN FONT LICENSE');
-    if (isFull) expect(await read('client/dist/docs/reference/notices.html')).toContain('Fabrice Bellard');
+    expect(await read('client/dist/docs/reference/notices.html')).toContain('Fabrice Bellard');
 
     await expectAssignmentCommandsToWork(folder, tarball);
 

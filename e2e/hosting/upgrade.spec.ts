@@ -43,7 +43,7 @@ const test = live.extend<{ site: Site }>({
   },
 });
 
-test('after a server upgrade, tabs that loaded the old build can still join a room and restart their node', async ({
+test('after a server upgrade, tabs that loaded the old build can still join a room and restart their node @full', async ({
   context,
   site,
 }) => {

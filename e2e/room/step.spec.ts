@@ -50,7 +50,7 @@ const step = (next: unknown) =>
   getHostTab(tabs).page.evaluate((text) => window.quorate.step(JSON.parse(text)), JSON.stringify(next));
 const codeOfStep = (tab: Tab, next: unknown) => tab.errorCodeOf(`quorate.step(${JSON.stringify(next)})`);
 
-test('step() fires exactly one timer or delivers exactly one message', async () => {
+test('step() fires exactly one timer or delivers exactly one message @full', async () => {
   const [candidate, other] = getOtherTabs(tabs, leader);
   if (candidate === undefined || other === undefined) throw new Error('Expected three tabs.');
   const [node, at] = [await candidate.id(), await other.id()];
@@ -68,7 +68,7 @@ test('step() fires exactly one timer or delivers exactly one message', async () 
   expect(await codeOfStep(getHostTab(tabs), { node: at, deliver: message })).toBe('not-pending');
 });
 
-test('step() can run until the next commit and then pause, without losing any command', async () => {
+test('step() can run until the next commit and then pause, without losing any command @full', async () => {
   const student = getItemOrThrow(tabs, 1);
   const { commitIndex } = await leader.status();
   const commands = [1, 2, 3].map((value) => student.submit({ op: 'put', path: '/step', value }));
@@ -79,7 +79,7 @@ test('step() can run until the next commit and then pause, without losing any co
   for (const command of commands) expect(await command).toMatchObject({ ok: true });
 });
 
-test('step() rejects calls from guests, calls while the cluster is running, and events that are not pending', async () => {
+test('step() rejects calls from guests, calls while the cluster is running, and events that are not pending @full', async () => {
   const [first, student] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const node = await student.id();
   expect(await codeOfStep(student, { until: 'vote' })).toBe('not-host');

@@ -4,7 +4,7 @@ import { test } from '../support/live.js';
 import { openParticipant } from '../support/screens/lobby.js';
 import { waitForJoin } from '../support/tabs.js';
 
-test('a click crashes the leader of the simulated cluster, and another restarts it', async ({
+test('a click crashes the leader of the simulated cluster, and another restarts it @full', async ({
   page,
   server,
 }) => {

@@ -34,7 +34,7 @@ test('the status headline names the leader and the crashed nodes @full', async (
   await expect(headline).toHaveText(leads);
 });
 
-test('during a partition, each side shows whether it has a quorum, and the history shows the diverging writes', async ({
+test('during a partition, each side shows whether it has a quorum, and the history shows the diverging writes @full', async ({
   page,
 }) => {
   await open(page, 'slow=5&commands=0&tabs=9&voters=5');

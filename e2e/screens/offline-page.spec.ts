@@ -163,7 +163,7 @@ test('the table of contents resumes a lesson, until the progress is reset @full'
   await expect(page.getByRole('link', { name: /^Start: / })).toBeVisible();
 });
 
-test('shows a notice when JavaScript is disabled, as in a file preview', async ({ browser }) => {
+test('shows a notice when JavaScript is disabled, as in a file preview @full', async ({ browser }) => {
   const page = await browser.newPage({ javaScriptEnabled: false, offline: true, viewport: phone });
   await page.goto(file);
   await expect(page.getByText('scripts are off')).toBeVisible();
@@ -302,7 +302,7 @@ test('the playground can fork a simulation at an earlier time and keeps both bra
   await expect(page.getByRole('button', { name: 'First branch' })).toBeVisible();
 });
 
-test('the playground submits from any node, undoes that, and replays its link in another page', async ({
+test('the playground submits from any node, undoes that, and replays its link in another page @full', async ({
   page,
   context,
 }) => {
@@ -371,7 +371,7 @@ test('opening a truncated URL shows instructions, and the rest of the page still
   }
 });
 
-test('the page can save a recorded trace and open it again', async ({ page }) => {
+test('the page can save a recorded trace and open it again @full', async ({ page }) => {
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(`${file}?protocol=raft&nodes=3&seed=1&steps=300&faults=`);

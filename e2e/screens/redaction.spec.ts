@@ -154,7 +154,9 @@ test("only user-supplied text can be hidden, not the app's own text or a poll's 
   await expect(heading.getByRole('button')).toHaveCount(0);
 });
 
-test("redacted text appears on none of the host's screens in the demo with two leaders", async ({ page }) => {
+test("redacted text appears on none of the host's screens in the demo with two leaders @full", async ({
+  page,
+}) => {
   expect(await findLeaks(page, 'two-leaders', ['host'])).toEqual([]);
 });
 
