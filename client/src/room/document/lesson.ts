@@ -11,9 +11,9 @@ const maxScenes = 7;
  */
 const maxFactsLength = 8_192;
 
-const NameSchema = v.pipe(v.string(), v.maxLength(64));
-const NodesSchema = v.pipe(v.array(NodeIdSchema), v.maxLength(maxVoters));
-const FactsSchema = v.pipe(
+export const NameSchema = v.pipe(v.string(), v.maxLength(64));
+export const NodesSchema = v.pipe(v.array(NodeIdSchema), v.maxLength(maxVoters));
+export const FactsSchema = v.pipe(
   v.record(NameSchema, v.union([v.string(), v.pipe(v.number(), v.finite()), v.array(v.string())])),
   v.check((facts) => JSON.stringify(facts).length <= maxFactsLength, 'are too large'),
 );

@@ -1,0 +1,31 @@
+import type { Facts } from './lessons.js';
+
+/** A group's progress in a lab. It contains no text, because each tab uses its own language. */
+export type LabProgress = {
+  /** Increases by one with every change, from 1. */
+  readonly revision: number;
+  /** The current round, from 1. */
+  readonly round: number;
+  /** Every round passes through the first four phases. `finished` follows the last round. */
+  readonly phase: 'predict' | 'setUp' | 'play' | 'result' | 'finished';
+  /** Number of times that the group has started this round. */
+  readonly attempt: number;
+  /** The revision at which the latest attempt started. It identifies that attempt within the lab. */
+  readonly attemptId: number;
+  /** The `serial` of the teacher's latest move that the group has followed, or 0. */
+  readonly move: number;
+  /** The members that were present when the attempt started. The order rotates with each round. */
+  readonly players: readonly string[];
+  /** True if there are too few players, so that each page plays the round in its own simulation. */
+  readonly isSimulated: boolean;
+  /** The id of the attempt's run, or null if it has none. */
+  readonly run: string | null;
+  /** The current step while the phase is `play`. `isReady` is true once the step's effect has been applied. */
+  readonly step: { readonly name: string; readonly isReady: boolean } | null;
+  /** The values that the set-up and the steps of this attempt have recorded. */
+  readonly facts: Facts;
+  /** Null unless a member has paused the round. `resumesRun` is false if the run was paused already. */
+  readonly pause: { readonly resumesRun: boolean } | null;
+  /** The name of each round's latest verdict, or null if it has none. */
+  readonly verdicts: readonly (string | null)[];
+};

@@ -1,0 +1,115 @@
+import { getOwn, type NodeId } from '@quorate/shared/core';
+import type { LabProgress } from '../../api/labs.js';
+import type { Lab, LabStep, Round, StepResult } from './lab.js';
+
+/* Pure queries and transitions of a `LabProgress`. The transitions leave its revision unchanged. */
+
+type GroupAnswer = { readonly question: string; readonly node: string; readonly choice: string };
+
+const noAttempt = { players: [], isSimulated: false, run: null, step: null, facts: {}, pause: null } as const;
+
+/** The progress of a group that has recorded none. */
+export const initialProgress: LabProgress = {
+  ...noAttempt,
+  revision: 0,
+  round: 1,
+  phase: 'predict',
+  attempt: 0,
+  attemptId: 0,
+  move: 0,
+  verdicts: [],
+};
+
+/** Returns the current round, or the last one if the lab has fewer rounds. */
+export function getRound({ rounds }: Lab, { round }: LabProgress): Round {
+  const found = rounds[round - 1] ?? rounds.at(-1);
+  if (found === undefined) throw new RangeError('The lab has no rounds.');
+  return found;
+}
+
+export function findStep(lab: Lab, progress: LabProgress): LabStep | undefined {
+  return progress.step === null ? undefined : getOwn(getRound(lab, progress).steps, progress.step.name);
+}
+
+/** Returns the latest verdict of a round, by default the current one, with its text in the current language. */
+export function findOutcome(lab: Lab, progress: LabProgress, round = progress.round) {
+  const definition = lab.rounds[round - 1];
+  const verdict = progress.verdicts[round - 1] ?? '';
+  const text = definition && getOwn(definition.text().verdicts, verdict);
+  return text && { ...text, verdict, isSolved: definition?.verdicts[verdict] === 'solved' };
+}
+
+/** Returns whether the group is in trouble if its cluster has no quorum at this point. */
+export function isQuorumExpected(lab: Lab, progress: LabProgress): boolean {
+  return (
+    progress.phase === 'play' && progress.run !== null && findStep(lab, progress)?.mayLoseQuorum !== true
+  );
+}
+
+/** Returns the `question` under which a round's predictions are recorded. */
+export function getPredictionKey(round: number): string {
+  return `predict/${round}`;
+}
+
+/** Returns each member's prediction for a round. */
+export function getPredictions(
+  answers: readonly GroupAnswer[],
+  round: number,
+): { readonly [node: NodeId]: string } {
+  const given = answers.filter(({ question }) => question === getPredictionKey(round));
+  return Object.fromEntries(given.map(({ node, choice }) => [node, choice]));
+}
+
+/** Returns the members whose predictions the group is waiting for. */
+export function listAwaitedMembers(
+  { phase, round, attempt }: LabProgress,
+  members: readonly NodeId[],
+  answers: readonly GroupAnswer[],
+): readonly NodeId[] {
+  const predictions = getPredictions(answers, round);
+  return phase === 'predict' && attempt === 0 ? members.filter((node) => !(node in predictions)) : [];
+}
+
+/** Moves to the prediction of a round. If the lab has no such round, it finishes the lab. */
+export function openRound(lab: Lab, progress: LabProgress, round: number): LabProgress {
+  const cleared = { ...progress, ...noAttempt, attempt: round === progress.round ? progress.attempt : 0 };
+  return round > lab.rounds.length
+    ? { ...cleared, phase: 'finished' }
+    : { ...cleared, phase: 'predict', round };
+}
+
+/** Starts an attempt at the current round with the members that are present. */
+export function startAttempt(lab: Lab, progress: LabProgress, present: readonly NodeId[]): LabProgress {
+  const first = (progress.round - 1) % present.length;
+  const isSimulated = present.length < lab.minPlayers && getRound(lab, progress).setUp !== undefined;
+  return {
+    ...progress,
+    ...noAttempt,
+    phase: isSimulated ? 'play' : 'setUp',
+    attempt: progress.attempt + 1,
+    attemptId: progress.revision + 1,
+    players: [...present.slice(first), ...present.slice(0, first)],
+    isSimulated,
+  };
+}
+
+/** Ends the set-up or the current step. */
+export function completeStep(lab: Lab, progress: LabProgress, result: StepResult): LabProgress {
+  const round = getRound(lab, progress);
+  const names = Object.keys(round.steps);
+  const name = result.next ?? names[names.indexOf(progress.step?.name ?? '') + 1];
+  const updated = addFacts(progress, result.facts);
+  if (result.verdict === undefined && name !== undefined)
+    return { ...updated, phase: 'play', step: { name, isReady: round.steps[name]?.enter === undefined } };
+  const verdict = result.verdict ?? Object.keys(round.verdicts)[0];
+  const verdicts = lab.rounds.map(
+    (_, i) => (i + 1 === progress.round ? verdict : progress.verdicts[i]) ?? null,
+  );
+  return { ...updated, phase: 'result', step: null, verdicts };
+}
+
+export function addFacts(progress: LabProgress, added: StepResult['facts'] = {}): LabProgress {
+  const facts = { ...progress.facts };
+  for (const [name, value] of Object.entries(added)) if (value !== undefined) facts[name] = value;
+  return { ...progress, facts };
+}

@@ -1,0 +1,25 @@
+import { CounterSchema } from '@quorate/shared/core';
+import * as v from 'valibot';
+import { FactsSchema, NameSchema, NodesSchema } from './lesson.js';
+
+const maxRounds = 8;
+
+/**
+ * Validates the shape and size of a `LabProgress`. It does not check that the round, the step, the verdicts or
+ * the facts exist in the lab, so the UI must handle their absence.
+ */
+export const LabProgressSchema = v.object({
+  revision: CounterSchema,
+  round: v.pipe(CounterSchema, v.minValue(1), v.maxValue(maxRounds)),
+  phase: v.picklist(['predict', 'setUp', 'play', 'result', 'finished']),
+  attempt: CounterSchema,
+  attemptId: CounterSchema,
+  move: CounterSchema,
+  players: NodesSchema,
+  isSimulated: v.boolean(),
+  run: v.nullable(NameSchema),
+  step: v.nullable(v.object({ name: NameSchema, isReady: v.boolean() })),
+  facts: FactsSchema,
+  pause: v.nullable(v.object({ resumesRun: v.boolean() })),
+  verdicts: v.pipe(v.array(v.nullable(NameSchema)), v.maxLength(maxRounds)),
+});
