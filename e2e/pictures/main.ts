@@ -97,12 +97,8 @@ async function screenshotPartition(): Promise<void> {
   await chooseScenario(page, 'Partition the leader into a minority');
   await submitValue(page, 0, 'pizza');
   await submitValue(page, 4, 'bulgogi');
-  // The run pauses whenever a poll is available, so resume it until the majority side has committed.
-  const headline = page.getByRole('heading', { level: 1 });
-  while (!/bulgogi.* is committed/.test(await headline.innerText())) {
-    if (await page.evaluate(isPaused)) await getResumeButton(page).click();
-    await page.waitForTimeout(200);
-  }
+  if (await page.evaluate(isPaused)) await getResumeButton(page).click();
+  await page.getByRole('heading', { level: 1, name: /bulgogi.* is committed/ }).waitFor();
   await page
     .getByRole('button', { name: /^Pause|^Resume/ })
     .first()
@@ -121,17 +117,10 @@ async function screenshotPoll(
   await page.evaluate(async () => {
     const { sim } = window.dev;
     const { quorate } = sim.host;
-    const { voters } = quorate.status();
     await quorate.polls.open({
-      topic: 'next-leader',
-      about: [voters[4] ?? '', '3'],
-      choices: [...voters.slice(0, 4), 'nobody'],
-      nodeStates: voters.map((node, i) => ({
-        node,
-        isUp: i < 4,
-        timeoutRemaining: [0.62, 0.2, 0.4, 0.85][i] ?? null,
-        missingCommand: i === 1 ? 'tea' : null,
-      })),
+      topic: 'own',
+      about: ['If the leader crashes, who is the next leader?'],
+      choices: ['The oldest node', 'The first to time out', 'Nobody'],
     });
     for (const { quorate: theirs } of sim.tabs.slice(3)) {
       while (theirs.room().poll === null) await new Promise((resolve) => setTimeout(resolve, 20));

@@ -52,7 +52,7 @@ test('reliable broadcast: when the sender crashes midway, a receiver relays the 
   const page = await startFromLobby('Reliable broadcast');
   await chooseScenario(page, 'Crash sender mid-broadcast');
   await expect(page.getByRole('button', { name: 'Heal all' })).toBeVisible();
-  // The run pauses automatically while a node lacks the message, so that the class can be polled.
+  // The run pauses automatically while a node lacks the message.
   const resumeIfPaused = async (): Promise<void> => {
     const { paused } = await page.evaluate(() => window.quorate.status());
     if (paused) await page.evaluate(() => window.quorate.resume());

@@ -12,7 +12,7 @@ test('Multi-Paxos: a leader with a slow clock serves a stale read, which the UI 
   const { page } = getHostTab(tabs);
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await chooseScenario(page, 'Slow the leader’s clock');
-  await page.getByRole('button', { name: /^Poll: What does .* read/ }).click({ timeout: 60_000 });
+  await expect(page.locator('.violation-alert')).toContainText('A stale read occurred.', { timeout: 60_000 });
   await openPanel(page, 'Leases');
   // The slow clock's lease extends beyond the chart. Scaling to fit it would make the overlap unreadable.
   const findRightmostPercent = (bars: HTMLElement[]) =>
@@ -20,8 +20,6 @@ test('Multi-Paxos: a leader with a slow clock serves a stale read, which the UI 
   await expect
     .poll(() => page.locator('.lease-track .held').evaluateAll(findRightmostPercent))
     .toBeCloseTo(100);
-  await page.getByRole('button', { name: 'Resume and reveal' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ read\? pizza\.$/);
   expect(await holder.submit({ op: 'get', path: '/lunch' })).toMatchObject({ value: 'pizza' });
   await openPanel(page, 'Safety');
   const safety = page.getByRole('region', { name: 'Safety' });

@@ -28,7 +28,7 @@ async function press(page: Page, name: string | RegExp, exact = false): Promise<
 /** Matches the headline just after the leader has crashed, when a node may already be requesting votes. */
 const crashed = /^The leader, .+, has crashed\.$|^Split vote: | became (a candidate|candidates)\.$/;
 
-test('after the leader crashes, the cluster pauses for a poll in which students predict the next leader @full', async ({
+test('students answer the teacher’s polls, and the projector follows a replay of the leader’s crash @full', async ({
   context,
   server,
 }) => {
@@ -53,10 +53,11 @@ test('after the leader crashes, the cluster pauses for a poll in which students 
   await expectLeaderHeadline(page);
   const oldLeader = (await headingOf(page).innerText()).replace(/ is the leader\.$/, '');
 
-  await chooseScenario(page, 'Crash the leader');
-  // The scenario first waits for every voter to confirm its breakpoints, which is slow on a busy machine.
-  await expect(headingOf(page)).toHaveText(`The leader, ${oldLeader}, has crashed.`, { timeout: 60_000 });
-  await press(page, 'Poll: Who is the next leader?');
+  await press(page, 'New poll…');
+  await page.getByLabel('Your question').fill('Who is the next leader?');
+  await page.getByLabel('Option A').fill('The oldest node');
+  await page.getByLabel('Option B').fill('Any node');
+  await press(page, 'Start poll');
 
   await expect(headingOf(projector.page)).toHaveText('Who is the next leader?');
   for (const each of students) {
@@ -69,20 +70,16 @@ test('after the leader crashes, the cluster pauses for a poll in which students 
   await press(first, /^B/);
   await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
   await first.waitForFunction(() => window.quorate.room().poll?.ownAnswer === 1);
-  await press(page, 'Resume and reveal');
+  await press(page, 'Close', true);
 
-  // Two remaining nodes can split the vote repeatedly, which takes a long time in slow motion.
-  await expect(headingOf(projector.page)).toHaveText(
-    new RegExp(`^Who is the next leader\\? (?!${oldLeader}).+\\.$`),
-    {
-      timeout: 60_000,
-    },
-  );
-  const next = ((await headingOf(projector.page).innerText()).match(/\? (.*)\.$/) ?? [])[1] ?? '';
-  for (const each of students) await expect(each.page.getByRole('definition').first()).toHaveText(next);
+  await expect(projector.page.getByText('The oldest node: 3 · Any node: 1')).toBeVisible();
+  await expect(first.getByRole('definition')).toHaveText('Any node');
+  await press(page, 'Done');
 
   // The projector view follows the host's replay.
-  await press(page, 'Done');
+  await chooseScenario(page, 'Crash the leader');
+  await expect(headingOf(page)).toHaveText(crashed);
+  await expectLeaderHeadline(page);
   await press(page, 'Replay slowly');
   // The replay of a long election shows only its end.
   await expect(headingOf(projector.page)).toHaveText(crashed);

@@ -30,8 +30,8 @@ async function crashSenderMidBroadcast(protocol: (typeof protocols)[number]): Pr
   await page.evaluate((options) => window.quorate.start(options), { protocol, voters });
   if (protocol === 'gossip') await page.waitForFunction(hasNeighbours, tabs.length - 1);
   await chooseScenario(page, 'Crash sender mid-broadcast');
-  await expect(page.getByRole('button', { name: 'Poll: Will sora ever deliver hello?' })).toBeVisible();
-  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().stoppedAt === 'poll');
+  await page.waitForFunction(() => !window.quorate.status().running);
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().paused);
   expect(await haveDelivered()).toEqual([true, true, true, false]);
   await page.evaluate(() => window.quorate.resume());
   await expect.poll(haveDelivered).toEqual([true, true, true, protocol !== 'best-effort']);

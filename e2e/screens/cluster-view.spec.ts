@@ -125,10 +125,6 @@ test('a violated invariant is reported until the user dismisses it @full', async
   await page.evaluate(() => window.quorate.start({ protocol: 'multi-paxos' }));
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the leader\.$/);
   await chooseScenario(page, 'Slow the leader’s clock');
-  await page.getByRole('button', { name: /^Poll: What does .* read/ }).click();
-  // The checker allows for clock errors, so it ignores a read within half a second of the write.
-  await page.evaluate(() => window.dev.sim.advance(1_000));
-  await page.getByRole('button', { name: 'Resume and reveal' }).click();
   const alert = page.locator('.violation-alert');
   await expect(alert).toContainText('A stale read occurred.');
   await page.getByRole('button', { name: 'Heal all' }).click();
@@ -173,7 +169,13 @@ test('a phone shows the first entry of each branch of a forked log @full', async
 test('the projector shows the partition and the logs with a poll about them @full', async ({ page }) => {
   await open(page, 'tabs=9&fixture=two-leaders');
   await page.locator('body[data-fixture=ready]').waitFor();
-  await page.getByRole('button', { name: /^Poll: What happens/ }).click();
+  await page.evaluate(() =>
+    window.quorate.polls.open({
+      topic: 'own',
+      about: ['Which entry survives?'],
+      choices: ['pizza', 'bulgogi'],
+    }),
+  );
   await page.keyboard.press('w');
   await expect(page.locator('.projector-poll .partition')).toHaveCount(2);
   await expect(page.locator('.projector-poll .branches')).toBeInViewport({ ratio: 1 });

@@ -10,7 +10,6 @@ test('the status headline names the leader and the crashed nodes @full', async (
   const headline = narration.getByRole('heading');
   await chooseScenario(page, 'Crash the leader');
   await expect(headline).toHaveText('The leader, Ada, has crashed.');
-  await getResumeButton(page).click();
   await expect(headline).toHaveText(/^(?!Ada).* is the leader\.$/);
   const leads = await headline.innerText();
   await page.keyboard.press('b');
@@ -51,19 +50,14 @@ test('during a partition, each side shows whether it has a quorum, and the histo
       },
       [tab, value] as const,
     );
-  // The run pauses so that each side can submit a value, and again whenever a poll becomes available.
+  // The run pauses so that each side can submit a value.
   const resume = getResumeButton(page);
   await submitValue(0, 'pizza');
   await resume.click();
   const branches = page.locator('.branches > li');
   await expect(branches.filter({ hasText: 'pizza' })).toContainText('uncommitted on Ada');
   await submitValue(4, 'bulgogi');
-  await expect(async () => {
-    if (await resume.isVisible()) await resume.click();
-    await expect(branches.filter({ hasText: 'bulgogi' })).toContainText(/(?<!un)committed/, {
-      timeout: 1_000,
-    });
-  }).toPass();
+  await expect(branches.filter({ hasText: 'bulgogi' })).toContainText(/(?<!un)committed/);
   await expect(branches).toHaveCount(2);
   await page.getByRole('button', { name: 'Heal all' }).click();
   await expect(partitions).toHaveCount(0);

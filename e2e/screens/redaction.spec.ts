@@ -82,7 +82,7 @@ async function visitAllPanels(page: Page, onProjector?: () => Promise<void>): Pr
 }
 
 /**
- * Visits every screen and panel, including the projector view, the poll and earlier moments on the timeline.
+ * Visits every screen and panel, including the projector view and earlier moments on the timeline.
  */
 async function visitAllScreens(page: Page): Promise<void> {
   for (const key of ['1', '3', '2', 'b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
@@ -90,11 +90,6 @@ async function visitAllScreens(page: Page): Promise<void> {
     await waitForRender(page);
   }
   await visitAllPanels(page);
-  const ask = page.getByRole('button', { name: /^Poll: / });
-  if ((await ask.count()) === 0) return;
-  await ask.click();
-  await page.keyboard.press('w');
-  await waitForRender(page);
 }
 
 /**
@@ -136,22 +131,6 @@ test('the host can hide a word and show it again, with the pointer or the keyboa
   await closeSettings(page);
   await page.keyboard.press('2');
   await expect(word).toBeVisible();
-});
-
-test("only user-supplied text can be hidden, not the app's own text or a poll's answer @full", async ({
-  page,
-}) => {
-  await openDemoCase(open, page, 'poll', 'host');
-  await page.evaluate(async () => {
-    const { sim } = window.dev;
-    const { quorate } = sim.host;
-    await sim.waitFor(quorate.hideWord('no leader'));
-    await sim.waitFor(quorate.polls.close());
-    await sim.waitFor(quorate.polls.reveal(4));
-  });
-  const heading = page.locator('.headline h1');
-  await expect(heading).toContainText(/no leader\.$/i);
-  await expect(heading.getByRole('button')).toHaveCount(0);
 });
 
 test("redacted text appears on none of the host's screens in the demo with two leaders @full", async ({

@@ -31,7 +31,6 @@ test('the cluster view shows the leader, a crash, and the recovery after faults 
   await expect(table.getByRole('row', { name: /^Ada leader/ })).toBeAttached();
   await chooseScenario(page, 'Crash the leader');
   await expect(table.getByRole('row', { name: /^Ada .*crashed/ })).toBeAttached();
-  await getResumeButton(page).click();
   const next = table.getByRole('row', { name: /^(?!Ada).* leader/ });
   await expect(next).toBeAttached();
   const [name, , term] = await next.locator('th, td').allInnerTexts();
@@ -129,7 +128,7 @@ test('the Space key pauses the run, unless a text field or a keyboard-focused bu
   const pause = page.getByRole('button', { name: /Pause/ });
   const resume = getResumeButton(page);
   await chooseScenario(page, 'Crash the leader');
-  // The run pauses automatically once the crashed node's last messages have arrived.
+  await page.keyboard.press(' ');
   await expect(resume).toBeVisible();
   await page.keyboard.press(' ');
   await expect(pause).toBeVisible();

@@ -44,11 +44,8 @@ export type NodeInfo = {
   readonly roundTripMs?: number | null;
 };
 
-/**
- * Why a scenario has paused the cluster. It waits either for answers to a poll, or for
- * users to submit a command on each side of a partition.
- */
-export type PauseReason = 'poll' | 'commands';
+/** Why a scenario has paused the cluster: it waits for users to submit a command on each side of a partition. */
+export type PauseReason = 'commands';
 
 /**
  * Describes one kind of Byzantine behaviour, such as equivocation, that a node shows or has shown in the

@@ -3,11 +3,8 @@
  * other nodes.
  */
 export const maxVoters = 9;
-/**
- * The reasons why a scenario can pause a run: to put a question to the class, or to wait for a
- * command from each side of a network partition.
- */
-export const pauseReasons = ['poll', 'commands'] as const;
+/** The reasons why a scenario can pause a run. */
+export const pauseReasons = ['commands'] as const;
 
 /**
  * In rooms with more tabs than this, pages subscribe only to the trace events of servers, because sending

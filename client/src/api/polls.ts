@@ -1,27 +1,10 @@
-/** A snapshot of one node's state that is shown with a classroom poll, to help students answer it. */
-export type PollNodeState = {
-  readonly node: string;
-  readonly isUp: boolean;
-  /**
-   * The node's remaining election timeout as a fraction of the longest timeout, or null if it has no election
-   * timer.
-   */
-  readonly timeoutRemaining: number | null;
-  /** The latest command that other nodes store and this node lacks, or null if there is none. */
-  readonly missingCommand: string | null;
-};
-
 /** The content of a poll that is shown to everyone in the room. */
 export type PollInput = {
-  /**
-   * The name of a predefined poll, or the value `own` for a custom question. The text of a custom question is
-   * in the `about` field.
-   */
+  /** `own` for the teacher's question, whose text is `about[0]`. The screens also use `warm-up` and `lesson`. */
   readonly topic: string;
   readonly about: readonly string[];
-  /** Between 2 and 10 choices: node ids, values, or the answer names of a predefined poll. */
+  /** Between 2 and 10 choices. */
   readonly choices: readonly string[];
-  readonly nodeStates?: readonly PollNodeState[];
 };
 
 /**
@@ -31,7 +14,7 @@ export type PollInput = {
 export type AnswerCounts = { readonly first: readonly number[] | null; readonly last: readonly number[] };
 
 /** The state of the current or most recent poll. */
-export type PollInfo = Required<PollInput> & {
+export type PollInfo = PollInput & {
   readonly serial: number;
   /** The tab that opened the poll. Answers are sent only to that tab. */
   readonly by: string;
@@ -53,7 +36,7 @@ export type PollInfo = Required<PollInput> & {
   readonly answered: number;
   /** The answer counts. Only the tab that opened the poll sees them until the outcome is revealed. */
   readonly counts: AnswerCounts | null;
-  /** The index of the correct choice once it is revealed, or null if the outcome matched no choice. */
+  /** The index of the correct choice once it is revealed, or null if there is none. */
   readonly correctChoice: number | null;
 };
 
@@ -75,7 +58,7 @@ export interface PollsApi {
    * them.
    */
   discuss(): Promise<void>;
-  /** Stops accepting answers and resumes the run, unless it was already paused before a custom poll. */
+  /** Stops accepting answers and resumes the run, unless it was already paused before the poll. */
   close(): Promise<void>;
   /** Reveals the correct choice (null if there is none) and the answer counts to everyone. */
   reveal(correctChoice: number | null): Promise<void>;

@@ -1,7 +1,6 @@
 import { computed, effect } from '@preact/signals';
 import type { TraceScope } from '../api/types.js';
 import { getProtocolKind } from '../cluster/cluster.js';
-import { isResolvingPoll } from '../features/polls/poll-state.js';
 import type { Stores } from '../stores/index.js';
 import { getRoomLesson } from '../stores/room.js';
 
@@ -14,7 +13,7 @@ export function followTraceScope(stores: ScopeStores): () => void {
 }
 
 function getNeededScope({ cluster, room, navigation, timeline }: ScopeStores): TraceScope {
-  if (isResolvingPoll(room) || getRoomLesson(room) !== null) return 'run';
+  if (getRoomLesson(room) !== null) return 'run';
   switch (navigation.view.value) {
     case 'lobby':
       return 'nothing';

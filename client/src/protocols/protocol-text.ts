@@ -47,10 +47,6 @@ export type ProtocolSpecificText = SharedText & {
   readonly roleCard?: RoleCardText;
   /** Describes the delivery guarantee for a message that the user broadcasts. */
   readonly guarantee?: string;
-  /** Text for the poll that asks who the next leader is. */
-  readonly leaderPoll?: { readonly hint?: string; readonly winnerWhy: (node: string) => string };
-  /** Overrides of the text of built-in polls, keyed by topic. */
-  readonly polls?: { readonly [topic: string]: PollWording };
 };
 
 /** Text that describes the role of the user's own node. `time` is the time left on its timer. */
@@ -69,13 +65,6 @@ export type RoleCardText = {
   readonly ifNoLeader?: (time: string) => string;
   readonly ifLeading?: (time: string) => string;
   readonly votesSoFar: (yes: number, needed: number) => string;
-};
-
-type PollWording = {
-  readonly before?: (about: readonly string[]) => string;
-  readonly ask?: (about: readonly string[]) => string;
-  readonly choices?: Labels;
-  readonly why?: (outcome: { readonly choice: string }) => string;
 };
 
 /** All text of one protocol in one language. */

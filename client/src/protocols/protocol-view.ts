@@ -1,6 +1,5 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId, Observation } from '@quorate/shared/core';
-import type { HoldableEvent } from '@quorate/shared/runtime';
 import type { FunctionComponent } from 'preact';
 import type { ClusterStatus, NodeInfo } from '../api/types.js';
 import type { DiagramStyle, OverlayLink } from '../model/layout/diagram-style.js';
@@ -51,15 +50,8 @@ export type ProtocolView = {
   /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
   readonly isFieldHidden?: (name: string, isRunning: boolean) => boolean;
   readonly costs?: CostTable;
-  /** Describes how the protocol elects a leader, for the polls in which students predict the next leader. */
-  readonly election?: {
-    /** The event with which a node starts to replace the leader. */
-    readonly startsWith: HoldableEvent;
-    /** True if the first node whose election timeout expires tries to become leader. */
-    readonly hasTimeout: boolean;
-    /** True if a node with an outdated log cannot win. */
-    readonly comparesLogs: boolean;
-  };
+  /** True if the first node whose election timeout expires tries to become leader. */
+  readonly hasElectionTimeout?: boolean;
   /** True if only the sender transmits a broadcast, so that its crash can leave the broadcast incomplete. */
   readonly isNeverRelayed?: boolean;
   /** The overlay network to draw instead of a link between every pair of nodes. */

@@ -122,11 +122,8 @@ export type Feature = {
    * otherwise.
    */
   readonly lobbyVoters?: (stores: Stores<'cluster' | 'room'>) => readonly string[] | null;
-  /**
-   * Returns a headline that replaces the usual one, or null. `urgent` is the headline about a violation or an
-   * equivocation, if there is one.
-   */
-  readonly headline?: (stores: Stores, urgent: HeadlineText | null) => HeadlineText | null;
+  /** Returns a headline that replaces the usual one, or null. */
+  readonly headline?: (stores: Stores) => HeadlineText | null;
 };
 
 /** The registered features. The list is empty until their chunk has loaded, which happens after joining. */

@@ -8,7 +8,6 @@ import type { ProtocolText } from '../protocols/protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
 import type { Stores } from '../stores/index.js';
-import { getRoomInfo } from '../stores/room.js';
 
 const lastRuns = new WeakMap<Cluster, RunIdentity>();
 
@@ -44,17 +43,9 @@ export function getNarratedRun(stores: Stores<'cluster' | 'room' | 'viewStore' |
     status: cluster.status.value,
     nameOf: (node) => roster.nameOf(node),
     tabOf: (node) => roster.tab(node),
-    isKnownByzantine: (node) => isKnownByzantine(stores, node),
+    isKnownByzantine: (node) =>
+      cluster.byzantineNodes.value.some((each) => each.node === node && each.revealed),
   };
-}
-
-/**
- * Returns whether a node has been revealed as Byzantine, either directly or as the correct answer to a poll.
- */
-function isKnownByzantine({ cluster, room }: Stores<'cluster' | 'room'>, node: string): boolean {
-  const poll = getRoomInfo(room)?.poll;
-  const isAnswer = poll?.topic === 'who-is-byzantine' && poll.choices[poll.correctChoice ?? -1] === node;
-  return isAnswer || cluster.byzantineNodes.value.some((each) => each.node === node && each.revealed);
 }
 
 /**

@@ -50,8 +50,6 @@ export class CommandStore {
   readonly ownCommands: ReadonlySignal<ReadonlyMap<number, string>>;
   /** The error from the last user action. The next action clears it. */
   readonly actionError: Signal<string | null> = signal(null);
-  /** The name of the scenario that is running, or null if there is none or it is unnamed. */
-  readonly scenarioName: Signal<string | null> = signal(null);
   readonly #cluster: Cluster;
   readonly #room: RoomSignals | null;
   readonly #viewStore: ViewStore;
@@ -112,10 +110,9 @@ export class CommandStore {
    * Replaces the active scenario, after calling the previous one's clean-up function. `end` is the
    * new scenario's clean-up function, or null for no scenario.
    */
-  setScenario(end: (() => void) | null, scenarioName: string | null = null): void {
+  setScenario(end: (() => void) | null): void {
     this.#endScenario?.();
     this.#endScenario = end;
-    this.scenarioName.value = scenarioName;
   }
 
   /** Submits a command at the user's own node. */

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { PollsApi } from '../../src/api/types.js';
 import { leaveQuorumWithOneAcceptance } from '../../src/lessons/challenges/adopted-value/script.js';
 import { crashMidBroadcast } from '../../src/lessons/scenarios/mid-broadcast-crash/script.js';
-import { exampleOverwrittenValue, prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
+import { prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
 import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
 import type { Stage } from '../../src/lessons/stage/stage.js';
 import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
@@ -126,38 +126,21 @@ const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => 
     await broadcast(stage, 1, 'hello');
     await broadcast(stage, 2, 'good morning');
   },
-  'slow-clock': async (stage, sim) => {
+  'slow-clock': async (stage) => {
     const voters = await start(stage, 'multi-paxos');
     const leader = await stage.untilLeader();
     const rest = without(voters, leader);
     const [writer] = takeNodes(1, rest);
     await prepareStaleRead(stage, { leader, writer });
-    await openPoll(sim, {
-      topic: 'stale-read',
-      about: [leader, 'lunch', exampleOverwrittenValue.after, '5'],
-      choices: [exampleOverwrittenValue.before, exampleOverwrittenValue.after, 'no-answer'],
-      nodeStates: [leader, ...rest].map((node) => ({
-        node,
-        isUp: true,
-        timeoutRemaining: null,
-        missingCommand: node === leader ? exampleOverwrittenValue.after : null,
-      })),
-    });
   },
   poll: async (stage, sim) => {
     const leader = await startWithCommand(stage, 'raft');
     await stage.crash(leader);
     const rest = without(stage.status.voters, leader);
     await openPoll(sim, {
-      topic: 'next-leader',
-      about: [leader, '1'],
-      choices: [...rest, 'nobody'],
-      nodeStates: [leader, ...rest].map((node, i) => ({
-        node,
-        isUp: i > 0,
-        timeoutRemaining: [null, 0.62, 0.2, 0.4, 0.85][i] ?? null,
-        missingCommand: i === 2 ? 'tea' : null,
-      })),
+      topic: 'own',
+      about: ['Who is the next leader?'],
+      choices: sim.tabs.filter(({ id }) => rest.includes(id)).map(({ name }) => name),
     });
     for (const { quorate } of sim.tabs.slice(6)) await sim.waitFor(quorate.polls.answer(1));
     await stage.sleep(1_000);

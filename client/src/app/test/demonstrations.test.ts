@@ -1,26 +1,15 @@
-import { majority } from '@quorate/shared/core';
 import { beforeEach, expect, test } from 'vitest';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import {
-  findCorrectPollChoice,
-  type KnownByzantineNodes,
-  type PollTopic,
-  type SuggestedPoll,
-  suggestPolls,
-} from '../../features/polls/templates/index.js';
-import { createLeaseBreakingClockFault } from '../../model/faults/node-faults.js';
-import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { applyTraceEvent, markNodeCrashed } from '../../model/narration/narration.js';
 import type { Narration } from '../../model/narration/narration-state.js';
 import { emptyNarration } from '../../model/narration/narration-state.js';
-import { addNodeDigests, findFirstDivergence, type NodeDigests } from '../../model/view-state/digests.js';
+import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { textbookRaft } from '../../protocols/raft/options.js';
 import { getProtocolView } from '../../protocols/registry.js';
 
 /*
- * Runs a teacher's demonstrations, with whole tabs in virtual time, and checks their narration
- * and polls.
+ * Runs a teacher's demonstrations, with whole tabs in virtual time, and checks their narration.
  */
 
 /** Maximum delay before a node's trace includes the text of a written entry. */
@@ -56,37 +45,6 @@ function currentNarration(sim: SimulatedRoom): Narration {
   return narration;
 }
 
-const quorumOf = ({ host }: SimulatedRoom) => {
-  const { voters } = host.quorate.status();
-  return { voters, needed: majority(voters.length) };
-};
-
-/** Returns the host's knowledge of Byzantine nodes and of the evidence against them. */
-function byzantineState({ host, tabs }: SimulatedRoom): KnownByzantineNodes {
-  const stores = host.quorate
-    .trace()
-    .reduce<NodeDigests>(
-      (all, event) =>
-        event.type === 'applied' ? addNodeDigests(all, event.node, [[event.last, event.digest]]) : all,
-      new Map(),
-    );
-  const evidence = host.quorate.evidence();
-  return {
-    revealed: new Set(),
-    proved: new Set(evidence.flatMap(({ kind, sender }) => (kind === 'signed' ? [sender] : []))),
-    unsignedClaims: evidence.flatMap((each) =>
-      each.kind === 'signed'
-        ? []
-        : [[each.sender, each.claims[0].reportedBy, each.claims[1].reportedBy] as const],
-    ),
-    hasDiverged:
-      findFirstDivergence(
-        stores,
-        tabs.map(({ id }) => id),
-      ) !== null,
-  };
-}
-
 /** Advances virtual time until `look` returns a value. */
 function waitForValue<Found>(sim: SimulatedRoom, look: () => Found | null | undefined): Found {
   for (let turn = 0; turn < 400; turn++) {
@@ -97,34 +55,8 @@ function waitForValue<Found>(sim: SimulatedRoom, look: () => Found | null | unde
   throw new Error('the expected value did not appear in time');
 }
 
-/** Waits until a poll on this topic applies to the current state, and returns it. */
-function waitForPoll(sim: SimulatedRoom, topic: PollTopic, slow: readonly string[] = []): SuggestedPoll {
-  return waitForValue(sim, () => {
-    const scene = {
-      narration: currentNarration(sim),
-      protocol: protocolOf(sim),
-      quorum: quorumOf(sim),
-      electionTimeouts: new Map(quorumOf(sim).voters.map((node) => [node, 1] as const)),
-      sendersInFlight: new Set<string>(),
-      slow: new Set(slow),
-      byzantine: byzantineState(sim),
-    };
-    return suggestPolls(scene).find((question) => question.topic === topic);
-  });
-}
-
-/** Waits until the run determines the poll's correct answer, and returns that choice. */
-function actualAnswer(sim: SimulatedRoom, question: SuggestedPoll): string | undefined {
-  const since = sim.clock.now();
-  const scene = () => ({
-    narration: currentNarration(sim),
-    protocol: protocolOf(sim),
-    quorum: quorumOf(sim),
-    byzantine: byzantineState(sim),
-    watchedMs: sim.clock.now() - since,
-  });
-  const right = waitForValue(sim, () => findCorrectPollChoice(question, scene()));
-  return right === 'none' ? right : question.choices[right];
+function waitForEvent(sim: SimulatedRoom, kind: TimelineEvent['kind']): TimelineEvent {
+  return waitForValue(sim, () => currentNarration(sim).events.find((event) => event.kind === kind));
 }
 
 test.each([textbookRaft, {}])(
@@ -153,12 +85,14 @@ test.each([textbookRaft, {}])(
     const pizza = leader.quorate.submit({ op: 'put', path: '/pizza', value: 'pizza' });
     const next = waitForLeader(sim, others);
     await sim.waitFor(next.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
-    const overwritePoll = waitForPoll(sim, 'is-overwritten');
+    waitForEvent(sim, 'committed');
     sim.advance(traceDelayMs);
     await sim.waitFor(host.quorate.speed.set(1 / 20));
     await sim.waitFor(host.quorate.clearFaults());
-    expect(actualAnswer(sim, overwritePoll)).toBe('overwritten');
-    expect(actualAnswer(sim, waitForPoll(sim, 'retry-outcome'))).toBe('behind');
+    waitForEvent(sim, 'overwritten');
+    waitForValue(sim, () =>
+      [...currentNarration(sim).committed.values()].find(({ text }) => text === 'pizza'),
+    );
     expect(await sim.waitFor(pizza)).toMatchObject({ ok: true });
     expect(currentNarration(sim).events.map(({ kind }) => kind)).toEqual([
       'elected',
@@ -181,18 +115,7 @@ test('the timeline describes a leader’s crash, the new election and the restar
   const leader = waitForLeader(sim, tabs);
   currentNarration(sim);
   await sim.waitFor(host.quorate.crash(leader.id));
-  const electionTimeouts = new Map(quorumOf(sim).voters.map((node) => [node, 1] as const));
-  const scene = {
-    narration: currentNarration(sim),
-    protocol: protocolOf(sim),
-    quorum: quorumOf(sim),
-    electionTimeouts,
-  };
-  const asked = (isStuck: boolean) =>
-    suggestPolls({ ...scene, sendersInFlight: new Set(), isStuck }).map(({ topic }) => topic);
-  expect(asked(false)).toContain('next-leader');
-  // The poll is not offered when a partition prevents any election.
-  expect(asked(true)).not.toContain('next-leader');
+  currentNarration(sim);
   const next = waitForLeader(sim, tabsExcept(tabs, leader));
   await sim.waitFor(host.quorate.restart(leader.id));
   sim.advance(1_000);
@@ -203,23 +126,6 @@ test('the timeline describes a leader’s crash, the new election and the restar
     { kind: 'elected', node: next.id },
     { kind: 'restarted', node: leader.id },
   ]);
-});
-
-test('a command stays uncommitted without a majority, and commits once a node restarts', async () => {
-  const sim = createSimulatedRoom(5, 8);
-  const { tabs, host } = sim;
-  host.quorate.trace();
-  await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
-  const leader = waitForLeader(sim, tabs);
-  await sim.waitFor(leader.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
-  await sim.waitFor(host.quorate.speed.set(1 / 20));
-  const gone = tabsExcept(tabs, leader).slice(0, 3);
-  for (const { id } of gone) await sim.waitFor(host.quorate.crash(id));
-  const pizza = leader.quorate.submit({ op: 'put', path: '/pizza', value: 'pizza' });
-  const question = waitForPoll(sim, 'when-committed');
-  await sim.waitFor(host.quorate.restart(gone[0]?.id));
-  expect(actualAnswer(sim, question)).toBe('after-restart');
-  expect(await sim.waitFor(pizza)).toMatchObject({ ok: true });
 });
 
 /** Starts PBFT with four replicas and two clients. */
@@ -243,9 +149,11 @@ test('PBFT exposes an equivocating primary and shows which request each backup r
   expect(currentNarration(sim).events.map(({ kind }) => kind)).not.toContain('equivocation');
   await sim.waitFor(sim.host.quorate.byzantine.add(leader.id, 'equivocating'));
   const submitted = submitFromClients('pizza');
-  const question = waitForPoll(sim, 'who-is-byzantine');
-  expect(question.choices[0]).toBe(leader.id);
-  expect(actualAnswer(sim, question)).toBe(leader.id);
+  waitForEvent(sim, 'equivocation');
+  expect(waitForValue(sim, () => sim.host.quorate.evidence()[0])).toMatchObject({
+    kind: 'signed',
+    sender: leader.id,
+  });
   await sim.waitFor(submitted);
   const reported = currentNarration(sim).events.find(({ kind }) => kind === 'equivocation');
   if (reported?.kind !== 'equivocation') throw new Error('expected an equivocation event');
@@ -266,103 +174,5 @@ test('Raft cannot identify an equivocating leader, because its messages are unsi
   await sim.waitFor(host.quorate.byzantine.add(leader.id, 'equivocating'));
   for (const value of ['tea', 'pizza'])
     leader.quorate.submit({ op: 'put', path: '/a', value }).catch(() => undefined);
-  const question = waitForPoll(sim, 'who-is-byzantine');
-  expect(actualAnswer(sim, question)).toBe('cannot-know');
-});
-
-test('ZAB does not elect a node that lacks a committed entry', async () => {
-  const sim = createSimulatedRoom(5, 6);
-  const { tabs, host } = sim;
-  host.quorate.trace();
-  await sim.waitFor(host.quorate.start({ protocol: 'zab' }));
-  const leader = waitForLeader(sim, tabs);
-  const [late, ...others] = tabsExcept(tabs, leader, host);
-  if (late === undefined) throw new Error('expected five tabs');
-  const decide = async (value: string): Promise<void> => {
-    await sim.waitFor(leader.quorate.submit({ op: 'put', path: '/a', value }));
-    waitForValue(sim, () => [...currentNarration(sim).committed.values()].find(({ text }) => text === value));
-  };
-  await decide('tea');
-  await sim.waitFor(
-    host.quorate.faults.set(
-      tabsExcept(tabs, late).flatMap(({ id }) => [
-        { kind: 'cut' as const, from: late.id, to: id },
-        { kind: 'cut' as const, from: id, to: late.id },
-      ]),
-    ),
-  );
-  await decide('pizza');
-  await sim.waitFor(host.quorate.speed.set(1 / 20));
-  await sim.waitFor(host.quorate.crash(leader.id));
-  const question = waitForPoll(sim, 'next-leader');
-  await sim.waitFor(host.quorate.faults.clear());
-  expect(question.nodeStates.find(({ node }) => node === late.id)?.missingCommand).toBe('pizza');
-  expect([host, ...others].map(({ id }) => id)).toContain(actualAnswer(sim, question));
-});
-
-test.each([
-  ['best-effort', 'no'],
-  ['reliable', 'yes'],
-])(
-  '%s broadcast: a class poll correctly resolves whether all nodes deliver after the sender crashes',
-  async (protocol, expected) => {
-    const sim = createSimulatedRoom(5, 4);
-    const { tabs, host } = sim;
-    host.quorate.trace();
-    await sim.waitFor(host.quorate.start({ protocol }));
-    const [sender, , ...rest] = tabsExcept(tabs, host);
-    if (sender === undefined) throw new Error('expected five tabs');
-    await sim.waitFor(host.quorate.speed.set(1 / 20));
-    await sim.waitFor(
-      host.quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut' as const, from: sender.id, to: id }))),
-    );
-    await sim.waitFor(sender.quorate.broadcast('hello'));
-    waitForValue(sim, () =>
-      [...currentNarration(sim).broadcasts.values()].some(({ deliveredBy }) => deliveredBy.size > 1)
-        ? true
-        : null,
-    );
-    await sim.waitFor(host.quorate.crash(sender.id));
-    const question = waitForPoll(sim, 'will-deliver');
-    expect(question.about.slice(0, 2)).toEqual([sender.id, 'hello']);
-    await sim.waitFor(host.quorate.faults.clear());
-    if (expected === 'no') await sim.waitFor(host.quorate.restart(sender.id));
-    sim.advanceUntil(
-      () => expected === 'yes' || host.quorate.room().tabs.every(({ nodeState: node }) => node === 'running'),
-    );
-    expect(actualAnswer(sim, question)).toBe(expected);
-  },
-);
-
-test('a partitioned leader with a slow clock serves a stale read under its lease', async () => {
-  const sim = createSimulatedRoom(5, 4);
-  const { tabs, host } = sim;
-  host.quorate.trace();
-  await sim.waitFor(host.quorate.start({ protocol: 'multi-paxos' }));
-  await sim.waitFor(host.quorate.speed.set(1 / 20));
-  const leader = waitForLeader(sim, tabs);
-  const others = tabsExcept(tabs, leader);
-  const write = (value: string) =>
-    sim.waitFor(host.quorate.submitAt(others[0]?.id ?? '', { op: 'put', path: '/lunch', value }));
-  await write('pizza');
-  const cuts = createPartitionFaults(
-    [leader.id],
-    others.map(({ id }) => id),
-    [],
-  );
-  await sim.waitFor(host.quorate.faults.set([createLeaseBreakingClockFault(leader.id, 1 / 20), ...cuts]));
-  waitForLeader(sim, others);
-  await write('bulgogi');
-  const question = waitForPoll(sim, 'stale-read', [leader.id]);
-  // The run is paused during the poll.
-  await sim.waitFor(host.quorate.polls.open(question));
-  sim.advance(60_000);
-  await sim.waitFor(host.quorate.polls.close());
-  expect(question.about.slice(0, 3)).toEqual([leader.id, 'lunch', 'bulgogi']);
-  expect(question.choices).toEqual(['pizza', 'bulgogi', 'no-answer']);
-  const read = host.quorate.submitAt(leader.id, { op: 'get', path: '/lunch' });
-  expect(actualAnswer(sim, question)).toBe('pizza');
-  await sim.waitFor(read);
-  const own = await sim.waitFor(leader.quorate.submit({ op: 'get', path: '/lunch' }));
-  expect(own).toMatchObject({ value: 'pizza' });
+  expect(waitForValue(sim, () => host.quorate.evidence()[0]).kind).not.toBe('signed');
 });

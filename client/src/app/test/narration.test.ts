@@ -83,7 +83,7 @@ test('the on-screen commentary does not reveal that the primary equivocates whil
   const { text, why } = describeEquivocation(getNarratedRun(stores), event);
   expect(text).toMatch(/^A node sent/);
   expect(why).not.toMatch(/leader|primary/);
-  await advanceTimeUntilFound('the run pauses for the poll', () => app.quorate.status().paused);
+  await advanceTimeUntilFound('the run pauses', () => app.quorate.status().paused);
   await app.sim.waitFor(app.quorate.resume());
   await advanceTimeUntilFound('it is proven', () => stores.viewStore.safety.value?.excluded.includes(leader));
   expect(getClusterMembers(stores).filter(({ byzantineStrategies }) => byzantineStrategies !== null)).toEqual(
@@ -101,14 +101,14 @@ test('the headline for a PBFT commit states the quorum size and how many Byzanti
 });
 
 test.each(['best-effort', 'reliable'])(
-  '%s broadcast: the on-screen headline does not give away the outcome before students are asked to predict it',
+  '%s broadcast: the on-screen headline explains what can happen after the sender’s crash',
   async (protocol) => {
     const { app, stores } = await start(protocol, 5);
     await app.sim.waitFor(app.quorate.speed.set(1 / 20));
     stores.commands.act(() => startScenario(midBroadcastCrashScenario, stores));
     const seen = (await headlinesDuring(stores, 100)).join('\n');
     expect(seen).toMatch(/Ada (has )?crashed/);
-    expect(seen).not.toMatch(/never|relay|gossips|resume|can still arrive/i);
+    expect(seen).toMatch(/relays|gossips|can still arrive/);
   },
 );
 

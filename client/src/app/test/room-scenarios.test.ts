@@ -1,20 +1,16 @@
 import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { setUpUiFixture } from '../../../testing/dev/ui-fixtures.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { closePollAndResume } from '../../features/polls/close-poll.js';
-import { getPollContext } from '../../features/polls/poll-context.js';
 import { getPoll } from '../../features/polls/poll-state.js';
-import { findCorrectPollChoice, type PollTopic, suggestPolls } from '../../features/polls/templates/index.js';
 import { leaveQuorumWithOneAcceptance } from '../../lessons/challenges/adopted-value/script.js';
 import { scenarios } from '../../lessons/scenarios/all.js';
 import { needsLeader } from '../../lessons/scenarios/preconditions.js';
-import { createScenarioAction, type Scenario } from '../../lessons/scenarios/scenario.js';
+import { createScenarioAction, type Scenario, startScenario } from '../../lessons/scenarios/scenario.js';
 import { Stage } from '../../lessons/stage/stage.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
@@ -63,28 +59,16 @@ async function openScreen(
   return stores;
 }
 
-/**
- * Waits until the scenario pauses for a poll on this topic, opens the poll, resumes the run, and returns the
- * correct choice.
- */
-async function runPoll(stores: Stores, topic: PollTopic): Promise<string | undefined> {
-  const question = await advanceTimeUntilFound(`the run pauses for ${topic}`, () => {
-    const isPaused = stores.commands.scenarioName.value !== null && stores.cluster.readStatus().paused;
-    return isPaused && suggestPolls(getPollContext(stores)).find((each) => each.topic === topic);
-  });
-  stores.commands.act(() => requireRoom(stores.room).api.polls.open(question));
-  const open = await advanceTimeUntilFound('the poll is open', () => getPoll(stores.room));
-  stores.commands.act(() => closePollAndResume(stores, open));
-  await advanceTimeUntilFound('the run resumes', () => !stores.cluster.readStatus().paused);
-  const sinceMs = performance.now();
-  const right = await advanceTimeUntilFound(`${topic} is answered`, () => {
-    const answer = findCorrectPollChoice(question, {
-      ...getPollContext(stores),
-      watchedMs: performance.now() - sinceMs,
-    });
-    return answer === null ? null : { answer };
-  });
-  return right.answer === 'none' ? right.answer : question.choices[right.answer];
+/** Waits until the timeline has an event of this kind, and returns it. */
+function waitForEvent(stores: Stores, kind: TimelineEvent['kind']): Promise<TimelineEvent> {
+  return advanceTimeUntilFound(kind, () => narrationOf(stores).events.find((event) => event.kind === kind));
+}
+
+async function resumeAfterCrash(stores: Stores): Promise<void> {
+  const { sim, quorate } = connectionOf(stores);
+  await waitForEvent(stores, 'crashed');
+  expect(quorate.status().paused).toBe(true);
+  await sim.waitFor(quorate.resume());
 }
 
 /** Maximum number of timeline events in a scenario, so that a class can follow it. */
@@ -112,19 +96,15 @@ function press(stores: Stores, name: string): void {
 }
 
 test.each(isFull ? ['raft', 'multi-paxos', 'zab', 'pbft'] : ['raft'])(
-  '%s: after the leader’s crash, no election starts before the poll, however slow the host’s page is',
+  '%s: another leader is elected after the scenario has crashed the leader',
   async (protocol) => {
     const stores = await openScreen(protocol, 4);
-    const { sim, quorate } = connectionOf(stores);
-    await sim.waitFor(quorate.speed.set(1));
-    const stage = createRoomStage(sim, 3_000);
-    const epochOf = (node: string): number => stage.observe(node)?.epoch ?? 0;
-    const epoch = epochOf(await stage.untilLeader());
-    await scenarioNamed('crash').setUp(stage, stores);
-    expect(stage.status).toMatchObject({ paused: true, stoppedAt: 'poll' });
-    expect(Math.max(...stage.status.voters.map(epochOf))).toBe(epoch);
-    await stage.resume();
-    expect(epochOf(await stage.untilLeader())).toBeGreaterThan(epoch);
+    const [leader] = findLeaders(narrationOf(stores));
+    press(stores, 'crash');
+    expect(await waitForEvent(stores, 'crashed')).toMatchObject({ leader });
+    await advanceTimeUntilFound('another node leads', () =>
+      findLeaders(narrationOf(stores)).some((node) => node !== leader),
+    );
   },
 );
 
@@ -150,13 +130,13 @@ test('the slow-clock scenario cannot be started while too few followers are runn
   ).toBe('Too few voters are running to elect another leader.');
 });
 
-test('starting another scenario dismisses the previous poll result', async () => {
+test('starting a scenario dismisses the previous poll result', async () => {
   const stores = await openScreen('raft', 3);
-  press(stores, 'crash');
-  await runPoll(stores, 'next-leader');
+  const { sim, quorate } = connectionOf(stores);
+  await sim.waitFor(quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'tea'] }));
   stores.commands.act(() => requireRoom(stores.room).api.polls.reveal(0));
   await advanceTimeUntilFound('the result is revealed', () => getPoll(stores.room)?.phase === 'revealed');
-  await advanceTimeUntilFound('the screen shows the new leader', () => needsLeader(stores) === null);
+  await advanceTimeUntilFound('the screen shows the leader', () => needsLeader(stores) === null);
   press(stores, 'minority');
   await advanceTimeUntilFound('the poll is dismissed', () => getPoll(stores.room) === null);
 });
@@ -191,15 +171,19 @@ test('the on-screen headline reports that the leader is not responding when its 
 test('the slow-clock scenario makes the old leader serve a stale read', async () => {
   const stores = await openScreen('multi-paxos', 3);
   press(stores, 'stale-read');
-  expect(await runPoll(stores, 'stale-read')).toBe('pizza');
+  await advanceTimeUntilFound('an invariant is violated', () =>
+    connectionOf(stores)
+      .quorate.safety()
+      ?.invariants.some(({ verdict }) => verdict === 'violated'),
+  );
   await expectTimeline(stores, 'elected', 'committed', 'cut', 'elected', 'committed');
 });
 
-test('in the Byzantine scenario, the correct answer to the class poll is the equivocating primary', async () => {
+test('the Byzantine scenario makes the primary equivocate', async () => {
   const stores = await openScreen('pbft', 4);
   const [leader = ''] = findLeaders(narrationOf(stores));
   press(stores, 'equivocation');
-  expect(await runPoll(stores, 'who-is-byzantine')).toBe(leader);
+  expect(await waitForEvent(stores, 'equivocation')).toMatchObject({ node: leader });
   await expectTimeline(stores, 'elected', 'committed', 'equivocation', 'committed');
 });
 
@@ -208,13 +192,15 @@ test('the Byzantine scenario works in a room with a single preset word', async (
   const { sim, quorate } = connectionOf(stores);
   await sim.waitFor(quorate.setPresets({ ...getPresets(stores.room), values: ['pizza'] }));
   press(stores, 'equivocation');
-  expect(await runPoll(stores, 'who-is-byzantine')).toBe(sim.host.id);
+  expect(await waitForEvent(stores, 'equivocation')).toMatchObject({ node: sim.host.id });
 });
 
 test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
   const stores = await openScreen('best-effort', 5);
   press(stores, 'mid-broadcast-crash');
-  expect(await runPoll(stores, 'will-deliver')).toBe('no');
+  await resumeAfterCrash(stores);
+  const { sim, quorate } = connectionOf(stores);
+  await sim.waitFor(quorate.restart());
   await expectTimeline(stores, 'broadcast', 'crashed', 'restarted');
 });
 
@@ -223,27 +209,28 @@ test.each(['reliable', 'gossip'])(
   async (protocol) => {
     const stores = await openScreen(protocol, 5);
     press(stores, 'mid-broadcast-crash');
-    expect(await runPoll(stores, 'will-deliver')).toBe('yes');
+    await resumeAfterCrash(stores);
     await expectTimeline(stores, 'broadcast', 'crashed', 'delivered-by-all');
   },
 );
 
 const classScenarios = [
-  ['best-effort', 'mid-broadcast-crash', 14, 'will-deliver'],
-  ['reliable', 'mid-broadcast-crash', 9, 'will-deliver'],
-  ['reliable', 'mid-broadcast-crash', 14, 'will-deliver'],
-  ['gossip', 'mid-broadcast-crash', 12, 'will-deliver'],
-  ['raft', 'crash', 14, 'next-leader'],
-  ['multi-paxos', 'stale-read', 14, 'stale-read'],
-  ['pbft', 'equivocation', 14, 'who-is-byzantine'],
+  ['best-effort', 'mid-broadcast-crash', 14],
+  ['reliable', 'mid-broadcast-crash', 9],
+  ['reliable', 'mid-broadcast-crash', 14],
+  ['gossip', 'mid-broadcast-crash', 12],
+  ['raft', 'crash', 14],
+  ['multi-paxos', 'stale-read', 14],
+  ['pbft', 'equivocation', 14],
 ] as const;
 
 test.each(isFull ? classScenarios : classScenarios.slice(0, 1))(
-  '%s: the %s scenario completes its poll in a room of %i tabs with non-voters',
-  async (protocol, scenario, tabs, topic) => {
+  '%s: the %s scenario completes in a room of %i tabs with non-voters',
+  async (protocol, scenario, tabs) => {
     const stores = await openScreen(protocol, tabs);
-    press(stores, scenario);
-    expect(await runPoll(stores, topic)).toBeDefined();
+    const onSettled = vi.fn();
+    stores.commands.act(() => startScenario(scenarioNamed(scenario), stores).finally(onSettled));
+    await advanceTimeUntilFound('the scenario ends', () => onSettled.mock.calls.length > 0);
     expect(stores.commands.actionError.value).toBeNull();
   },
 );

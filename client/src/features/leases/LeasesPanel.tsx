@@ -6,7 +6,6 @@ import {
 } from '../../model/view-state/lease-spans.js';
 import { findCurrentLeader } from '../../model/view-state/state.js';
 import { NodeRow } from '../../protocols/common/node-table.js';
-import { isPollPending } from '../../screens/cluster/playback/poll-pause.js';
 import { useDisplayedRun } from '../../screens/use-displayed-run.js';
 import { useStores } from '../../stores/index.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
@@ -26,17 +25,14 @@ const passedShare = 0.6;
  * possibly skewed clocks.
  */
 export function LeasesPanel({ maxSpanMs = defaultMaxSpanMs }: { readonly maxSpanMs?: number }) {
-  const stores = useStores();
-  const { viewStore } = stores;
-  // Pointing out an outdated lease would give away the answer to the poll about a stale read.
-  const showsConflicts = !isPollPending(stores);
+  const { viewStore } = useStores();
   const text = leasesText.value;
   const run = useDisplayedRun();
   const { members } = run;
   const leader = findCurrentLeader(viewStore.panels.value);
   usePeriodicRerender(100);
   const spansOf = members.map(({ node }) => node?.leases ?? noLeases);
-  const both = showsConflicts ? findLeaseOverlaps(spansOf.map(({ held }) => held)) : [];
+  const both = findLeaseOverlaps(spansOf.map(({ held }) => held));
   const nowMs = viewStore.displayedClusterMs();
   const aheadMs = Math.max(0, ...spansOf.map(({ held }) => (held.at(-1)?.untilMs ?? 0) - nowMs));
   // Scale in powers of two. Otherwise all bars would continually resize with the longest one.
@@ -69,7 +65,7 @@ export function LeasesPanel({ maxSpanMs = defaultMaxSpanMs }: { readonly maxSpan
           )}
         </ul>
       </header>
-      {showsConflicts && stale !== undefined && <p class="lease-now">{text.now(stale.name)}</p>}
+      {stale !== undefined && <p class="lease-now">{text.now(stale.name)}</p>}
       <div class="strips">
         <table>
           <tbody>

@@ -1,13 +1,12 @@
 import { useState } from 'preact/hooks';
-import type { PollInput, PollsApi } from '../../api/types.js';
+import type { PollInput } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
+import type { Action } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
-import { getPresets, requireRoom } from '../../stores/room.js';
+import { canManageRoom, getPresets, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
-import { Sentence } from '../../ui/Sentence.js';
-import { getPollContext } from './poll-context.js';
-import { getChoiceLetter, getPollText } from './poll-text.js';
-import { suggestPolls } from './templates/index.js';
+import { getPoll } from './poll-state.js';
+import { getChoiceLetter } from './poll-text.js';
 import { pollsText } from './text.js';
 import './polls.css';
 
@@ -23,16 +22,23 @@ function warmUp(choices: readonly string[]): PollInput {
   return { topic: 'warm-up', about: [choice], choices };
 }
 
-/** A form that lists the applicable built-in polls and lets the host write a custom one. */
+/** Opens the dialog for writing a poll. */
+export const newPoll: Action = {
+  label: () => pollsText.value.newPoll,
+  isAvailable: ({ room, connection }) => canManageRoom(room) && getPoll(room) === null && connection !== null,
+  disabledReason: ({ commands }) => commands.historyDisabledReason(),
+  perform: ({ navigation }) => navigation.toggleOverlay('new-poll'),
+};
+
+/** The form in which the teacher writes a poll. */
 export function NewPollForm() {
-  const stores = useStores();
-  const { cluster, room, commands, navigation } = stores;
+  const { cluster, room, commands, navigation } = useStores();
   const text = pollsText.value;
   const [about, setAbout] = useState('');
   const [choices, setChoices] = useState<readonly string[]>(['', '']);
   const given = choices.map((choice) => choice.trim()).filter((choice) => choice !== '');
   const isComplete = about.trim() !== '' && given.length >= 2;
-  const ask = (question: Parameters<PollsApi['open']>[0]): void => {
+  const ask = (question: PollInput): void => {
     navigation.overlay.value = null;
     commands.act(() => requireRoom(room).api.polls.open(question));
   };
@@ -45,22 +51,9 @@ export function NewPollForm() {
       }}
     >
       <h2>{text.startPoll}</h2>
-      <ul class="suggested-polls">
-        {!isRunActive(cluster) && (
-          <li>
-            <Button onClick={() => ask(warmUp(getPresets(room).values))}>
-              {getPollText(stores, warmUp(getPresets(room).values)).ask}
-            </Button>
-          </li>
-        )}
-        {suggestPolls(getPollContext(stores)).map((question) => (
-          <li key={question.topic}>
-            <Button onClick={() => ask(question)}>
-              <Sentence text={getPollText(stores, question).ask} />
-            </Button>
-          </li>
-        ))}
-      </ul>
+      {!isRunActive(cluster) && (
+        <Button onClick={() => ask(warmUp(getPresets(room).values))}>{text.warmUp}</Button>
+      )}
       <label>
         {text.ownQuestion}
         <input value={about} maxLength={200} onInput={(event) => setAbout(event.currentTarget.value)} />

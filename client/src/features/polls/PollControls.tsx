@@ -2,14 +2,11 @@ import { useState } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
 import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
-import { getTabs } from '../../stores/room.js';
 import { Button, type ButtonKind } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { closePollAndResume } from './close-poll.js';
 import { getPoll, isPollOwner } from './poll-state.js';
 import { getPollText } from './poll-text.js';
-import { findUnresponsiveNodes } from './poll-validity.js';
 import { pollsText } from './text.js';
 import './polls.css';
 import '../../screens/cluster/headline/headline.css';
@@ -20,18 +17,11 @@ import '../../screens/cluster/headline/headline.css';
  */
 export function PollControls(props: { readonly question: PollInfo }) {
   const { question } = props;
-  const { room, roster } = useStores();
   const text = pollsText.value;
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
-  const asleep = takesAnswers ? findUnresponsiveNodes(question, getTabs(room)) : [];
   return (
     <div class="buttons time-controls">
-      {asleep.length > 0 && (
-        <p class="unresponsive" role="status">
-          {text.asleep(asleep.map((node) => roster.nameOf(node)))}
-        </p>
-      )}
       {question.counts !== null && (
         <Button kind="quiet" onClick={() => setIsOpen(!isOpen)}>
           {isOpen ? text.hideAnswers : text.showAnswers}
@@ -54,21 +44,14 @@ export const startDiscussion: Action = {
   perform: controlRoom(({ polls }) => polls.discuss()),
 };
 
-/**
- * Closes a poll. A built-in poll then resumes the cluster, whose behaviour reveals the correct answer. A custom
- * poll only publishes the response counts.
- */
-function closePoll(poll: PollInfo): Action {
-  const { topic, choices, about } = poll;
+/** Closes a poll and publishes the response counts. Only the warm-up poll has a correct choice. */
+function closePoll({ topic, choices, about }: PollInfo): Action {
   return {
-    label: () => pollsText.value[topic === 'own' || topic === 'warm-up' ? 'close' : 'resumeAndReveal'],
+    label: () => pollsText.value.close,
     kind: () => 'main',
-    perform: controlRoom(({ polls }, stores) => {
-      if (topic === 'own') return polls.reveal(null);
-      return topic === 'warm-up'
-        ? polls.reveal(choices.indexOf(about[0] ?? ''))
-        : closePollAndResume(stores, poll);
-    }),
+    perform: controlRoom(({ polls }) =>
+      polls.reveal(topic === 'warm-up' ? choices.indexOf(about[0] ?? '') : null),
+    ),
   };
 }
 
@@ -89,8 +72,7 @@ export function WithdrawButton({ poll, kind }: { readonly poll: PollInfo; readon
 
 /** Shows how many students picked each choice, before and after the discussion. */
 function Counts({ question }: { readonly question: PollInfo }) {
-  const stores = useStores();
-  const { choices } = getPollText(stores, question);
+  const { choices } = getPollText(question);
   const { first, last } = question.counts ?? { first: null, last: [] };
   const most = Math.max(1, ...last, ...(first ?? []));
   return (
@@ -111,15 +93,14 @@ function Counts({ question }: { readonly question: PollInfo }) {
 
 /** Shows the poll that this tab started, with its controls, on screens other than the cluster view. */
 export function PollBar() {
-  const stores = useStores();
-  const { room } = stores;
+  const { room } = useStores();
   const question = getPoll(room);
   if (question === null || !isPollOwner(room)) return null;
   return (
     <section class="poll-bar">
       <div>
         <h2>
-          <Sentence text={getPollText(stores, question).ask} />
+          <Sentence text={getPollText(question).ask} />
         </h2>
         <p>{pollsText.value.answered(question.answered, question.participants)}</p>
       </div>

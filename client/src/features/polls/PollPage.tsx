@@ -7,21 +7,19 @@ import { Button } from '../../ui/Button.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { WithdrawButton } from './PollControls.js';
-import { PollDiagram } from './PollDiagram.js';
 import { dismissedPoll, getPoll } from './poll-state.js';
 import type { PollText } from './poll-text.js';
-import { explainPollResult, getPollText } from './poll-text.js';
+import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
 import { usePollAnswer } from './use-poll-answer.js';
 import './polls.css';
 
 /** The full-screen page that students and projector views see during a poll. */
 export function PollPage() {
-  const stores = useStores();
-  const { room, navigation } = stores;
+  const { room, navigation } = useStores();
   const question = getPoll(room);
   if (question === null) return null;
-  const texts = getPollText(stores, question);
+  const texts = getPollText(question);
   if (navigation.isProjector) return <ProjectorPoll question={question} texts={texts} />;
   return (
     <>
@@ -51,25 +49,19 @@ function Step({ question, texts }: Props) {
 type Props = { readonly question: PollInfo; readonly texts: PollText };
 
 function OpenPoll({ question, texts }: Props) {
-  const { roster } = useStores();
   const text = pollsText.value;
   const { chosen, isPending, isDelayed, answer } = usePollAnswer(question);
   return (
     <main class="poll-page">
-      <p class="poll-before">
-        <Sentence text={texts.before} />
-      </p>
       <h1>
         <Sentence text={texts.ask} />
       </h1>
-      <PollDiagram question={question} texts={texts} />
-      {texts.hint !== '' && <p class="muted">{texts.hint}</p>}
       <ul class="answer-list">
-        {texts.choices.map(({ letter, text: choice, node }, i) => (
+        {texts.choices.map(({ letter, text: choice }, i) => (
           <li key={letter}>
             <button type="button" aria-pressed={chosen === i} onClick={() => answer(i)}>
               <span class="letter">{letter}</span>
-              <span>{node !== null && roster.tab(node)?.self === true ? text.you(choice) : choice}</span>
+              <span>{choice}</span>
               <span>{chosen === i ? (isPending ? '…' : '✓') : ''}</span>
             </button>
           </li>
@@ -99,12 +91,10 @@ function ClosedPoll({ question, texts }: Props) {
 }
 
 function PollResult({ question, texts }: Props) {
-  const stores = useStores();
   const text = pollsText.value;
   const { ownAnswer, correctChoice } = question;
   const chosen = ownAnswer === null ? undefined : texts.choices[ownAnswer];
   const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
-  const why = explainPollResult(stores, question);
   return (
     <main class="poll-page poll-waiting">
       <p class="poll-before">
@@ -112,9 +102,7 @@ function PollResult({ question, texts }: Props) {
       </p>
       <h1>
         {correct === undefined
-          ? question.topic === 'own'
-            ? text.noneIsRight
-            : text.isVoid
+          ? text.noneIsRight
           : chosen === undefined
             ? correct.text
             : ownAnswer === correctChoice
@@ -136,11 +124,6 @@ function PollResult({ question, texts }: Props) {
           </div>
         )}
       </dl>
-      {why !== '' && (
-        <p>
-          <Sentence text={why} />
-        </p>
-      )}
       <Button
         kind="main"
         onClick={() => {
@@ -158,33 +141,23 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
   const { question, texts } = props;
   const text = pollsText.value;
   const invite = useInvite();
-  // The poll's own diagram marks the nodes that are choices. Any other question needs the terms and the logs.
-  const showsRun =
-    question.nodeStates.length > 0 && texts.hint === '' && texts.choices.every(({ node }) => node === null);
+  const showsRun = question.run !== null;
   return (
     <main class={showsRun ? 'projector-poll with-run' : 'projector-poll'}>
       <header>
-        <div>
-          <p class="poll-before">
-            <Sentence text={texts.before} />
-          </p>
-          <h1>
-            <Sentence text={texts.ask} />
-          </h1>
-        </div>
+        <h1>
+          <Sentence text={texts.ask} />
+        </h1>
         <p class="count">
           <strong>{question.answered}</strong> / {question.participants}
           <small>{text.haveAnswered}</small>
         </p>
       </header>
       <div class="poll-body">
-        {question.topic === 'warm-up' ? (
+        {question.topic === 'warm-up' && (
           <strong class="projector-value">{redact(question.about[0] ?? '')}</strong>
-        ) : showsRun ? (
-          <ProjectorPanes />
-        ) : (
-          <PollDiagram question={question} texts={texts} />
         )}
+        {showsRun && <ProjectorPanes />}
         <ol>
           {texts.choices.map(({ letter, text: choice }) => (
             <li key={letter}>
@@ -194,9 +167,7 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
         </ol>
       </div>
       <footer class="poll-footer">
-        <p>
-          {texts.hint} {question.phase === 'discuss' && text.discussNow}
-        </p>
+        <p>{question.phase === 'discuss' && text.discussNow}</p>
         {/* The join address, for students who arrive late. */}
         <p>
           {invite.address} <strong>{formatRoomCode(invite.code)}</strong>

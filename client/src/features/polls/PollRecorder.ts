@@ -1,22 +1,18 @@
 import { useEffect } from 'preact/hooks';
 import { useStores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
-import { getAnonymousName, getResultKey, recordPollResult } from './poll-results.js';
+import { getResultKey, recordPollResult } from './poll-results.js';
 import { getPoll } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 
 /** Records the current poll's result whenever it changes. Renders nothing. */
 export function PollRecorder() {
-  const { cluster, room, roster } = useStores();
+  const { cluster, room } = useStores();
   const poll = getPoll(room);
   const roomCode = getRoomInfo(room)?.code;
   useEffect(() => {
     if (roomCode === undefined || poll === null) return;
-    const anonymous = {
-      tab: (id: string) => roster.tab(id),
-      nameOf: (id: string) => getAnonymousName(cluster, id) ?? '',
-    };
-    const { ask, choices } = getPollText({ cluster, roster: anonymous }, poll);
+    const { ask, choices } = getPollText(poll);
     recordPollResult(roomCode, poll, {
       question: ask,
       choices: choices.map(({ text }) => text),

@@ -1,27 +1,20 @@
 import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
 import { canManageRoom } from '../../stores/room.js';
-import { NewPollForm } from './NewPollForm.js';
-import { newPoll } from './PollButtons.js';
+import { NewPollForm, newPoll } from './NewPollForm.js';
 import { PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';
 import { PollRecorder } from './PollRecorder.js';
-import { PollResolver } from './PollResolver.js';
 import { describePoll } from './poll-headline.js';
 import { areResultsStored, savePollResults } from './poll-results.js';
-import { getPoll, isPollFullScreen, isPollOwner, isResolvingPoll } from './poll-state.js';
+import { getPoll, isPollFullScreen, isPollOwner } from './poll-state.js';
 import { pollsText } from './text.js';
 
-/** Polls, in which the class predicts what the cluster will do next. */
+/** Polls that the teacher writes. */
 export const polls: Feature = {
   slots: {
     page: (stores) => isPollFullScreen(stores) && <PollPage />,
-    background: ({ room }) => (
-      <>
-        {isResolvingPoll(room) && <PollResolver />}
-        {canManageRoom(room) && <PollRecorder />}
-      </>
-    ),
+    background: ({ room }) => canManageRoom(room) && <PollRecorder />,
     notices: ({ navigation }) =>
       !areResultsStored.value &&
       !navigation.isProjector && (
@@ -38,8 +31,8 @@ export const polls: Feature = {
       return poll !== null && isPollOwner(room) && <PollControls question={poll} />;
     },
   },
-  headline: (stores, urgent) => {
-    const poll = getPoll(stores.room);
-    return poll === null ? null : describePoll(stores, poll, urgent);
+  headline: ({ room }) => {
+    const poll = getPoll(room);
+    return poll === null ? null : describePoll(poll);
   },
 };

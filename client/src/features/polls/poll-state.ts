@@ -17,11 +17,6 @@ export function isPollOwner(room: Stores['room']): boolean {
   return getTabs(room).some(({ id, self }) => self && id === by);
 }
 
-/** Whether this tab has to work out the correct answer, because it owns a poll that has closed. */
-export function isResolvingPoll(room: Stores['room']): boolean {
-  return isPollOwner(room) && getPoll(room)?.phase === 'closed';
-}
-
 /**
  * Whether the poll fills the screen. On the projector it does so until the poll closes. In a student's tab it
  * does so until the student dismisses the result.

@@ -1,5 +1,5 @@
 import { isRunActive } from '../../cluster/cluster.js';
-import { newPoll, useSuggestedPoll } from '../../features/polls/PollButtons.js';
+import { newPoll } from '../../features/polls/NewPollForm.js';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { clearFaults } from '../../screens/actions/run-actions.js';
@@ -22,7 +22,6 @@ import './scenario-buttons.css';
  * class. While no fault is visible, the button for clearing faults moves into the menu.
  */
 export function ScenarioButtons() {
-  const suggestedPoll = useSuggestedPoll();
   const hasFaults = useHasVisibleFaults();
   const { scenarios: title } = diagramText.value;
   return (
@@ -35,11 +34,10 @@ export function ScenarioButtons() {
         <hr />
         {!hasFaults && <ActionButton action={clearFaults} />}
         <ActionButton action={toggleSignaling} />
-        {suggestedPoll !== null && <ActionButton action={newPoll} />}
         <PauseConditionSelect />
       </Menu>
       {hasFaults && <ActionButton action={clearFaults} />}
-      <ActionButton action={suggestedPoll ?? newPoll} />
+      <ActionButton action={newPoll} />
       <PauseConditionNote />
     </fieldset>
   );

@@ -1,8 +1,8 @@
 import { getRunId } from '../../cluster/cluster.js';
-import { dismissPollResult, pauseForPolls } from '../../features/polls/scenario-pauses.js';
-import type { PollTopic } from '../../features/polls/templates/index.js';
+import { getPoll } from '../../features/polls/poll-state.js';
 import type { Action } from '../../screens/actions/action.js';
 import type { Stores } from '../../stores/index.js';
+import { requireRoom } from '../../stores/room.js';
 import { Stage, StageCancelledError } from '../stage/stage.js';
 
 /**
@@ -12,8 +12,6 @@ import { Stage, StageCancelledError } from '../stage/stage.js';
 export type Scenario = Omit<Action, 'perform'> & {
   readonly name: string;
   setUp(stage: Stage, stores: Stores): Promise<void>;
-  /** The polls to offer after the set-up. The run pauses whenever one of them can be put to the class. */
-  readonly polls: readonly PollTopic[];
 };
 
 /** Returns the action that starts a scenario. */
@@ -28,10 +26,11 @@ export function createScenarioAction(scenario: Scenario): Action {
 
 /** Sets a scenario up in the displayed run. It is cancelled if that run stops or another scenario starts. */
 export async function startScenario(scenario: Scenario, stores: Stores): Promise<void> {
-  const { cluster, commands } = stores;
+  const { cluster, room, commands } = stores;
   const run = getRunId(cluster);
   const stage = new Stage(cluster);
-  dismissPollResult(stores);
+  // A poll's result would cover the headline.
+  if (getPoll(room)?.phase === 'revealed') commands.act(() => requireRoom(room).api.polls.withdraw());
   commands.setScenario(() => stage.cancel());
   try {
     await scenario.setUp(stage, stores);
@@ -40,5 +39,4 @@ export async function startScenario(scenario: Scenario, stores: Stores): Promise
     if (error instanceof StageCancelledError || stage.status.run !== run) return;
     throw error;
   }
-  pauseForPolls(stores, scenario.name, scenario.polls);
 }

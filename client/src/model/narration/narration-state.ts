@@ -60,11 +60,6 @@ export type Narration = {
   readonly proposals: AcceptedProposals;
   /** The most recent notes that the protocol has chosen to keep with `withNote`, oldest first. */
   readonly notes: readonly StoredTraceNote[];
-  /**
-   * For each node that has served a read under its leader lease, the highest index known to be committed at
-   * its latest such read. It is used to detect stale reads.
-   */
-  readonly leaseReads: ReadonlyMap<NodeId, Index>;
   /** The most recent messages of a broadcast protocol, keyed by a string that identifies each message. */
   readonly broadcasts: ReadonlyMap<string, TrackedBroadcast>;
   /** The timeline events, oldest first. */
@@ -82,7 +77,6 @@ export const emptyNarration: Narration = {
   internalEntries: new Map(),
   proposals: new Map(),
   notes: [],
-  leaseReads: new Map(),
   broadcasts: new Map(),
   events: [],
 };

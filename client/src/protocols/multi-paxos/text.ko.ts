@@ -1,4 +1,3 @@
-import { getOwn } from '@quorate/shared/core';
 import { formatEventField } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
@@ -96,39 +95,6 @@ export const multiPaxos: typeof multiPaxosText.value = {
       text: (names) => `1단계: ${appendKoreanParticle(summarizeNames(names), '이/가')} Prepare를 보냅니다.`,
       why: (ballot, needed, of) =>
         `제안 번호(ballot) ${formatNumber(ballot)}에 정족수(${of}개 중 ${needed}개)의 약속이 필요합니다.`,
-    },
-  },
-  leaderPoll: {
-    hint: '바깥 링은 선거 타임아웃입니다. 먼저 타임아웃된 노드가 리더가 되려고 나섭니다.',
-    winnerWhy: (node) => `${appendKoreanParticle(node, '이/가')} 1단계에서 약속을 정족수만큼 받았습니다.`,
-  },
-  polls: {
-    'which-entry-commits': {
-      before: () => '두 노드가 리더로 동작하고, 각자 명령을 제안했습니다.',
-      ask: () => '어느 명령이 먼저 선택될까요?',
-      why: () => '정족수가 그 명령을 수락했습니다.',
-    },
-    'is-overwritten': {
-      why: () => '그 슬롯에서 선택되지 않은 값이어서 더 큰 제안 번호의 값으로 바뀌었습니다.',
-    },
-    'retry-outcome': {
-      why: ({ choice }) =>
-        choice === 'lost'
-          ? '클라이언트의 재시도가 선택되지 않았습니다.'
-          : '응답을 받지 못한 클라이언트가 재시도했습니다.',
-    },
-    'when-committed': {
-      ask: () => '언제 선택될까요?',
-      choices: { now: '바로', 'after-restart': '노드가 재시작하면', never: '선택되지 않는다' },
-      why: ({ choice }) =>
-        getOwn(
-          {
-            now: '동작 중인 노드로 정족수가 되었습니다.',
-            'after-restart': '다시 정족수가 되었습니다.',
-            never: '정족수는 돌아왔지만 그 명령은 선택되지 않았습니다.',
-          },
-          choice,
-        ) ?? '',
     },
   },
   fields: {

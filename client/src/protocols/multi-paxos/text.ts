@@ -1,4 +1,3 @@
-import { getOwn } from '@quorate/shared/core';
 import { defineSentences, formatEventField } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
@@ -98,35 +97,6 @@ export const multiPaxosText = defineText('multiPaxos', {
       text: (names: readonly string[]) => `Phase 1: ${summarizeNames(names)} sends Prepare.`,
       why: (ballot: number, needed: number, of: number) =>
         `Ballot ${formatNumber(ballot)} needs promises from a quorum: ${needed} of ${of}.`,
-    },
-  },
-  leaderPoll: {
-    hint: 'The ring is the election timeout. The first node to time out tries to become leader.',
-    winnerWhy: (node: string) => `${node} got promises from a quorum in phase 1.`,
-  },
-  polls: {
-    'which-entry-commits': {
-      before: () => 'Two nodes act as leader, and each has proposed a command.',
-      ask: () => 'Which command is chosen first?',
-      why: () => 'A quorum accepted it.',
-    },
-    'is-overwritten': { why: () => 'It was not chosen for that slot, so a higher ballot replaced it.' },
-    'retry-outcome': {
-      why: ({ choice }): string =>
-        choice === 'lost' ? 'No retry by its client was chosen.' : 'The client got no reply, so it retried.',
-    },
-    'when-committed': {
-      ask: () => 'When is it chosen?',
-      choices: { now: 'immediately', 'after-restart': 'when a node restarts', never: 'never' },
-      why: ({ choice }): string =>
-        getOwn(
-          {
-            now: 'The running nodes formed a quorum.',
-            'after-restart': 'A quorum is up again.',
-            never: 'A quorum is up again, but it has not chosen that command.',
-          },
-          choice,
-        ) ?? '',
     },
   },
   fields: {

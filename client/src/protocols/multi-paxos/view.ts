@@ -53,7 +53,7 @@ export const multiPaxosView: ProtocolView = {
         { label: 'Learn', kind: 'Learn', entries: 1 },
       ],
     },
-    election: { startsWith: { event: 'timeout', timer: 'election' }, hasTimeout: true, comparesLogs: false },
+    hasElectionTimeout: true,
     headline: { findLeaderChange },
   }),
   phase: createPhaseGetters([['leading'], ['preparing']], ({ role, leader }) => {

@@ -150,16 +150,6 @@ export const pbft: typeof pbftText.value = {
         `정족수(${of}개 중 ${needed}개)의 VIEW-CHANGE가 모이면 NEW-VIEW로 뷰 ${appendKoreanParticle(formatNumber(view), '을/를')} 시작합니다.`,
     },
   },
-  leaderPoll: {
-    winnerWhy: (node) => `뷰 변경 때마다 프라이머리가 순서대로 바뀌는데, ${node}의 차례였습니다.`,
-  },
-  polls: {
-    'next-leader': {
-      before: ([node = '']) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
-      ask: () => '다음 프라이머리는 누구일까요?',
-      choices: { nobody: '정해지지 않는다' },
-    },
-  },
   invariants: {
     'one-prepared': {
       name: '순번당 요청 하나',

@@ -158,16 +158,6 @@ export const pbftText = defineText('pbft', {
         `View ${formatNumber(view)} needs VIEW-CHANGE from a quorum (${needed} of ${of}), then a NEW-VIEW.`,
     },
   },
-  leaderPoll: {
-    winnerWhy: (node: string) => `Each view change rotates the primary, and ${node} was next.`,
-  },
-  polls: {
-    'next-leader': {
-      before: ([node]) => `The primary, ${node}, has crashed.`,
-      ask: () => 'Who is the next primary?',
-      choices: { nobody: 'no primary' },
-    },
-  },
   invariants: createInvariantTexts({
     'one-prepared': 'One request per sequence number',
     'executed-in-order': 'Executed in order',

@@ -81,7 +81,6 @@ export const pbftView: ProtocolView = {
         { label: 'Status', kind: 'Status' },
       ],
     },
-    election: { startsWith: { event: 'timeout', timer: 'view' }, hasTimeout: false, comparesLogs: false },
     headline: { findLeaderChange, findCommandsInVoting: computePbftPrepareProgress },
     explainHeadline: ({ quorum: { needed } }, headline) =>
       headline.kind === 'voting'

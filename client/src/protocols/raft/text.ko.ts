@@ -119,11 +119,6 @@ export const raft: typeof raftText.value = {
     `파티션에 고립된 ${appendKoreanParticle(summarizeNames(names), '은/는')} 타임아웃이 반복되어 임기가 ${formatNumber(term)}까지 올랐습니다.`,
   removedCandidate: (node) =>
     `제거된 사실을 모르는 ${appendKoreanParticle(node, '이/가')} 리더를 계속 물러나게 합니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
-  leaderPoll: {
-    hint: '바깥 링은 선거 타임아웃입니다. 먼저 타임아웃된 노드가 리더가 되려고 나섭니다.',
-    winnerWhy: (node) =>
-      `${appendKoreanParticle(node, '이/가')} 타임아웃되어 후보가 되었고, 정족수만큼 표를 얻었습니다.`,
-  },
   invariants: {
     'election-safety': { name: '선거 안전성', description: '한 임기에 리더는 최대 하나입니다.' },
     'one-vote-per-term': {

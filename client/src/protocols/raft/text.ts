@@ -125,10 +125,6 @@ export const raftText = defineText('raft', {
     `Behind the partition, ${summarizeNames(names)} ${pluralize(names.length, 'keeps', 'keep')} timing out and ${pluralize(names.length, 'is', 'are')} now in term ${formatNumber(term)}.`,
   removedCandidate: (node: string) =>
     `${node} missed its removal and keeps deposing leaders. Crash it, or run with CheckQuorum.`,
-  leaderPoll: {
-    hint: 'The ring is the election timeout. The first node to time out tries to become leader.',
-    winnerWhy: (node: string) => `${node} timed out, became a candidate and won a quorum of votes.`,
-  },
   invariants: createInvariantTexts({
     'election-safety': 'Election safety',
     'one-vote-per-term': 'One vote per term',

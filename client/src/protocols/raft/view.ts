@@ -43,7 +43,7 @@ export const raftView: ProtocolView = {
         { label: 'no', kind: 'entries', answer: 'no' },
       ],
     },
-    election: { startsWith: { event: 'timeout', timer: 'election' }, hasTimeout: true, comparesLogs: true },
+    hasElectionTimeout: true,
     headline: raftHeadlineRules,
     explainHeadline,
     impliedRole: 'follower',

@@ -95,9 +95,6 @@ export const zab: typeof zabText.value = {
         `정족수(${of}개 중 ${needed}개)가 이 히스토리를 받아들이면 에포크 ${appendKoreanParticle(formatNumber(epoch), '이/가')} 시작됩니다.`,
     },
   },
-  leaderPoll: {
-    winnerWhy: (node) => `${node}보다 최신 zxid를 가진 노드가 없었습니다.`,
-  },
   invariants: {
     'one-leader-per-epoch': {
       name: '에포크당 리더 하나',

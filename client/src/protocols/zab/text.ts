@@ -97,9 +97,6 @@ export const zabText = defineText('zab', {
         `Epoch ${formatNumber(epoch)} starts once a quorum (${needed} of ${of}) has adopted that history.`,
     },
   },
-  leaderPoll: {
-    winnerWhy: (node: string) => `No voter had a newer zxid than ${node}.`,
-  },
   invariants: createInvariantTexts({
     'one-leader-per-epoch': 'One leader per epoch',
     'one-promise-per-epoch': 'One promise per epoch',

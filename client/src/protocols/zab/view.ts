@@ -105,7 +105,6 @@ export const zabView: ProtocolView = {
         { label: 'Ping', kind: 'Ping' },
       ],
     },
-    election: { startsWith: { event: 'send', kind: 'Notification' }, hasTimeout: false, comparesLogs: true },
     headline: { findLeaderChange },
     entries: zabEntryRules,
   }),

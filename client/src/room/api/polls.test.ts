@@ -105,16 +105,14 @@ test('a student who answers and then leaves is still counted', async () => {
   for (const tab of screens) expect(currentPoll(tab)).toMatchObject({ participants: 2, answered: 1 });
 });
 
-test('a run that was already paused stays paused after a custom poll, but not after a built-in one', async () => {
+test('a run that was already paused stays paused after a poll', async () => {
   const sim = createSimulatedRoom(3, 9);
   const { quorate } = sim.host;
   await sim.waitFor(quorate.start({ protocol: 'raft' }));
   await sim.waitFor(quorate.pause());
-  for (const topic of ['own', 'next-leader']) {
-    await sim.waitFor(quorate.polls.open({ ...lunch, topic }));
-    await sim.waitFor(quorate.polls.reveal(null));
-    expect(quorate.status().paused).toBe(topic === 'own');
-  }
+  await sim.waitFor(quorate.polls.open(lunch));
+  await sim.waitFor(quorate.polls.reveal(null));
+  expect(quorate.status().paused).toBe(true);
 });
 
 test('every tab shows the reason for a pause until the run resumes', async () => {
@@ -126,8 +124,8 @@ test('every tab shows the reason for a pause until the run resumes', async () =>
     sim.advanceUntil(() =>
       [...tabs, projector].every(({ quorate }) => quorate.status().stoppedAt === stoppedAt),
     );
-  await sim.waitFor(host.quorate.pause(undefined, 'poll'));
-  read('poll');
+  await sim.waitFor(host.quorate.pause(undefined, 'commands'));
+  read('commands');
   const bad = 'lunch' as 'commands';
   expect(await sim.waitFor(errorCodeOf(host.quorate.pause(undefined, bad)))).toBe('bad-options');
   await sim.waitFor(host.quorate.resume());

@@ -22,7 +22,6 @@ export class RoomPollsApi implements PollsApi {
     const room = this.#preconditions.requireRoom();
     // Scripts can pass a value of any type.
     const parsed = v.safeParse(PollContentSchema, {
-      nodeStates: [],
       ...given,
       run: pausesRun ? (room.runInView?.id ?? null) : null,
     });

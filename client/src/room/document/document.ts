@@ -78,7 +78,8 @@ export const RunEntrySchema = v.object({
    * Why the run is paused: the protocol event that it reached, or the reason given by a scenario.
    * Null if it is running or was paused manually.
    */
-  stoppedAt: v.optional(v.nullable(v.picklist([...pauseTriggers, ...pauseReasons])), null),
+  // A room stored by 1.0 may have a reason that no longer exists.
+  stoppedAt: v.fallback(v.nullable(v.picklist([...pauseTriggers, ...pauseReasons])), null),
   faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
   /**
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.

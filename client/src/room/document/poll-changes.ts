@@ -21,8 +21,7 @@ export function openPoll(document: RoomDocument, content: PollContent, by: NodeI
   if (content.run === null) return { poll, runs: document.runs };
   const run = findActiveRun(document, content.run);
   if (run === null) throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
-  // A built-in poll always resumes the run, because the run determines its answer.
-  const keepsRunPaused = content.topic === 'own' && run.paused;
+  const keepsRunPaused = run.paused;
   return { poll: { ...poll, keepsRunPaused }, runs: updateRun(document.runs, content.run, { paused: true }) };
 }
 

@@ -21,36 +21,15 @@ const pollContent = {
   /** The run that is paused while answers are collected, or null if the poll is not about a run. */
   run: v.nullable(RunIdSchema),
   topic: text(32),
-  /** The nodes and values that the question's text refers to. */
+  /** The teacher's question, the warm-up poll's word or the name of a lesson's step. */
   about: v.pipe(v.array(text(200)), v.maxLength(4)),
-  /** The choices: node ids, values, or the names of the topic's predefined answers. */
   choices: v.pipe(v.array(text(80)), v.minLength(2), v.maxLength(maxChoices)),
-  /** The state of each node when the poll opened. Every participant sees the same values. */
-  nodeStates: v.pipe(
-    v.array(
-      v.object({
-        node: NodeIdSchema,
-        isUp: v.boolean(),
-        /**
-         * The node's remaining election timeout as a fraction of the longest timeout, or null if it has no
-         * election timer.
-         */
-        timeoutRemaining: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
-        /** The latest command that other nodes have and this node is missing. */
-        missingCommand: v.nullable(text(64)),
-      }),
-    ),
-    v.maxLength(maxChoices),
-  ),
 };
 export const PollContentSchema = v.object(pollContent);
 export type PollContent = v.InferOutput<typeof PollContentSchema>;
 
 export const PollOutcomeSchema = v.object({
-  /**
-   * The index of the correct choice. Null if there is none, because the question was a custom one or a user
-   * interfered with the run.
-   */
+  /** The index of the correct choice, or null if there is none. */
   correctChoice: v.nullable(ChoiceSchema),
   /**
    * The number of answers for each choice before the class discussed the poll, or null if there was no

@@ -8,7 +8,6 @@ const poll: Poll = {
   topic: 'own',
   about: ['Lunch?'],
   choices: ['pizza', 'bulgogi'],
-  nodeStates: [],
   serial: 1,
   by: 'host',
   phase: 'open',

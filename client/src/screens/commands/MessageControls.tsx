@@ -14,7 +14,6 @@ import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import { isPollPending } from '../cluster/playback/poll-pause.js';
 import { findAgreementViolation, isViolationAnnounced } from '../cluster/safety/displayed-safety.js';
 import { getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
 import { UserText } from '../UserText.js';
@@ -176,10 +175,8 @@ function describeOutcome(stores: Stores): MessageStatus | null {
     case 'chosen':
       return { title: choiceText(roster, sent, outcome.choice), why: text.chosenWhy, isDone: true };
     case 'sent': {
-      if (getProtocolKind(cluster) === 'broadcast') {
-        const why = isPollPending(stores) ? '' : guarantee;
-        return { title: text.broadcast(message), why, isDone: false };
-      }
+      if (getProtocolKind(cluster) === 'broadcast')
+        return { title: text.broadcast(message), why: guarantee, isDone: false };
       const { voters, needed } = getQuorumConfig(stores);
       // A quorum has stored every committed entry, even if the nodes' latest summaries are older.
       const holders = Math.max(needed, countVotersWithEntry(status.nodes, voters, outcome.sequence));

@@ -1,7 +1,7 @@
 import { toleratesByzantine } from '../../../cluster/cluster.js';
-import { submitPresetMessage } from '../../../features/polls/close-poll.js';
 import { getShownLeader, needsHostOrCoHost, needsLeader } from '../preconditions.js';
 import type { Scenario } from '../scenario.js';
+import { submitPresetMessage } from '../submit.js';
 import { text } from './text.js';
 
 /**
@@ -19,7 +19,7 @@ export const equivocationScenario: Scenario = {
     for (const node of new Set(active.map((each) => each.node)))
       await stage.control(({ byzantine }, run) => byzantine.remove(node, undefined, run));
     // The first command opens the client's session. Otherwise the primary would equivocate about that request,
-    // which the screens do not show, and a cluster of more than four would replace it before the poll.
+    // which the screens do not show.
     const getCommitted = () => stores.viewStore.now.value.narration.committed;
     const before = getCommitted();
     submitPresetMessage(stores);
@@ -27,5 +27,4 @@ export const equivocationScenario: Scenario = {
     await stage.control(({ byzantine }, run) => byzantine.add(primary, 'equivocating', { run }));
     submitPresetMessage(stores, 1);
   },
-  polls: ['who-is-byzantine'],
 };

@@ -31,7 +31,6 @@ function createLeaderPartition(
         createPartitionFaults(minority, without(nodes, ...minority), stores.roster.clients),
       );
     },
-    polls: ['which-entry-commits', 'is-overwritten', 'retry-outcome'],
   };
 }
 

@@ -19,8 +19,6 @@ export const midBroadcastCrashScenario: Scenario = {
     const receivers = await stage.until(() => chooseReceivers(stage, sender));
     await crashMidBroadcast(stage, { message: text.value.message, sender, receivers });
   },
-  // The script itself pauses for the poll.
-  polls: [],
 };
 
 /**

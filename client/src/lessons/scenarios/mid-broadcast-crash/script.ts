@@ -16,7 +16,7 @@ export type PartialBroadcast = {
 export async function crashMidBroadcast(stage: Stage, broadcast: PartialBroadcast): Promise<void> {
   const hold = await broadcastPartially(stage, broadcast);
   await hold.releaseOnResume();
-  await stage.pause('poll');
+  await stage.pause();
   await stage.crash(broadcast.sender);
 }
 
@@ -46,7 +46,7 @@ export async function broadcastPartially(
 }
 
 /**
- * Returns half of the other running voters, so that the poll can ask about one of the rest. In a gossip overlay
+ * Returns half of the other running voters. In a gossip overlay
  * only the sender's neighbours can be reached directly, so non-voters among them may take voters' places.
  * Returns undefined if no node qualifies yet.
  */

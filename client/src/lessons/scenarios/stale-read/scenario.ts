@@ -1,10 +1,13 @@
-import { pickSubmittingNode } from '../../../features/polls/close-poll.js';
 import { getClusterMembers } from '../../../screens/members.js';
 import { without } from '../../stage/nodes.js';
 import { getShownLeader, needsHostOrCoHost, needsReplaceableLeader } from '../preconditions.js';
 import type { Scenario } from '../scenario.js';
+import { pickSubmittingNode } from '../submit.js';
 import { prepareStaleRead } from './script.js';
 import { text } from './text.js';
+
+/** Time between the write and the read. The checker allows for clock errors, so it ignores an immediate read. */
+const readDelayMs = 2_000;
 
 export const staleReadScenario: Scenario = {
   name: 'stale-read',
@@ -18,6 +21,7 @@ export const staleReadScenario: Scenario = {
     const writer = await stage.until(() => pickSubmittingNode(stores, without(stage.status.voters, leader)));
     const { key, before, after } = text.value;
     await prepareStaleRead(stage, { leader, writer }, { path: `/${key}`, before, after });
+    await stage.sleep(readDelayMs);
+    await stage.submit(leader, { op: 'get', path: `/${key}` });
   },
-  polls: ['stale-read'],
 };

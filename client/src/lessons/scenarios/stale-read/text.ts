@@ -2,7 +2,8 @@ import { defineText } from '../../../ui/text/language.js';
 
 export const text = defineText('staleReadScenario', {
   label: 'Slow the leader’s clock',
-  title: 'Slows the leader’s clock, partitions the leader, then changes a value on the majority side',
+  title:
+    'Slows the leader’s clock and partitions the leader, which then reads a value that the majority has changed',
   /** The key in the store whose value changes from `before` to `after`. */
   key: 'lunch',
   before: 'pizza',

@@ -18,12 +18,6 @@ import { DeliveriesPanel } from './DeliveriesPanel.js';
 import { computeBroadcastHeadline } from './headline.js';
 import { broadcastFamilyText, broadcastText, deliveriesText } from './text.js';
 
-/**
- * Delay in ms between a broadcaster's crash and the headline that explains the consequences. It leaves time
- * to pause and poll the class first.
- */
-const explanationDelayMs = 3_000;
-
 /** The text that a broadcast protocol must define. */
 export type BroadcastText = Omit<ProtocolSpecificText, 'diagramNote' | 'columns' | 'stateTitle'> & {
   readonly guarantee: string;
@@ -98,20 +92,17 @@ function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed:
   }
   const { has, of } = headline;
   const [by, message] = [name(headline.origin), quoteUserText(headline.text)];
-  const crash = narration.events.findLast(({ kind }) => kind === 'crashed');
-  const mayExplain = run.nowMs - (crash?.seenMs ?? 0) >= explanationDelayMs;
-  const leftBehindWhy = mayExplain ? own.senderCrashedWhy : '';
   switch (headline.kind) {
     case 'spreading':
       return headline.isSenderDown
-        ? { text: text.senderCrashed(by, message, has, of), why: leftBehindWhy }
+        ? { text: text.senderCrashed(by, message, has, of), why: own.senderCrashedWhy }
         : { text: text.spreads(message, has, of), why: own.spreadsWhy(by) };
     case 'delivered-by-all':
       return { text: text.allDelivered(message), why: text.allDeliveredWhy(by, of) };
     case 'partially-delivered':
       return {
         text: text.crashedMidBroadcast(by, message, has, of - has),
-        why: mayExplain ? (own.neverDeliveredWhy ?? own.senderCrashedWhy) : '',
+        why: own.neverDeliveredWhy ?? own.senderCrashedWhy,
       };
   }
 }

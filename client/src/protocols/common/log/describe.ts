@@ -2,7 +2,6 @@ import type { NodeId } from '@quorate/shared/core';
 import type { SubmittedCommand } from '../../../model/narration/command-entry.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
-import type { ProtocolSpecificText } from '../../protocol-text.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocol-view.js';
 import type { ConsensusText } from '../consensus.js';
 import { describeEquivocation } from '../describe-event.js';
@@ -11,19 +10,18 @@ import type { Headline } from './headline.js';
 import { logText } from './text.js';
 
 /** The text that a log-based protocol must define. `Step` is the union of its leader election steps. */
-export type LogText<Step extends string> = ConsensusText &
-  Required<Pick<ProtocolSpecificText, 'leaderPoll'>> & {
-    /** Explains how a node became leader. `votes` counts only the votes that this tab has seen. */
-    readonly electedWhy: (node: string, epoch: number, votes: number, of: number) => string;
-    /** Explains how the next leader will be found. */
-    readonly noLeaderWhy: string;
-    readonly leaderChanges: {
-      readonly [step in Step]: {
-        readonly text: (names: readonly string[]) => string;
-        readonly why: (epoch: number, needed: number, of: number) => string;
-      };
+export type LogText<Step extends string> = ConsensusText & {
+  /** Explains how a node became leader. `votes` counts only the votes that this tab has seen. */
+  readonly electedWhy: (node: string, epoch: number, votes: number, of: number) => string;
+  /** Explains how the next leader will be found. */
+  readonly noLeaderWhy: string;
+  readonly leaderChanges: {
+    readonly [step in Step]: {
+      readonly text: (names: readonly string[]) => string;
+      readonly why: (epoch: number, needed: number, of: number) => string;
     };
   };
+};
 
 /**
  * Returns the sentence and explanation to display for a `Headline`, the summary of a replicated log's state.

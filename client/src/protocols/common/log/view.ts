@@ -1,8 +1,5 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { leaseReadTraceCode } from '@quorate/shared/protocols/common/log';
-import type { TraceEvent } from '@quorate/shared/trace';
 import { h } from 'preact';
-import type { Narration } from '../../../model/narration/narration-state.js';
 import type { TraceRules } from '../../../model/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../../protocol-view.js';
@@ -16,23 +13,22 @@ import { OwnCommands } from './OwnCommands.js';
 import { logFamilyText } from './text.js';
 
 /** The options that a log-based protocol passes to `createLogView`. */
-type LogViewOptions<Step extends string> = Pick<ProtocolView, 'diagram'> &
-  Required<Pick<ProtocolView, 'election'>> & {
-    readonly text: ReadonlySignal<LogText<Step>>;
-    readonly trace: TraceRules & { readonly leaderRole: string };
-    readonly headline: HeadlineRules<Step>;
-    readonly entries?: EntryRules;
-    /** Returns an explanation that replaces the usual one for this headline, or null. */
-    readonly explainHeadline?: (run: NarratedRun, headline: Headline<Step>) => string | null;
-    /** Additional text shared with a related protocol, such as the text common to Paxos and Multi-Paxos. */
-    readonly sharedText?: ReadonlySignal<SharedText>;
-    /** The default role, such as follower, which is left out of a partitioned node's label. */
-    readonly impliedRole?: string;
-  };
+type LogViewOptions<Step extends string> = Pick<ProtocolView, 'diagram' | 'hasElectionTimeout'> & {
+  readonly text: ReadonlySignal<LogText<Step>>;
+  readonly trace: TraceRules & { readonly leaderRole: string };
+  readonly headline: HeadlineRules<Step>;
+  readonly entries?: EntryRules;
+  /** Returns an explanation that replaces the usual one for this headline, or null. */
+  readonly explainHeadline?: (run: NarratedRun, headline: Headline<Step>) => string | null;
+  /** Additional text shared with a related protocol, such as the text common to Paxos and Multi-Paxos. */
+  readonly sharedText?: ReadonlySignal<SharedText>;
+  /** The default role, such as follower, which is left out of a partitioned node's label. */
+  readonly impliedRole?: string;
+};
 
 /** Returns the view of a leader-based replicated log. Spread the result to add or replace parts of it. */
 export function createLogView<Step extends string>(options: LogViewOptions<Step>): ProtocolView {
-  const { text, trace, diagram, election, headline, explainHeadline, sharedText, impliedRole } = options;
+  const { text, trace, diagram, headline, explainHeadline, sharedText, impliedRole } = options;
   return {
     text: computed(() => combineText(text.value, logFamilyText.value, sharedText?.value ?? {})),
     trace: {
@@ -42,13 +38,9 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
         deduplicated: { kind: 'retries', keys: ['index'] },
         ...trace.mergeRules,
       },
-      narrate: (before, event, when) => {
-        const narration = trackLeaseReads(before, event);
-        return trace.narrate?.(narration, event, when) ?? narration;
-      },
     },
     diagram,
-    election,
+    hasElectionTimeout: options.hasElectionTimeout ?? false,
     headline,
     describeRun: (run) => {
       const current = computeHeadline(headline, run.state.narration, run.quorum, run.nowMs);
@@ -70,11 +62,4 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
     History: MergedLogView,
     OwnState: OwnCommands,
   };
-}
-
-function trackLeaseReads(narration: Narration, event: TraceEvent): Narration {
-  if (event.type !== 'note' || event.code !== leaseReadTraceCode) return narration;
-  const committed = Math.max(0, ...narration.committed.keys());
-  if (narration.leaseReads.get(event.node) === committed) return narration;
-  return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, committed) };
 }

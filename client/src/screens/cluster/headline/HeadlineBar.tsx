@@ -21,7 +21,6 @@ import { getNarratedRun, getQuorumConfig, getRunProtocol, getRunProtocolText } f
 import { UserText } from '../../UserText.js';
 import { partitionsText } from '../diagram/text.js';
 import { usePartitions } from '../diagram/use-partitions.js';
-import { isPollPending } from '../playback/poll-pause.js';
 import { describeViolation, summarizeViolation } from '../safety/describe-violation.js';
 import {
   describeAccusedNodes,
@@ -127,13 +126,10 @@ export function chooseHeadline(
   const violation = describeViolation(stores);
   const urgent = violation === null ? alarm : { ...violation, isViolation: true };
   for (const feature of features.value) {
-    const replacement = feature.headline?.(stores, urgent) ?? null;
+    const replacement = feature.headline?.(stores) ?? null;
     if (replacement !== null) return replacement;
   }
-  const headlineText = urgent ?? partitionHeadline ?? describeCurrentState(stores);
-  return headlineText !== null && violation === null && isPollPending(stores)
-    ? { ...headlineText, why: '' }
-    : headlineText;
+  return urgent ?? partitionHeadline ?? describeCurrentState(stores);
 }
 
 /**

@@ -46,19 +46,13 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
 }
 
 /** Describes why the run is paused, if a reason was given. */
-function describePauseReason(
-  { cluster, connection }: Stores<'cluster' | 'connection'>,
-  stoppedAt: ClusterStatus['stoppedAt'],
-): string {
+function describePauseReason({ cluster }: Stores<'cluster'>, stoppedAt: ClusterStatus['stoppedAt']): string {
   const text = stepText.value;
   switch (stoppedAt) {
     case null:
       return topBarText.value.paused;
-    case 'poll':
-      // The playground has no polls.
-      return connection !== null ? text.reasons.poll : topBarText.value.paused;
     case 'commands':
-      return text.reasons.commands;
+      return text.pausedForCommands;
     default:
       return text.stopped(describePauseCondition(cluster, stoppedAt));
   }

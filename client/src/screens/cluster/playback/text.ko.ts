@@ -5,10 +5,7 @@ export const step: typeof stepText.value = {
   invariantViolated: '불변식이 위반될 때',
   stops: (what) => `자동 정지: ${what}`,
   stopped: (what) => `일시정지: ${what}`,
-  reasons: {
-    poll: '설문을 위해 일시정지했습니다',
-    commands: '일시정지: 양쪽 파티션에서 명령을 보내세요',
-  },
+  pausedForCommands: '일시정지: 양쪽 파티션에서 명령을 보내세요',
   deliver: '지금 전달',
   duplicate: '두 번 전달',
   delay: (by) => `${by} 지연`,

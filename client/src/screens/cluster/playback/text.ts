@@ -6,10 +6,7 @@ export const stepText = defineText('step', {
   invariantViolated: 'an invariant is violated',
   stops: (what: string) => `Pauses when ${what}`,
   stopped: (what: string) => `Paused: ${what}`,
-  reasons: {
-    poll: 'Paused for a poll',
-    commands: 'Paused: submit a command on each side',
-  },
+  pausedForCommands: 'Paused: submit a command on each side',
   deliver: 'Deliver now',
   duplicate: 'Deliver twice',
   delay: (by: string) => `Delay by ${by}`,

@@ -14,7 +14,6 @@ import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { Slot } from '../../feature.js';
 import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
-import { isPollPending } from '../playback/poll-pause.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 import { safetyText } from './text.js';
 import './invariants.css';
@@ -63,8 +62,7 @@ function BroadcastAgreement() {
   const stores = useStores();
   const { cluster, viewStore } = stores;
   const text = safetyText.value.broadcastAgreement;
-  // The remark would give away the answer to a poll about a crashed sender.
-  const showsRemark = getRunProtocol(cluster).isNeverRelayed === true && !isPollPending(stores);
+  const showsRemark = getRunProtocol(cluster).isNeverRelayed === true;
   const pending = countPartlyDeliveredBroadcasts(viewStore.panels.value.narration);
   const verdict = pending === 0 ? 'holds' : 'unchecked';
   return (

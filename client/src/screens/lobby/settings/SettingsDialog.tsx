@@ -69,7 +69,7 @@ function RunSection() {
           chosenSpeed.value = chosen;
         }}
       />
-      {getProtocolView(getLobbyProtocol(stores)).election?.hasTimeout === true && (
+      {getProtocolView(getLobbyProtocol(stores)).hasElectionTimeout === true && (
         <p class="hint">{text.electionTakes(commonText.value.ms(electionMs / speed))}</p>
       )}
       <Slot name="runSettings" />
