@@ -149,8 +149,11 @@ for (const [protocol, options] of [
 
 test('two groups keep separate stores, and one commits while the other is paused', async () => {
   const [one, two] = [tabs.slice(1, 4), tabs.slice(4)];
-  const runs = await room.host.page.evaluate(
-    ([groups, options]) => window.quorate.groups.split(groups, { options }),
+  await room.host.page.evaluate(
+    async ([groups, options]) => {
+      await window.quorate.groups.split(groups);
+      await window.quorate.groups.start({ kind: 'protocol', protocol: 'raft', options });
+    },
     [[ids.slice(1, 4), ids.slice(4)], generousRaftTimeouts] as const,
   );
   const [leaderOne, leaderTwo] = await Promise.all([waitForLeader(one), waitForLeader(two)]);
@@ -158,10 +161,10 @@ test('two groups keep separate stores, and one commits while the other is paused
   for (const tab of one) await expectRead(tab, 'pizza');
   for (const tab of two) await expectRead(tab, 'bulgogi');
 
-  await room.host.page.evaluate((run) => window.quorate.pause(run), runs[0]);
+  await leaderOne.page.evaluate(() => window.quorate.pause());
   for (const tab of one) await expect.poll(() => tab.status()).toMatchObject({ paused: true });
   await put(leaderTwo, 'kimbap');
-  await room.host.page.evaluate((run) => window.quorate.resume(run), runs[0]);
+  await leaderOne.page.evaluate(() => window.quorate.resume());
   await expectRead(leaderOne, 'pizza');
 });
 

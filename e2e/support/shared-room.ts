@@ -43,10 +43,10 @@ export class SharedRoom {
   async reset(): Promise<void> {
     const closed = this.tabs.filter(({ page }) => page.isClosed());
     await Promise.all(closed.map((tab) => this.reopen(tab)));
+    await this.host.page.evaluate(() => window.quorate.room().groupWork && window.quorate.groups.merge());
     await waitForFullMesh(this.tabs);
     await this.host.page.evaluate(async () => {
       const { quorate } = window;
-      if (quorate.groups.list().length > 0) return quorate.groups.stop();
       if (quorate.status().run === null) return;
       await quorate.clearFaults();
       await quorate.stop();

@@ -8,7 +8,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/document/permissions',
-        find: "getRoomRole(version, node) !== 'student' || version.document.studentPermissions === 'everything'",
+        find: 'isController(version, node) || canEveryoneControl(version)',
         replace: "version.document.studentPermissions !== 'nothing'",
       },
     ],
@@ -67,8 +67,8 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/document/document-replica',
-        find: 'checkDocumentChangePermission(base, by, change) ?? checkDocumentChangePermission(base, self, change)',
-        replace: 'checkDocumentChangePermission(base, self, change)',
+        find: 'checkDocumentChangePermission(whole, by, change) ?? checkDocumentChangePermission(whole, self, change)',
+        replace: 'checkDocumentChangePermission(whole, self, change)',
       },
     ],
     maxSeeds: 200,
@@ -89,7 +89,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/document/document-replica',
-        find: 'if (this.#version === null || compareDocumentVersions(version, this.#version) > 0)',
+        find: 'if (this.#version === null || this.compare(version, this.#version) > 0)',
         replace: 'if (this.#version !== version)',
       },
     ],
@@ -305,7 +305,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/tabs/reachability',
-        find: 'new Set<NodeId>([...nodes].filter((node) => !document.isRemoved(node)))',
+        find: 'new Set<NodeId>([...nodes].filter((node) => this.#isTracked(node)))',
         replace: 'new Set<NodeId>(nodes)',
       },
     ],

@@ -1,6 +1,6 @@
-import type { FaultWithId } from '@quorate/shared/faults';
 import type { Submission } from '@quorate/shared/protocols/custom';
-import type { ByzantineNodeInfo, NodeInfo, NodeSummary } from './cluster.js';
+import type { ByzantineNodeInfo, NodeInfo } from './cluster.js';
+import type { CurrentGroup, GroupWork } from './groups.js';
 import type { LessonInfo } from './lessons.js';
 import type { PollInfo } from './polls.js';
 
@@ -158,6 +158,10 @@ export type RoomInfo = {
   readonly poll: PollInfo | null;
   /** The lesson that is being taught, or null if there is none. */
   readonly lesson: LessonInfo | null;
+  /** The room's groups and their assignment, or null if the room is one cluster. */
+  readonly groupWork: GroupWork | null;
+  /** The group whose run, poll and lesson this tab displays, or null. */
+  readonly group: CurrentGroup | null;
   /**
    * The replay that the classroom projector shows instead of the live run, or null if there is none. `by` is
    * the tab that started it. `serial` tells consecutive replays apart.
@@ -186,27 +190,3 @@ export type RoomInfo = {
 };
 
 export type CodeOffer = Submission & { readonly node: string };
-
-/** The state of one group (one of several concurrent runs), as last reported by its leader. */
-export type GroupInfo = {
-  readonly run: string;
-  readonly number: number;
-  /** The display name, such as `Group 1`. */
-  readonly name: string;
-  readonly protocol: string;
-  readonly voters: readonly string[];
-  readonly leader: string | null;
-  readonly epoch: number;
-  readonly lastIndex: number;
-  readonly commitIndex: number;
-  /** The most recently decided commands, from the node that has decided the most. */
-  readonly decided: readonly string[];
-  readonly nodes: { readonly [node: string]: NodeSummary };
-  readonly speed: number;
-  readonly paused: boolean;
-  readonly faults: readonly FaultWithId[];
-  /** True if this tab's node is a member of the group. */
-  readonly own: boolean;
-  /** True if this tab is viewing the group. */
-  readonly shown: boolean;
-};

@@ -7,9 +7,10 @@ import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/st
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, PauseReason, SafetyReport } from './cluster.js';
 import type { EquivocationEvidence } from './evidence.js';
+import type { GroupsApi } from './groups.js';
 import type { LessonProgress } from './lessons.js';
 import type { PollsApi } from './polls.js';
-import type { GroupInfo, RoomInfo, StudentPermissions, SuggestedCommandValues } from './room.js';
+import type { RoomInfo, StudentPermissions, SuggestedCommandValues } from './room.js';
 
 /*
  * Types for `window.quorate`, the API that scripts, tests and the UI use to inspect and control a room. See
@@ -19,6 +20,8 @@ import type { GroupInfo, RoomInfo, StudentPermissions, SuggestedCommandValues } 
 export type * from './cluster.js';
 export type { QuorateErrorCode } from './error.js';
 export type * from './evidence.js';
+export type * from './groups.js';
+export type * from './labs.js';
 export type * from './lessons.js';
 export type * from './polls.js';
 export type * from './room.js';
@@ -136,30 +139,6 @@ export interface ByzantineApi {
   add(node: string, strategy: ByzantineStrategy, options?: ByzantineOptions): Promise<void>;
   /** Removes one Byzantine strategy from a node, or all of them if `strategy` is omitted. */
   remove(node: string, strategy?: ByzantineStrategy, run?: string): Promise<void>;
-}
-
-/** The protocol and options that every group runs. The protocol defaults to Raft. */
-export type GroupOptions = { readonly protocol?: string; readonly options?: Json };
-
-/**
- * Splits the room's tabs into groups that each run as an independent cluster. Splitting and stopping require
- * permission to control the cluster (`canControl`).
- */
-export interface GroupsApi {
-  /** Returns the running groups, ordered by group number. */
-  list(): readonly GroupInfo[];
-  /**
-   * Starts groups and resolves to their run ids. `how` is either a group size, which forms as many groups as
-   * the tabs allow, or explicit lists of node ids. Tabs in no group become observers.
-   */
-  split(how: number | readonly (readonly string[])[], options?: GroupOptions): Promise<readonly string[]>;
-  /** Stops one group, or all groups if `run` is omitted. */
-  stop(run?: string): Promise<void>;
-  /**
-   * Switches this tab's view to a group. Without an argument, returns to the tab's own group or the first
-   * one.
-   */
-  show(run?: string): void;
 }
 
 /** Manages the room's members. Only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */

@@ -1,7 +1,6 @@
 import { byzantine } from '../features/byzantine/feature.js';
 import { coordination } from '../features/coordination/feature.js';
 import { costs } from '../features/costs/feature.js';
-import { groups } from '../features/groups/feature.js';
 import { leases } from '../features/leases/feature.js';
 import { membership } from '../features/membership/feature.js';
 import { playground } from '../features/playground/feature.js';
@@ -24,7 +23,6 @@ export const allFeatures: readonly Feature[] = [
   playground,
   raftExtensions,
   programs,
-  groups,
   membership,
   costs,
   leases,

@@ -7,7 +7,7 @@ import type { Cluster, ClusterControl } from './cluster.js';
 
 const none: readonly never[] = [];
 
-/** The cluster that a room's tabs form, as seen from one of them. It is empty until that tab has joined. */
+/** The cluster that a room's tabs or one of its groups form, as seen from one of them. It is empty until that tab has joined. */
 export class LiveCluster implements Cluster {
   readonly nodes: Cluster['nodes'];
   readonly status: Cluster['status'];
@@ -21,7 +21,10 @@ export class LiveCluster implements Cluster {
 
   constructor(room: RoomSignals) {
     this.#room = room;
-    this.nodes = computed(() => room.info.value?.tabs ?? none);
+    this.nodes = computed(() => {
+      const { tabs = none, group = null } = room.info.value ?? {};
+      return group?.members.flatMap((member) => tabs.find(({ id }) => id === member) ?? []) ?? tabs;
+    });
     this.status = room.status;
     this.faults = room.faults;
     this.byzantineNodes = computed(() => room.info.value?.byzantineNodes ?? none);

@@ -30,7 +30,7 @@ test('replays every setting to a new worker, with the runs last', () => {
   settings.setSpeed(0.5, true);
   settings.setTraceLive(true);
   settings.setAdministrators(['n1']);
-  settings.setMembership('a', { servers: ['n1'], retired: [], removed: [], isGroup: false });
+  settings.setMembership('a', { servers: ['n1'], retired: [], removed: [], participants: null });
   settings.addPublicKey('n2', publicKey);
   settings.setPeerUp('n2', true);
   settings.endRun('b');

@@ -1,6 +1,7 @@
 export { checkDisplayName } from './api/checks.js';
 export { Quorate } from './api/quorate.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
+export { emptyStoredGroups, StoredGroupsSchema } from './document/group-report.js';
 export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export {
   compareDocumentVersions,

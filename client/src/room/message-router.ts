@@ -10,6 +10,19 @@ import type { TabRecord } from './tabs/roster.js';
  */
 const recordIntervalMsPerTab = 5;
 
+/** The messages that a tab accepts from outside its group. The recipients check the sender's authority. */
+const typesAcrossGroups: ReadonlySet<ControlMessage['type']> = new Set([
+  'hello',
+  'digest',
+  'sync',
+  'document',
+  'tab',
+  'command',
+  'commandReply',
+  'group',
+  'groupReport',
+] as const);
+
 /** Routes other tabs' control messages, and changes of the links to them, to the room's components. */
 export class MessageRouter {
   readonly #components: RoomComponents;
@@ -33,6 +46,7 @@ export class MessageRouter {
     controlPlane.onLinkChange((peer, isUp, hasLeft) => this.#linkChanged(peer, isUp, hasLeft));
     controlPlane.onRefused((by, refusal) => this.#receiveRefusal(by, refusal));
     controlPlane.onBadMessage(logBadMessage);
+    components.groupSync.onMet((peer) => this.#greetGroupPeer(peer));
     tunnels.onMessage((from, message) => this.#receive(from, message));
     tunnels.onTunnelChange((peer) => this.#tunnelChanged(peer));
   }
@@ -43,19 +57,22 @@ export class MessageRouter {
 
   #linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
     const { dataPlane, controlPlane, presence, links, commands, trace, antiEntropy, self } = this.#components;
-    const { reachability } = this.#components;
+    const { reachability, groupSync } = this.#components;
     dataPlane.peers.updatePeer(peer);
     if (isUp) {
       // In a large room, a tab requests all records on its first link, instead of receiving them on every link.
-      const tabs = presence.sharedRecords().filter(({ id }) => !reachability.isLargeRoom || id === self);
+      const shared = reachability.isLargeRoom ? [] : presence.sharedRecords(peer);
+      const tabs = presence.roster.list().filter((tab) => tab.id === self || shared.includes(tab));
       // A removed tab learns from this document that it was removed.
       const document = this.#components.document.version?.signed ?? null;
       controlPlane.send(peer, { type: 'hello', document, tabs });
       if (reachability.isLargeRoom && reachability.peers.size === 1) antiEntropy.sendDigest();
       // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
       if (reachability.peers.size === 1) controlPlane.broadcast({ type: 'requestSummaries' });
+      groupSync.linkUp(peer);
       links.linkUp(peer);
     } else {
+      groupSync.linkLost(peer);
       this.#otherVersions.delete(peer);
       commands.linkLost(peer);
       this.#components.document.forget(peer);
@@ -66,7 +83,16 @@ export class MessageRouter {
     }
     links.update();
     trace.follow();
-    presence.own.writeLazily();
+    if (reachability.isInScope(peer)) presence.own.writeLazily();
+  }
+
+  /** Sends a group's new member or visitor the broadcasts that it did not receive while it was outside. */
+  #greetGroupPeer(peer: NodeId): void {
+    const { self, roster, controlPlane, trace } = this.#components;
+    const tab = roster.get(self);
+    if (tab !== undefined) controlPlane.send(peer, { type: 'tab', tab });
+    trace.greet(peer);
+    trace.repeatRequest(peer);
   }
 
   #tunnelChanged(peer: NodeId): void {
@@ -79,12 +105,14 @@ export class MessageRouter {
 
   #receive(from: NodeId, message: ControlMessage): void {
     const { byzantine, trace, answers, antiEntropy, document, dataPlane, commands } = this.#components;
+    if (!this.#components.reachability.isInScope(from) && !typesAcrossGroups.has(message.type)) return;
     if (document.isRemoved(from)) return this.#notifyRemoved(from, message);
     switch (message.type) {
       case 'hello':
         byzantine.linkUp(from);
         this.#mergeState(from, message);
-        trace.greet(from);
+        if (this.#components.reachability.isInAudience(from)) trace.greet(from);
+        this.#components.groupReports.greet(from);
         answers.sendPending();
         break;
       case 'overlay':
@@ -93,6 +121,10 @@ export class MessageRouter {
         return;
       case 'tunnel':
         return this.#components.tunnels.router.receive(from, message);
+      case 'group':
+        return this.#components.groupSync.receive(from, message);
+      case 'groupReport':
+        return this.#components.groupReports.receive(from, message);
       case 'digest':
         return antiEntropy.compare(from, message);
       case 'sync':
@@ -101,7 +133,7 @@ export class MessageRouter {
         break;
       case 'document':
         // This arrived by room broadcast, so it need not be broadcast again.
-        if (this.#components.reachability.isKnown(from)) document.offer(from, message.document, false);
+        if (this.#components.reachability.isKnown(from)) document.room.offer(from, message.document, false);
         break;
       case 'tab':
         if (message.tab.id === from) this.#applyTabRecords([message.tab], from);
@@ -146,12 +178,14 @@ export class MessageRouter {
   /** Merges a neighbour's copy of the room document and of the tabs' records. */
   #mergeState(from: NodeId, { tabs, document }: Extract<ControlMessage, { type: 'hello' | 'sync' }>): void {
     this.#applyTabRecords(this.#components.presence.filterAcceptable(tabs, document), from);
-    if (document !== null) this.#components.document.offer(from, document);
+    if (document !== null) this.#components.document.room.offer(from, document);
   }
 
   #applyTabRecords(tabs: readonly TabRecord[], from: NodeId): void {
-    const { presence, dataPlane } = this.#components;
-    const updated = tabs.filter((tab) => presence.receiveRecord(tab, from));
+    const { presence, dataPlane, reachability } = this.#components;
+    const updated = tabs
+      .filter(({ id }) => id === from || reachability.isInScope(from))
+      .filter((tab) => presence.receiveRecord(tab, from));
     for (const tab of updated) {
       if (presence.roster.get(tab.id) !== undefined) dataPlane.addPublicKey(tab);
       dataPlane.peers.updatePeer(tab.id);

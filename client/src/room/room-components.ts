@@ -4,7 +4,9 @@ import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
 import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
 import { DataPlane } from './data-plane/data-plane.js';
-import { RoomDocumentReplica } from './document/document-replica.js';
+import { RoomDocuments } from './document/room-documents.js';
+import { GroupReports } from './groups/group-reports.js';
+import { GroupSync } from './groups/group-sync.js';
 import { RoomLinks } from './links/room-links.js';
 import { RoomTopology } from './links/room-topology.js';
 import { ByzantineController } from './remote-commands/byzantine-controller.js';
@@ -26,23 +28,21 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
  * link changes, and `Room` to new versions of the document and of this tab's record.
  */
 export function createRoomComponents(options: RoomOptions) {
-  const { self, code, signer, hostKey, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
+  const { self, code, signer, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
   const { scheduler, random, verify, isHidden } = options.page;
   /** Emits when anything in `Room.info()` or the document may have changed. */
   const changed = new Listeners<[]>();
   const flashed = new Listeners<[node: NodeId, serial: number]>();
 
   // What this tab knows about the room. These components send nothing.
-  const document = new RoomDocumentReplica({
-    self,
-    code,
-    signer,
-    hostKey,
+  const replicaOptions = {
+    ...options,
     verify,
     changed,
     stored: options.version,
     dateMs: () => scheduler.dateMs(),
-  });
+  };
+  const document = new RoomDocuments(replicaOptions, options.groups.document);
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   /** The dependencies of most of the remaining components. */
@@ -64,18 +64,20 @@ export function createRoomComponents(options: RoomOptions) {
   const tunnels = new Tunnels({ ...base, createTunnelMesh, presence, controlPlane, trace });
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
   const links = new RoomLinks({ ...base, isObserver: createNode === null, topology, tunnels });
+  const groupSync = new GroupSync({ ...base, controlPlane });
+  const groupReports = new GroupReports({ ...base, controlPlane, links, saver, groupSync });
 
   // This tab's node, and the commands that act on nodes and polls.
   const dataPlane = new DataPlane({ ...base, createNode, presence, controlPlane, trace, tunnels, links });
-  const commands = new RemoteCommands({ ...base, tunnels, links, dataPlane });
+  const commands = new RemoteCommands({ ...base, tunnels, links, groupSync, dataPlane });
   const settings = dataPlane.nodeHandle?.settings ?? null;
   const byzantine = new ByzantineController({ ...base, settings, saver, commands });
   const answers = new PollAnswers({ ...base, presence, saver, tunnels, commands });
 
-  document.onRejected((from, code, message) =>
-    controlPlane.refuse(from, { plane: 'document', code, message }),
-  );
-  document.onHostMismatch(() => presence.own.write({}));
+  document.room.onRejected((from, code, message) => {
+    if (document.hasHostMismatch) presence.own.write({});
+    controlPlane.refuse(from, { plane: 'document', code, message });
+  });
   roster.onForget((node) => trace.forget(node));
   roster.onForget((node) => settings?.forgetPublicKey(node));
   presence.onForgedRecord((tab) => antiEntropy.sendRecord(tab));
@@ -97,6 +99,8 @@ export function createRoomComponents(options: RoomOptions) {
     trace,
     tunnels,
     links,
+    groupSync,
+    groupReports,
     dataPlane,
     commands,
     byzantine,

@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh, Scheduler, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
+import type { StoredGroups } from './document/group-report.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
 import type { StoredPollAnswers } from './remote-commands/stored-answers.js';
@@ -35,6 +36,7 @@ export type PersistedRoomState = {
   readonly byzantine: ByzantineRecords;
   /** The poll answers that this tab knows about. */
   readonly answers: StoredPollAnswers;
+  readonly groups: StoredGroups;
 };
 
 /** The dependencies and initial state of a `Room`. */
@@ -63,6 +65,7 @@ export type RoomOptions = {
   readonly setSignalingEnabled: (wanted: boolean) => void;
   readonly byzantine: PersistedRoomState['byzantine'];
   readonly answers: PersistedRoomState['answers'];
+  readonly groups: PersistedRoomState['groups'];
   readonly save: (state: PersistedRoomState, done: DoneCallback) => void;
   /** The largest room in which this tab links to every other tab. Defaults to 12. */
   readonly maxFullMeshSize: number | undefined;

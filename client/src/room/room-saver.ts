@@ -1,4 +1,5 @@
-import type { RoomDocumentReplica } from './document/document-replica.js';
+import type { StoredGroups } from './document/group-report.js';
+import type { RoomDocuments } from './document/room-documents.js';
 import type { PersistedRoomState, RoomOptions } from './room-options.js';
 import type { TabPresenceTracker } from './tabs/presence.js';
 import { createFailureLogger, type DoneCallback } from './tools/done.js';
@@ -6,20 +7,22 @@ import { createFailureLogger, type DoneCallback } from './tools/done.js';
 /** The part of the persisted state that is not shared with the whole room. */
 type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;
 
-export type RoomSaverDependencies = Pick<RoomOptions, 'save' | keyof RoomSecrets> & {
-  readonly document: RoomDocumentReplica;
+export type RoomSaverDependencies = Pick<RoomOptions, 'save' | 'self' | 'groups' | keyof RoomSecrets> & {
+  readonly document: RoomDocuments;
   readonly presence: TabPresenceTracker;
 };
 
-/** Saves the room document, the roster and this tab's secrets to disk. */
+/** Saves the documents, the roster and this tab's secrets to disk. */
 export class RoomSaver {
   readonly #context: RoomSaverDependencies;
   #secrets: RoomSecrets;
+  #reports: StoredGroups['reports'];
   #isStopped = false;
 
   constructor(context: RoomSaverDependencies) {
     this.#context = context;
     this.#secrets = { byzantine: context.byzantine, answers: context.answers };
+    this.#reports = context.groups.reports;
   }
 
   get secrets(): RoomSecrets {
@@ -27,9 +30,22 @@ export class RoomSaver {
   }
 
   save(done = createFailureLogger('The room could not be saved to disk')): void {
-    const { document, presence, save } = this.#context;
-    if (document.version === null || this.#isStopped) return done(null);
-    save({ version: document.version, tabs: presence.recordsToStore(), ...this.#secrets }, done);
+    const { self, document, presence, save } = this.#context;
+    const { version } = document.room;
+    if (version === null || this.#isStopped) return done(null);
+    const ownGroup = document.groupOf(self) === null ? null : document.group;
+    const groups = { document: ownGroup?.version?.signed ?? null, reports: this.#reports };
+    save({ version, groups, tabs: presence.recordsToStore(), ...this.#secrets }, done);
+  }
+
+  /** The latest report of each group, which keeps its results if its members close their tabs. */
+  get reports(): StoredGroups['reports'] {
+    return this.#reports;
+  }
+
+  saveReports(reports: StoredGroups['reports']): void {
+    this.#reports = reports;
+    this.save();
   }
 
   saveSecrets(changed: Partial<RoomSecrets>, done: DoneCallback): void {

@@ -1,7 +1,7 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/shared/core';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Member } from '@quorate/shared/wire';
-import type { RoomInfo } from '../api/types.js';
+import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import type { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
 import type { NodeAction } from './control-plane/remote-command.js';
@@ -9,8 +9,10 @@ import { leftRoomCrashReason } from './data-plane/data-plane.js';
 import type { DocumentChange } from './document/changes.js';
 import { getRoomSettings, listActiveRuns, type RoomDocument, type RunEntry } from './document/document.js';
 import { describeHostVerification } from './document/host-key.js';
-import { checkControlPermission, getRoomRole } from './document/permissions.js';
+import { checkControlPermission, getRoomRole, listSigners } from './document/permissions.js';
 import type { RoomDocumentVersion } from './document/signed.js';
+import type { GroupReports } from './groups/group-reports.js';
+import type { GroupSync } from './groups/group-sync.js';
 import type { RoomLinks } from './links/room-links.js';
 import { MessageRouter } from './message-router.js';
 import type { ByzantineController } from './remote-commands/byzantine-controller.js';
@@ -41,6 +43,8 @@ export class Room {
   readonly trace: TraceExchange;
   readonly byzantine: ByzantineController;
   readonly answers: PollAnswers;
+  readonly groupSync: GroupSync;
+  readonly groupReports: GroupReports;
   readonly #components: RoomComponents;
   readonly #router: MessageRouter;
   /** Controls whether this tab is connected to the signaling server. */
@@ -68,10 +72,15 @@ export class Room {
     this.trace = components.trace;
     this.byzantine = components.byzantine;
     this.answers = components.answers;
+    this.groupSync = components.groupSync;
+    this.groupReports = components.groupReports;
     this.onChange = components.changed.add;
     this.onFlash = components.flashed.add;
     this.#router = new MessageRouter(components);
-    components.document.onVersion((version, mustBroadcast) => this.#adopt(version, mustBroadcast));
+    components.document.onRoomVersion((version, mustBroadcast) => {
+      if (mustBroadcast) this.#spread(version);
+    });
+    components.document.onVersion((version) => this.#adopt(version));
     components.presence.own.onPublish((tab) => this.#publishRecord(tab));
     this.#signaling = new SignalingPolicy(setSignalingEnabled, () => page.scheduler.now());
     this.#begin();
@@ -115,7 +124,20 @@ export class Room {
     return this.document?.host === this.self;
   }
 
-  /** True if this tab may control the cluster, as host, co-host or a student with full permissions. */
+  /** True if this tab is the host or a co-host. */
+  get isSigner(): boolean {
+    return getRoomRole(this.#components.document.version, this.self) !== 'student';
+  }
+
+  /** True if this tab is the host or, in the host's absence, the first co-host that is present. */
+  get isActingHost(): boolean {
+    const { version } = this.#components.document;
+    return (
+      version !== null && listSigners(version).find((id) => this.reachability.isPresent(id)) === this.self
+    );
+  }
+
+  /** True if this tab may control the cluster: as host, co-host, group member or student with full permissions. */
   get canControl(): boolean {
     return (
       this.nodeHandle !== null &&
@@ -136,13 +158,12 @@ export class Room {
 
   /** The run that this tab is viewing and that its controls act on. Null if no run is active. */
   get runInView(): RunEntry | null {
-    return this.trace.runInView;
+    return listActiveRuns(this.document)[0] ?? null;
   }
 
-  /** Selects which active run to display. Null selects the tab's own run, or else the first one. */
-  show(run: RunId | null): void {
-    this.trace.selectRun(run);
-    this.#components.changed.emit();
+  /** Displays and controls a group of which this tab is not a member. Null closes the group. */
+  openGroup(number: number | null): void {
+    this.#components.document.openGroup(number);
   }
 
   info(): RoomInfo {
@@ -155,11 +176,13 @@ export class Room {
       canControl: this.canControl,
       ...describeHostVerification(version?.document.host ?? null, this.self, this.#options.hostKey),
       hostMismatch: document.hasHostMismatch,
-      rejectedUpdates: document.rejectedUpdates,
+      rejectedUpdates: document.room.rejectedUpdates,
       authFailures: this.#authFailures.entries,
       server: this.reachability.server,
       poll: this.answers.info(),
       ...getRoomSettings(this.document),
+      version: document.room.version?.document.version ?? 0,
+      group: this.groupSync.info(),
       ...presence.info(),
       unreachable: this.reachability.unreachable,
       byzantineNodes: listActiveRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
@@ -168,11 +191,12 @@ export class Room {
     };
   }
 
-  /** Returns true if a node can take part in a run: its tab is present and it has not crashed. */
+  getAvailability(node: NodeId): NodeAvailability {
+    return this.#components.presence.getAvailability(node);
+  }
+
   isUp(node: NodeId): boolean {
-    const record = this.#components.presence.roster.get(node);
-    if (record === undefined || record.nodeState === 'crashed') return false;
-    return this.reachability.isPresent(node) && !this.#components.document.isRemoved(node);
+    return this.getAvailability(node) === 'up';
   }
 
   /** Applies the member list received from the signaling server. */
@@ -237,17 +261,18 @@ export class Room {
   halt(): void {
     this.#halted = true;
     this.#components.saver.stop();
+    this.groupReports.stop();
     this.#components.controlPlane.overlay.stop();
     this.#components.tunnels.close();
     this.#options.mesh.close();
     this.nodeHandle?.crash('another tab has taken over this node');
   }
 
-  /** Persists and applies a new document version, and broadcasts it if `mustBroadcast` is set. */
-  #adopt(version: RoomDocumentVersion, mustBroadcast: boolean): void {
+  /** Persists and applies a new document version. */
+  #adopt(version: RoomDocumentVersion): void {
     const { controlPlane, presence } = this.#components;
     this.#components.saver.save();
-    if (mustBroadcast) this.#spread(version);
+    controlPlane.followScope();
     for (const peer of version.document.removed) controlPlane.overlay.peer(peer, false);
     this.links.update();
     presence.followRemovals(version.document.removed);
@@ -258,9 +283,11 @@ export class Room {
 
   #spread({ signed: document }: RoomDocumentVersion): void {
     const { controlPlane } = this.#components;
-    if (this.#hasDocument || !this.reachability.isLargeRoom)
+    const areGroupsWorking = this.#components.document.workingGroups !== null;
+    if (!areGroupsWorking && (this.#hasDocument || !this.reachability.isLargeRoom))
       return controlPlane.broadcast({ type: 'document', document });
-    // A new tab's first version is news only to neighbours that joined at the same time.
+    // A new tab's first version is news only to neighbours that joined at the same time. While groups work,
+    // every tab passes each version on.
     for (const peer of this.reachability.peers)
       controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
   }
@@ -278,6 +305,8 @@ export class Room {
     if (version === null) return;
     this.#hasDocument = true;
     const { document } = version;
+    this.groupSync.follow();
+    this.groupReports.follow();
     this.trace.buffer.followRuns(document.runs, document.removed);
     this.trace.summaries.followRuns(document.runs, document.removed);
     this.trace.follow();
@@ -308,6 +337,7 @@ export class Room {
     this.#updateSignaling();
     presence.own.refresh();
     antiEntropy.sendDigest();
+    this.groupSync.repair();
     this.trace.follow();
     // In a large room a summary may have been lost, and an idle cluster sends no new ones.
     this.trace.repeatSummary();

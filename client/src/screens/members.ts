@@ -1,4 +1,6 @@
-import type { ActiveFault, ByzantineStrategy, ClusterStatus, GroupInfo } from '../api/types.js';
+import type { FaultWithId } from '@quorate/shared/faults';
+import type { ActiveFault, ByzantineStrategy, ClusterStatus } from '../api/types.js';
+import type { RunIdentity } from '../cluster/cluster.js';
 import { epochColourIndex } from '../model/layout/diagram-style.js';
 import { getNodeAppearance, isNodeIsolated } from '../model/layout/node-appearance.js';
 import type { Member, MembershipRole } from '../model/membership/member.js';
@@ -62,7 +64,7 @@ export function getClusterMembers(
  */
 export function getGroupMembers(
   stores: Stores<'cluster' | 'viewStore' | 'roster' | 'navigation'>,
-  group: Pick<GroupInfo, 'run' | 'voters' | 'faults' | 'protocol' | 'nodes'>,
+  group: RunIdentity & Pick<ClusterStatus, 'nodes'> & { readonly faults: readonly FaultWithId[] },
 ): readonly ClusterMember[] {
   const { run, voters, faults, protocol } = group;
   const nodes = Object.entries(group.nodes).map(([id, { observation }]): [string, NodeView] => {

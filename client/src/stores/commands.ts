@@ -12,7 +12,7 @@ import {
 import type { RoomSignals } from '../room/index.js';
 import { commonText } from '../ui/text/common.text.js';
 import { language } from '../ui/text/language.js';
-import { getGroups, getOwnGroup, getTabs, isSpectator } from './room.js';
+import { getTabs, isSpectator } from './room.js';
 import type { Roster } from './roster.js';
 import { onRunChange } from './run-change.js';
 import { errorsText, groupText } from './text.js';
@@ -173,10 +173,7 @@ export class CommandStore {
     if (!isRunActive(this.#cluster)) return text.notRunning;
     const { isMember, running } = this.#cluster.status.value;
     if (isMember) return running ? null : text.crashed;
-    const ownGroup = getOwnGroup(this.#room);
-    return ownGroup === undefined
-      ? groupText.value.onlyWatches
-      : groupText.value.elsewhere(groupText.value.name(ownGroup.number));
+    return groupText.value.onlyWatches;
   }
 
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
@@ -190,8 +187,7 @@ export class CommandStore {
 
   /** Returns the id of the run that receives this tab's commands. */
   #ownRun(): string | null {
-    if (getGroups(this.#room).length === 0) return this.#cluster.status.value.run;
-    return getOwnGroup(this.#room)?.run ?? null;
+    return this.#cluster.status.value.run;
   }
 
   #recordOwnCommand(index: number, text: string): void {

@@ -36,8 +36,8 @@ export function createStores(
   { cluster, room, connection }: Stores<'cluster' | 'room' | 'connection'>,
   reducers: ReadonlySignal<TraceReducers | null> = loadedReducers,
 ): Stores {
-  const viewStore = new ViewStore(cluster, room, reducers);
-  const roster = new Roster(cluster, room, viewStore);
+  const viewStore = new ViewStore(cluster, reducers);
+  const roster = new Roster(cluster, viewStore);
   const commands = new CommandStore(cluster, room, viewStore, roster);
   const navigation = new NavigationStore(cluster, room);
   const selection = new SelectionStore(cluster, room);

@@ -2,7 +2,7 @@ import { computed, type ReadonlySignal, type Signal, signal } from '@preact/sign
 import { type Cluster, isRunActive } from '../cluster/cluster.js';
 import { loadPreference, savePreference } from '../preferences.js';
 import type { RoomSignals } from '../room/index.js';
-import { getGroups, isHost, isSpectator } from './room.js';
+import { getRoomInfo, isHost, isSpectator } from './room.js';
 
 /** The names of the main screens inside a room. */
 export type ViewName = 'lobby' | 'cluster' | 'my-node';
@@ -51,9 +51,8 @@ export class NavigationStore {
       return isStudent && innerWidth < narrowPx ? 'my-node' : 'cluster';
     });
     this.isOverview = computed(() => {
-      const groups = getGroups(room);
-      if (groups.length === 0) return false;
-      return this.chosenOverview.value ?? (groups.length > 1 && !groups.some((group) => group.own));
+      const info = getRoomInfo(room);
+      return Boolean(info?.groupWork?.assignment) && (this.chosenOverview.value ?? info?.group === null);
     });
   }
 

@@ -2,10 +2,8 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { NodeInfo } from '../api/types.js';
 import { type Cluster, getProtocolKind } from '../cluster/cluster.js';
 import { getEligibleVoterTabs, isTabRunning } from '../model/membership/tabs.js';
-import type { RoomSignals } from '../room/index.js';
 import { abbreviateNames } from '../ui/abbreviate.js';
 import { commonText } from '../ui/text/common.text.js';
-import { getGroups } from './room.js';
 import type { ViewStore } from './view-store.js';
 
 /** Lists the cluster's nodes for display: their order, their short names and which one is the user's. */
@@ -13,12 +11,10 @@ export class Roster {
   /** The ids of the displayed run's nodes in ring order, voters first. */
   readonly nodes: ReadonlySignal<readonly string[]>;
   readonly #cluster: Cluster;
-  readonly #room: RoomSignals | null;
   readonly #names: ReadonlySignal<ReadonlyMap<string, string>>;
 
-  constructor(cluster: Cluster, room: RoomSignals | null, viewStore: ViewStore) {
+  constructor(cluster: Cluster, viewStore: ViewStore) {
     this.#cluster = cluster;
-    this.#room = room;
     this.#names = computed(() => {
       const short = abbreviateNames(this.tabs.map(tabName));
       return new Map(this.tabs.map(({ id }, i) => [id, short[i] ?? '']));
@@ -44,11 +40,9 @@ export class Roster {
   }
 
   /**
-   * The ids of the nodes that submit commands to the cluster without being one of its servers. Empty while
-   * the room is split into groups.
+   * The ids of the nodes that submit commands to the cluster without being one of its servers.
    */
   get clients(): readonly string[] {
-    if (getGroups(this.#room).length > 0) return [];
     return getEligibleVoterTabs(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
   }
 

@@ -16,7 +16,9 @@ export const errors: typeof errorsText.value = {
   'poll-open': '설문이 끝날 때까지 기다리세요.',
   'not-running': '실행 중이 아닙니다. 먼저 프로토콜을 시작하세요.',
   'already-running': '이미 실행 중입니다. 먼저 종료하세요.',
-  'in-another-group': '그 탭은 이미 다른 그룹에 있습니다.',
+  'no-group': '아직 그룹이 없습니다.',
+  'group-full': '그 그룹은 자리가 다 찼습니다. 다른 그룹을 고르세요.',
+  conflict: '다른 그룹원이 먼저 했습니다.',
   'not-in-room': '이 탭은 방에 들어가 있지 않습니다.',
   watching: '관람 전용 화면입니다.',
   crashed: '이 노드는 다운되었습니다. 먼저 재시작하세요.',
@@ -71,6 +73,5 @@ export const notices: typeof noticesText.value = {
 export const group: typeof groupText.value = {
   name: (n) => `그룹 ${n}`,
   onlyWatches: '이 탭은 그룹에 속하지 않아 관람만 할 수 있습니다.',
-  elsewhere: (group) => `내 노드는 ${group}에 있습니다. 명령을 보내려면 그 그룹으로 전환하세요.`,
   count: (n) => `그룹 ${formatNumber(n)}개`,
 };

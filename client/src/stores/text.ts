@@ -18,7 +18,9 @@ export const errorsText = defineText('errors', {
   'poll-open': 'Wait until the poll has closed.',
   'not-running': 'Nothing is running. Start a protocol first.',
   'already-running': 'A protocol is already running. Stop it first.',
-  'in-another-group': 'That tab is already in another group.',
+  'no-group': 'There is no group yet.',
+  'group-full': 'That group is full. Choose another.',
+  conflict: 'Another member of the group did that first.',
   'not-in-room': 'This tab is not in a room.',
   watching: 'This page is watch-only.',
   crashed: 'This node has crashed. Restart it first.',
@@ -75,6 +77,5 @@ export const noticesText = defineText('notices', {
 export const groupText = defineText('group', {
   name: (n: number) => `Group ${n}`,
   onlyWatches: 'This tab is not in a group, so it can only watch.',
-  elsewhere: (group: string) => `Your node is in ${group}. Switch to that group to submit a command.`,
   count: (n: number) => formatCount(n, 'group'),
 });

@@ -72,7 +72,6 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
   };
   const store = new ViewStore(
     cluster as unknown as Cluster,
-    null,
     loaded,
     new ErrorGuard((cause) => reported.push(cause)),
   );

@@ -15,7 +15,6 @@ import { localToClusterTime } from '../model/view-state/clock.js';
 import type { TraceRecording } from '../model/view-state/recording.js';
 import type { MultiRunEventBatch, RunViews } from '../model/view-state/reduce-runs.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from '../model/view-state/state.js';
-import type { RoomSignals } from '../room/index.js';
 import { FrameRateLimiter } from '../ui/frame-rate-limiter.js';
 import { ErrorGuard } from '../ui/platform/error-guard.js';
 import { TimeTravel } from './time-travel.js';
@@ -83,7 +82,6 @@ export class ViewStore {
   readonly safety: ReadonlySignal<SafetyReport | null>;
   readonly #now = signal(emptyViewState(null));
   readonly #cluster: Cluster;
-  readonly #room: RoomSignals | null;
   readonly #reducers: ReadonlySignal<TraceReducers | null>;
   readonly #painters = new Set<(frame: RenderFrame) => void>();
   #views: RunViews = new Map();
@@ -117,12 +115,11 @@ export class ViewStore {
    */
   constructor(
     cluster: Cluster,
-    room: RoomSignals | null,
+
     reducers: ReadonlySignal<TraceReducers | null>,
     guard = new ErrorGuard(),
   ) {
     this.#cluster = cluster;
-    this.#room = room;
     this.#reducers = reducers;
     this.#guard = guard;
     if (cluster.stoppedRun != null) {
@@ -335,9 +332,8 @@ export class ViewStore {
 
   #updateProtocols(): void {
     const last = [...this.#protocols].filter(([run]) => run === this.#shown);
-    const current = [...(this.#room?.groups.peek() ?? []), this.#cluster.status.peek()].flatMap(
-      ({ run, protocol }) => (run === null || protocol === null ? [] : [[run, protocol] as const]),
-    );
+    const { run, protocol } = this.#cluster.status.peek();
+    const current = run === null || protocol === null ? [] : [[run, protocol] as const];
     this.#protocols = new Map([...last, ...current]);
   }
 }

@@ -10,11 +10,9 @@ import { findUnconvergedState, RoomInvariantChecker, type RoomViolation } from '
 import { RoomNemesis } from './nemesis.js';
 import {
   createDismissCoHostAction,
-  createGroupOtherTabsAction,
   createRenameAction,
   createRestartAction,
   createStartRunAction,
-  createTransferLeadershipAction,
   endRoomAction,
   sampleUserAction,
   stopSignalingAction,
@@ -171,7 +169,8 @@ export class RoomFuzzer {
     const silent = openTabs.find(({ isFrozen }) => isFrozen);
     if (silent !== undefined && awake.includes(host) && nextBoolean(this.#random, 0.1))
       return this.#perform(host, createRestartAction(silent.id, 'control'));
-    if (awake.includes(host) && nextBoolean(this.#random, 0.3) && this.#driveRun(host)) return;
+    if (awake.includes(host) && nextBoolean(this.#random, 0.3) && host.room.document && !host.room.run)
+      return this.#perform(host, createStartRunAction({ random: this.#random }));
     // The host performs most actions.
     const actor = nextBoolean(this.#random, 0.5) && awake.includes(host) ? host : tab;
     this.#perform(actor, sampleUserAction({ tab: actor, tabs, random: this.#random, serial }));
@@ -180,33 +179,6 @@ export class RoomFuzzer {
   #forgeTabRecord(tab: VirtualTab, victim = pickRandom(this.#random, this.sim.tabs)): void {
     sendForgedTabRecord(tab, this.sim.tabs, victim.id);
     this.#logEvent(`${tab.name} forges a record saying that another tab has left`);
-  }
-
-  /**
-   * Gives the host something to do while its own node is in no run: it starts a run, or transfers leadership
-   * in the run that it is watching. Returns whether the host acted.
-   */
-  #driveRun(host: VirtualTab): boolean {
-    const { tabs, openTabs } = this.sim;
-    const { run, runInView } = host.room;
-    if (host.room.document === null || run !== null) return false;
-    if (runInView === null) {
-      const isOutside = nextBoolean(this.#random, 0.2);
-      this.#perform(
-        host,
-        isOutside
-          ? createGroupOtherTabsAction({ tab: host, tabs })
-          : createStartRunAction({ random: this.#random }),
-      );
-      return true;
-    }
-    const { leader } = host.quorate.status();
-    this.#perform(host, createTransferLeadershipAction({ tabs, random: this.#random }));
-    const leading = openTabs.find(({ id }) => id === leader);
-    if (leading === undefined || nextBoolean(this.#random, 0.5)) return true;
-    this.#nemesis.kill(leading);
-    this.#logEvent(`the leader ${leading.name} is killed`);
-    return true;
   }
 
   /**

@@ -55,12 +55,6 @@ export function createStartRunAction({ random }: Pick<SimulatedUser, 'random'>):
   return { text: `start ${protocol}`, needs: 'control', call: (quorate) => quorate.start({ protocol }) };
 }
 
-/** Returns an action that puts all other open tabs in one group, leaving the acting tab outside it. */
-export function createGroupOtherTabsAction({ tab, tabs }: Pick<SimulatedUser, 'tab' | 'tabs'>): UserAction {
-  const others = tabs.flatMap((each) => (each !== tab && each.isOpen ? [each.id] : []));
-  return { text: 'group the other tabs', needs: 'control', call: ({ groups }) => groups.split([others]) };
-}
-
 /** Returns an action that transfers leadership to a random tab. */
 export function createTransferLeadershipAction(actor: Pick<SimulatedUser, 'tabs' | 'random'>): UserAction {
   const node = pickRandom(actor.random, actor.tabs).id;
@@ -132,10 +126,10 @@ const weightedActions: readonly WeightedAction[] = [
     2,
     ({ random }) => {
       const groups = nextInt(random, 1, 2);
-      return { text: 'split', needs: 'control', call: (quorate) => quorate.groups.split(groups) };
+      return { text: 'split', needs: 'co-host', call: (quorate) => quorate.groups.split(groups) };
     },
   ],
-  [1, () => ({ text: 'stop groups', needs: 'control', call: ({ groups }) => groups.stop() })],
+  [1, () => ({ text: 'merge', needs: 'co-host', call: ({ groups }) => groups.merge() })],
   [
     3,
     (actor) => {

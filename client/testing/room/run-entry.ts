@@ -6,7 +6,6 @@ export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<
   return {
     id,
     protocol: 'raft',
-    group: null,
     voters,
     servers: voters,
     retired: [],

@@ -8,6 +8,7 @@ import {
   createRoomDocument,
   emptyByzantineRecords,
   emptyStoredAnswers,
+  emptyStoredGroups,
   type PersistedRoomState,
   Quorate,
   Room,
@@ -24,7 +25,11 @@ import { type SimulatedInfrastructure, VirtualPagePorts } from './page-ports.js'
 import { SimulatedPageScheduler } from './page-scheduler.js';
 import type { VirtualServerConnection } from './simulated-signaling-server.js';
 
-const noSecrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
+const noSecrets = {
+  byzantine: emptyByzantineRecords,
+  answers: emptyStoredAnswers,
+  groups: emptyStoredGroups,
+};
 /**
  * Maximum time that a page takes, after it is unfrozen, to notice that another page has taken over its node.
  * A page checks this whenever it renews its lease on the node's identity.
@@ -81,7 +86,7 @@ export class VirtualTab {
   #version: RoomDocumentVersion | null = null;
   #activeVersion: RoomDocumentVersion | null = null;
   #tabs: readonly TabRecord[] = [];
-  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers'> = noSecrets;
+  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups'> = noSecrets;
   #generation = 0;
   #profiles = 1;
   #clockOffsetMs = 0;
@@ -332,7 +337,7 @@ export class VirtualTab {
         ? null
         : (listener) => ports.createNodeHandle(this.#generation, listener, this.loadProgram),
       setSignalingEnabled,
-      save: ({ version, tabs, byzantine, answers }, done) => {
+      save: ({ version, tabs, byzantine, answers, groups }, done) => {
         if (!this.#isSuperseded(scheduler) && version !== this.#activeVersion) {
           this.#activeVersion = version;
           this.#environment.onVersion?.(this, version);
@@ -343,7 +348,7 @@ export class VirtualTab {
           return scheduler.soon(() => done(null));
         this.#version = version;
         this.#tabs = tabs;
-        this.#secrets = { byzantine, answers };
+        this.#secrets = { byzantine, answers, groups };
         scheduler.soon(() => done(null));
       },
       ...this.#secrets,

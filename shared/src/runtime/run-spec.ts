@@ -21,8 +21,8 @@ export type Membership = {
    * servers ignore them.
    */
   readonly retired?: readonly NodeId[];
-  /** True if only the servers take part in the run. If false, any other node in the room may be a client. */
-  readonly isGroup: boolean;
+  /** The only nodes that take part, as servers or as clients. If null, any node in the room may be a client. */
+  readonly participants: readonly NodeId[] | null;
   /** Nodes that have been removed from the room, servers included. */
   readonly removed: readonly NodeId[];
 };

@@ -74,7 +74,7 @@ function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeLis
 /** Creates a `Room` that uses the browser's WebRTC, cryptography and Web Workers, starting from stored state. */
 export function createBrowserRoom(
   { nodeId: self, identity, code, name, claim }: LocalMember,
-  { version, tabs, byzantine, answers }: StoredRoom,
+  { version, tabs, byzantine, answers, groups }: StoredRoom,
   signaling: SignalingClient,
   options: Pick<RoomOptions, 'hostKey' | 'maxFullMeshSize' | 'save' | 'onOver'>,
 ): Room {
@@ -95,6 +95,7 @@ export function createBrowserRoom(
     tabs,
     byzantine,
     answers,
+    groups,
     signer: claim === null ? null : signer,
     createNode: claim === null ? null : (listener) => createNodeHandle(claim, listener),
     setSignalingEnabled: (wanted) => (wanted ? signaling.resume() : signaling.pause()),

@@ -9,10 +9,12 @@ import {
   decodeDocumentVersion,
   emptyByzantineRecords,
   emptyStoredAnswers,
+  emptyStoredGroups,
   InvalidDocumentVersionError,
   type PersistedRoomState,
   type RoomDocumentVersion,
   SignedDocumentSchema,
+  StoredGroupsSchema,
   StoredPollAnswersSchema,
   TabRecordSchema,
   verifyDocumentSignatures,
@@ -25,6 +27,7 @@ type StoredRecord = {
   readonly tabs: unknown;
   readonly byzantine: unknown;
   readonly answers: unknown;
+  readonly groups: unknown;
   /**
    * Whether this tab learned the host's key from an invitation link, as opposed to trusting it on first use.
    */
@@ -51,6 +54,7 @@ export const emptyStoredRoom: StoredRoom = {
   tabs: [],
   byzantine: emptyByzantineRecords,
   answers: emptyStoredAnswers,
+  groups: emptyStoredGroups,
   byLink: false,
   savedAtMs: null,
   wasDiscarded: false,
@@ -82,6 +86,7 @@ export class RoomStorage {
     const tabs = v.safeParse(v.array(TabRecordSchema), stored.tabs);
     const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
     const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
+    const groups = v.safeParse(StoredGroupsSchema, stored.groups);
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
       tabs: tabs.success ? tabs.output : [],
@@ -89,6 +94,7 @@ export class RoomStorage {
       // again.
       byzantine: byzantine.success ? byzantine.output : emptyByzantineRecords,
       answers: answers.success ? answers.output : emptyStoredAnswers,
+      groups: groups.success ? groups.output : emptyStoredGroups,
       byLink: stored.byLink,
       savedAtMs: stored.savedAtMs,
       wasDiscarded: version === null,

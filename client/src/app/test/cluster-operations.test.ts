@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { startGroups } from '../../../testing/simulated-room/groups.js';
 import {
   getDeliveredMessages,
   getTabByIndex,
@@ -164,8 +165,10 @@ describe('cluster operations in a room', () => {
     const { host, tabs } = sim;
     const members = tabsExcept(tabs, host).toReversed();
     const ids = members.map(({ id }) => id);
-    const [run] = await sim.waitFor(host.quorate.groups.split([ids]));
-    await sim.waitFor(host.quorate.reconfigure(ids.slice(0, 4), run));
+    await startGroups(sim, [members]);
+    host.quorate.groups.show(1);
+    sim.advanceUntil(() => host.quorate.status().run !== null);
+    await sim.waitFor(host.quorate.reconfigure(ids.slice(0, 4)));
     // The host learns of the new configuration from the voters' next summaries.
     sim.advanceUntil(() => host.quorate.status().voters.length === 4);
     expect(host.quorate.status().voters.toSorted()).toEqual(ids.slice(0, 4).toSorted());

@@ -2,6 +2,7 @@ import { createCustomProtocol } from '@quorate/shared/programs';
 import { expect, it } from 'vitest';
 import { correctElectionPrograms, doubleVoter } from '../../../../shared/testing/election-programs.js';
 import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
+import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { loadAssignments } from '../../monitor/assignment-check.js';
 
@@ -34,9 +35,11 @@ it('runs offered code only once the host starts it, and only on the voters', asy
   sim.advanceUntil(() => student.room().canControl);
   const run = { protocol: 'custom', options: ping, voters: ids.slice(0, 2) };
   await expect(sim.waitFor(student.start(run))).rejects.toMatchObject({ code: 'not-host' });
-  await expect(sim.waitFor(student.groups.split([run.voters], run))).rejects.toMatchObject({
+  await startGroups(sim, 2, { kind: 'lab', id: 'crash-raft' });
+  await expect(sim.waitFor(student.start({ ...run, voters: ids.slice(1) }))).rejects.toMatchObject({
     code: 'not-host',
   });
+  await sim.waitFor(host.groups.merge());
   expect(loadedAt.size).toBe(0);
 
   await sim.waitFor(host.start(run));

@@ -87,14 +87,6 @@ test('subscribes to other nodes’ trace events only while the current screen ne
   expect(observed.slice(-4)).toEqual(['run', 'own', 'run', 'own']);
 });
 
-test('subscribes to no traces while the overview of all groups is shown', () => {
-  const { stores, groups, observed } = makeStores();
-  stores.navigation.chosenView.value = 'cluster';
-  expect(observed.at(-1)).toBe('run');
-  groups.value = [{ own: false }, { own: false }] as unknown as readonly GroupInfo[];
-  expect(observed.at(-1)).toBe('nothing');
-});
-
 test('clears the selected node when the next run starts', () => {
   const { stores, selectRun } = makeStores();
   stores.selection.inspect({ node: 'a' });

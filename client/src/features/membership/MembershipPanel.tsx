@@ -4,7 +4,6 @@ import { rotateVoters } from '../../model/membership/voters.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useClusterMembers } from '../../screens/members.js';
 import { useStores } from '../../stores/index.js';
-import { getGroups } from '../../stores/room.js';
 import {
   addVoter,
   cancelChange,
@@ -23,9 +22,8 @@ export function MembershipPanel() {
   const status = cluster.status.value;
   const { voters, incoming, learners } = status;
   const members = useClusterMembers().filter(({ id }) => voters.includes(id));
-  const taken = new Set([...voters, ...getGroups(room).flatMap((group) => group.voters)]);
-  const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !taken.has(tab.id));
-  const rotated = getGroups(room).length > 0 ? null : rotateVoters(roster.tabs, voters);
+  const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id));
+  const rotated = rotateVoters(roster.tabs, voters);
   // Without a room there are no tabs to close, so a crashed node counts as absent.
   const presentTabs = roster.tabs.filter(room === null ? isTabRunning : (tab) => tab.presence === 'here');
   const isHere = (id: string): boolean => presentTabs.some((tab) => tab.id === id);

@@ -1,8 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
+import { isNodeUp } from '../../api/availability.js';
 import type { LessonInfo, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { getAnonymousName, recordPollResult } from '../../features/polls/poll-results.js';
-import { isNodeUp, isTabResponding } from '../../model/membership/tabs.js';
+import { isTabResponding } from '../../model/membership/tabs.js';
 import { listAvailableTabs } from '../common/start.js';
 import { type CourseEntry, findLesson } from '../curriculum.js';
 import type { Lesson, Scene, StudentTask } from '../lesson.js';

@@ -1,8 +1,8 @@
 import type { ComponentChildren, FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { isNodeUp } from '../../api/availability.js';
 import { EvidenceList } from '../../features/byzantine/Evidence.js';
 import { LeasesPanel } from '../../features/leases/LeasesPanel.js';
-import { isNodeUp } from '../../model/membership/tabs.js';
 import { DeliveriesPanel } from '../../protocols/common/broadcast/DeliveriesPanel.js';
 import { ClusterPanel } from '../../screens/cluster/diagram/ClusterPanel.js';
 import { SpaceTimePanel } from '../../screens/cluster/events/SpaceTimePanel.js';

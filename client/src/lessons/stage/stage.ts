@@ -3,6 +3,7 @@ import type { FaultInput } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
+import { isNodeUp } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type {
   ClusterStatus,
@@ -13,7 +14,7 @@ import type {
 } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
-import { isNodeUp, isTabResponding } from '../../model/membership/tabs.js';
+import { isTabResponding } from '../../model/membership/tabs.js';
 
 /** The clock that a script uses to wait. `SimulatedCluster` implements it with virtual time. */
 export type StageClock = {
@@ -94,8 +95,6 @@ export class Stage {
 
   /** The nodes whose tabs are present, whether or not they have crashed, in the order in which they joined. */
   get nodes(): readonly NodeId[] {
-    const { group, voters } = this.status;
-    if (group !== null) return voters;
     return this.cluster.nodes.value.flatMap(({ id, watching, presence }) =>
       watching || presence !== 'here' ? [] : id,
     );
@@ -223,7 +222,7 @@ export class Stage {
     this.#breakpoints.clear();
   }
 
-  /** Stops the run, if there is one. In a room that is split into groups, it stops all of them. */
+  /** Stops the run, if there is one. */
   async stop(): Promise<void> {
     for (let { run } = this.status; run !== null; { run } = this.status) {
       if (this.#isCancelled) throw new StageCancelledError();

@@ -1,3 +1,4 @@
+import { getAvailability } from '../../api/availability.js';
 import type { ClusterStatus, NodeInfo } from '../../api/types.js';
 
 /** Returns the tabs that can become voters: those that are present and are not spectators. */
@@ -14,12 +15,7 @@ export function isTabRunning(tab: NodeInfo): boolean {
  * Returns whether the tab is open and responding. The tab of a sleeping phone is open but does not respond.
  */
 export function isTabResponding(tab: NodeInfo): boolean {
-  return tab.presence === 'here' && tab.link !== 'silent';
-}
-
-/** Returns whether the tab is responding and its node is not crashed. */
-export function isNodeUp(tab: NodeInfo): boolean {
-  return isTabResponding(tab) && tab.nodeState !== 'crashed';
+  return ['up', 'crashed'].includes(getAvailability(tab));
 }
 
 /** Returns the run's members whose tabs are closed. They cannot be restarted remotely. */

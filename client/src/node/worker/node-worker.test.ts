@@ -319,7 +319,7 @@ describe('runs', () => {
 
   test('rejects messages from a node that was removed, but only in the run that the membership is for', () => {
     const { clock, ada, ben } = startPair('best-effort');
-    const membership = { servers: [adaId, benId], retired: [], removed: [benId], isGroup: false };
+    const membership = { servers: [adaId, benId], retired: [], removed: [benId], participants: null };
     clock.advance(100);
     ada.send({ type: 'membership', run: 'run2', membership });
     ben.broadcast('pizza');
@@ -344,7 +344,7 @@ describe('runs', () => {
     const before = commitIndex();
     clock.advance(2_000);
     expect(commitIndex()).toBe(before);
-    const membership = { servers: [adaId], retired: [], removed: [benId], isGroup: false };
+    const membership = { servers: [adaId], retired: [], removed: [benId], participants: null };
     send({ type: 'membership', run, membership });
     clock.advance(2_000);
     expect(commitIndex()).toBeGreaterThan(before);

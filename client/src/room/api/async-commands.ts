@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
+import { isParticipant } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
 
@@ -29,7 +30,8 @@ export function sendNodeCommand(room: Room, node: NodeId, action: NodeAction): P
 export async function restartCrashedNodes(room: Room, isSelected: (node: NodeId) => boolean): Promise<void> {
   const crashed = room
     .info()
-    .tabs.filter(
+    .tabs.filter(({ id }) => isParticipant(room.document, id))
+    .filter(
       ({ id, presence, nodeState }) => presence === 'here' && nodeState === 'crashed' && isSelected(id),
     );
   const restarts = await Promise.allSettled(crashed.map(({ id }) => sendNodeCommand(room, id, 'restart')));

@@ -27,10 +27,7 @@ export class RoomBreakpointsApi implements BreakpointsApi {
     const add = [{ id, breakpoint, hitBy: null }];
     await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: [], add });
     // The document reaches each tab at a different time, so wait for the nodes to confirm that they have it.
-    const silent = room.info().tabs.flatMap(({ id, link }) => (link === 'silent' ? id : []));
-    const nodes = (breakpoint.nodes ?? run.servers).filter(
-      (node) => room.isUp(node) && !silent.includes(node),
-    );
+    const nodes = (breakpoint.nodes ?? run.servers).filter((node) => room.isUp(node));
     try {
       await Promise.all(nodes.map((node) => sendNodeCommand(room, node, { kind: 'sync' })));
     } catch (error) {

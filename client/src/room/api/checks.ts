@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { StartOptions, SuggestedCommandValues, TabInfo } from '../../api/types.js';
 import { validateVoters } from '../../api/validation.js';
+import { isParticipant } from '../document/document.js';
 import { LessonProgressSchema } from '../document/lesson.js';
 import type { Room } from '../room.js';
 import { normalizeNameForComparison } from '../tabs/unique-names.js';
@@ -29,7 +30,7 @@ export function validatePresetsOrHiddenWord<Given extends SuggestedCommandValues
  * `QuorateError` if the list is invalid.
  */
 export function checkVoters(room: Room, given: StartOptions['voters'], min: number, limit: number): NodeId[] {
-  const tabs = room.info().tabs.filter((tab) => !tab.watching);
+  const tabs = room.info().tabs.filter((tab) => !tab.watching && isParticipant(room.document, tab.id));
   const present = tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id);
   const nodes = { known: tabs.map((tab) => tab.id), present: room.reachability.inOrderOfJoining(present) };
   return validateVoters(given, nodes, min, limit);

@@ -1,33 +1,51 @@
 import type { AnyProtocolManifest } from '@quorate/shared/core';
-import { checkProtocolOptions } from '../../api/validation.js';
+import { QuorateError } from '../../api/error.js';
+import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
+import { requireGroup } from '../document/group-changes.js';
 import type { Room } from '../room.js';
+import { checkVoters } from './checks.js';
 
 function generateRunId({ document, page }: Room, protocol: string): string {
   const suffix = Math.floor(page.random() * 2 ** 32).toString(36);
   return `${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
 }
 
-/**
- * Creates the record that describes a new run in the shared room document. The run covers the whole room, or
- * one group of tabs if `group` is set.
- */
+/** Creates a run of the protocol that is assigned to this tab's group. The members that respond are its voters. */
+export function buildAssignedRun(room: Room, document: RoomDocument): RunEntry {
+  const { members } = requireGroup(document);
+  const activity = document.groupWork?.assignment?.activity;
+  if (activity?.kind !== 'protocol')
+    throw new QuorateError('unsupported', 'Restart a lab or a lesson with its own button.');
+  const protocol = requireProtocol(activity.protocol);
+  const { min, max } = protocol.voters;
+  const responding = members.filter((node) => ['up', 'crashed'].includes(room.getAvailability(node)));
+  // With too few of them, absent members are voters too, and the run proceeds once a quorum is up.
+  const chosen = [...new Set([...responding, ...members])].slice(
+    0,
+    Math.min(max, Math.max(min, responding.length)),
+  );
+  return buildNewRunEntry(room, document, protocol, {
+    voters: checkVoters(room, chosen, min, max),
+    options: activity.options,
+  });
+}
+
+/** Creates the record that describes a new run in the document. */
 export function buildNewRunEntry(
   room: Room,
   document: RoomDocument,
   protocol: AnyProtocolManifest,
-  { voters, options, group }: Pick<RunEntry, 'voters' | 'options' | 'group'>,
+  { voters, options }: Pick<RunEntry, 'voters' | 'options'>,
 ): RunEntry {
   const parsed = checkProtocolOptions(() => protocol.parseOptions(options ?? {}));
   return {
     id: generateRunId(room, protocol.name),
     protocol: protocol.name,
-    group,
     voters,
     servers: voters,
-    // In a group, only voters take part.
     retired: [],
-    observers: group === null && protocol.voters.allowsObservers?.(parsed) === true,
+    observers: protocol.voters.allowsObservers?.(parsed) === true,
     options: parsed,
     running: true,
     speed: document.speed,

@@ -81,10 +81,10 @@ export class RoomPollsApi implements PollsApi {
     return { room, poll };
   }
 
-  /** Returns the current poll if this tab opened it. Only that tab has the answers. */
+  /** Returns the current poll if this tab has its answers. */
   #ownPoll(): CurrentPoll {
     const current = this.#currentPoll();
-    if (current.poll.by === current.room.self) return current;
+    if (current.room.answers.hasAllAnswers) return current;
     throw new QuorateError('not-allowed', 'Another tab opened this poll. You can withdraw it.');
   }
 }

@@ -29,16 +29,16 @@ import { getRunMembership } from '../../monitor/run-membership.js';
 import type { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
+import { assertNothingRunning } from '../document/apply-change.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
   findActiveRun,
-  isRunMember,
+  isParticipant,
   listActiveRuns,
   nodeRunsServer,
   type RunEntry,
   studentPermissionLevels,
 } from '../document/document.js';
-import { assertNoActiveRuns } from '../document/group-changes.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import type { Room } from '../room.js';
 import { announceViolations } from './announce-violations.js';
@@ -59,6 +59,8 @@ import {
   validatePresetsOrHiddenWord,
 } from './checks.js';
 import { RoomFaultsApi } from './faults.js';
+import { buildGroupReport } from './group-report.js';
+import { maintainGroups } from './group-upkeep.js';
 import { RoomGroupsApi } from './groups.js';
 import { buildNewRunEntry } from './new-run.js';
 import { RoomPollsApi } from './polls.js';
@@ -75,7 +77,7 @@ export class Quorate implements QuorateApi {
   readonly byzantine: ByzantineApi = new RoomByzantineApi(this.#preconditions);
   readonly faults: FaultsApi = new RoomFaultsApi(this.#preconditions, this.byzantine);
   readonly breakpoints: BreakpointsApi = new RoomBreakpointsApi(this.#preconditions);
-  readonly groups: GroupsApi = new RoomGroupsApi(this.#preconditions, () => this.#observed);
+  readonly groups: GroupsApi = new RoomGroupsApi(this.#preconditions);
   readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#preconditions);
   readonly speed: QuorateApi['speed'] = { set: (speed, run) => this.#setSpeed(speed, run) };
   readonly members: MembersApi = {
@@ -142,6 +144,8 @@ export class Quorate implements QuorateApi {
     this.#requests.clearHistory();
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
+    room.groupReports.buildReport = () => buildGroupReport(room, observed);
+    maintainGroups(room);
     this.#startSafetyMonitor();
     const { summaries } = room.trace;
     const observe = (events: readonly TraceEvent[]): void =>
@@ -174,10 +178,10 @@ export class Quorate implements QuorateApi {
     const { room, document } = this.#preconditions.requireControl();
     // Scripts can pass a value of any type.
     const { protocol, voters, options }: Partial<StartOptions> = given ?? {};
-    assertNoActiveRuns(listActiveRuns(document));
+    assertNothingRunning(document);
     const found = requireProtocol(protocol);
     const chosen = checkVoters(room, voters, found.voters.min, found.voters.max);
-    const run = buildNewRunEntry(room, document, found, { voters: chosen, options, group: null });
+    const run = buildNewRunEntry(room, document, found, { voters: chosen, options });
     await restartCrashedNodesForNewRun(room, chosen);
     await changeRoomDocument(room, { kind: 'start', run });
     return run.id;
@@ -224,7 +228,7 @@ export class Quorate implements QuorateApi {
     const runs = room === null ? [] : listActiveRuns(room.document);
     const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
     if (room === null || run === null || run === undefined) return null;
-    room.trace.followForScript(run.id);
+    room.trace.followForScript();
     return this.#getVerdict(room, run);
   }
 
@@ -301,7 +305,7 @@ export class Quorate implements QuorateApi {
     if (run !== null && run.breakpoints.length > 0) await this.breakpoints.clear(run.id);
     if (run !== null && findActiveRun(room.document, run.id)?.paused === true)
       await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
-    await restartCrashedNodes(room, (node) => run === null || isRunMember(run, node));
+    await restartCrashedNodes(room, () => true);
   }
 
   async pause(runId?: string, reason?: PauseReason): Promise<void> {
@@ -341,7 +345,7 @@ export class Quorate implements QuorateApi {
     }
     if (!run.paused)
       throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
-    if (!isRunMember(run, step.node))
+    if (!isParticipant(room.document, step.node))
       throw new QuorateError('unknown-node', `${step.node} is not part of that run.`);
     await sendNodeCommand(room, step.node, step.step);
   }
@@ -354,7 +358,7 @@ export class Quorate implements QuorateApi {
   async #control(room: Room, run: RunEntry, action: AdminAction): Promise<void> {
     if (room.nodeHandle === null)
       throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
-    if (!isRunMember(run, room.self)) {
+    if (!isParticipant(room.document, room.self)) {
       const leader = () => this.#observed?.of(run.id)?.clusterStatus(null).leader ?? null;
       return sendNodeCommand(room, await waitForLeader(room, run, leader), control(run, action));
     }
@@ -369,13 +373,8 @@ export class Quorate implements QuorateApi {
   async #setSpeed(given: number, runId?: string): Promise<void> {
     const speed = parseSpeed(given);
     const { room } = this.#preconditions.requireControl();
-    const run = runId === undefined ? room.runInView : this.#preconditions.requireRunControl(runId).run;
-    await changeRoomDocument(
-      room,
-      run === null || run.group === null
-        ? { kind: 'speed', speed }
-        : { kind: 'groupSpeed', run: run.id, speed },
-    );
+    if (runId !== undefined) this.#preconditions.requireRun(runId);
+    await changeRoomDocument(room, { kind: 'speed', speed });
   }
 }
 

@@ -4,7 +4,6 @@ import type { ObservedRuns } from '../../monitor/observed-runs.js';
 import { getRunMembership } from '../../monitor/run-membership.js';
 import { findNextMilestone } from '../document/breakpoints.js';
 import type { Room } from '../room.js';
-import { formatEnglishGroupName } from './groups.js';
 
 /** Returns the status of the run in view, from the room's document and the nodes' summaries. */
 export function readClusterStatus(room: Room | null, observed: ObservedRuns | null): ClusterStatus {
@@ -14,11 +13,12 @@ export function readClusterStatus(room: Room | null, observed: ObservedRuns | nu
   const alive = !isOurs || (room?.nodeHandle?.alive ?? true);
   const seen = run === null ? null : (observed?.of(run.id) ?? null);
   const membership = getRunMembership(run, seen);
+  const group = room?.document?.group;
   const base = {
     protocol: run?.protocol ?? null,
     options: run?.options ?? null,
     run: run?.id ?? null,
-    group: run === null || run.group === null ? null : formatEnglishGroupName(run.group),
+    group: group === undefined ? null : `Group ${group.number}`,
     isMember: isOurs && room?.nodeHandle !== null,
     running: run !== null && alive,
     ...membership,

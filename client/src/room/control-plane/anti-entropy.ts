@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { TabRecord } from '../tabs/roster.js';
@@ -8,7 +8,7 @@ import type { ControlPlane } from './control-plane.js';
 import { type ControlMessage, maxBuckets } from './messages.js';
 
 export type AntiEntropyDependencies = {
-  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly document: Pick<RoomDocuments, 'version'>;
   readonly reachability: Pick<Reachability, 'peers' | 'isLargeRoom'>;
   readonly presence: Pick<TabPresenceTracker, 'sharedRecords'>;
   readonly controlPlane: Pick<ControlPlane, 'send'>;
@@ -33,12 +33,12 @@ export class AntiEntropy {
     this.#turn += 1;
     if (peer === undefined) return;
     const bucketCount = reachability.isLargeRoom ? maxBuckets : 1;
-    controlPlane.send(peer, { type: 'digest', ...this.#digest(bucketCount) });
+    controlPlane.send(peer, { type: 'digest', ...this.#digest(peer, bucketCount) });
   }
 
   /** Handles a neighbour's digest. If it differs from the local one, the two tabs exchange what differs. */
   compare(from: NodeId, theirs: Extract<ControlMessage, { type: 'digest' }>): void {
-    const own = this.#digest(theirs.tabs.length);
+    const own = this.#digest(from, theirs.tabs.length);
     const differs = own.tabs.map((hash, bucket) => hash !== theirs.tabs[bucket]);
     if (own.document !== theirs.document || differs.includes(true)) this.sendState(from, true, differs);
   }
@@ -46,7 +46,7 @@ export class AntiEntropy {
   /** Sends this tab's document, and its tab records in the selected buckets, to a neighbour. */
   sendState(to: NodeId, wantsReply: boolean, buckets = [true]): void {
     const { document, presence, controlPlane } = this.#context;
-    const tabs = presence.sharedRecords().filter(({ id }) => buckets[hashText(id) % buckets.length]);
+    const tabs = presence.sharedRecords(to).filter(({ id }) => buckets[hashText(id) % buckets.length]);
     controlPlane.send(to, {
       type: 'sync',
       document: document.version?.signed ?? null,
@@ -61,10 +61,10 @@ export class AntiEntropy {
     this.#context.controlPlane.send(tab.id, { type: 'sync', document: null, tabs: [tab], wantsReply: false });
   }
 
-  #digest(bucketCount: number): { readonly document: number; readonly tabs: number[] } {
+  #digest(peer: NodeId, bucketCount: number): { readonly document: number; readonly tabs: number[] } {
     const { version } = this.#context.document;
     const tabs = new Array<number>(bucketCount).fill(0);
-    for (const { id, stamp } of this.#context.presence.sharedRecords()) {
+    for (const { id, stamp } of this.#context.presence.sharedRecords(peer)) {
       const bucket = hashText(id) % bucketCount;
       tabs[bucket] = ((tabs[bucket] ?? 0) ^ hashText(`${id}/${stamp}`)) >>> 0;
     }

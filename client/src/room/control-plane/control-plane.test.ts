@@ -44,7 +44,13 @@ function createPlane(self = own, peer = other, isPartial = true) {
     seed: 1,
     incarnation: 1,
     document: { isRemoved: (node) => removed.has(node) },
-    reachability: { peers: new Set(), isPartial, isPresent: () => true },
+    reachability: {
+      peers: new Set(),
+      isPartial,
+      isPresent: () => true,
+      isInScope: () => true,
+      isInAudience: () => true,
+    },
   });
   controlPlane.onMessage((_from, message) => received.push(message));
   controlPlane.onTraceFrame((_from, frame) => traces.push(frame));

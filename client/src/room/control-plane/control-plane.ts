@@ -2,7 +2,7 @@ import { concatBytes } from '@noble/hashes/utils.js';
 import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../net/index.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import {
   type ControlMessage,
@@ -31,7 +31,7 @@ const maxRemovedPeerFrameBytes = 1_024;
 
 export type ControlPlaneDependencies = GossipOverlayRoomServices & {
   readonly mesh: Pick<Mesh, 'send' | 'on'>;
-  readonly document: Pick<RoomDocumentReplica, 'isRemoved'>;
+  readonly document: Pick<RoomDocuments, 'isRemoved'>;
 };
 
 /**
@@ -59,6 +59,8 @@ export class ControlPlane {
   readonly onRefused = this.#refusalReceived.add;
   readonly #broadcaster: RoomBroadcaster;
   readonly #context: ControlPlaneDependencies;
+  /** The linked tabs that take no part in this tab's gossip, because they work in another group. */
+  readonly #outOfScope = new Set<NodeId>();
   readonly #refusing = new KeyedTokenBuckets(rejectionNoticeRateLimits);
   readonly #refused = new KeyedTokenBuckets(rejectionNoticeRateLimits);
 
@@ -77,12 +79,14 @@ export class ControlPlane {
         reachability.peers.add(peer);
         this.#linkChanged.emit(peer, true, false);
         if (document.isRemoved(peer)) return;
+        if (!reachability.isInScope(peer)) return void this.#outOfScope.add(peer);
         // Now that it is linked, the peer will ignore the gossiped copies of these.
         for (const payload of this.overlay.queued) this.send(peer, { type: 'broadcast', payload });
         this.overlay.peer(peer, true);
       },
       onDown: (peer, reason) => {
         reachability.peers.delete(peer);
+        this.#outOfScope.delete(peer);
         this.overlay.peer(peer, false);
         this.#linkChanged.emit(peer, false, reason === 'left');
       },
@@ -95,6 +99,17 @@ export class ControlPlane {
 
   get overlay(): RoomGossipOverlay {
     return this.#broadcaster.overlay;
+  }
+
+  /** Confines gossip to the tabs that are in scope. Call it when the groups may have changed. */
+  followScope(): void {
+    const { reachability, document } = this.#context;
+    for (const peer of reachability.peers) {
+      const isInScope = reachability.isInScope(peer);
+      if (isInScope !== this.#outOfScope.has(peer) || document.isRemoved(peer)) continue;
+      this.#outOfScope[isInScope ? 'delete' : 'add'](peer);
+      this.overlay.peer(peer, isInScope);
+    }
   }
 
   /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
@@ -125,10 +140,11 @@ export class ControlPlane {
 
   #sendToPeers(payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']): void {
     const frame = encodeControlMessage({ type: 'broadcast', payload });
-    // A removed tab receives only the document, from which it learns of its removal.
-    for (const peer of this.#context.reachability.peers)
-      if (type === 'document' || !this.#context.document.isRemoved(peer))
-        this.#context.mesh.send(peer, 'control', frame);
+    const { reachability, document, mesh } = this.#context;
+    // Other groups and removed tabs receive only the room document.
+    for (const peer of reachability.peers)
+      if (type === 'document' || (!document.isRemoved(peer) && reachability.isInAudience(peer)))
+        mesh.send(peer, 'control', frame);
   }
 
   /**
@@ -165,7 +181,7 @@ export class ControlPlane {
       return this.#messageReceived.emit(peer, message);
     if (this.#context.document.isRemoved(peer)) return;
     if (message.type === 'broadcast') this.#broadcaster.receiveDirect(peer, message.payload);
-    else this.#broadcaster.receive(peer, message.message);
+    else if (!this.#outOfScope.has(peer)) this.#broadcaster.receive(peer, message.message);
   }
 }
 

@@ -1,6 +1,7 @@
 import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { changeRoomDocument } from '../api/async-commands.js';
 import type { DocumentChange } from '../document/changes.js';
 import { controlPlaneVersion, encodeControlMessage } from './messages.js';
 
@@ -53,17 +54,12 @@ test('the host rate-limits a student’s requests to change the settings of the 
 
 test('a request that would make the room document invalid does not block later changes', async () => {
   const { sim, host, eve, flood } = await startRoom();
-  const run = host.room.run ?? expect.fail();
-  await sim.waitFor(host.quorate.stop());
-  await sim.waitFor(host.quorate.setStudentPermissions('everything'));
-  const runs = [host, eve].map(({ id }) => ({
-    ...run,
-    id: id.slice(0, 8),
-    group: 999,
-    voters: [id],
-    servers: [id],
-  }));
-  flood({ kind: 'split', runs }, 1);
+  // The change bypasses the schema, as one that is valid by itself but overflows a field would.
+  const invalid = { kind: 'speed', speed: 2 } as const;
+  await expect(sim.waitFor(changeRoomDocument(host.room, invalid))).rejects.toMatchObject({
+    code: 'internal',
+  });
+  flood(invalid, 1);
   sim.advance(500);
   await sim.waitFor(host.quorate.members.remove(eve.id));
   expect(host.room.document?.removed).toEqual([eve.id]);

@@ -5,13 +5,15 @@ import * as v from 'valibot';
 import { quorateErrorCodes } from '../../api/error.js';
 import { maxEvidencePerMessage } from '../../monitor/evidence-log.js';
 import { BreakpointIdSchema } from '../document/document.js';
+import { GroupKeySchema, SignedGroupDocumentSchema } from '../document/group-document.js';
+import { GroupReportSchema } from '../document/group-report.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';
 import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 19;
+export const controlPlaneVersion = 20;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;
@@ -40,6 +42,7 @@ const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
  * - `breakpointHit` reports that a breakpoint has paused or crashed the sender's node.
  * - `summary` reports a node's state, and `proofs` passes on evidence of equivocation.
  * - `broadcast` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
+ * - `group` exchanges a group's document, and `groupReport` carries its state to the teacher.
  * - `tunnel` carries a packet between two tabs that have no link.
  */
 const ControlMessageSchema = v.variant('type', [
@@ -79,6 +82,27 @@ const ControlMessageSchema = v.variant('type', [
   }),
   v.object({ type: v.literal('document'), document: SignedDocumentSchema }),
   v.object({ type: v.literal('tab'), tab: TabRecordSchema }),
+  v.object({
+    type: v.literal('group'),
+    key: GroupKeySchema,
+    /**
+     * `open` is a tab's first message about the group, and always gets a `version` in reply. A periodic `digest`
+     * gets one only if the digests differ.
+     */
+    purpose: v.picklist(['open', 'digest', 'version']),
+    digest: CounterSchema,
+    document: v.nullable(SignedGroupDocumentSchema),
+  }),
+  v.object({
+    type: v.literal('groupReport'),
+    key: GroupKeySchema,
+    /** `unchanged` confirms the sender's last report, and `request` asks for that report again. */
+    content: v.variant('kind', [
+      v.object({ kind: v.picklist(['current', 'outdated']), report: GroupReportSchema }),
+      v.object({ kind: v.literal('unchanged') }),
+      v.object({ kind: v.literal('request') }),
+    ]),
+  }),
   v.object({ type: v.literal('requestSummaries') }),
   /** Asks a tab to open its end of a data channel between the two node workers. */
   v.object({ type: v.literal('nodeChannel'), id: CounterSchema }),

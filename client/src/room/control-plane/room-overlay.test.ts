@@ -37,7 +37,13 @@ function createRoom(fullMax = maxFullMeshSize) {
   const open = (id: NodeId): Tab => {
     const page = world.open(id);
     const received: number[] = [];
-    const document = { version: null, isRemoved: (node: NodeId) => removed.has(node) };
+    const document = {
+      version: null,
+      group: null,
+      workingGroups: null,
+      groupOf: () => null,
+      isRemoved: (node: NodeId) => removed.has(node),
+    };
     const roster = {
       get: () => undefined,
       linksOf: (node: NodeId) => (closed.has(node) ? [] : [...(tabs.get(node)?.reachability.peers ?? [])]),

@@ -87,7 +87,10 @@ export function createGossipOverlayEnvironment(
 /** What the gossip overlay needs from its room. */
 export type GossipOverlayRoomServices = GossipOverlayEnvironment & {
   readonly self: NodeId;
-  readonly reachability: Pick<Reachability, 'peers' | 'isPresent' | 'isPartial'>;
+  readonly reachability: Pick<
+    Reachability,
+    'peers' | 'isPresent' | 'isPartial' | 'isInScope' | 'isInAudience'
+  >;
 };
 
 export type RoomGossipOverlayDependencies = GossipOverlayRoomServices & {
@@ -218,7 +221,7 @@ export class RoomGossipOverlay {
       case 'connect':
         // A link to a present tab may still come up, but there is no point in waiting for a tab that has
         // gone.
-        if (!reachability.isPresent(effect.peer))
+        if (!reachability.isPresent(effect.peer) || !reachability.isInScope(effect.peer))
           return this.#dispatch({ type: 'connectFailed', now: this.#now(), peer: effect.peer });
         this.requestedPeers.add(effect.peer);
         return this.#requestsChanged.emit();

@@ -19,7 +19,7 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
   settings.setMembership(run.id, {
     servers: run.servers,
     retired: run.retired,
-    isGroup: run.group !== null,
+    participants: document.group?.members ?? null,
     removed: document.removed,
   });
   // Resume only after the breakpoints are set, because the very first event may hit one.

@@ -4,6 +4,7 @@ import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/share
 import { describe, expect, test, vi } from 'vitest';
 import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { startGroups } from '../../../testing/simulated-room/groups.js';
 import {
   getTabByIndex,
   tabsExcept,
@@ -122,10 +123,9 @@ test.each([
 
 test("a voter in one group's cluster cannot disrupt another group's cluster", async () => {
   const sim = createSimulatedRoom(6, 1);
-  const { host, tabs } = sim;
+  const { tabs } = sim;
   const [ours, theirs] = [tabs.slice(0, 3), tabs.slice(3)];
-  const groups = [ours, theirs].map((group) => group.map(({ id }) => id));
-  await sim.waitFor(host.quorate.groups.split(groups, { protocol: 'raft' }));
+  await startGroups(sim, [ours, theirs]);
   const leader = waitForLeader(sim, ours);
   const { run, lastIndex } = leader.quorate.status();
   const [term, intruder] = [termOf(leader), getTabByIndex(theirs, 0)];

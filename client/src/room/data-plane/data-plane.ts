@@ -9,13 +9,12 @@ import type { DocumentChange } from '../document/changes.js';
 import {
   findActiveRun,
   findActiveRunForNode,
-  isRunMember,
   nodeRunsServer,
   type RoomDocument,
   upsertRun,
 } from '../document/document.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
-import { listNodesWithControlPermission, listSigners } from '../document/permissions.js';
+import { listControllers, listNodesWithControlPermission } from '../document/permissions.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import type { RoomLinks } from '../links/room-links.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
@@ -43,7 +42,7 @@ export type DataPlaneDependencies = {
   readonly mesh: Mesh;
   /** Starts this tab's node worker. Null if the page only observes. */
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
-  readonly document: RoomDocumentReplica;
+  readonly document: RoomDocuments;
   readonly reachability: Reachability;
   readonly presence: TabPresenceTracker;
   readonly controlPlane: ControlPlane;
@@ -83,10 +82,7 @@ export class DataPlane {
         return tab?.watching === true || tab?.nodeState === 'crashed';
       },
       isRemoved: (peer) => document.isRemoved(peer),
-      isInSameRun: (peer) => {
-        const run = document.ownRun;
-        return run === null || isRunMember(run, peer);
-      },
+      isInSameRun: (peer) => reachability.isInScope(peer),
     });
     this.nodeHandle = createNode?.(this.#listener()) ?? null;
     if (this.nodeHandle !== null) trace.attachNode(this.nodeHandle);
@@ -113,12 +109,13 @@ export class DataPlane {
     const { self, links, presence } = this.#context;
     const run = findActiveRunForNode(document, self);
     // A pause must reach the servers at once, and gossip takes seconds to bypass a tab that has closed or is asleep.
-    const isSigner = listSigners(version).includes(self);
+    const isSigner = listControllers(version).includes(self);
     links.setRunServers(run?.servers ?? [], run !== null && (isSigner || nodeRunsServer(run, self)));
     // Update peers first, so that a new run does not start by contacting members of another group.
     this.peers.updateAll();
     if (this.nodeHandle === null) return;
     this.nodeHandle.settings.setAdministrators(listNodesWithControlPermission(version));
+    for (const id of this.#context.document.replacedRuns) this.nodeHandle.settings.endRun(id);
     this.#configureNode();
     // A skipped version may have resumed the run. A lesson then waits for this node to report the new pause.
     if (run?.paused === true && document.version > this.#appliedVersion + 1)
@@ -158,7 +155,9 @@ export class DataPlane {
     if (version === null || run === null || entry === null) return;
     if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
       this.nodeHandle?.settings.setSpeed(run.speed, true);
-    const signer = listSigners(version).find((node) => reachability.isPresent(node));
+    // A group's member signs the hits of its own node, so that no other tab is needed.
+    const signer =
+      document.group === null ? listControllers(version).find((node) => reachability.isPresent(node)) : by;
     // The report reaches only linked tabs, so a signer without a link needs a remote command.
     const needsCommand = by === self && signer !== undefined && !reachability.peers.has(signer);
     if (signer !== self && !needsCommand) return;

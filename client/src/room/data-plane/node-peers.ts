@@ -22,7 +22,7 @@ export type NodePeersDependencies = Pick<ChannelNegotiatorDependencies, 'self' |
   /** Returns whether a tab's node has crashed, or the tab only observes. */
   readonly hasNoRunningNode: (peer: NodeId) => boolean;
   readonly isRemoved: (peer: NodeId) => boolean;
-  /** Returns whether a tab is in the same run as this one. Always true if this tab is in no run. */
+  /** Returns whether a tab can be in the same run as this one, which a member of another group cannot. */
   readonly isInSameRun: (peer: NodeId) => boolean;
 };
 

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
-import { maxGroups } from '../../api/plan-groups.js';
 import { applyDocumentChange } from './apply-change.js';
 import type { DocumentChange } from './changes.js';
 import {
@@ -55,7 +54,7 @@ describe('applyDocumentChange', () => {
       { kind: 'stop', run: 'one' },
     ]);
     expect(codeOf(over, { kind: 'start', run: run('one') })).toBe('not-running');
-    expect(codeOf(over, { kind: 'split', runs: [{ ...run('one'), group: 1 }] })).toBe('not-running');
+    expect(codeOf(over, { kind: 'start', run: run('one'), replaces: true })).toBe('not-running');
     expect(codeOf(over, { kind: 'start', run: run('two') })).toBeNull();
   });
 
@@ -134,113 +133,6 @@ describe('applyDocumentChange', () => {
     expect(next).toHaveLength(maxDocumentSigners);
     for (const by of [host.node, node(0), node(99)]) expect(next.map((entry) => entry.by)).toContain(by);
     expect(next.map((entry) => entry.by)).not.toContain(node(1));
-  });
-});
-
-describe('groups', () => {
-  const group = (id: string, number: number, ...nodes: number[]): RunEntry => ({
-    ...run(id),
-    group: number,
-    voters: nodes.map(node),
-    servers: nodes.map(node),
-  });
-  const [one, two] = [group('one', 1, 1, 2, 3), group('two', 2, 4, 5, 6)];
-  const split = { kind: 'split', runs: [one, two] } as const satisfies DocumentChange;
-  const activeIn = (base: RoomDocumentVersion): (string | number | null)[][] =>
-    base.document.runs.filter(({ running }) => running).map(({ id, group: number }) => [id, number]);
-  const entry = (base: RoomDocumentVersion, id: string): RunEntry | undefined =>
-    base.document.runs.find((each) => each.id === id);
-
-  test('starts several groups at once, unless the whole room is already running as one cluster', () => {
-    const begun = after([split]);
-    expect(begun.document.version).toBe(version.document.version + 1);
-    expect(activeIn(begun)).toEqual([
-      ['one', 1],
-      ['two', 2],
-    ]);
-    expect(codeOf(begun, { kind: 'start', run: run('room') })).toBe('already-running');
-    const whole = after([{ kind: 'start', run: { ...run('room'), group: 7 } }]);
-    expect(activeIn(whole)).toEqual([['room', null]]);
-    expect(codeOf(whole, split)).toBe('already-running');
-  });
-
-  test('refuses every kind of change that would put a node in two groups', () => {
-    const begun = after([split]);
-    const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies DocumentChange;
-    expect(codeOf(begun, over)).toBe('in-another-group');
-    expect(codeOf(version, { kind: 'split', runs: [one, group('three', 3, 3)] })).toBe('in-another-group');
-    expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(4)] })).toBe('in-another-group');
-    expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(1), node(7)] })).toBeNull();
-    const free = after([{ kind: 'stop', run: 'two' }], begun);
-    expect(codeOf(free, over)).toBeNull();
-  });
-
-  test('gives a group the next free number when its preferred number is taken', () => {
-    const begun = after([split, { kind: 'split', runs: [group('three', 1, 7), group('four', 2, 8)] }]);
-    expect(activeIn(begun)).toEqual([
-      ['one', 1],
-      ['two', 2],
-      ['three', 3],
-      ['four', 4],
-    ]);
-  });
-
-  test('enforces the maximum number of groups', () => {
-    const many = Array.from({ length: maxGroups }, (_, n) => group(`group${n}`, n + 1, n));
-    const full = after([{ kind: 'split', runs: many }]);
-    expect(codeOf(full, { kind: 'split', runs: [group('more', 1, maxGroups)] })).toBe('too-large');
-  });
-
-  test("changes one group's faults, speed, pause state and nodes without affecting another", () => {
-    const begun = after([split]);
-    const fault = { id: 'a', fault: { kind: 'cut', from: '*', to: '*' } } as const;
-    const changes: readonly DocumentChange[] = [
-      { kind: 'faults', run: 'one', end: [], add: [fault] },
-      { kind: 'groupSpeed', run: 'one', speed: 0.5 },
-      { kind: 'pause', run: 'one', paused: true, until: null },
-      { kind: 'addServers', run: 'one', servers: [node(7)] },
-      { kind: 'retireServers', run: 'one', nodes: [node(1)] },
-      { kind: 'stop', run: 'one' },
-    ];
-    let last = begun;
-    for (const change of changes) {
-      const next = after([change], last);
-      expect(entry(next, 'one'), change.kind).not.toEqual(entry(last, 'one'));
-      expect(entry(next, 'two'), change.kind).toEqual(two);
-      last = next;
-    }
-    expect(entry(last, 'one')).toMatchObject({
-      running: false,
-      speed: 0.5,
-      paused: true,
-      servers: [2, 3, 7].map(node),
-    });
-    expect(last.document.speed).toBe(1);
-  });
-
-  test("changing the room's default speed does not affect running groups", () => {
-    const slower = after([split, { kind: 'speed', speed: 0.5 }]);
-    expect(slower.document).toMatchObject({ speed: 0.5, runs: [{ speed: 1 }, { speed: 1 }] });
-  });
-
-  test('a node that was removed from one group can join another', () => {
-    const begun = after([split, { kind: 'retireServers', run: 'one', nodes: [node(1)] }]);
-    expect(codeOf(begun, { kind: 'addServers', run: 'two', servers: [node(1)] })).toBeNull();
-    expect(codeOf(begun, { kind: 'retireServers', run: 'one', nodes: [node(2), node(3)] })).toBe(
-      'bad-voters',
-    );
-  });
-
-  test('stops the listed groups that are still active and leaves newer groups running', () => {
-    const begun = after([
-      split,
-      { kind: 'stop', run: 'one' },
-      { kind: 'split', runs: [group('three', 3, 7)] },
-    ]);
-    const stop: DocumentChange = { kind: 'stopGroups', runs: ['one', 'two'] };
-    const stopped = after([stop], begun);
-    expect(activeIn(stopped)).toEqual([['three', 3]]);
-    expect(codeOf(stopped, stop)).toBe('not-running');
   });
 
   test('records which Byzantine strategies of a node have been made public', () => {

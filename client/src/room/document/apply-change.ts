@@ -14,24 +14,19 @@ import {
   type RoomDocument,
   type RunEntry,
   ServerIdListSchema,
+  stopRuns,
   updateRun,
   upsertRun,
 } from './document.js';
-import {
-  assertNoActiveRuns,
-  assertNotInOtherGroup,
-  removeGroupMembers,
-  startGroups,
-  stopGroups,
-} from './group-changes.js';
-import { isPollAcceptingAnswers } from './poll.js';
+import { applyGroupChange, assertNoGroupWork, seat } from './group-changes.js';
+import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
 import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
 type Runs = RoomDocument['runs'];
 type ChangeOf<Kind extends DocumentChangeKind> = Extract<DocumentChange, { kind: Kind }>;
-type Applied = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
+export type AppliedChange = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
 
 /**
  * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
@@ -42,7 +37,7 @@ export function applyDocumentChange(
   change: DocumentChange,
   signer: NodeId,
   nowMs: number,
-): Applied {
+): AppliedChange {
   const { document, charter } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = computeChangedFields(version, change, signer);
@@ -79,14 +74,9 @@ function computeChangedFields(
   const { document } = version;
   switch (change.kind) {
     case 'start':
-      assertNoActiveRuns(listActiveRuns(document));
-      return { runs: upsertRun(document.runs, { ...change.run, group: null }) };
-    case 'split':
-      return { runs: startGroups(document, change.runs) };
+      return { runs: startRun(document, change) };
     case 'stop':
       return { runs: updateRun(document.runs, requireRun(document, change.run).id, { running: false }) };
-    case 'stopGroups':
-      return { runs: stopGroups(document, change.runs) };
     case 'addServers':
       return { runs: addServers(document, change) };
     case 'retireServers':
@@ -98,9 +88,7 @@ function computeChangedFields(
     case 'breakpointHit':
       return { runs: hitBreakpoint(document, change) };
     case 'speed':
-      return { speed: change.speed, runs: setRoomSpeed(document.runs, change.speed) };
-    case 'groupSpeed':
-      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { speed: change.speed }) };
+      return { speed: change.speed, runs: setSpeed(document.runs, change.speed) };
     case 'faults':
       return { runs: changeFaults(document, change) };
     case 'reveal':
@@ -109,10 +97,9 @@ function computeChangedFields(
       return { runs: endStrategies(document, change) };
     case 'setVerdict':
       return { runs: setVerdict(document, change) };
-    case 'signalingEnabled':
-      return { signalingEnabled: change.wanted };
     case 'openPoll':
-      return openPoll(document, change.content, signer);
+      assertNoGroupWork(document);
+      return { ...openPoll(document, change.content, signer), ...clearAnswers(document, change) };
     case 'advancePoll':
       return advancePoll(document, change.serial, change.phase, change.outcome);
     case 'recount':
@@ -120,7 +107,41 @@ function computeChangedFields(
     case 'withdraw':
       return withdrawPoll(document, change.serial);
     case 'setLesson':
+      if (change.lesson !== null) assertNoGroupWork(document);
       return { lesson: change.lesson && { ...change.lesson, by: signer } };
+    case 'setSeating':
+    case 'seat':
+    case 'join':
+    case 'assign':
+    case 'pauseGroups':
+    case 'moveGroups':
+    case 'setLab':
+    case 'answer':
+      return applyGroupChange(document, change);
+    default:
+      return changeSettings(version, change);
+  }
+}
+
+type SettingsChange = ChangeOf<
+  | 'signalingEnabled'
+  | 'setStudentPermissions'
+  | 'setPresets'
+  | 'hideWord'
+  | 'showWord'
+  | 'rename'
+  | 'remove'
+  | 'readmit'
+  | 'end'
+  | 'appoint'
+  | 'dismiss'
+>;
+
+function changeSettings(version: RoomDocumentVersion, change: SettingsChange): Partial<RoomDocument> {
+  const { document } = version;
+  switch (change.kind) {
+    case 'signalingEnabled':
+      return { signalingEnabled: change.wanted };
     case 'setStudentPermissions':
       return { studentPermissions: change.permissions };
     case 'setPresets':
@@ -132,15 +153,46 @@ function computeChangedFields(
     case 'rename':
       return { names: renameTab(document, change.node, change.name) };
     case 'remove':
-      return { removed: removeTab(version, change.node) };
+      return {
+        removed: removeTab(version, change.node),
+        groupWork: document.groupWork && seat(document.groupWork, { node: change.node, group: null }),
+      };
     case 'readmit':
       return { removed: document.removed.filter((node) => node !== change.node) };
     case 'end':
-      return { ended: true, runs: document.runs.map((run) => ({ ...run, running: false })) };
+      return { ended: true, groupWork: null, runs: stopRuns(document.runs) };
     case 'appoint':
     case 'dismiss':
       return {};
   }
+}
+
+/** Throws an `already-running` `QuorateError` if a run is active, or if the room's groups are working. */
+export function assertNothingRunning(document: RoomDocument): void {
+  assertNoGroupWork(document);
+  const [run] = listActiveRuns(document);
+  if (run === undefined) return;
+  throw new QuorateError(
+    'already-running',
+    `${run.protocol} is already running. Stop it first: quorate.stop().`,
+  );
+}
+
+function startRun(document: RoomDocument, { run, replaces }: ChangeOf<'start'>): Runs {
+  const runs = replaces === true ? stopRuns(document.runs) : document.runs;
+  assertNothingRunning({ ...document, runs });
+  return upsertRun(runs, run);
+}
+
+/** Discards a group's earlier answers to a poll that is being opened. */
+function clearAnswers({ group }: RoomDocument, { content }: ChangeOf<'openPoll'>): Partial<RoomDocument> {
+  if (group === undefined) return {};
+  return {
+    group: {
+      ...group,
+      answers: group.answers.filter(({ question }) => question !== getPollQuestion(content)),
+    },
+  };
 }
 
 function requireRun(document: RoomDocument, id: RunId): RunEntry {
@@ -151,7 +203,6 @@ function requireRun(document: RoomDocument, id: RunId): RunEntry {
 
 function addServers(document: RoomDocument, { run: id, servers }: ChangeOf<'addServers'>): Runs {
   const run = requireRun(document, id);
-  if (run.group !== null) assertNotInOtherGroup(document, run, servers);
   const all = v.safeParse(ServerIdListSchema, [...new Set([...run.servers, ...servers])]);
   if (!all.success)
     throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
@@ -161,13 +212,12 @@ function addServers(document: RoomDocument, { run: id, servers }: ChangeOf<'addS
 
 function retireServers(document: RoomDocument, { run: id, nodes }: ChangeOf<'retireServers'>): Runs {
   const run = requireRun(document, id);
-  if (run.group !== null) return removeGroupMembers(document, run, nodes);
   const retired = run.servers.filter((node) => nodes.includes(node) || run.retired.includes(node));
   return updateRun(document.runs, id, { retired });
 }
 
-function setRoomSpeed(runs: Runs, speed: number): Runs {
-  return runs.map((run) => (run.running && run.group === null ? { ...run, speed } : run));
+function setSpeed(runs: Runs, speed: number): Runs {
+  return runs.map((run) => (run.running ? { ...run, speed } : run));
 }
 
 function pauseOrResume(

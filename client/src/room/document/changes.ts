@@ -4,7 +4,7 @@ import { maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { pauseReasons } from '../../api/limits.js';
-import { maxGroups } from '../../api/plan-groups.js';
+import { maxGroupMembers, maxGroups } from '../../api/seating.js';
 import {
   BreakpointEntrySchema,
   BreakpointIdSchema,
@@ -14,6 +14,15 @@ import {
   ServerIdListSchema,
   studentPermissionLevels,
 } from './document.js';
+import {
+  GroupActivitySchema,
+  GroupAnswerSchema,
+  GroupListSchema,
+  GroupNumberSchema,
+  RoundSchema,
+  SeatingSchema,
+} from './group-work.js';
+import { LabProgressSchema } from './lab.js';
 import { LessonProgressSchema } from './lesson.js';
 import { PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
 import { HiddenWordSchema, PresetValuesSchema } from './presets.js';
@@ -32,27 +41,11 @@ const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
  * the host for signing and reapplied after a conflict.
  */
 export const DocumentChangeSchema = v.variant('kind', [
-  /** Starts a run for the whole room. */
-  v.object({ kind: v.literal('start'), run: RunEntrySchema }),
-  /** Starts several concurrent runs, each with its own nodes. */
-  v.object({
-    kind: v.literal('split'),
-    runs: v.pipe(v.array(RunEntrySchema), v.minLength(1), v.maxLength(maxGroups)),
-  }),
+  /** Starts a run. If `replaces` is set, it stops the active run instead of failing. */
+  v.object({ kind: v.literal('start'), run: RunEntrySchema, replaces: v.exactOptional(v.boolean()) }),
   v.object({ kind: v.literal('stop'), run: RunIdSchema }),
-  /**
-   * Stops the listed groups (clusters formed from part of the room). Groups started after the request was
-   * made keep running.
-   */
-  v.object({
-    kind: v.literal('stopGroups'),
-    runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(maxGroups)),
-  }),
   v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServerIdListSchema }),
-  /**
-   * Removes non-voting nodes from a run's active servers. If the run covers only a group of tabs, the nodes
-   * are then free to join another group.
-   */
+  /** Removes non-voting nodes from a run's active servers. */
   v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServerIdListSchema }),
   /**
    * Pauses or resumes a run. `until` is the protocol event, such as a commit, at which a resumed run pauses
@@ -82,9 +75,8 @@ export const DocumentChangeSchema = v.variant('kind', [
     breakpoint: BreakpointIdSchema,
     node: NodeIdSchema,
   }),
-  /** Sets the speed of the room-wide run, if there is one, and of future runs. */
+  /** Sets the speed of the active run, if there is one, and of future runs. */
   v.object({ kind: v.literal('speed'), speed: RunSpeedSchema }),
-  v.object({ kind: v.literal('groupSpeed'), run: RunIdSchema, speed: RunSpeedSchema }),
   v.object({
     kind: v.literal('faults'),
     run: RunIdSchema,
@@ -117,6 +109,29 @@ export const DocumentChangeSchema = v.variant('kind', [
   }),
   v.object({ kind: v.literal('withdraw'), serial: CounterSchema }),
   v.object({ kind: v.literal('setLesson'), lesson: v.nullable(LessonProgressSchema) }),
+  /** Forms groups, or dissolves them if `seating` is null. Either ends the current assignment. */
+  v.object({ kind: v.literal('setSeating'), seating: v.nullable(SeatingSchema) }),
+  /** Moves tabs to groups, as a teacher. */
+  v.object({
+    kind: v.literal('seat'),
+    seats: v.pipe(
+      v.array(v.object({ node: NodeIdSchema, group: v.nullable(GroupNumberSchema) })),
+      v.maxLength(maxGroups * maxGroupMembers),
+    ),
+  }),
+  /** Records a student's own choice of a group. */
+  v.object({ kind: v.literal('join'), node: NodeIdSchema, group: GroupNumberSchema }),
+  /** Starts an activity in every group, or ends it if `start` is null. */
+  v.object({
+    kind: v.literal('assign'),
+    start: v.nullable(
+      v.object({ serial: CounterSchema, activity: GroupActivitySchema, groups: GroupListSchema }),
+    ),
+  }),
+  v.object({ kind: v.literal('pauseGroups'), paused: v.boolean() }),
+  v.object({ kind: v.literal('moveGroups'), round: RoundSchema }),
+  v.object({ kind: v.literal('setLab'), lab: LabProgressSchema }),
+  v.object({ kind: v.literal('answer'), ...GroupAnswerSchema.entries }),
   v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),
   v.object({ kind: v.literal('setPresets'), presets: PresetValuesSchema }),
   /** Redacts a word on every screen. */

@@ -12,8 +12,8 @@ import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { Listeners } from '../../net/index.js';
 import { promisify } from '../api/async-commands.js';
 import type { DocumentChange } from './changes.js';
-import { RoomDocumentReplica } from './document-replica.js';
 import { getHostFingerprint } from './host-key.js';
+import { RoomDocumentReplica } from './room-replica.js';
 import {
   compareDocumentVersions,
   type RoomDocumentVersion,
@@ -351,33 +351,13 @@ describe('making a document change', () => {
     expect(byHost.replica.version?.digest).toBe(byAda.replica.version?.digest);
   });
 
-  test('merges concurrent changes that start groups, unless the groups share a node', async () => {
-    const split = (id: string, ...members: Signer[]): DocumentChange => {
-      const voters = members.map(({ node }) => node);
-      return { kind: 'split', runs: [createRunEntry(id, voters, { group: 1 })] };
-    };
-    const groupsOf = ({ replica }: Tab): unknown[] | undefined =>
-      replica.version?.document.runs.map(({ id, group }) => [id, group]);
-    const beginBoth = async (byHost: DocumentChange, byAda: DocumentChange): Promise<readonly [Tab, Tab]> => {
-      const tabs = [tab(host, base), tab(ada, base)] as const;
-      await Promise.all([change(tabs[0], byHost), change(tabs[1], byAda)]);
-      const [fromHost] = tabs[0].made;
-      if (fromHost !== undefined) await deliver(tabs[1], host.node, fromHost);
-      return tabs;
-    };
-
-    const [, apart] = await beginBoth(split('one', host, jun), split('two', ada, eve));
-    await expect
-      .poll(() => groupsOf(apart))
-      .toEqual([
-        ['one', 1],
-        ['two', 2],
-      ]);
-    const [, clash] = await beginBoth(split('one', host, jun), split('two', ada, jun));
-    await expect
-      .poll(() => clash.replica.rejectedUpdates)
-      .toMatchObject([{ kind: 'conflict', from: host.node }]);
-    expect(groupsOf(clash)).toEqual([['one', 1]]);
+  test('reports a conflict if two signers start a run concurrently', async () => {
+    const [byHost, byAda] = [tab(host, base), tab(ada, base)];
+    await change(byHost, { kind: 'start', run: createRunEntry('one', [jun.node]) });
+    await change(byAda, { kind: 'start', run: createRunEntry('two', [eve.node]) });
+    await deliver(byAda, host.node, byHost.made[0] ?? expect.fail());
+    await expect.poll(() => byAda.replica.rejectedUpdates).toMatchObject([{ kind: 'conflict' }]);
+    expect(byAda.replica.version?.document.runs.map(({ id }) => id)).toEqual(['one']);
   });
 
   test('reapplies a change when another version arrives during signing', async () => {

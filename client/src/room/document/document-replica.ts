@@ -6,25 +6,16 @@ import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
-import { applyDocumentChange } from './apply-change.js';
+import { type AppliedChange, applyDocumentChange } from './apply-change.js';
 import type { DocumentChange } from './changes.js';
-import { countChangesBySigner, findActiveRunForNode, type RunEntry } from './document.js';
+import { countChangesBySigner, type RoomDocument } from './document.js';
+import { checkDocumentChangePermission, createPermissionDeniedError, isController } from './permissions.js';
 import {
-  checkDocumentChangePermission,
-  createPermissionDeniedError,
-  getRoomRole,
-  isRemovedFromRoom,
-} from './permissions.js';
-import {
-  compareDocumentVersions,
-  decodeDocumentVersion,
   InvalidDocumentVersionError,
   type RoomDocumentVersion,
   type SignatureVerifier,
   type SignedDocument,
   type Signer,
-  signNextDocumentVersion,
-  verifyDocumentSignatures,
 } from './signed.js';
 
 /**
@@ -59,38 +50,42 @@ const propagationMs = 5_000;
  */
 const maxTrackedPeers = 256;
 
-export type RoomDocumentReplicaOptions = {
-  readonly code: string;
+export type DocumentReplicaOptions = {
   readonly self: NodeId;
   /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
   readonly verify: SignatureVerifier;
-  /**
-   * A prefix of the host's id from the invite link. If null, this tab trusts the host that is named in the
-   * first room document it receives.
-   */
-  readonly hostKey: string | null;
-  /** The verified version that this tab loaded from disk, if any. */
-  readonly stored: RoomDocumentVersion | null;
   /** Notifies the UI of a change. */
   readonly changed: Listeners<[]>;
   /** Returns the local time in ms since the Unix epoch. */
   readonly dateMs: () => number;
 };
 
-type Offer = { readonly signed: SignedDocument; readonly mustBroadcast: boolean };
+/** What a replica needs to know about a version of its document. */
+type AnyVersion = {
+  readonly signed: (Pick<SignedDocument, 'body' | 'signature'> & Partial<SignedDocument>) | null;
+  readonly document: Pick<RoomDocument, 'version' | 'changes'>;
+  readonly signer: NodeId;
+  readonly digest: string;
+};
+type Signed<Version extends AnyVersion> = NonNullable<Version['signed']>;
+
+type Offer<Version extends AnyVersion> = {
+  readonly signed: Signed<Version>;
+  readonly mustBroadcast: boolean;
+};
 
 /**
  * The verification queue for document versions from one peer. One version is verified at a time, and of those
  * that arrive meanwhile only the latest is kept.
  */
-type Incoming = {
+type Incoming<Version extends AnyVersion> = {
   isChecking: boolean;
-  waiting: Offer | null;
+  waiting: Offer<Version> | null;
   /** Callbacks to run once no version is queued or being verified. */
   readonly onSettled: (() => void)[];
   /** The newest version that the peer has sent over this link. */
-  newestReceived: RoomDocumentVersion | null;
+  newestReceived: Version | null;
   /** When the peer first sent a version over this link, in ms since the Unix epoch. */
   readonly firstOfferMs: number;
 };
@@ -98,81 +93,74 @@ type Incoming = {
 type OwnChange = { readonly number: number; readonly change: DocumentChange };
 
 /**
- * This tab's replica of the room document, which holds the room's shared settings. It adopts newer signed
+ * This tab's replica of a signed document: the room's or a group's. It adopts newer signed
  * versions from other tabs and, if permitted, signs new ones. If a concurrent version overwrites one of this
  * tab's changes, it reapplies the change or reports it as lost.
  */
-export class RoomDocumentReplica {
-  readonly #adopted = new Listeners<[version: RoomDocumentVersion, mustBroadcast: boolean]>();
+export abstract class DocumentReplica<Version extends AnyVersion> {
+  readonly #adopted = new Listeners<[version: Version, mustBroadcast: boolean]>();
   readonly #rejected = new Listeners<[from: NodeId, code: RejectedRoomUpdate['kind'], message: string]>();
-  readonly #hostMismatched = new Listeners<[]>();
   /** Subscribes to versions that take effect. `mustBroadcast` is true if other tabs may not have received one. */
   readonly onVersion = this.#adopted.add;
   readonly onRejected = this.#rejected.add;
-  /** Subscribes to the rejections that occur while `hasHostMismatch` is true. */
-  readonly onHostMismatch = this.#hostMismatched.add;
-  readonly #options: RoomDocumentReplicaOptions;
+  readonly #options: DocumentReplicaOptions;
   readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(
     maxRejections,
     (a, b) => a.kind === b.kind && a.from === b.from && a.message === b.message,
   );
-  readonly #incoming = new Map<NodeId, Incoming>();
+  readonly #incoming = new Map<NodeId, Incoming<Version>>();
   /**
    * Rate-limits failed verifications, which are expensive. A peer that exceeds the limit is ignored for a
    * while.
    */
   readonly #failures = new KeyedTokenBuckets(rejectionNoticeRateLimits);
-  /** A prefix of the trusted host's id. If null, the first host seen is trusted. */
-  readonly #hostKey: string | null;
-  #version: RoomDocumentVersion | null;
+  #version: Version | null;
   #inForceSinceMs: number;
   #own: readonly OwnChange[] = [];
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
   readonly #ownNodeChanges = new KeyedTokenBuckets(ownNodeChangeLimits);
-  /**
-   * True if this tab appears to have reached the wrong room: it has no document yet, and has received one
-   * from an unexpected host.
-   */
-  #hasHostMismatch = false;
 
-  constructor(options: RoomDocumentReplicaOptions) {
+  constructor(options: DocumentReplicaOptions, version: Version | null) {
     this.#options = options;
-    const { self, stored, hostKey } = options;
-    // A removed tab may have been readmitted since, so discard its version and wait for one from the same
-    // host.
-    const wasRemoved = stored?.document.removed.includes(self) === true;
-    this.#version = wasRemoved ? null : stored;
-    this.#hostKey = wasRemoved ? stored.document.host : hostKey;
+    this.#version = version;
     this.#inForceSinceMs = options.dateMs();
   }
 
-  get version(): RoomDocumentVersion | null {
+  /** Returns a positive number if `a` takes precedence over `b`. */
+  protected abstract compare(a: Version, b: Version): number;
+  protected abstract verify(
+    version: Version,
+    verify: SignatureVerifier,
+    done: (isValid: boolean) => void,
+  ): void;
+  /** Returns the version as a whole room document, to which permissions and changes apply. */
+  protected abstract combine(version: Version): RoomDocumentVersion;
+  /**
+   * Decodes a version and runs the checks that need no signature verification. Returns null or throws
+   * `InvalidDocumentVersionError` if it is not acceptable.
+   */
+  protected abstract decode(from: NodeId, signed: Signed<Version>): Version | null;
+  /** Signs the version that follows `base`. Calls `done` with null if that fails. */
+  protected abstract sign(
+    signer: Signer,
+    base: Version,
+    next: AppliedChange,
+    done: (version: Version | null) => void,
+  ): void;
+
+  get version(): Version | null {
     return this.#version;
-  }
-
-  /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
-  get ownRun(): RunEntry | null {
-    return findActiveRunForNode(this.#version?.document ?? null, this.#options.self);
-  }
-
-  isRemoved(node: NodeId): boolean {
-    return isRemovedFromRoom(this.#version, node);
   }
 
   get rejectedUpdates(): readonly RejectedRoomUpdate[] {
     return this.#log.entries;
   }
 
-  /** True if the invite link named a host but the peers reached so far belong to another host's room. */
-  get hasHostMismatch(): boolean {
-    return this.#hasHostMismatch && this.#version === null;
-  }
-
   /**
    * Handles a version sent by a peer. `mustBroadcast` means that only this tab received it and must pass it
    * on.
    */
-  offer(from: NodeId, signed: SignedDocument, mustBroadcast = true): void {
+  offer(from: NodeId, signed: Signed<Version>, mustBroadcast = true): void {
     const incoming = this.#incoming.get(from) ?? {
       isChecking: false,
       waiting: null,
@@ -197,7 +185,7 @@ export class RoomDocumentReplica {
       });
   }
 
-  #remember(from: NodeId, incoming: Incoming): void {
+  #remember(from: NodeId, incoming: Incoming<Version>): void {
     this.#incoming.delete(from);
     this.#incoming.set(from, incoming);
     if (this.#incoming.size <= maxTrackedPeers) return;
@@ -216,8 +204,8 @@ export class RoomDocumentReplica {
    */
   change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
     const isLimited =
-      (change.kind === 'reveal' || change.kind === 'endByzantine') &&
-      getRoomRole(this.#version, by) === 'student';
+      ['reveal', 'endByzantine', 'join'].includes(change.kind) &&
+      !isController(this.#version && this.combine(this.#version), by);
     if (isLimited && !this.#ownNodeChanges.tryConsume(by, this.#options.dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
     const make = (ended: () => void): void =>
@@ -236,33 +224,33 @@ export class RoomDocumentReplica {
     const { signer, self, dateMs } = this.#options;
     const base = this.#version;
     if (base === null || signer === null) return done(createPermissionDeniedError());
+    const whole = this.combine(base);
     const refusal =
-      checkDocumentChangePermission(base, by, change) ?? checkDocumentChangePermission(base, self, change);
+      checkDocumentChangePermission(whole, by, change) ?? checkDocumentChangePermission(whole, self, change);
     if (refusal !== null) return done(createPermissionDeniedError(refusal));
     // This tab was dismissed while the change was queued. Even students with full permissions cannot sign.
-    if (getRoomRole(base, self) === 'student')
-      return done(new QuorateError('busy', 'This tab is no longer a co-host. Try again.'));
+    if (!isController(whole, self))
+      return done(new QuorateError('busy', 'This tab can no longer sign changes. Try again.'));
     if (triesLeft === 0)
       return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
-    const next = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs()));
+    const next = catchQuorateError(() => applyDocumentChange(whole, change, self, dateMs()));
     if (next instanceof QuorateError) return done(next);
-    const { document, coHosts } = next;
-    signNextDocumentVersion(signer, base, document, coHosts, (version) => {
-      if (version === null)
+    this.sign(signer, base, next, (version) => {
+      if (!version?.signed)
         return done(
           new QuorateError('internal', 'The change could not be signed. If this continues, reload this tab.'),
         );
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
       if (version.signed.body.length > (by === self ? maxDocumentBytes : maxDocumentBytesForStudents))
         return done(new QuorateError('too-large', 'The room document would be too large.'));
-      if (compareDocumentVersions(version, base) <= 0)
+      if (this.compare(version, base) <= 0)
         return done(
           new QuorateError(
             'not-allowed',
-            'This co-host has run out of version numbers. The host must appoint another.',
+            'The document has run out of version numbers. The host must appoint another co-host, or start the groups again.',
           ),
         );
-      this.#own = [...this.#own, { number: countChangesBySigner(document, self), change }].slice(
+      this.#own = [...this.#own, { number: countChangesBySigner(next.document, self), change }].slice(
         -maxOwnChanges,
       );
       this.#adopt(version, true, true);
@@ -270,7 +258,7 @@ export class RoomDocumentReplica {
     });
   }
 
-  #checkNext(from: NodeId, incoming: Incoming): void {
+  #checkNext(from: NodeId, incoming: Incoming<Version>): void {
     const next = incoming.waiting;
     incoming.waiting = null;
     incoming.isChecking = next !== null;
@@ -278,7 +266,12 @@ export class RoomDocumentReplica {
     else for (const whenSettled of incoming.onSettled.splice(0)) whenSettled();
   }
 
-  #check(from: NodeId, incoming: Incoming, { signed, mustBroadcast }: Offer, checked: () => void): void {
+  #check(
+    from: NodeId,
+    incoming: Incoming<Version>,
+    { signed, mustBroadcast }: Offer<Version>,
+    checked: () => void,
+  ): void {
     const version =
       this.#failures.available(from, this.#options.dateMs()) < 1 ? null : this.#read(from, signed);
     if (version === null) return checked();
@@ -288,44 +281,30 @@ export class RoomDocumentReplica {
       incoming.newestReceived = current;
       return checked();
     }
-    if (current !== null && compareDocumentVersions(version, current) <= 0) {
+    if (current !== null && this.compare(version, current) <= 0) {
       this.#handleOlder(from, incoming, version, current);
       return checked();
     }
-    verifyDocumentSignatures(version, this.#options.verify, (isValid) => {
+    this.verify(version, this.#options.verify, (isValid) => {
       if (isValid) {
         incoming.newestReceived = version;
         // Another version may have been adopted meanwhile. Always broadcast the first one, because this tab's
         // hello messages did not include it.
-        if (this.#version === null || compareDocumentVersions(version, this.#version) > 0)
+        if (this.#version === null || this.compare(version, this.#version) > 0)
           this.#adopt(version, mustBroadcast || this.#version === null, false);
-      } else this.#refuse(from, 'forged', 'a room document with an invalid signature');
+      } else this.refuse(from, 'forged', 'a room document with an invalid signature');
       checked();
     });
   }
 
-  /**
-   * Decodes a version and runs the checks that need no signature verification. Returns null if it is
-   * rejected.
-   */
-  #read(from: NodeId, signed: SignedDocument): RoomDocumentVersion | null {
-    let version: RoomDocumentVersion;
+  #read(from: NodeId, signed: Signed<Version>): Version | null {
     try {
-      version = decodeDocumentVersion(signed, this.#options.code);
+      return this.decode(from, signed);
     } catch (error) {
       if (!(error instanceof InvalidDocumentVersionError)) throw error;
-      this.#refuse(from, 'forged', `an invalid room document: ${error.message}`);
+      this.refuse(from, 'forged', `an invalid room document: ${error.message}`);
       return null;
     }
-    const { host } = version.document;
-    const isTrusted =
-      this.#version === null
-        ? this.#hostKey === null || host.startsWith(this.#hostKey)
-        : host === this.#version.document.host;
-    if (isTrusted) return version;
-    this.#hasHostMismatch ||= this.#version === null;
-    this.#refuse(from, 'other-host', `a room document from another host, ${host}`);
-    return null;
   }
 
   /**
@@ -333,22 +312,17 @@ export class RoomDocumentReplica {
    * was offline or the message was delayed. It counts as a replay attack only if the peer has already sent a
    * version at least as new and has had `propagationMs` to receive the current one.
    */
-  #handleOlder(
-    from: NodeId,
-    incoming: Incoming,
-    version: RoomDocumentVersion,
-    current: RoomDocumentVersion,
-  ): void {
+  #handleOlder(from: NodeId, incoming: Incoming<Version>, version: Version, current: Version): void {
     const { newestReceived, firstOfferMs } = incoming;
-    if (newestReceived === null || compareDocumentVersions(version, newestReceived) > 0) {
+    if (newestReceived === null || this.compare(version, newestReceived) > 0) {
       incoming.newestReceived = version;
     } else if (this.#options.dateMs() - Math.max(this.#inForceSinceMs, firstOfferMs) >= propagationMs) {
       const numbers = `version ${version.document.version}, but the current version is ${current.document.version}`;
-      this.#refuse(from, 'older', `an older room document: ${numbers}`);
+      this.refuse(from, 'older', `an older room document: ${numbers}`);
     }
   }
 
-  #adopt(version: RoomDocumentVersion, mustBroadcast: boolean, isOwn: boolean): void {
+  #adopt(version: Version, mustBroadcast: boolean, isOwn: boolean): void {
     const before = this.#version;
     this.#version = version;
     this.#inForceSinceMs = this.#options.dateMs();
@@ -357,7 +331,7 @@ export class RoomDocumentReplica {
   }
 
   /** Reapplies this tab's changes that are missing from a version signed by another tab. */
-  #reapplyLostChanges(before: RoomDocumentVersion | null, version: RoomDocumentVersion): void {
+  #reapplyLostChanges(before: Version | null, version: Version): void {
     const { self } = this.#options;
     const held = countChangesBySigner(version.document, self);
     const made = before === null ? 0 : countChangesBySigner(before.document, self);
@@ -376,7 +350,7 @@ export class RoomDocumentReplica {
     }
   }
 
-  #refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {
+  protected refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {
     this.#failures.tryConsume(from, this.#options.dateMs());
     this.#note(kind, from, message);
     this.#rejected.emit(from, kind, message);
@@ -384,7 +358,6 @@ export class RoomDocumentReplica {
 
   #note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
     this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
-    if (this.hasHostMismatch) this.#hostMismatched.emit();
     this.#options.changed.emit();
   }
 }
@@ -392,12 +365,11 @@ export class RoomDocumentReplica {
 /**
  * Returns true if both versions have identical bytes and signatures, so that one verification covers both.
  */
-function isSameVersion(a: RoomDocumentVersion, b: RoomDocumentVersion): boolean {
-  const one = a.signed;
-  const other = b.signed;
+function isSameVersion(a: AnyVersion, b: AnyVersion): boolean {
+  const none = new Uint8Array();
   return (
     a.digest === b.digest &&
-    equalBytes(one.signature, other.signature) &&
-    equalBytes(one.charterSignature, other.charterSignature)
+    equalBytes(a.signed?.signature ?? none, b.signed?.signature ?? none) &&
+    equalBytes(a.signed?.charterSignature ?? none, b.signed?.charterSignature ?? none)
   );
 }

@@ -5,7 +5,8 @@ import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared
 import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxVoters, pauseReasons } from '../../api/limits.js';
-import type { RoomInfo, SuggestedCommandValues } from '../../api/types.js';
+import type { CurrentGroup, RoomInfo, SuggestedCommandValues } from '../../api/types.js';
+import { GroupWorkSchema } from './group-work.js';
 import { LessonSchema } from './lesson.js';
 import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
@@ -47,11 +48,6 @@ export const RunEntrySchema = v.object({
     protocolNames,
     ({ received }) => `this version of Quorate has no protocol named ${received}`,
   ),
-  /**
-   * The number of the group (a subset of the room's tabs) that this run belongs to. Null if the run covers
-   * the whole room.
-   */
-  group: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(999))), null),
   /** The voters at the start of the run. This list is not updated by membership changes. */
   voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxVoters)),
   /**
@@ -150,11 +146,17 @@ export const RoomDocumentSchema = v.object({
    * language.
    */
   presets: v.optional(v.nullable(PresetValuesSchema), null),
+  /** The room's groups and their assignment, or null if the room is one cluster. */
+  groupWork: v.optional(v.nullable(GroupWorkSchema), null),
   /** Words that are redacted on every screen. */
   hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(maxHiddenWords)), []),
 });
 
-export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema>;
+export type GroupState = Omit<CurrentGroup, 'own' | 'coordinator'>;
+export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema> & {
+  /** Present if the runs, poll and lesson are those of a group. See `combineDocuments`. */
+  readonly group?: GroupState;
+};
 export type BreakpointEntry = v.InferOutput<typeof BreakpointEntrySchema>;
 export type RunEntry = v.InferOutput<typeof RunEntrySchema>;
 
@@ -181,6 +183,7 @@ export function createRoomDocument(
     poll: null,
     lesson: null,
     presets,
+    groupWork: null,
     hiddenWords: [],
   };
 }
@@ -193,31 +196,30 @@ export function getRoomSettings(
   | 'studentPermissions'
   | 'presets'
   | 'hiddenWords'
-  | 'version'
   | 'signalingEnabled'
   | 'lastProtocol'
   | 'lesson'
+  | 'groupWork'
 > {
   return {
     studentPermissions: document?.studentPermissions ?? 'own-node',
     presets: document?.presets ?? null,
     hiddenWords: document?.hiddenWords ?? [],
-    version: document?.version ?? 0,
     signalingEnabled: document?.signalingEnabled ?? true,
     lastProtocol: document?.runs.at(-1)?.protocol ?? null,
     lesson: document?.lesson ?? null,
+    groupWork: document?.groupWork ?? null,
   };
 }
 
 /** Returns how many of `signer`'s changes the document includes. */
-export function countChangesBySigner(document: RoomDocument, signer: NodeId): number {
+export function countChangesBySigner(document: Pick<RoomDocument, 'changes'>, signer: NodeId): number {
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }
 
-/** Returns the active runs: either one run of the whole room, or the groups ordered by number. */
+/** Returns the active run as a list, which is empty if there is none. */
 export function listActiveRuns(document: RoomDocument | null): RunEntry[] {
-  const active = document?.runs.filter((run) => run.running) ?? [];
-  return active.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
+  return document?.runs.filter((run) => run.running).slice(-1) ?? [];
 }
 
 /** Returns the run with this id, or null if it is not active. */
@@ -225,12 +227,9 @@ export function findActiveRun(document: RoomDocument | null, id: RunId | null): 
   return document?.runs.find((run) => run.running && run.id === id) ?? null;
 }
 
-/**
- * Returns the active run that `node` takes part in, or null if there is none. If the room is split into
- * groups, that is the run of the node's group.
- */
+/** Returns the active run if `node` takes part in it, and null otherwise. */
 export function findActiveRunForNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
-  return document?.runs.findLast((run) => run.running && isRunMember(run, node)) ?? null;
+  return (isParticipant(document, node) && document?.runs.findLast((run) => run.running)) || null;
 }
 
 export function nodeRunsServer(
@@ -240,25 +239,9 @@ export function nodeRunsServer(
   return observers || servers.includes(node);
 }
 
-export function isRunMember({ group, servers }: Pick<RunEntry, 'group' | 'servers'>, node: NodeId): boolean {
-  return group === null || servers.includes(node);
-}
-
-/**
- * Returns the run that a tab is viewing: the selected run if it is active, otherwise the tab's own run,
- * otherwise the first.
- */
-export function findDisplayedRun(
-  document: RoomDocument | null,
-  node: NodeId,
-  selected: RunId | null,
-): RunEntry | null {
-  return (
-    findActiveRun(document, selected) ??
-    findActiveRunForNode(document, node) ??
-    listActiveRuns(document)[0] ??
-    null
-  );
+/** Returns whether a tab takes part in the document's activity. In a group's activity, only its members do. */
+export function isParticipant(document: RoomDocument | null, node: NodeId): boolean {
+  return document?.group?.members.includes(node) ?? true;
 }
 
 /** Adds or replaces a run, evicting the oldest stopped runs beyond the limit. */
@@ -276,4 +259,8 @@ export function upsertRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[
 
 export function updateRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {
   return runs.map((run) => (run.id === id ? { ...run, ...change } : run));
+}
+
+export function stopRuns(runs: readonly RunEntry[]): RunEntry[] {
+  return runs.map((run) => ({ ...run, running: false }));
 }

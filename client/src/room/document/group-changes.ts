@@ -1,79 +1,113 @@
-import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
+import { type NodeId, nextCounterValue } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import { maxGroups } from '../../api/plan-groups.js';
-import { listActiveRuns, type RoomDocument, type RunEntry, updateRun, upsertRun } from './document.js';
+import { findGroupOf, maxGroupMembers, moveToGroup } from '../../api/seating.js';
+import type { GroupAnswer, GroupAssignment, GroupWork, LabProgress } from '../../api/types.js';
+import type { DocumentChange } from './changes.js';
+import { type GroupState, type RoomDocument, stopRuns } from './document.js';
+import { maxGroupAnswers } from './group-work.js';
+import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 
-type Runs = RoomDocument['runs'];
+type GroupChange = Extract<
+  DocumentChange,
+  { kind: 'setSeating' | 'seat' | 'join' | 'assign' | 'pauseGroups' | 'moveGroups' | 'setLab' | 'answer' }
+>;
 
-/**
- * Returns the room's list of runs after starting all these groups. Each group gets the number that it asks
- * for, unless that is taken. Throws a `QuorateError` if a room-wide run is active or a node is already in
- * another group.
- */
-export function startGroups(document: RoomDocument, groups: readonly RunEntry[]): Runs {
-  let { runs } = document;
-  for (const group of groups) {
-    const active = listActiveRuns({ ...document, runs });
-    assertNoActiveRuns(active.filter((run) => run.group === null));
-    assertNotMembers(active, [...group.servers, ...group.voters]);
-    if (active.length >= maxGroups)
-      throw new QuorateError('too-large', `At most ${maxGroups} groups can run at a time.`);
-    runs = upsertRun(runs, { ...group, group: numberFor(group.group, active) });
+/** Returns the fields that a change to the room's groups, or to one group's progress, replaces. */
+export function applyGroupChange(document: RoomDocument, change: GroupChange): Partial<RoomDocument> {
+  switch (change.kind) {
+    case 'setSeating':
+      return { groupWork: change.seating && { ...change.seating, assignment: null } };
+    case 'seat':
+      return { groupWork: change.seats.reduce(seat, requireGroupWork(document)) };
+    case 'join':
+      return { groupWork: join(requireGroupWork(document), change) };
+    case 'assign':
+      return assign(document, change);
+    case 'pauseGroups':
+      return updateAssignment(document, { paused: change.paused });
+    case 'moveGroups': {
+      const serial = nextCounterValue(document.groupWork?.assignment?.move?.serial ?? 0);
+      return updateAssignment(document, { move: { serial, round: change.round } });
+    }
+    case 'setLab':
+      return { group: setLab(requireGroup(document), change.lab) };
+    case 'answer':
+      return { group: recordAnswer(document, change) };
   }
-  return runs;
 }
 
-/**
- * Returns the list of runs with the given groups stopped. Throws a `QuorateError` if none of them was active.
- */
-export function stopGroups({ runs }: RoomDocument, ids: readonly RunId[]): Runs {
-  const isSelected = ({ id, running, group }: RunEntry): boolean =>
-    running && group !== null && ids.includes(id);
-  if (!runs.some(isSelected)) throw new QuorateError('not-running', 'Those groups have been stopped.');
-  return runs.map((run) => (isSelected(run) ? { ...run, running: false } : run));
+export function requireGroupWork({ groupWork }: RoomDocument): GroupWork {
+  if (groupWork !== null) return groupWork;
+  throw new QuorateError('no-group', 'The room has no groups. Form them first: quorate.groups.split(4).');
 }
 
-/** Returns the runs after these former voters have left the group, which frees them to join another. */
-export function removeGroupMembers({ runs }: RoomDocument, group: RunEntry, nodes: readonly NodeId[]): Runs {
-  const servers = group.servers.filter((node) => !nodes.includes(node));
-  if (servers.length === 0) throw new QuorateError('bad-voters', 'A group must keep at least one member.');
-  return updateRun(runs, group.id, { servers });
+export function requireGroup({ group }: RoomDocument): GroupState {
+  if (group !== undefined) return group;
+  throw new QuorateError('no-group', 'This tab is not working in a group.');
 }
 
-/** Throws a `QuorateError` if any of these nodes belongs to a group other than `group`. */
-export function assertNotInOtherGroup(
-  document: RoomDocument,
-  group: RunEntry,
-  nodes: readonly NodeId[],
-): void {
-  const others = listActiveRuns(document).filter(({ id }) => id !== group.id);
-  assertNotMembers(others, nodes);
-}
-
-function assertNotMembers(active: readonly RunEntry[], nodes: readonly NodeId[]): void {
-  for (const { group, servers } of active) {
-    const member = group === null ? undefined : nodes.find((node) => servers.includes(node));
-    if (member === undefined) continue;
+/** Throws if the room's groups are working, unless this is the document of one of them. */
+export function assertNoGroupWork({ groupWork, group }: RoomDocument): void {
+  if (group === undefined && groupWork?.assignment)
     throw new QuorateError(
-      'in-another-group',
-      `${member} is already in group ${group}; a node can be in only one group at a time.`,
+      'already-running',
+      'The groups are working. End that first: quorate.groups.stop().',
     );
-  }
 }
 
-/** Throws an `already-running` `QuorateError` unless the list of active runs is empty. */
-export function assertNoActiveRuns([run]: readonly RunEntry[]): void {
-  if (run === undefined) return;
-  throw new QuorateError(
-    'already-running',
-    `${run.protocol} is already running. Stop it first: quorate.stop().`,
-  );
+type Seat = { readonly node: NodeId; readonly group: number | null };
+
+export function seat(work: GroupWork, { node, group }: Seat): GroupWork {
+  const groups = moveToGroup(work.groups, node, group);
+  if (groups.some(({ members }) => members.length > maxGroupMembers))
+    throw new QuorateError('group-full', `Group ${group} is full. Choose another.`);
+  return { ...work, groups };
 }
 
-/** Returns a group's preferred number, or the next free one. */
-function numberFor(preferred: number | null, active: readonly RunEntry[]): number {
-  const taken = new Set(active.map(({ group }) => group));
-  let number = preferred ?? 1;
-  while (taken.has(number)) number = nextCounterValue(number);
-  return number;
+function join(work: GroupWork, chosen: Seat): GroupWork {
+  // A member controls its group, so one who could switch could also disturb every other group.
+  const isWorking = work.assignment !== null && findGroupOf(work.groups, chosen.node) !== undefined;
+  if (work.seating === 'dealt' || isWorking)
+    throw new QuorateError('not-host', 'Ask the host to move you to another group.');
+  return seat(work, chosen);
+}
+
+function assign(
+  document: RoomDocument,
+  { start }: Extract<GroupChange, { kind: 'assign' }>,
+): Partial<RoomDocument> {
+  const work = requireGroupWork(document);
+  if (start === null) return { groupWork: { ...work, assignment: null } };
+  const { serial, activity, groups } = start;
+  return {
+    groupWork: { ...work, groups, assignment: { serial, activity, paused: false, move: null } },
+    runs: stopRuns(document.runs),
+    poll: null,
+    lesson: null,
+  };
+}
+
+function updateAssignment(document: RoomDocument, fields: Partial<GroupAssignment>): Partial<RoomDocument> {
+  const work = requireGroupWork(document);
+  if (work.assignment === null) throw new QuorateError('not-running', 'The groups have not started.');
+  return { groupWork: { ...work, assignment: { ...work.assignment, ...fields } } };
+}
+
+function setLab(group: GroupState, lab: LabProgress): GroupState {
+  if (lab.revision === (group.lab?.revision ?? 0) + 1) return { ...group, lab };
+  throw new QuorateError('conflict', 'Another member has just changed the progress of the lab.');
+}
+
+function recordAnswer(document: RoomDocument, { question, node, choice }: GroupAnswer): GroupState {
+  const group = requireGroup(document);
+  const { poll } = document;
+  if (!group.members.includes(node))
+    throw new QuorateError('no-group', 'Only the members of a group answer.');
+  if (poll !== null && getPollQuestion(poll) === question && !isPollAcceptingAnswers(poll))
+    throw new QuorateError('no-poll', 'The poll no longer accepts answers.');
+  const others = group.answers.filter((answer) => answer.node !== node || answer.question !== question);
+  // Each member has an equal share, so that nobody can displace another member's answers.
+  const surplus = others.filter((answer) => answer.node === node).at(-maxGroupAnswers / maxGroupMembers);
+  const kept = others.filter((answer) => answer !== surplus);
+  return { ...group, answers: [...kept, { question, node, choice }].slice(-maxGroupAnswers) };
 }

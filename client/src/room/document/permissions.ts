@@ -9,31 +9,43 @@ import type { RoomDocumentVersion } from './signed.js';
 export type RoomRole = 'host' | 'co-host' | 'student';
 
 /**
- * Who may make each kind of document change. `control` means the host, co-hosts and students with full
- * permissions. `owner` means the host, co-hosts and the tab whose node the change concerns.
+ * Who may make a change. `control` means the host, co-hosts and students with full permissions. `owner` means the
+ * host, co-hosts and the tab that the change concerns.
  */
-const requiredRole: { readonly [Kind in DocumentChangeKind]: 'host' | 'co-host' | 'control' | 'owner' } = {
+type RequiredRole = 'host' | 'co-host' | 'control' | 'owner';
+
+/** The changes to an activity. While groups work, they apply to a group's document, and any member may make them. */
+const activityRoles = {
   start: 'control',
-  split: 'control',
   stop: 'control',
-  stopGroups: 'control',
   addServers: 'control',
   retireServers: 'control',
   pause: 'control',
   breakpoints: 'control',
   breakpointHit: 'owner',
   speed: 'control',
-  groupSpeed: 'control',
   faults: 'control',
   reveal: 'owner',
   endByzantine: 'owner',
   setVerdict: 'co-host',
-  signalingEnabled: 'control',
   openPoll: 'co-host',
   advancePoll: 'co-host',
   recount: 'co-host',
   withdraw: 'co-host',
   setLesson: 'co-host',
+  setLab: 'co-host',
+  answer: 'co-host',
+} as const;
+
+const requiredRole: { readonly [Kind in DocumentChangeKind]: RequiredRole } = {
+  ...activityRoles,
+  setSeating: 'co-host',
+  seat: 'co-host',
+  join: 'owner',
+  assign: 'co-host',
+  pauseGroups: 'co-host',
+  moveGroups: 'co-host',
+  signalingEnabled: 'control',
   setStudentPermissions: 'co-host',
   setPresets: 'co-host',
   hideWord: 'co-host',
@@ -59,20 +71,40 @@ export function listSigners({ document, charter }: RoomDocumentVersion): readonl
   return [document.host, ...charter.coHosts];
 }
 
+export function isActivityChange({ kind }: { readonly kind: DocumentChangeKind }): boolean {
+  return kind in activityRoles;
+}
+
+/**
+ * Returns the tabs that keep the activity going, in order of precedence: the members of a group, or else the host
+ * and co-hosts.
+ */
+export function listControllers(version: RoomDocumentVersion): readonly NodeId[] {
+  return version.document.group?.members ?? listSigners(version);
+}
+
+/** Returns whether a tab has full authority over the activity: as host, as co-host or as a member of its group. */
+export function isController(version: RoomDocumentVersion | null, node: NodeId): boolean {
+  return getRoomRole(version, node) !== 'student' || version?.document.group?.members.includes(node) === true;
+}
+
+/** Returns whether every student may control the cluster. That never extends to another group's cluster. */
+function canEveryoneControl({ document }: RoomDocumentVersion): boolean {
+  return document.studentPermissions === 'everything' && !document.groupWork?.assignment;
+}
+
 /**
  * Checks whether `node` may control the cluster (start runs, inject faults, set the speed, crash other
  * nodes). Returns an error code, or null if it may.
  */
 export function checkControlPermission(version: RoomDocumentVersion | null, node: NodeId): PermissionDenial {
   if (version === null || isRemovedFromRoom(version, node)) return 'not-host';
-  return getRoomRole(version, node) !== 'student' || version.document.studentPermissions === 'everything'
-    ? null
-    : 'not-host';
+  return isController(version, node) || canEveryoneControl(version) ? null : 'not-host';
 }
 
 /** Returns the nodes that may control the cluster, or null if all nodes may. */
 export function listNodesWithControlPermission(version: RoomDocumentVersion): readonly NodeId[] | null {
-  return version.document.studentPermissions === 'everything' ? null : listSigners(version);
+  return canEveryoneControl(version) ? null : listControllers(version);
 }
 
 /** Checks whether `node` may make this document change. Returns an error code, or null if it may. */
@@ -81,6 +113,10 @@ export function checkDocumentChangePermission(
   node: NodeId,
   change: { readonly kind: DocumentChangeKind; readonly node?: NodeId },
 ): PermissionDenial {
+  if (version?.document.group !== undefined) {
+    if (isActivityChange(change)) return checkGroupChangePermission(version, node, change);
+    if (getRoomRole(version, node) === 'student') return 'not-host';
+  }
   const needed = startsProgram(change) ? 'co-host' : requiredRole[change.kind];
   if (needed === 'control')
     return version !== null && isBlockedByPoll(version, node)
@@ -91,6 +127,16 @@ export function checkDocumentChangePermission(
   if (needed === 'owner' && change.node === node && version !== null && !isRemovedFromRoom(version, node))
     return null;
   return role === 'host' || (role === 'co-host' && needed !== 'host') ? null : 'not-host';
+}
+
+function checkGroupChangePermission(
+  version: RoomDocumentVersion,
+  node: NodeId,
+  change: object,
+): PermissionDenial {
+  const isUnassignedProgram =
+    startsProgram(change) && !startsProgram(version.document.groupWork?.assignment ?? {});
+  return isController(version, node) && !isUnassignedProgram ? null : 'not-host';
 }
 
 /** Returns whether a change starts a run of user-written code. Students may not run code on other tabs. */
@@ -110,13 +156,13 @@ export function checkCrashOrRestartPermission(
   if (version !== null && isBlockedByPoll(version, node)) return 'poll-open';
   if (node !== target) return checkControlPermission(version, node);
   // Until a room document arrives, a tab controls its own node.
-  if (version === null || getRoomRole(version, node) !== 'student') return null;
+  if (version === null || isController(version, node)) return null;
   return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;
 }
 
 /**
  * Checks whether `node` may make `target` Byzantine, or announce publicly that `target` is Byzantine. Only
- * the host and co-hosts may target other nodes. Returns an error code, or null if it may.
+ * controllers may target other nodes. Returns an error code, or null if it may.
  */
 export function checkByzantinePermission(
   version: RoomDocumentVersion | null,
@@ -124,7 +170,7 @@ export function checkByzantinePermission(
   target: NodeId,
 ): PermissionDenial {
   if (node === target) return checkCrashOrRestartPermission(version, node, target);
-  return getRoomRole(version, node) === 'student' || isRemovedFromRoom(version, node) ? 'not-host' : null;
+  return !isController(version, node) || isRemovedFromRoom(version, node) ? 'not-host' : null;
 }
 
 /**
@@ -133,7 +179,7 @@ export function checkByzantinePermission(
  */
 function isBlockedByPoll(version: RoomDocumentVersion, node: NodeId): boolean {
   const { poll, lesson } = version.document;
-  if (poll === null || getRoomRole(version, node) !== 'student') return false;
+  if (poll === null || isController(version, node)) return false;
   return lesson === null ? poll.phase !== 'revealed' : isPollAcceptingAnswers(poll);
 }
 

@@ -1,7 +1,8 @@
-import { CounterSchema } from '@quorate/shared/core';
+import { CounterSchema, type NodeId } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import type { CurrentGroup } from '../../api/types.js';
 import { RunIdSchema } from './run-id.js';
 
 /**
@@ -67,4 +68,23 @@ export function isPollAcceptingAnswers({ phase }: Poll): boolean {
 export function checkChoice({ choices }: Poll, choice: number): QuorateError | null {
   if (Number.isInteger(choice) && choice >= 0 && choice < choices.length) return null;
   return new QuorateError('bad-options', `Pass the index of a choice, from 0 to ${choices.length - 1}.`);
+}
+
+/**
+ * Returns the index of each member's answer to a group's poll. The answers are in the group's document, so the
+ * poll does not depend on the tab that opened it.
+ */
+export function listGroupPollAnswers(
+  poll: Poll,
+  { members, answers }: Pick<CurrentGroup, 'members' | 'answers'>,
+): { node: NodeId; choice: number }[] {
+  return answers
+    .filter(({ question, node }) => question === getPollQuestion(poll) && members.includes(node))
+    .map(({ node, choice }) => ({ node, choice: poll.choices.indexOf(choice) }))
+    .filter(({ choice }) => choice !== -1);
+}
+
+/** Returns the name under which a group stores its answers to a poll. */
+export function getPollQuestion({ topic, about }: PollContent): string {
+  return `${topic}/${about[0] ?? ''}`.slice(0, 80);
 }

@@ -69,7 +69,8 @@ const LegacyDocumentSchema = v.looseObject({
 });
 
 /**
- * Converts a document that Quorate 1.0 signed, in which `speed` is named `pace`. Returns any other value
+ * Converts a document that Quorate 1.0 signed, in which `speed` is named `pace` and groups' runs are
+ * listed. Those runs are stopped. Returns any other value
  * unchanged. Tabs store and forward the signed bytes, so the old name remains until the room's next change.
  */
 function upgradeDocument(document: unknown): unknown {
@@ -77,7 +78,11 @@ function upgradeDocument(document: unknown): unknown {
   return {
     ...document,
     speed: document.pace,
-    runs: document.runs.map((run) => ({ ...run, speed: run.pace })),
+    runs: document.runs.map((run) => ({
+      ...run,
+      speed: run.pace,
+      ...(run['group'] ? { running: false } : {}),
+    })),
   };
 }
 
@@ -252,7 +257,8 @@ function decodeOwnVersion(signed: SignedDocument, code: string): RoomDocumentVer
   }
 }
 
-function parsePart<Schema extends v.GenericSchema>(
+/** Decodes and validates one signed part of a version. Throws `InvalidDocumentVersionError`. */
+export function parsePart<Schema extends v.GenericSchema>(
   schema: Schema,
   bytes: Uint8Array,
   what: string,

@@ -29,7 +29,13 @@ function roomLinks() {
     want: (peer: NodeId, owner: string) => wanted.add(`${owner} ${peer}`),
     release: (peer: NodeId, owner: string) => wanted.delete(`${owner} ${peer}`),
   };
-  const document = { version: null, isRemoved: (node: NodeId) => removed.has(node) };
+  const document = {
+    version: null,
+    group: null,
+    workingGroups: null,
+    groupOf: () => null,
+    isRemoved: (node: NodeId) => removed.has(node),
+  };
   const roster = {
     get: () => undefined,
     linksOf: (node: NodeId) => {

@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { Mesh, Scheduler } from '../../net/index.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
 import { listSigners } from '../document/permissions.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';
@@ -30,7 +30,7 @@ export type RoomLinksDependencies = {
   readonly isObserver: boolean;
   readonly scheduler: Pick<Scheduler, 'now' | 'after' | 'soon'>;
   readonly mesh: Pick<Mesh, 'want' | 'release'>;
-  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly document: Pick<RoomDocuments, 'version' | 'workingGroups' | 'groupOf'>;
   readonly roster: Pick<Roster, 'linksOf'>;
   readonly reachability: Reachability;
   readonly topology: RoomTopology;
@@ -41,7 +41,8 @@ export type RoomLinksDependencies = {
  * Decides which of the present tabs this tab connects to:
  *
  * - its gossip neighbours, plus extra peers if it has too few;
- * - the host and co-hosts, if it is one of them or a projector page;
+ * - the members of its group, or of the group that it has opened;
+ * - the host and co-hosts, if it is one of them, a projector page, its group's reporter or waiting for a group;
  * - the servers of its run, if it is a server itself, is the host or a co-host, or is sending them requests.
  */
 export class RoomLinks {
@@ -54,6 +55,7 @@ export class RoomLinks {
   #runServers: readonly NodeId[] = [];
   #needsServerLinks = false;
   #isClient = false;
+  #isReporting = false;
   /** Callbacks that are waiting for a link, by tab. */
   readonly #waiting = new Map<NodeId, Map<DoneCallback, { readonly allowsTunnel: boolean }>>();
   #uses = 0;
@@ -85,6 +87,13 @@ export class RoomLinks {
     this.update();
   }
 
+  /** Sets whether this tab reports for its group, and therefore needs links to the host and co-hosts. */
+  setReporting(isReporting: boolean): void {
+    if (this.#isReporting === isReporting) return;
+    this.#isReporting = isReporting;
+    this.update();
+  }
+
   /** Recomputes presence and link requests. Call it when a link or record changes, and periodically. */
   update(): void {
     const { self, topology, reachability, roster, scheduler } = this.#context;
@@ -96,8 +105,11 @@ export class RoomLinks {
     const servers = new Set(this.#runServers.filter((node) => node !== self && present.has(node)));
     const none: ReadonlySet<NodeId> = new Set();
     const maxLingering = tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
-    const controllers = this.#listProjectorControllers().filter((node) => present.has(node));
-    const neighbours = new Set([...topology.neighbours(present, reachable), ...controllers]);
+    const members = this.#context.document.version?.document.group?.members ?? [];
+    const required = [...this.#listTeachers(), ...members].filter(
+      (node) => node !== self && reachability.isPresent(node),
+    );
+    const neighbours = new Set([...topology.neighbours(present, reachable), ...required]);
     this.#overlay.set(neighbours, isUp, now, maxLingering);
     this.#spare.set(this.#spareLinks.choose({ present, linked, countOf, nowMs: now }), isUp, now);
     this.#servers.set(this.#needsServerLinks ? servers : none, isUp, now);
@@ -105,13 +117,14 @@ export class RoomLinks {
   }
 
   /**
-   * Returns the tabs whose projector settings this tab follows. It needs a direct link to each, because
-   * gossiped settings can be forged.
+   * Returns the host and co-hosts if this tab needs direct links to them. A projector page does, because gossiped
+   * projector settings can be forged.
    */
-  #listProjectorControllers(): readonly NodeId[] {
+  #listTeachers(): readonly NodeId[] {
     const { self, document, isObserver } = this.#context;
     const signers = document.version === null ? [] : listSigners(document.version);
-    return isObserver || signers.includes(self) ? signers : [];
+    const needsGroup = document.workingGroups !== null && document.groupOf(self) === null;
+    return isObserver || needsGroup || this.#isReporting || signers.includes(self) ? signers : [];
   }
 
   /** Schedules one call to `update`, so that several changes in a row are batched. */

@@ -6,8 +6,8 @@ import type { Listeners } from '../../net/index.js';
 import type { NodeSettings } from '../../node/index.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
-import { checkByzantinePermission, getRoomRole } from '../document/permissions.js';
+import { checkByzantinePermission, isController } from '../document/permissions.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { createFailureLogger, type DoneCallback } from '../tools/done.js';
@@ -34,7 +34,7 @@ export type ByzantineControllerDependencies = {
   /** The settings of this tab's node, or null if the page only observes. */
   readonly settings: Pick<NodeSettings, 'setByzantine'> | null;
   readonly changed: Listeners<[]>;
-  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly document: Pick<RoomDocuments, 'version'>;
   readonly reachability: Pick<Reachability, 'isPresent'>;
   readonly saver: Pick<RoomSaver, 'secrets' | 'saveSecrets'>;
   readonly commands: Pick<RemoteCommands, 'change' | 'sendToNode'>;
@@ -81,9 +81,9 @@ export class ByzantineController {
     return this.#context.document.version?.document ?? null;
   }
 
-  /** True if this tab is the host or a co-host, who may end or publish any node's Byzantine behaviour. */
-  get #isHostOrCoHost(): boolean {
-    return getRoomRole(this.#context.document.version, this.#context.self) !== 'student';
+  /** True if this tab may end or publish any node's Byzantine behaviour. */
+  get #isController(): boolean {
+    return isController(this.#context.document.version, this.#context.self);
   }
 
   /** Returns true if, as far as this tab knows, it was the last to set the node's behaviour. */
@@ -97,14 +97,14 @@ export class ByzantineController {
    */
   #canEndOwn(run: RunId): boolean {
     const { self } = this.#context;
-    return (this.#records.get(run, self)?.by ?? self) === self || this.#isHostOrCoHost;
+    return (this.#records.get(run, self)?.by ?? self) === self || this.#isController;
   }
 
   /** Returns the Byzantine nodes in a run that this tab is allowed to know about. */
   listByzantineNodes({ id, revealed }: RunEntry): readonly ByzantineNodeInfo[] {
     const { self } = this.#context;
     const own = this.#records.getSpec(id, self)?.strategies ?? [];
-    const canEnd = (node: NodeId): boolean => (node === self ? this.#canEndOwn(id) : this.#isHostOrCoHost);
+    const canEnd = (node: NodeId): boolean => (node === self ? this.#canEndOwn(id) : this.#isController);
     const publicEntries = revealed.map((entry) => {
       const { node, strategy } = entry;
       // This tab knows that its own node has stopped before the document says so.
@@ -190,7 +190,7 @@ export class ByzantineController {
   }
 
   #acceptRegistration(run: RunEntry, from: NodeId, command: CollusionRegistration, done: DoneCallback): void {
-    if (!this.#isHostOrCoHost)
+    if (!this.#isController)
       return done(new QuorateError('not-host', 'Register with the host or a co-host.'));
     const problem = checkByzantineStrategy(run, from, 'colluding');
     if (problem === null) this.#registry.register(run, from, command, this.#document?.removed ?? []);
@@ -264,7 +264,7 @@ export class ByzantineController {
   endAll(run: RunEntry, done: DoneCallback): void {
     const { self } = this.#context;
     const nodes = run.servers.filter((node) =>
-      node === self ? this.#canEndOwn(run.id) : this.#isHostOrCoHost,
+      node === self ? this.#canEndOwn(run.id) : this.#isController,
     );
     let left = nodes.length;
     let failed: QuorateError | null = null;
@@ -300,9 +300,8 @@ export class ByzantineController {
   linkUp(node: NodeId): void {
     this.#announcer.announceOwn();
     // Either end of the link may have reloaded and lost its registry.
-    if (this.#isHostOrCoHost || getRoomRole(this.#context.document.version, node) !== 'student')
-      this.refreshCollusion();
-    if (!this.#isHostOrCoHost) return;
+    if (this.#isController || isController(this.#context.document.version, node)) this.refreshCollusion();
+    if (!this.#isController) return;
     // A tab that has reloaded no longer retries its withdrawal.
     this.#registry.verify(node);
     for (const record of this.#records.all)
@@ -362,7 +361,7 @@ export class ByzantineController {
    */
   #specOf({ id, revealed }: RunEntry, node: NodeId): ByzantineSpec | null {
     const known = this.#records.getSpec(id, node);
-    if (known !== null || node === this.#context.self || !this.#isHostOrCoHost) return known;
+    if (known !== null || node === this.#context.self || !this.#isController) return known;
     const strategies = revealed.flatMap((record) =>
       record.node === node && !record.ended ? record.strategy : [],
     );

@@ -1,14 +1,14 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import type { DoneCallback } from '../tools/done.js';
 import type { ByzantineRecordStore } from './byzantine-records.js';
 import type { RemoteCommands } from './remote-commands.js';
 
 type AnnouncerDependencies = {
   readonly self: NodeId;
-  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly document: Pick<RoomDocuments, 'version'>;
   readonly commands: Pick<RemoteCommands, 'change'>;
 };
 

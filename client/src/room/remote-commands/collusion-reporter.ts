@@ -1,15 +1,15 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec } from '@quorate/shared/faults';
 import { listActiveRuns } from '../document/document.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
-import { listSigners } from '../document/permissions.js';
+import { listControllers } from '../document/permissions.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { DoneCallback } from '../tools/done.js';
 import { getCollusionPlanNumber } from './byzantine-specs.js';
 import type { CollusionRegistration } from './collusion-registry.js';
 
 export type CollusionReporterDependencies = {
-  readonly document: Pick<RoomDocumentReplica, 'version'>;
+  readonly document: Pick<RoomDocuments, 'version'>;
   readonly reachability: Pick<Reachability, 'isPresent'>;
   readonly ownSpec: (run: RunId) => ByzantineSpec | null;
   readonly send: (node: NodeId, command: CollusionRegistration, done: DoneCallback) => void;
@@ -54,7 +54,7 @@ export class CollusionReporter {
   #report(run: RunId, onSettled?: () => void): void {
     const { reachability, ownSpec, send } = this.#context;
     const { version } = this.#context.document;
-    const signers = version === null ? [] : listSigners(version);
+    const signers = version === null ? [] : listControllers(version);
     const registry = signers.find((node) => reachability.isPresent(node));
     if (registry === undefined) return onSettled?.();
     const spec = ownSpec(run);
@@ -64,7 +64,7 @@ export class CollusionReporter {
       // The host refuses a node that cannot collude in this run, and would refuse every repetition too.
       const isFinal = error === null || error.code === 'unknown-node' || error.code === 'bad-fault';
       // A co-host's acknowledgement is not enough: the host may return with this node still in its registry.
-      const isAcknowledged = isFinal && registry === version?.document.host;
+      const isAcknowledged = isFinal && registry === signers[0];
       if (isAcknowledged && this.#withdrawals.get(run) === withdrawal) this.#withdrawals.delete(run);
       onSettled?.();
     });

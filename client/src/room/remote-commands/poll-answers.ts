@@ -2,8 +2,16 @@ import type { NodeId } from '@quorate/shared/core';
 import { QuorateError, type QuorateErrorCode } from '../../api/error.js';
 import type { PollInfo } from '../../api/types.js';
 import type { Listeners } from '../../net/index.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
-import { checkChoice, isPollAcceptingAnswers, type Poll, type PollAnswer } from '../document/poll.js';
+import type { GroupState } from '../document/document.js';
+import {
+  checkChoice,
+  getPollQuestion,
+  isPollAcceptingAnswers,
+  listGroupPollAnswers,
+  type Poll,
+  type PollAnswer,
+} from '../document/poll.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { OwnRecord } from '../tabs/own-record.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
@@ -23,7 +31,7 @@ const temporaryErrors: readonly QuorateErrorCode[] = ['unreachable', 'timeout', 
 export type PollAnswersDependencies = {
   readonly self: NodeId;
   readonly changed: Listeners<[]>;
-  readonly document: Pick<RoomDocumentReplica, 'version' | 'isRemoved'>;
+  readonly document: Pick<RoomDocuments, 'version' | 'isRemoved'>;
   readonly roster: Roster;
   readonly reachability: Pick<Reachability, 'isPresent' | 'isLargeRoom'>;
   readonly presence: Pick<TabPresenceTracker, 'isVerified'> & {
@@ -53,6 +61,15 @@ export class PollAnswers {
     return this.#context.document.version?.document.poll ?? null;
   }
 
+  get #group(): GroupState | undefined {
+    return this.#context.document.version?.document.group;
+  }
+
+  /** True if this tab has everyone's answers, because it opened the poll or the poll is its group's. */
+  get hasAllAnswers(): boolean {
+    return this.#group !== undefined || this.#poll?.by === this.#context.self;
+  }
+
   get #stored(): StoredPollAnswers {
     return this.#context.saver.secrets.answers;
   }
@@ -71,12 +88,12 @@ export class PollAnswers {
   }
 
   /**
-   * Returns the number of answers for each choice, now and before the discussion. Returns null unless this
-   * tab opened the poll.
+   * Returns the number of answers for each choice, now and before the discussion. Returns null unless
+   * `hasAllAnswers` is true.
    */
   counts(): { readonly first: number[] | null; readonly last: number[] } | null {
     const poll = this.#poll;
-    if (poll?.by !== this.#context.self) return null;
+    if (poll === null || !this.hasAllAnswers) return null;
     const { choices, beforeDiscussion } = this.#current() ?? emptyStoredAnswers;
     const count = (answers: StoredPollAnswers['choices']): number[] => {
       const valid = answers.filter(({ node }) => !this.#context.document.isRemoved(node));
@@ -92,7 +109,7 @@ export class PollAnswers {
   correctResult(): void {
     const poll = this.#poll;
     const counts = this.#current() && this.counts();
-    if (!poll?.outcome || counts === null) return;
+    if (!poll?.outcome || counts === null || this.#group !== undefined) return;
     const { first, last } = poll.outcome;
     if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
     const recount = { kind: 'recount', serial: poll.serial, ...counts } as const;
@@ -108,6 +125,14 @@ export class PollAnswers {
     const poll = this.#poll;
     const refusal = checkAnswer(poll, poll?.serial ?? 0, choice);
     if (refusal !== null) return done(refusal);
+    if (poll !== null && this.#group !== undefined) {
+      const answer = {
+        question: getPollQuestion(poll),
+        node: this.#context.self,
+        choice: poll.choices[choice] ?? '',
+      };
+      return this.#context.commands.change({ kind: 'answer', ...answer }, done);
+    }
     this.#settle(null);
     this.#onSettled = done;
     this.#save({ ...(this.#current() ?? this.#empty()), pending: choice }, reportSaveError);
@@ -173,7 +198,7 @@ export class PollAnswers {
     const poll = this.#poll;
     const refusal = checkAnswer(poll, answer.serial, answer.choice);
     if (refusal !== null) return done(refusal);
-    if (poll?.by !== this.#context.self)
+    if (poll?.by !== this.#context.self || this.#group !== undefined)
       return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
     if (this.#context.tunnels.recordOf(from)?.watching !== false)
       return done(new QuorateError('watching', 'An observer cannot answer.'));
@@ -185,6 +210,7 @@ export class PollAnswers {
    * Saves a copy of the poll's current answers, to compare with the answers given after the class discussion.
    */
   recordFirstRound(done: DoneCallback): void {
+    if (this.#group !== undefined) return done(null);
     const stored = this.#current() ?? this.#empty();
     this.#save({ ...stored, beforeDiscussion: stored.choices }, done);
   }
@@ -196,7 +222,7 @@ export class PollAnswers {
   publishCount(): void {
     const { self, roster, reachability, presence } = this.#context;
     const poll = this.info();
-    if (poll?.by !== self) return;
+    if (poll?.by !== self || this.#group !== undefined) return;
     const last = roster.get(self)?.answerCount;
     const isPublished = last?.serial === poll.serial;
     const isDue = isPublished ? last.count !== poll.answered : reachability.isLargeRoom;
@@ -211,24 +237,27 @@ export class PollAnswers {
     // The poll's owner has the answers themselves; other tabs have only the unsigned records.
     const received = new Set(this.#current()?.choices.map(({ node }) => node));
     const hasAnswered = ({ id, answered }: TabRecord): boolean =>
-      poll.by === this.#context.self ? received.has(id) : answered === poll.serial;
+      this.hasAllAnswers ? received.has(id) : answered === poll.serial;
     const { document, roster, reachability, presence } = this.#context;
     const tabs = roster
       .list()
       .filter(({ id }) => (reachability.isPresent(id) || presence.isVerified(id)) && !document.isRemoved(id));
-    const eligible = tabs.filter((tab) => !tab.watching && tab.id !== poll.by);
+    const eligible = tabs.filter(
+      (tab) => this.#group?.members.includes(tab.id) ?? (!tab.watching && tab.id !== poll.by),
+    );
     const participants = eligible.filter(
       (tab) => hasAnswered(tab) || (reachability.isPresent(tab.id) && tab.extra !== true),
     );
     const reported = tabs.find(({ id }) => id === poll.by && id !== this.#context.self)?.answerCount;
-    const reportedCount = reported?.serial === poll.serial ? Math.min(reported.count, eligible.length) : 0;
+    const reportedCount =
+      !this.hasAllAnswers && reported?.serial === poll.serial ? Math.min(reported.count, eligible.length) : 0;
     return {
       ...rest,
       ownAnswer: this.ownAnswer,
       pending: this.#current()?.pending ?? null,
       participants: Math.max(participants.length, reportedCount),
       answered: Math.max(participants.filter(hasAnswered).length, reportedCount),
-      counts: outcome ?? this.counts(),
+      counts: outcome ?? (this.#group?.members.includes(this.#context.self) ? null : this.counts()),
       correctChoice: outcome?.correctChoice ?? null,
     };
   }
@@ -255,6 +284,8 @@ export class PollAnswers {
   /** Returns the stored answers if they belong to the current poll, and null otherwise. */
   #current(): StoredPollAnswers | null {
     const poll = this.#poll;
+    if (poll !== null && this.#group !== undefined)
+      return { ...this.#empty(), choices: listGroupPollAnswers(poll, this.#group) };
     return poll !== null && this.#stored.serial === poll.serial ? this.#stored : null;
   }
 

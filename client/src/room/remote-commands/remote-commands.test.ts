@@ -15,7 +15,7 @@ import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
-import { RoomDocumentReplica } from '../document/document-replica.js';
+import { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
 import { Roster } from '../tabs/roster.js';
 import { RemoteCommands } from './remote-commands.js';
@@ -26,7 +26,7 @@ const base = signChange(openTestRoom(host), host, { kind: 'appoint', node: ada.n
 
 type Tab = {
   readonly commands: RemoteCommands;
-  readonly document: RoomDocumentReplica;
+  readonly document: RoomDocuments;
   readonly done: string[];
   /** The messages that the tab has sent, in order. */
   readonly sent: ControlMessage[];
@@ -61,7 +61,7 @@ function openTab(
     },
     crash: () => done.push('crash'),
   };
-  const document = new RoomDocumentReplica({
+  const document = new RoomDocuments({
     code: testRoomCode,
     self,
     signer,
@@ -71,9 +71,9 @@ function openTab(
     changed: new Listeners(),
     dateMs: () => 3_000,
   });
-  document.onVersion((next, mustBroadcast) => {
+  document.onRoomVersion((next, mustBroadcast) => {
     if (!mustBroadcast) return;
-    for (const [node, other] of tabs) if (node !== self) other.document.offer(self, next.signed, false);
+    for (const [node, other] of tabs) if (node !== self) other.document.room.offer(self, next.signed, false);
   });
   const roster = new Roster([host, ada, eve, mia].map(({ node }) => createTabRecord(node)));
   const commands = new RemoteCommands({
@@ -81,6 +81,7 @@ function openTab(
     scheduler: new VirtualClock(),
     document,
     changed: new Listeners(),
+    groupSync: { isCutOff: false, sendDocument: () => undefined },
     tunnels: {
       recordOf: (node) => roster.get(node),
       send: (to, message) => {
@@ -119,7 +120,7 @@ describe('commands from a permitted tab', () => {
     openTab(ada, version);
     expect(change(student, { kind: 'speed', speed: 0.5 })).toBe('ok');
     expect(student.document.version).toMatchObject({ signer: ada.node, document: { speed: 0.5 } });
-    openTab(host, version).document.offer(ada.node, (student.document.version ?? version).signed, false);
+    openTab(host, version).document.room.offer(ada.node, (student.document.version ?? version).signed, false);
     expect(change(student, { kind: 'speed', speed: 0.25 })).toBe('ok');
     expect(student.document.version).toMatchObject({ signer: host.node, document: { speed: 0.25 } });
   });
@@ -222,7 +223,7 @@ describe('the receiving tab', () => {
   test("waits until a newly received room document is verified before checking a command's permissions", () => {
     const checks: (() => void)[] = [];
     const receiver = openTab(host, base, (...given) => checks.push(() => verifyFakeSignature(...given)));
-    receiver.document.offer(eve.node, permit('everything').signed);
+    receiver.document.room.offer(eve.node, permit('everything').signed);
     expect(answerTo(receiver, eve, crash)).toBe('no answer');
     expect(answerTo(receiver, eve, { type: 'change', change: { kind: 'speed', speed: 0.5 } })).toBe(
       'no answer',

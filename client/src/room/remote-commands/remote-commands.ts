@@ -16,7 +16,6 @@ import {
 } from '../control-plane/remote-command.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
 import type { DocumentChange } from '../document/changes.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
 import {
   checkByzantinePermission,
   checkControlPermission,
@@ -24,9 +23,12 @@ import {
   checkDocumentChangePermission,
   createPermissionDeniedError,
   getRoomRole,
+  isActivityChange,
   listSigners,
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
+import type { RoomDocuments } from '../document/room-documents.js';
+import type { GroupSync } from '../groups/group-sync.js';
 import type { RoomLinks } from '../links/room-links.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs } from '../tabs/roster.js';
@@ -45,11 +47,12 @@ const replyRetryMs = 250;
 export type RemoteCommandsDependencies = {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'after'>;
-  readonly document: RoomDocumentReplica;
+  readonly document: RoomDocuments;
   readonly changed: Listeners<[]>;
   readonly reachability: Pick<Reachability, 'isPresent'>;
   readonly tunnels: Pick<Tunnels, 'send' | 'recordOf'>;
   readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
+  readonly groupSync: Pick<GroupSync, 'sendDocument' | 'isCutOff'>;
   readonly dataPlane: Pick<DataPlane, 'nodeHandle' | 'restartNode'>;
 };
 
@@ -78,14 +81,15 @@ export class RemoteCommands {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
       // later.
       const document = context.document.version?.signed ?? null;
-      context.tunnels.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
+      if (context.document.group !== null && command.type === 'node') context.groupSync.sendDocument(to);
+      else context.tunnels.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
       return context.tunnels.send(to, { type: 'command', id, command });
     });
   }
 
   /**
    * Changes the room document. The host and co-hosts sign it themselves; other permitted tabs ask one of them
-   * to.
+   * to. A group's members sign the changes to its activity.
    */
   change(change: DocumentChange, done: DoneCallback): void {
     const { self, document, reachability, dataPlane } = this.#context;
@@ -94,7 +98,12 @@ export class RemoteCommands {
     if (refusal !== null || version === null) return done(createPermissionDeniedError(refusal ?? 'not-host'));
     if (dataPlane.nodeHandle === null)
       return done(new QuorateError('watching', 'This page is only an observer.'));
-    if (getRoomRole(version, self) !== 'student') return document.change(change, self, done);
+    const isOfGroup = document.group !== null && isActivityChange(change);
+    if (isOfGroup && this.#context.groupSync.isCutOff)
+      return done(
+        new QuorateError('unreachable', 'This tab cannot reach its group. Check its network connection.'),
+      );
+    if (isOfGroup || getRoomRole(version, self) !== 'student') return document.change(change, self, done);
     const signer = listSigners(version).find((id) => reachability.isPresent(id));
     if (signer === undefined)
       return done(

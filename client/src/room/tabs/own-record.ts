@@ -1,7 +1,7 @@
 import { type NodeId, nextCounterValue } from '@quorate/shared/core';
 import type { Mesh, Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import { minLinksPerTab, unusedLinkLingerMs } from './link-limits.js';
 import type { Reachability } from './reachability.js';
 import { type ProjectorField, pickProjectorFields, type Roster, type TabRecord } from './roster.js';
@@ -35,11 +35,11 @@ export type OwnRecordDependencies = {
   readonly isHidden: () => boolean;
   readonly mesh: Pick<Mesh, 'links'>;
   readonly changed: Listeners<[]>;
-  readonly document: Pick<RoomDocumentReplica, 'version' | 'ownRun' | 'hasHostMismatch'>;
+  readonly document: Pick<RoomDocuments, 'version' | 'ownRun' | 'hasHostMismatch' | 'groupOf' | 'isRemoved'>;
   readonly roster: Roster;
   readonly reachability: Pick<
     Reachability,
-    'peers' | 'server' | 'tabCount' | 'isLargeRoom' | 'isPresent' | 'isConfirmed'
+    'peers' | 'server' | 'tabCount' | 'isLargeRoom' | 'isPresent' | 'isConfirmed' | 'isInScope'
   >;
 };
 
@@ -62,7 +62,7 @@ export class OwnRecord {
 
   /** Updates the record and schedules a broadcast of it. */
   write(given: RecordChange, stampAbove = 0): void {
-    const { self, name, publicKey, browser, scheduler, reachability } = this.#context;
+    const { self, name, publicKey, browser, scheduler } = this.#context;
     const change = { ...this.#deferred, ...given };
     this.#deferred = null;
     this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
@@ -84,7 +84,7 @@ export class OwnRecord {
       answered: change.answered ?? before?.answered ?? 0,
       ...(answerCount === undefined ? {} : { answerCount }),
       ...pickProjectorFields({ ...before, ...change }),
-      links: [...reachability.peers].sort(),
+      links: [...this.#links].sort(),
       ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
     });
     this.#isUnpublished = true;
@@ -110,7 +110,7 @@ export class OwnRecord {
    */
   refresh(): void {
     const { self, reachability, scheduler } = this.#context;
-    if (this.#context.roster.get(self)?.links.length === reachability.peers.size)
+    if (this.#context.roster.get(self)?.links.length === this.#links.size)
       this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
     if (this.#isOutdated() || (this.#deferred !== null && !reachability.isLargeRoom)) this.writeLazily();
   }
@@ -136,6 +136,12 @@ export class OwnRecord {
     );
   }
 
+  /** The links that the record lists. It omits those between groups, which carry nothing for other tabs. */
+  get #links(): ReadonlySet<NodeId> {
+    const { reachability } = this.#context;
+    return new Set([...reachability.peers].filter((peer) => reachability.isInScope(peer)));
+  }
+
   /** False if this page only observes or has joined the wrong room. */
   get #canTakePart(): boolean {
     return this.#context.publicKey !== null && !this.#context.document.hasHostMismatch;
@@ -150,7 +156,7 @@ export class OwnRecord {
 
   #isOutdated(): boolean {
     const { self, scheduler } = this.#context;
-    const { peers } = this.#context.reachability;
+    const peers = this.#links;
     const own = this.#context.roster.get(self);
     if (own === undefined || own.watching === this.#canTakePart || this.#havePathsChanged()) return true;
     // Routes and presence must not rely on a link that has closed.
@@ -167,7 +173,7 @@ export class OwnRecord {
 
   #indirectLinks(): NonNullable<TabRecord['indirectLinks']> {
     return [...this.#context.mesh.links()].flatMap(([to, { state: by }]) =>
-      by === 'turn' || by === 'relayed' ? [{ to, by }] : [],
+      (by === 'turn' || by === 'relayed') && this.#context.reachability.isInScope(to) ? [{ to, by }] : [],
     );
   }
 }

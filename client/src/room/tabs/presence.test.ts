@@ -20,7 +20,13 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
     isHidden: () => false,
     mesh: { links: () => new Map() },
     changed: new Listeners(),
-    document: { version: null, ownRun: null, hasHostMismatch: false },
+    document: {
+      version: null,
+      ownRun: null,
+      hasHostMismatch: false,
+      groupOf: () => null,
+      isRemoved: () => false,
+    },
     roster: new Roster(),
     reachability: {
       peers,
@@ -29,6 +35,7 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
       isLargeRoom: tabCount > 12,
       isPresent: () => true,
       isConfirmed: () => true,
+      isInScope: () => true,
     },
   });
   made.own.onPublish((own) => published.push(own));
@@ -54,7 +61,7 @@ test('a tab republishes its status when a peer holds a higher-numbered copy from
 test("a tab's instructions for the projector screen are ignored if another tab forwards them", () => {
   const { made } = presence(2, new Set(['host']));
   made.own.write({});
-  const [own] = made.sharedRecords();
+  const [own] = made.sharedRecords('peer');
   if (own === undefined) expect.fail();
   const projectorReplay = { serial: 1, run: 'raft-1-a', from: 1, to: 1, durationMs: 1 };
   const host = { ...own, id: 'host', publicKey: null, stamp: 5 };

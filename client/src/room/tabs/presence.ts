@@ -1,5 +1,7 @@
 import { equalBytes, type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { getAvailability } from '../../api/availability.js';
 import type {
+  NodeAvailability,
   ProjectorOverlay,
   ProjectorPanel,
   ProjectorReplay,
@@ -76,6 +78,12 @@ export class TabPresenceTracker {
     };
   }
 
+  getAvailability(node: NodeId): NodeAvailability {
+    const record = this.roster.get(node);
+    if (record === undefined || this.#context.document.isRemoved(node)) return 'closed';
+    return getAvailability(this.#tabInfo(record, undefined, this.#context.mesh.links().get(node)));
+  }
+
   /** Returns all tabs except those that were removed from the room. */
   #tabs(names: ReadonlyMap<NodeId, string>): TabInfo[] {
     const { version } = this.#context.document;
@@ -99,12 +107,17 @@ export class TabPresenceTracker {
   }
 
   /**
-   * Returns the records that this tab shares with others. Observers' records are shared only while they are
-   * present.
+   * Returns the records that this tab shares with a peer. Observers' records are shared only while they are
+   * present. While groups work, a member shares only its own group's records, and only within that group.
    */
-  sharedRecords(): TabRecord[] {
-    const { reachability } = this.#context;
-    return this.roster.list().filter((record) => !record.watching || reachability.isPresent(record.id));
+  sharedRecords(peer: NodeId): TabRecord[] {
+    const { self, document, reachability } = this.#context;
+    const group = document.groupOf(self);
+    if (document.groupOf(peer) !== group) return [];
+    return this.roster
+      .list()
+      .filter(({ id }) => group === null || document.groupOf(id) === group)
+      .filter((record) => !record.watching || reachability.isPresent(record.id));
   }
 
   /**
@@ -150,6 +163,7 @@ export class TabPresenceTracker {
       this.#verified.has(id) ||
       this.#context.reachability.isConfirmed(id) ||
       isRemovedFromRoom(version, id) ||
+      this.#context.document.groupOf(id) !== null ||
       getRoomRole(version, id) !== 'student' ||
       listActiveRuns(version?.document ?? null).some(({ servers }) => servers.includes(id))
     );

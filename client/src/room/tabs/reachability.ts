@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../../api/types.js';
 import type { LinkInfo, Mesh } from '../../net/index.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import { maxFullMeshSize } from './link-limits.js';
 import { maxTabs, type Roster } from './roster.js';
 
@@ -17,7 +17,7 @@ export type ReachabilityDependencies = {
   readonly self: NodeId;
   readonly maxFullMeshSize?: number | undefined;
   readonly mesh: Pick<Mesh, 'links'>;
-  readonly document: Pick<RoomDocumentReplica, 'isRemoved'>;
+  readonly document: Pick<RoomDocuments, 'isRemoved' | 'groupOf' | 'group'>;
   readonly roster: Pick<Roster, 'get' | 'linksOf'>;
 };
 
@@ -28,6 +28,8 @@ export type ReachabilityDependencies = {
 export class Reachability {
   /** The tabs to which this tab has an open link. `ControlPlane` maintains the set. */
   readonly peers = new Set<NodeId>();
+  /** The tabs that have opened this tab's group, with the time of their last message. `GroupSync` maintains them. */
+  readonly visitors = new Map<NodeId, number>();
   /** The state of this tab's connection to the signaling server. */
   server: RoomInfo['server'] = 'online';
   readonly #context: ReachabilityDependencies;
@@ -38,7 +40,7 @@ export class Reachability {
   #joinOrder: readonly NodeId[] = [];
   /** The tabs that the server currently lists. Empty while there is no connection to it. */
   #members: readonly Member[] = [];
-  /** The present tabs other than this one. */
+  /** The present tabs that are in scope, other than this one. */
   present: ReadonlySet<NodeId> = new Set();
   /** The present tabs that are reachable over links. */
   reachable: ReadonlySet<NodeId> = new Set();
@@ -58,6 +60,26 @@ export class Reachability {
     this.#members = [];
   }
 
+  get hasMemberList(): boolean {
+    return this.#members.length > 0;
+  }
+
+  /**
+   * Returns whether this tab links to a tab and follows its state. That is normally true of the whole room. While
+   * groups work, each of them is a small room of its own, and so are the tabs without a group. A teacher's scope
+   * also includes the group that they have opened.
+   */
+  isInScope(node: NodeId): boolean {
+    const { self, document } = this.#context;
+    const group = document.groupOf(node);
+    return group === document.groupOf(self) || group === document.group?.key.number;
+  }
+
+  /** Returns whether a tab may receive this tab's broadcasts and traces. */
+  isInAudience(node: NodeId): boolean {
+    return this.isInScope(node) || this.visitors.has(node);
+  }
+
   /** Recomputes which tabs are present. `RoomLinks.update` calls it. */
   update(): void {
     this.reachable = this.#reachableFrom(this.peers);
@@ -75,6 +97,7 @@ export class Reachability {
    * tab.
    */
   isPresent(node: NodeId): boolean {
+    if (!this.isInScope(node)) return this.isConfirmed(node) && !this.#context.document.isRemoved(node);
     return node === this.#context.self || this.present.has(node);
   }
 
@@ -98,7 +121,7 @@ export class Reachability {
     const { self, mesh } = this.#context;
     const links = mesh.links();
     return this.#members
-      .filter(({ nodeId }) => nodeId !== self && !this.reachable.has(nodeId))
+      .filter(({ nodeId }) => nodeId !== self && this.isInScope(nodeId) && !this.reachable.has(nodeId))
       .filter(({ nodeId }) => unreachableProblems.has(links.get(nodeId)?.problem ?? null))
       .map(({ name }) => name);
   }
@@ -111,6 +134,7 @@ export class Reachability {
 
   /** True if the room is too large for a full mesh. */
   get isLargeRoom(): boolean {
+    if (this.#context.document.group !== null) return false;
     return this.tabCount > (this.#context.maxFullMeshSize ?? maxFullMeshSize);
   }
 
@@ -135,23 +159,28 @@ export class Reachability {
    * to trust.
    */
   #isFullMesh(): boolean {
-    const { self, document } = this.#context;
-    const listed = this.#members.filter(({ nodeId }) => nodeId !== self && !document.isRemoved(nodeId));
-    return (
-      listed.length * 2 >= Math.max(1, this.peers.size) &&
-      listed.every(({ nodeId }) => this.peers.has(nodeId))
+    const listed = this.#members.filter(
+      ({ nodeId }) => nodeId !== this.#context.self && this.#isTracked(nodeId),
     );
+    const linked = [...this.peers].filter((peer) => this.isInScope(peer));
+    return (
+      listed.length * 2 >= Math.max(1, linked.length) && listed.every(({ nodeId }) => this.peers.has(nodeId))
+    );
+  }
+
+  #isTracked(node: NodeId): boolean {
+    return !this.#context.document.isRemoved(node) && this.isInScope(node);
   }
 
   /** Returns these nodes and, if `usesReports` is set, all nodes that reported links lead to from them. */
   #reachableFrom(nodes: Iterable<NodeId>, usesReports = true): ReadonlySet<NodeId> {
-    const { self, document, roster } = this.#context;
-    const present = new Set<NodeId>([...nodes].filter((node) => !document.isRemoved(node)));
+    const { self, roster } = this.#context;
+    const present = new Set<NodeId>([...nodes].filter((node) => this.#isTracked(node)));
     for (const node of present) {
       // Skip this tab's own record, which is older than its actual links.
       if (usesReports && node !== self)
         for (const next of roster.linksOf(node))
-          if (!present.has(next) && !document.isRemoved(next)) present.add(next);
+          if (!present.has(next) && this.#isTracked(next)) present.add(next);
     }
     present.delete(self);
     return present;

@@ -10,7 +10,6 @@ const voters = ['a', 'b', 'c'];
 const raft: RunMembership = {
   id: 'r',
   protocol: 'raft',
-  group: null,
   voters,
   servers: voters,
   observers: false,
@@ -39,10 +38,9 @@ describe('filtering of the trace events that nodes report', () => {
     expect(admitted({ ...raft, protocol: 'zab', observers: true }, ...emitted)).toEqual(emitted);
   });
 
-  test('in a gossip run, accepts server events from every participating node and from no other', () => {
+  test('in a gossip run, accepts server events from every node', () => {
     const emitted = [event('a'), event('d')];
     expect(admitted({ ...raft, protocol: 'gossip' }, ...emitted)).toEqual(emitted);
-    expect(admitted({ ...raft, protocol: 'gossip', group: 1 }, ...emitted)).toEqual([event('a')]);
   });
 
   test('holds events back until the room document lists their run and node', () => {
@@ -56,15 +54,6 @@ describe('filtering of the trace events that nodes report', () => {
       event('d', 4, 'client'),
     ]);
     expect(admission.followRuns([raft])).toEqual([]);
-  });
-
-  test('admits events from a node that has just left its group', () => {
-    const admission = new TraceAdmissionFilter();
-    admission.followRuns([{ ...raft, group: 1 }]);
-    admission.followRuns([{ ...raft, group: 1, servers: ['a', 'b'] }]);
-    expect(admission.admit([event('c')])).toEqual([event('c')]);
-    // A tab that joined later receives the same events from other tabs.
-    expect(admitted({ ...raft, group: 1, servers: ['a', 'b'] }, event('c'))).toEqual([event('c')]);
   });
 
   test("buffers events up to a limit, and a flood evicts only its sender's events", () => {

@@ -1,7 +1,7 @@
 import { getProcessNamesForNode, type NodeId, type RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { getTraceEventWeight, sumTraceEventWeights, type TraceEvent } from '@quorate/shared/trace';
-import { isRunMember, nodeRunsServer, type RunEntry } from '../document/document.js';
+import { nodeRunsServer, type RunEntry } from '../document/document.js';
 
 /**
  * Maximum number of trace events buffered until the room document lists their run and node. A large event
@@ -13,7 +13,7 @@ const maxBufferedWeight = 4_096;
 const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'speed', 'crashed']);
 
 /** The fields of a run that determine which nodes act as its servers. */
-export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 'servers' | 'observers'>;
+export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'voters' | 'servers' | 'observers'>;
 
 /**
  * Filters trace events so that a node cannot pose as a server. An event passes only if the room document
@@ -48,15 +48,7 @@ export class TraceAdmissionFilter {
    * nodes are discarded.
    */
   followRuns(runs: readonly RunMembership[], removed: readonly NodeId[] = []): readonly TraceEvent[] {
-    const before = this.#runs;
-    this.#runs = new Map(
-      runs.map((run) => {
-        // A node that has left a group may still report, directly or through others, what it did there. So
-        // include the initial voters and all earlier servers.
-        const servers = [...new Set([...(before.get(run.id)?.servers ?? []), ...run.voters, ...run.servers])];
-        return [run.id, { ...run, servers }];
-      }),
-    );
+    this.#runs = new Map(runs.map((run) => [run.id, run]));
     const waiting = this.#waiting.filter(({ node }) => !removed.includes(node));
     this.#waiting = [];
     this.#blockedSources = new Set();
@@ -71,9 +63,7 @@ export class TraceAdmissionFilter {
     // does not have.
     if (instance === '') return runtimeEventTypes.has(type);
     if (type === 'lost' && report === undefined) return true;
-    return (
-      isRunMember(run, node) && getProcessNamesForNode(protocol, nodeRunsServer(run, node)).includes(instance)
-    );
+    return getProcessNamesForNode(protocol, nodeRunsServer(run, node)).includes(instance);
   }
 }
 

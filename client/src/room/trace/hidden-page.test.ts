@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
@@ -59,23 +60,19 @@ test('a page temporarily receives the other nodes’ traces after a script calls
   expect(new Set(buffer.events(before).map(({ node }) => node)).size).toBe(1);
 });
 
-test('a page receives only the displayed group’s traces, and catches up after switching groups', async () => {
+test('a page receives only its own group’s traces', async () => {
   const sim = createSimulatedRoom(6, 1);
-  const ids = sim.tabs.map(({ id }) => id);
-  const [one, other] = [ids.slice(0, 3), ids.slice(3)];
+  const [one, other] = [sim.tabs.slice(0, 3), sim.tabs.slice(3)];
   const student = sim.tab(1);
   const { buffer } = student.room.trace;
   const tracedNodes = (): readonly string[] => [...new Set(buffer.events().map(({ node }) => node))].sort();
-  const runs = await sim.waitFor(sim.host.quorate.groups.split([one, other]));
+  await startGroups(sim, [one, other]);
   student.room.trace.setScope('run');
   sim.advance(5_000);
   // The safety panel makes the same call.
-  student.quorate.safety(runs[0]);
+  student.quorate.safety();
   sim.advance(5_000);
-  expect(tracedNodes()).toEqual([...one].sort());
-  student.quorate.groups.show(runs[1]);
-  sim.advance(5_000);
-  expect(tracedNodes()).toEqual([...ids].sort());
+  expect(tracedNodes()).toEqual(one.map(({ id }) => id).sort());
 });
 
 test('a late joiner learns how many messages a fault has affected, including those at non-voters', async () => {

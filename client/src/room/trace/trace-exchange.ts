@@ -7,14 +7,14 @@ import type { Scheduler } from '../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
-import { findActiveRun, findDisplayedRun, listActiveRuns, type RunEntry } from '../document/document.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
+import { findActiveRun, listActiveRuns, type RunEntry } from '../document/document.js';
 import { getRoomRole, listSigners } from '../document/permissions.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import { findRoute } from '../tabs/find-route.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import { FaultedMessageCounter } from './fault-counts.js';
-import { selectNodesToSubscribeTo, type TraceSubscriptionScope } from './subscriptions.js';
+import { selectNodesToSubscribeTo } from './subscriptions.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';
 import { TraceFetcher } from './trace-fetcher.js';
 import { TraceReader } from './trace-reader.js';
@@ -66,7 +66,7 @@ export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | '
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
-  readonly document: RoomDocumentReplica;
+  readonly document: RoomDocuments;
   readonly roster: Roster;
   readonly reachability: Reachability;
   readonly controlPlane: ControlPlane;
@@ -98,8 +98,6 @@ export class TraceExchange {
   readonly #summaryReceivedAtMs = new Map<NodeId, number>();
   /** This tab's node, or null if the page only observes. */
   #nodeHandle: NodeHandle | null = null;
-  /** The run selected for viewing. If null, the tab views its own run or the first one. */
-  #selectedRun: RunId | null = null;
   #bytesSinceKeyframe = 0;
   #scope: TraceScope = 'nothing';
   /** The time at which this page stops fetching the trace events that a script asked for. */
@@ -113,7 +111,8 @@ export class TraceExchange {
     this.#fetcher = new TraceFetcher({
       self,
       scheduler,
-      isKnown: (node) => reachability.isKnown(node) && !document.isRemoved(node),
+      isKnown: (node) =>
+        reachability.isKnown(node) && reachability.isInAudience(node) && !document.isRemoved(node),
       send: (to, frame) => controlPlane.sendTrace(to, frame),
       nextHopTo: (node) => {
         // A backup tab serves the trace of a closed tab, and this tab's own trace from before a reload.
@@ -172,17 +171,6 @@ export class TraceExchange {
     this.#nodeHandle = nodeHandle;
   }
 
-  /** The run that this tab is viewing. Null if no run is active. */
-  get runInView(): RunEntry | null {
-    const { self, document } = this.#context;
-    return findDisplayedRun(document.version?.document ?? null, self, this.#selectedRun);
-  }
-
-  selectRun(run: RunId | null): void {
-    this.#selectedRun = run;
-    this.follow();
-  }
-
   /** Sets which traces this page shows. They are decoded while the page is visible. */
   setScope(shown: TraceScope): void {
     if (this.#scope === shown) return;
@@ -190,14 +178,9 @@ export class TraceExchange {
     this.#followNow();
   }
 
-  /**
-   * Fetches a run's trace events for a limited time, on behalf of a script. `run` defaults to the displayed
-   * run.
-   */
-  followForScript(run: RunId | null = null): void {
-    const { isHidden } = this.#context;
-    const isInView = run === null || run === this.runInView?.id;
-    if (!isHidden() && this.#scope === 'run' && isInView) return;
+  /** Fetches the run's trace events for a limited time, on behalf of a script. */
+  followForScript(): void {
+    if (!this.#context.isHidden() && this.#scope === 'run') return;
     const now = this.#context.scheduler.now();
     const wasAsked = this.#scriptInterestUntilMs > now;
     this.#scriptInterestUntilMs = now + scriptInterestMs;
@@ -294,6 +277,11 @@ export class TraceExchange {
     this.#updateTraceLive();
   }
 
+  /** Requests traces again from a peer that ignored this tab until now. */
+  repeatRequest(peer: NodeId): void {
+    this.#fetcher.repeatRequest(peer);
+  }
+
   linkLost(peer: NodeId): void {
     this.#fetcher.linkLost(peer);
   }
@@ -317,21 +305,22 @@ export class TraceExchange {
     );
   }
 
-  get #effectiveScope(): TraceSubscriptionScope {
+  get #effectiveScope(): TraceScope {
     const { scheduler, isHidden } = this.#context;
-    if (scheduler.now() < this.#scriptInterestUntilMs) return 'all';
+    if (scheduler.now() < this.#scriptInterestUntilMs) return 'run';
     return isHidden() ? 'nothing' : this.#scope;
   }
 
   #followed(
-    isBackedUpHere = (node: NodeId) => this.#backupTabOf(node) === this.#context.self,
+    isBackedUpHere = (node: NodeId) =>
+      this.#context.document.groupOf(this.#context.self) !== null ||
+      this.#backupTabOf(node) === this.#context.self,
   ): ReadonlySet<NodeId> {
     const { self, document, reachability } = this.#context;
     return selectNodesToSubscribeTo({
       document: document.version?.document ?? null,
       self,
       shown: this.#effectiveScope,
-      inView: this.runInView,
       isBackedUpHere,
       tabs: this.#listTabs(),
       isPresent: (node) => reachability.isPresent(node),
@@ -340,16 +329,24 @@ export class TraceExchange {
 
   /**
    * Returns the tab that serves a node's trace after that node closes or reloads: the host, otherwise a
-   * co-host, otherwise the tab that joined first.
+   * co-host, otherwise the tab that joined first. Every member of a group stores the others' traces, so there it
+   * is the member that has been linked the longest.
    */
   #backupTabOf(node: NodeId): NodeId | null {
     const { document, reachability } = this.#context;
+    if (document.workingGroups !== null)
+      return (
+        [...reachability.peers].find(
+          (peer) => peer !== node && document.groupOf(peer) === document.group?.key.number,
+        ) ?? null
+      );
     const signers = document.version === null ? [] : listSigners(document.version);
     const isOther = (tab: NodeId): boolean => tab !== node && reachability.isPresent(tab);
     return signers.find(isOther) ?? this.#listTabs().find(isOther) ?? null;
   }
 
-  #listTabs(): NodeId[] {
-    return this.#context.roster.list().map(({ id }) => id);
+  #listTabs(): readonly NodeId[] {
+    const { document, roster } = this.#context;
+    return document.version?.document.group?.members ?? roster.list().map(({ id }) => id);
   }
 }

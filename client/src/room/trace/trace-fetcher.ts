@@ -133,6 +133,11 @@ export class TraceFetcher {
     return Math.min(pollDelayMs(), ...first, ...others.map((subscription) => subscription.pollDelayMs));
   }
 
+  repeatRequest(peer: NodeId): void {
+    this.#requests.delete(peer);
+    this.followNow();
+  }
+
   linkLost(peer: NodeId): void {
     this.#requests.delete(peer);
     this.#subscriptions.delete(peer);

@@ -2,7 +2,7 @@ import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/shared/cor
 import type { Scheduler } from '../../net/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import { findRoute } from '../tabs/find-route.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
@@ -34,7 +34,7 @@ type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
 export type TunnelRouterDependencies = {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now'>;
-  readonly document: Pick<RoomDocumentReplica, 'isRemoved'>;
+  readonly document: Pick<RoomDocuments, 'isRemoved'>;
   readonly roster: Pick<Roster, 'get' | 'linksOf'>;
   readonly reachability: Pick<Reachability, 'peers' | 'isPresent' | 'isLargeRoom' | 'isPartial'>;
   readonly presence: Pick<TabPresenceTracker, 'isVerified'>;

@@ -16,7 +16,7 @@ import {
   encodeControlMessage,
 } from '../control-plane/messages.js';
 import { canUseTunnel } from '../control-plane/remote-command.js';
-import type { RoomDocumentReplica } from '../document/document-replica.js';
+import type { RoomDocuments } from '../document/room-documents.js';
 import { maxTabs, type TabRecord } from '../tabs/roster.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
 import { TunnelRouter, type TunnelRouterDependencies } from './tunnel-router.js';
@@ -49,7 +49,7 @@ export type TunnelsDependencies = Omit<TunnelRouterDependencies, 'neighbours' | 
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
   readonly createTunnelMesh: TunnelMeshFactory;
-  readonly document: RoomDocumentReplica;
+  readonly document: RoomDocuments;
   readonly trace: TraceExchange;
 };
 

@@ -1,5 +1,5 @@
 import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
-import type { GroupOptions } from '../../api/types.js';
+import type { StartOptions } from '../../api/types.js';
 import { canControl, isRunActive, requireControl } from '../../cluster/cluster.js';
 import {
   computeFaultTolerance,
@@ -143,7 +143,7 @@ let isStarting = false;
 /** Sets the chosen speed, calls `start` with the chosen protocol and options, and then shows the cluster view. */
 export async function startRunAndShowCluster(
   stores: Stores,
-  start: (choice: Required<GroupOptions>) => Promise<unknown>,
+  start: (choice: Required<Omit<StartOptions, 'voters'>>) => Promise<unknown>,
 ): Promise<void> {
   if (isStarting) return;
   isStarting = true;

@@ -77,7 +77,7 @@ function ProjectorLobby() {
         <h2>{narrationText.value.joinedCount(here.length)}</h2>
         <ul aria-live="polite">
           {here.map((tab) => {
-            const group = getGroups(room).find(({ voters }) => voters.includes(tab.id));
+            const group = getGroups(room).find(({ members }) => members.includes(tab.id));
             return (
               <li key={tab.id}>
                 {tabName(tab)} {group !== undefined && <small>{groupText.value.name(group.number)}</small>}

@@ -22,7 +22,7 @@ function acceptedSenders(harness: RuntimeHarness): readonly string[] {
   return harness.n1.steps.flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
 }
 
-const all: Membership = { servers: ['n1', 'n2', 'n3'], isGroup: false, removed: [] };
+const all: Membership = { servers: ['n1', 'n2', 'n3'], participants: null, removed: [] };
 
 describe('a message that only servers may send', () => {
   test.each([
@@ -31,7 +31,12 @@ describe('a message that only servers may send', () => {
     ['no added server, if the voters cannot change', false, all, ['n2']],
     ['no retired server', true, { ...all, retired: ['n2'] }, ['n3']],
     ['no removed tab', true, { ...all, removed: ['n2'] }, ['n3']],
-    ['no voter that has left its group', true, { ...all, servers: ['n1', 'n3'], isGroup: true }, ['n3']],
+    [
+      'no voter that has left its group',
+      true,
+      { ...all, servers: ['n1', 'n3'], participants: ['n1', 'n3'] },
+      ['n3'],
+    ],
   ])('is accepted from %s', (_, canChange, current, accepted) => {
     const harness = start(canChange, { current });
     for (const from of ['n2', 'n3', 'n4']) harness.n1.receive(from, encodeTestMessageFrame(say));

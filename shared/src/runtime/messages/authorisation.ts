@@ -56,8 +56,9 @@ export class SenderAuthorisation {
   private is(node: NodeId, sender: PermittedSender, allowsRetired = false): boolean {
     if (sender === 'nobody' || this.isRemoved(node)) return false;
     const { run, protocol, voters } = this.spec;
-    const { servers = voters, retired = [], isGroup = false } = this.runtime.membershipOf?.(run) ?? {};
-    if (sender === 'participant') return !isGroup || servers.includes(node);
+    const { servers = voters, retired = [], participants } = this.runtime.membershipOf?.(run) ?? {};
+    if (participants?.includes(node) === false) return false;
+    if (sender === 'participant') return true;
     if (retired.includes(node) && !allowsRetired) return false;
     return servers.includes(node) && (protocol.voters.canChange || voters.includes(node));
   }

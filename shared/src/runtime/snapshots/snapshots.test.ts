@@ -343,7 +343,7 @@ describe('unfinished snapshot transfers', () => {
       received.push(frame.received);
       return true;
     };
-    const membershipOf = () => ({ servers, isGroup: false, removed: [] });
+    const membershipOf = () => ({ servers, participants: null, removed: [] });
     const harness = new RuntimeHarness({
       nodes: minConcurrentIncomingSnapshots + 2,
       passes,

@@ -297,7 +297,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   private configureRuntime(defaults: RuntimeOptions): RuntimeOptions {
     const { onTrace = null, onStep, onEvidence, onNotice, configureRuntime } = this.options;
     const node = defaults.self;
-    const membership = { servers: this.servers, isGroup: false, removed: [] };
+    const membership = { servers: this.servers, participants: null, removed: [] };
     const options: RuntimeOptions = {
       ...defaults,
       onTrace,

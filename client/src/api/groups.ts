@@ -1,0 +1,128 @@
+import type { LabProgress } from './labs.js';
+import type { LessonProgress } from './lessons.js';
+
+/* Group work: the seating, the activity that the teacher assigns, and what each group reports. */
+
+/** What every group works on: a lab, a guided lesson, or free experiments with a protocol. */
+export type GroupActivity =
+  | { readonly kind: 'lab' | 'lesson'; readonly id: string }
+  | { readonly kind: 'protocol'; readonly protocol: string; readonly options?: unknown };
+
+/** An activity that the groups have started. */
+export type GroupAssignment = {
+  /** Distinguishes consecutive assignments. Every group starts each one from the beginning. */
+  readonly serial: number;
+  readonly activity: GroupActivity;
+  /** True while the teacher has paused every group. A group cannot resume its run meanwhile. */
+  readonly paused: boolean;
+  /** The round or step, from 1, to which the teacher last moved every group. `serial` increases each time. */
+  readonly move: { readonly serial: number; readonly round: number } | null;
+};
+
+export type Group = { readonly number: number; readonly members: readonly string[] };
+
+export type SeatingOptions = {
+  /** Whether students are dealt to groups as they arrive, which is the default, or choose their own. */
+  readonly seating?: 'dealt' | 'choice';
+  /** Whether the host is an ordinary member of a group, as in a study group. The default is false. */
+  readonly includesHost?: boolean;
+};
+
+/** How a room is divided into groups. */
+export type GroupWork = Required<SeatingOptions> & {
+  /** The intended number of members. A group is larger or smaller if the class does not divide evenly. */
+  readonly size: number;
+  /** The groups that have members, ordered by number. */
+  readonly groups: readonly Group[];
+  /** Null while the groups are in the lobby. */
+  readonly assignment: GroupAssignment | null;
+};
+
+/** One member's latest answer to a prediction or a poll. */
+export type GroupAnswer = { readonly question: string; readonly node: string; readonly choice: string };
+
+/** The group that a tab works in or, for a teacher, has opened. */
+export type CurrentGroup = Group & {
+  /** False if this tab has only opened the group. */
+  readonly own: boolean;
+  /**
+   * The member whose page does the group's automatic work, such as recording a verdict. It is the first member
+   * that responds, preferably in a visible tab, so it can change at any time. Null if there is none, or if
+   * this tab has yet to catch up with the group.
+   */
+  readonly coordinator: string | null;
+  readonly lab: LabProgress | null;
+  readonly answers: readonly GroupAnswer[];
+};
+
+/** Whether a node is up and, if not, why: it was crashed, its tab is closed, or its tab does not respond. */
+export type NodeAvailability = 'up' | 'crashed' | 'closed' | 'silent';
+
+/** A group's state, as one of its members reports it to the teacher. */
+export type GroupReport = {
+  readonly members: readonly { readonly id: string; readonly availability: NodeAvailability }[];
+  readonly run: {
+    readonly id: string;
+    readonly protocol: string;
+    readonly voters: readonly string[];
+    readonly leader: string | null;
+    readonly epoch: number;
+    readonly paused: boolean;
+    readonly isAgreementViolated: boolean;
+  } | null;
+  readonly lab: LabProgress | null;
+  /** `step` is the number of steps reached. */
+  readonly lesson: { readonly step: number; readonly status: LessonProgress['status'] } | null;
+  readonly answers: readonly GroupAnswer[];
+};
+
+export type GroupInfo = Group & {
+  /** True if this tab is a member. */
+  readonly own: boolean;
+  /** True if this tab displays the group's cluster. */
+  readonly shown: boolean;
+  /** The latest report. Only the host, co-hosts and projector pages receive reports. */
+  readonly report: GroupReport | null;
+  /** False if no member is reporting at the moment, so that `report` may be out of date. */
+  readonly isReporting: boolean;
+};
+
+/**
+ * Divides the room into groups that each run their own cluster. While they work, a member's `start`, `pause`,
+ * `faults` and other controls act on its own group, and on no other.
+ */
+export interface GroupsApi {
+  /** Returns the groups, ordered by number. */
+  list(): readonly GroupInfo[];
+  /** Forms groups of the given size, or with the given members. Host and co-hosts only. */
+  split(how: number | readonly (readonly string[])[], options?: SeatingOptions): Promise<void>;
+  /** Ends any group work and makes the room one cluster again. Host and co-hosts only. */
+  merge(): Promise<void>;
+  /**
+   * Puts a tab, by default this one, in a group. Students can choose their own group if the seating is by
+   * choice, but cannot change it once the groups have started. The host and co-hosts can move anyone.
+   */
+  join(group: number, node?: string): Promise<void>;
+  /**
+   * Replaces whatever the room is doing with an activity for every group. Tabs without a group, and the members
+   * of groups that are too small, join other groups first. Host and co-hosts only.
+   */
+  start(activity: GroupActivity): Promise<void>;
+  /** Ends the activity and returns every group to the lobby. Host and co-hosts only. */
+  stop(): Promise<void>;
+  /** Pauses or resumes every group. Host and co-hosts only. */
+  setPaused(paused: boolean): Promise<void>;
+  /** Moves every group to a lab's round or a lesson's step, from 1. Host and co-hosts only. */
+  moveTo(round: number): Promise<void>;
+  /** Opens a group, so that this tab displays and controls its cluster, or closes it. Not for students. */
+  show(group?: number): void;
+  /** Replaces the current group's run with a new run of the assigned protocol. */
+  restart(): Promise<void>;
+  /**
+   * Records the current group's progress in its lab. Rejects with `conflict` unless `revision` is one more than
+   * the recorded one, so that a button which two members press at once takes effect once.
+   */
+  setLab(progress: LabProgress): Promise<void>;
+  /** Records this member's answer to one of its group's questions, replacing any earlier answer. */
+  answer(question: string, choice: string): Promise<void>;
+}

@@ -1,0 +1,119 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { concatBytes } from '@noble/hashes/utils.js';
+import { CounterSchema, compareIds, type NodeId } from '@quorate/shared/core';
+import { encodeValue } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import type { GroupAssignment, LabProgress } from '../../api/types.js';
+import { deriveNodeId } from '../../node/index.js';
+import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
+import { GroupAnswersSchema, GroupNumberSchema } from './group-work.js';
+import { LabProgressSchema } from './lab.js';
+import { parsePart, type SignatureVerifier, SignedDocumentSchema, type Signer } from './signed.js';
+
+/** Identifies a group's document: the serial number of the assignment, and the number of the group. */
+export const GroupKeySchema = v.object({ assignment: CounterSchema, number: GroupNumberSchema });
+export type GroupKey = v.InferOutput<typeof GroupKeySchema>;
+
+/**
+ * A group document has the fields of the room document that describe an activity, and takes their place for the
+ * group's members. Any member can sign it, so the group needs neither the host nor a particular member.
+ */
+const GroupDocumentSchema = v.object({
+  ...v.pick(RoomDocumentSchema, ['host', 'version', 'changes', 'speed', 'runs', 'poll', 'lesson']).entries,
+  ...GroupKeySchema.entries,
+  lab: v.nullable(LabProgressSchema),
+  answers: GroupAnswersSchema,
+});
+type GroupDocument = Omit<v.InferOutput<typeof GroupDocumentSchema>, 'lab'> & {
+  readonly lab: LabProgress | null;
+};
+
+export const SignedGroupDocumentSchema = v.pick(SignedDocumentSchema, ['body', 'key', 'signature']);
+export type SignedGroupDocument = v.InferOutput<typeof SignedGroupDocumentSchema>;
+
+export type GroupDocumentVersion = {
+  /** Null for the empty first version, which every member derives from the room document. */
+  readonly signed: SignedGroupDocument | null;
+  readonly document: GroupDocument;
+  readonly signer: NodeId;
+  /** The digest of the document's bytes, as a string. */
+  readonly digest: string;
+};
+
+/** Prevents a signature on a group document from being used as any other statement. */
+const tag = new TextEncoder().encode('quorate group document 1\n');
+/** Number of runs that a group document lists. Every round starts one, and every change sends them all. */
+const maxRunsInGroup = 4;
+
+export function isSameGroup(a: GroupKey | null, b: GroupKey | null): boolean {
+  return a?.assignment === b?.assignment && a?.number === b?.number;
+}
+
+export function createGroupVersion({ host, speed }: RoomDocument, key: GroupKey): GroupDocumentVersion {
+  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [] };
+  return {
+    signed: null,
+    signer: host,
+    digest: '',
+    document: { ...key, ...activity, host, version: 0, changes: [] },
+  };
+}
+
+/** Decodes a version without checking its signer or signature. Throws `InvalidDocumentVersionError`. */
+export function decodeGroupVersion(signed: SignedGroupDocument): GroupDocumentVersion {
+  const document = parsePart(GroupDocumentSchema, signed.body, 'document');
+  return { signed, document, signer: deriveNodeId(signed.key), digest: sha256(signed.body).join() };
+}
+
+export function verifyGroupSignature(
+  { signed }: GroupDocumentVersion,
+  verify: SignatureVerifier,
+  done: (isValid: boolean) => void,
+): void {
+  if (signed === null) done(false);
+  else verify(signed.key, concatBytes(tag, signed.body), signed.signature, done);
+}
+
+/** Signs the group's part of a combined document. Calls `done` with null if signing fails. */
+export function signGroupDocument(
+  signer: Signer,
+  key: GroupKey,
+  { host, version, changes, speed, runs, poll, lesson, group }: RoomDocument,
+  done: (signed: SignedGroupDocument | null) => void,
+): void {
+  const body = encodeValue({
+    ...{ ...key, host, version, changes, speed, poll, lesson },
+    runs: runs
+      .slice(-maxRunsInGroup)
+      .map((run) => (run.protocol === 'custom' ? { ...run, options: {} } : run)),
+    lab: group?.lab ?? null,
+    answers: group?.answers ?? [],
+  } satisfies GroupDocument);
+  signer.sign(concatBytes(tag, body), (signature) =>
+    done(signature && { body, key: signer.publicKey, signature: signature.slice() }),
+  );
+}
+
+/** Returns a positive number if `a` takes precedence over `b`, and 0 only if they are identical. */
+export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVersion): number {
+  return (
+    a.document.version - b.document.version ||
+    compareIds(a.signer, b.signer) ||
+    compareIds(a.digest, b.digest)
+  );
+}
+
+/** Returns the room document with a group's activity in place of the room's. */
+export function combineDocuments(room: RoomDocument, group: GroupDocument): RoomDocument {
+  const { number, version, changes, speed, poll, lesson, lab, answers } = group;
+  const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
+  const runs = group.runs.map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
+  return { ...room, version, changes, speed, runs, poll, lesson, group: { number, members, lab, answers } };
+}
+
+/** Takes a run's user-written code from the host's assignment, because students may not run code on other tabs. */
+function withAssignedProgram(run: RunEntry, activity: GroupAssignment['activity'] | undefined): RunEntry {
+  if (run.protocol !== 'custom') return run;
+  const isAssigned = activity?.kind === 'protocol' && activity.protocol === 'custom';
+  return isAssigned ? { ...run, options: activity.options } : { ...run, options: {}, running: false };
+}

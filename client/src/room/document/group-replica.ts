@@ -1,0 +1,74 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { AppliedChange } from './apply-change.js';
+import { DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
+import {
+  combineDocuments,
+  compareGroupVersions,
+  createGroupVersion,
+  decodeGroupVersion,
+  type GroupDocumentVersion,
+  type GroupKey,
+  isSameGroup,
+  type SignedGroupDocument,
+  signGroupDocument,
+  verifyGroupSignature,
+} from './group-document.js';
+import { isController } from './permissions.js';
+import { InvalidDocumentVersionError, type RoomDocumentVersion, type Signer } from './signed.js';
+
+/** This tab's replica of one group's document. */
+export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> {
+  readonly key: GroupKey;
+  /** The room's current version, which determines who may sign. The owner keeps it up to date. */
+  room: RoomDocumentVersion;
+
+  /** `stored` comes from this tab's disk. It is ignored if it belongs to another group. */
+  constructor(
+    options: DocumentReplicaOptions,
+    room: RoomDocumentVersion,
+    key: GroupKey,
+    stored: SignedGroupDocument | null,
+  ) {
+    const version = stored && decodeOrWarn(stored);
+    super(
+      options,
+      isSameGroup(version?.document ?? null, key) ? version : createGroupVersion(room.document, key),
+    );
+    this.key = key;
+    this.room = room;
+  }
+
+  override combine({ document }: GroupDocumentVersion): RoomDocumentVersion {
+    return { ...this.room, document: combineDocuments(this.room.document, document) };
+  }
+
+  protected override compare = compareGroupVersions;
+  protected override verify = verifyGroupSignature;
+
+  protected override decode(_from: NodeId, signed: SignedGroupDocument): GroupDocumentVersion | null {
+    const version = decodeGroupVersion(signed);
+    if (!isSameGroup(version.document, this.key) || version.document.host !== this.room.document.host)
+      throw new InvalidDocumentVersionError('it belongs to another group');
+    // This is no sign of forgery: the sender may know of a change in the seating that this tab has yet to receive.
+    return isController(this.combine(version), version.signer) ? version : null;
+  }
+
+  protected override sign(
+    signer: Signer,
+    _base: GroupDocumentVersion,
+    { document }: AppliedChange,
+    done: (version: GroupDocumentVersion | null) => void,
+  ): void {
+    signGroupDocument(signer, this.key, document, (signed) => done(signed && decodeOrWarn(signed)));
+  }
+}
+
+function decodeOrWarn(signed: SignedGroupDocument): GroupDocumentVersion | null {
+  try {
+    return decodeGroupVersion(signed);
+  } catch (error) {
+    if (!(error instanceof InvalidDocumentVersionError)) throw error;
+    console.warn(`This tab's group document is invalid: ${error.message}`);
+    return null;
+  }
+}

@@ -1,0 +1,60 @@
+import { CounterSchema } from '@quorate/shared/core';
+import { NodeIdSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { maxGroupMembers, maxGroups } from '../../api/seating.js';
+
+/** Maximum number of answers that a group keeps. The oldest is dropped first. */
+export const maxGroupAnswers = 16 * maxGroupMembers;
+
+const NameSchema = v.pipe(v.string(), v.maxLength(80));
+const countUpTo = (max: number) => v.pipe(CounterSchema, v.minValue(1), v.maxValue(max));
+
+export const GroupNumberSchema = countUpTo(maxGroups);
+export const RoundSchema = countUpTo(16);
+
+export const GroupListSchema = v.pipe(
+  v.array(
+    v.object({
+      number: GroupNumberSchema,
+      members: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxGroupMembers), v.readonly()),
+    }),
+  ),
+  v.maxLength(maxGroups),
+  v.check((groups) => {
+    const all = groups.flatMap(({ number, members }) => [number, ...members]);
+    return new Set(all).size === all.length;
+  }, 'a tab or a group is listed twice'),
+  v.readonly(),
+);
+
+export const SeatingSchema = v.object({
+  size: countUpTo(maxGroupMembers),
+  seating: v.picklist(['dealt', 'choice']),
+  includesHost: v.boolean(),
+  groups: GroupListSchema,
+});
+
+export const GroupActivitySchema = v.variant('kind', [
+  v.object({ kind: v.picklist(['lab', 'lesson']), id: NameSchema }),
+  v.object({ kind: v.literal('protocol'), protocol: NameSchema, options: v.optional(v.unknown()) }),
+]);
+
+/** Validates a `GroupWork`. */
+export const GroupWorkSchema = v.object({
+  ...SeatingSchema.entries,
+  assignment: v.nullable(
+    v.object({
+      serial: CounterSchema,
+      activity: GroupActivitySchema,
+      paused: v.boolean(),
+      move: v.nullable(v.object({ serial: CounterSchema, round: RoundSchema })),
+    }),
+  ),
+});
+
+export const GroupAnswerSchema = v.object({ question: NameSchema, node: NodeIdSchema, choice: NameSchema });
+export const GroupAnswersSchema = v.pipe(
+  v.array(GroupAnswerSchema),
+  v.maxLength(maxGroupAnswers),
+  v.readonly(),
+);

@@ -1,0 +1,144 @@
+import type { NodeId, RunId } from '@quorate/shared/core';
+import { findGroupOf } from '../../api/seating.js';
+import type { Group } from '../../api/types.js';
+import { Listeners } from '../../net/index.js';
+import type { DoneCallback } from '../tools/done.js';
+import type { DocumentChange } from './changes.js';
+import { findActiveRunForNode, type RunEntry } from './document.js';
+import { isSameGroup, type SignedGroupDocument } from './group-document.js';
+import { GroupDocumentReplica } from './group-replica.js';
+import { isActivityChange, isRemovedFromRoom } from './permissions.js';
+import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
+import type { RoomDocumentVersion } from './signed.js';
+
+/**
+ * The documents that this tab follows: the room's and, while groups work, that of one group. It presents them as
+ * one version, so the rest of the room treats a group's activity like that of a whole class.
+ */
+export class RoomDocuments {
+  readonly room: RoomDocumentReplica;
+  readonly #updated = new Listeners<[version: RoomDocumentVersion]>();
+  readonly #roomAdopted = new Listeners<[version: RoomDocumentVersion, mustBroadcast: boolean]>();
+  readonly #groupSigned = new Listeners<[]>();
+  /** Subscribes to changes of `version`. */
+  readonly onVersion = this.#updated.add;
+  /** Subscribes to new versions of the room document. `mustBroadcast` is true if linked tabs may lack one. */
+  readonly onRoomVersion = this.#roomAdopted.add;
+  /** Subscribes to the versions of the group's document that this tab signs. */
+  readonly onGroupSigned = this.#groupSigned.add;
+  /** The replica for this tab's own group or, if it has none, for the group that it has opened. */
+  group: GroupDocumentReplica | null = null;
+  /** The room's version, with the activity of `group` if there is one. Its signatures are those of the room. */
+  version: RoomDocumentVersion | null = null;
+  /** The groups, while they are working. Otherwise null. */
+  workingGroups: readonly Group[] | null = null;
+  readonly #options: RoomDocumentReplicaOptions;
+  #groupNumbers: ReadonlyMap<NodeId, number> = new Map();
+  #opened: number | null = null;
+  #previousGroupRuns: readonly RunEntry[] = [];
+
+  constructor(options: RoomDocumentReplicaOptions, storedGroup: SignedGroupDocument | null = null) {
+    this.#options = options;
+    this.room = new RoomDocumentReplica(options);
+    this.room.onVersion((version, mustBroadcast) => {
+      const wereWorking = this.workingGroups !== null;
+      this.#selectGroup();
+      // Groups have no gossip between them, so each tab passes the version on to its own links.
+      this.#roomAdopted.emit(version, mustBroadcast || wereWorking || this.workingGroups !== null);
+      this.#emit();
+    });
+    this.#selectGroup(storedGroup);
+  }
+
+  /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
+  get ownRun(): RunEntry | null {
+    return findActiveRunForNode(this.version?.document ?? null, this.#options.self);
+  }
+
+  /** The runs that have ended for good, although `version` may not list them. */
+  get replacedRuns(): readonly RunId[] {
+    const ofRoom = this.group?.room.document.runs ?? [];
+    return [...ofRoom, ...this.#previousGroupRuns].map(({ id }) => id);
+  }
+
+  get hasHostMismatch(): boolean {
+    return this.room.hasHostMismatch;
+  }
+
+  isRemoved(node: NodeId): boolean {
+    return isRemovedFromRoom(this.version, node);
+  }
+
+  /** Returns the number of the group in which a tab is working, or null. */
+  groupOf(node: NodeId): number | null {
+    return this.#groupNumbers.get(node) ?? null;
+  }
+
+  /** Follows a group's document, or stops doing so. It has no effect while this tab works in a group. */
+  openGroup(number: number | null): void {
+    this.#opened = number;
+    this.#selectGroup();
+    this.#emit();
+  }
+
+  /** Makes a change to whichever document it concerns, on behalf of `by`. */
+  change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
+    ((isActivityChange(change) && this.group) || this.room).change(change, by, done);
+  }
+
+  /** Calls `done`, possibly synchronously, once every version received so far has been processed. */
+  whenSettled(done: () => void): void {
+    this.room.whenSettled(() => (this.group === null ? done() : this.group.whenSettled(done)));
+  }
+
+  /** Discards a peer's state after its link has ended. */
+  forget(peer: NodeId): void {
+    this.room.forget(peer);
+    this.group?.forget(peer);
+  }
+
+  #selectGroup(stored: SignedGroupDocument | null = null): void {
+    const room = this.room.version;
+    if (room === null) return;
+    const { assignment = null, groups = [] } = room.document.groupWork ?? {};
+    this.workingGroups = assignment && groups;
+    this.#groupNumbers = new Map(
+      this.workingGroups?.flatMap(({ number, members }) => members.map((node) => [node, number] as const)),
+    );
+    if (this.group !== null && this.group.key.assignment !== assignment?.serial) {
+      this.#previousGroupRuns = this.group.version?.document.runs ?? [];
+      this.#opened = null;
+    }
+    const shown =
+      findGroupOf(groups, this.#options.self) ?? groups.find(({ number }) => number === this.#opened);
+    const key = assignment && shown ? { assignment: assignment.serial, number: shown.number } : null;
+    if (!isSameGroup(key, this.group?.key ?? null))
+      this.group = key && this.#follow(new GroupDocumentReplica(this.#options, room, key, stored));
+    if (this.group !== null) this.group.room = room;
+    this.#combine();
+  }
+
+  #follow(replica: GroupDocumentReplica): GroupDocumentReplica {
+    replica.onVersion((_, isOwn) => {
+      if (this.group !== replica) return;
+      this.#combine();
+      if (isOwn) this.#groupSigned.emit();
+      this.#emit();
+    });
+    return replica;
+  }
+
+  #combine(): void {
+    const version = this.group?.version ? this.group.combine(this.group.version) : this.room.version;
+    this.version = version?.document.groupWork?.assignment?.paused === true ? pauseRuns(version) : version;
+  }
+
+  #emit(): void {
+    if (this.version !== null) this.#updated.emit(this.version);
+  }
+}
+
+function pauseRuns(version: RoomDocumentVersion): RoomDocumentVersion {
+  const runs = version.document.runs.map((run) => ({ ...run, paused: true }));
+  return { ...version, document: { ...version.document, runs } };
+}

@@ -1,0 +1,217 @@
+import type { NodeId } from '@quorate/shared/core';
+import { isWorkingLinkState } from '../../api/link-path.js';
+import type { CurrentGroup } from '../../api/types.js';
+import { Listeners, type Mesh, type Scheduler } from '../../net/index.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { ControlMessage } from '../control-plane/messages.js';
+import { isSameGroup } from '../document/group-document.js';
+import type { GroupDocumentReplica } from '../document/group-replica.js';
+import { getRoomRole, isController } from '../document/permissions.js';
+import type { RoomDocuments } from '../document/room-documents.js';
+import type { Reachability } from '../tabs/reachability.js';
+import type { Roster } from '../tabs/roster.js';
+import { createFailureLogger } from '../tools/done.js';
+import { hashText } from '../tools/hash.js';
+
+/**
+ * How long a member waits for the other members' documents before it relies on its own, in real ms: if none of
+ * them appears to be present, and if one that is present does not reply.
+ */
+const catchUpMs = { alone: 2_000, unanswered: 6_000 } as const;
+/** A visitor repeats its digest every five seconds. It has closed the group if none arrives in this many real ms. */
+const visitorTimeoutMs = 12_000;
+
+type GroupMessage = Extract<ControlMessage, { type: 'group' }>;
+
+export type GroupSyncDependencies = {
+  readonly self: NodeId;
+  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
+  readonly mesh: Pick<Mesh, 'links'>;
+  readonly changed: Listeners<[]>;
+  readonly document: RoomDocuments;
+  readonly roster: Roster;
+  readonly reachability: Reachability;
+  readonly controlPlane: Pick<ControlPlane, 'send'>;
+};
+
+/**
+ * Exchanges a group's document among its members and visitors, and determines which member acts for the group.
+ * A visitor is a teacher or a projector page that has opened the group.
+ */
+export class GroupSync {
+  readonly #met = new Listeners<[peer: NodeId]>();
+  /** Subscribes to the first contact with each member or visitor, which has missed this tab's broadcasts. */
+  readonly onMet = this.#met.add;
+  readonly #context: GroupSyncDependencies;
+  #replica: GroupDocumentReplica | null = null;
+  /** The linked tabs that follow the same document. The value is true once this tab has their version. */
+  readonly #contacts = new Map<NodeId, boolean>();
+  #sinceMs = 0;
+  #isCaughtUp = false;
+  #isResigning = false;
+
+  constructor(context: GroupSyncDependencies) {
+    this.#context = context;
+    context.document.onGroupSigned(() => {
+      for (const peer of this.#peers) this.sendDocument(peer);
+    });
+  }
+
+  info(): CurrentGroup | null {
+    const { self, document } = this.#context;
+    const group = document.version?.document.group;
+    return group === undefined
+      ? null
+      : { ...group, own: group.members.includes(self), coordinator: this.coordinator };
+  }
+
+  /** The member that reports to the teacher. Null until this tab has caught up with the group. */
+  get reporter(): NodeId | null {
+    return this.#responding[0] ?? null;
+  }
+
+  /** See `CurrentGroup.coordinator`. */
+  get coordinator(): NodeId | null {
+    if (this.isCutOff) return null;
+    return this.#responding.find((node) => this.#context.roster.get(node)?.hidden === false) ?? this.reporter;
+  }
+
+  /**
+   * True if this tab is in a group but appears to have lost its network. It must not change the group's document
+   * then, because its versions could later replace the progress that the other members have made.
+   */
+  get isCutOff(): boolean {
+    const { mesh, reachability } = this.#context;
+    if (this.#replica === null) return false;
+    const states = [...mesh.links().values()].map(({ state }) => state);
+    return (
+      !states.some(isWorkingLinkState) && (reachability.server !== 'online' || states.includes('silent'))
+    );
+  }
+
+  /** Applies a new version of either document. */
+  follow(): void {
+    const { document, reachability, scheduler } = this.#context;
+    if (document.group !== this.#replica) {
+      this.#replica = document.group;
+      this.#contacts.clear();
+      reachability.visitors.clear();
+      this.#sinceMs = scheduler.now();
+      this.#isCaughtUp = false;
+      for (const delayMs of Object.values(catchUpMs))
+        scheduler.after(delayMs + 1, () => this.#checkCaughtUp());
+    }
+    for (const peer of this.#peers) if (!this.#contacts.has(peer)) this.#send(peer, 'open');
+    this.#replaceFormerSigner();
+  }
+
+  /** Compares versions with every linked member and visitor. Call it periodically. */
+  repair(): void {
+    const { reachability, scheduler } = this.#context;
+    for (const [visitor, seenAtMs] of reachability.visitors)
+      if (scheduler.now() - seenAtMs > visitorTimeoutMs) this.linkLost(visitor);
+    for (const peer of this.#peers) this.#send(peer, this.#contacts.has(peer) ? 'digest' : 'open');
+    this.#checkCaughtUp();
+    this.#replaceFormerSigner();
+  }
+
+  linkUp(peer: NodeId): void {
+    if (this.#members.includes(peer)) this.#send(peer, 'open');
+  }
+
+  linkLost(peer: NodeId): void {
+    this.#contacts.delete(peer);
+    this.#context.reachability.visitors.delete(peer);
+  }
+
+  sendDocument(peer: NodeId): void {
+    this.#send(peer, 'version', true);
+  }
+
+  receive(from: NodeId, message: GroupMessage): void {
+    // The version of the room document that starts the group may still be being verified.
+    this.#context.document.room.whenSettled(() => this.#receive(from, message));
+  }
+
+  #receive(from: NodeId, { key, purpose, digest, document }: GroupMessage): void {
+    const replica = this.#replica;
+    if (replica === null || !isSameGroup(key, replica.key) || !this.#admit(from)) return;
+    if (document !== null) replica.offer(from, document, false);
+    const isNew = !this.#contacts.has(from);
+    if (isNew) this.#contacts.set(from, false);
+    const differs = digest !== this.#digest;
+    if (purpose === 'open' || (purpose === 'digest' && differs)) this.#send(from, 'version', differs);
+    if (isNew && purpose !== 'version' && differs) this.#send(from, 'digest');
+    if (isNew || purpose === 'open') this.#met.emit(from);
+    if (purpose !== 'version' && differs) return;
+    replica.whenSettled(() => {
+      if (this.#replica === replica && this.#contacts.has(from)) this.#contacts.set(from, true);
+      this.#checkCaughtUp();
+    });
+  }
+
+  /** Returns whether a tab may follow the group, and registers it as a visitor if it is not a member. */
+  #admit(peer: NodeId): boolean {
+    const { document, roster, reachability, scheduler } = this.#context;
+    if (this.#members.includes(peer)) return true;
+    const isObserver = roster.get(peer)?.watching === true && document.groupOf(peer) === null;
+    if (!isObserver && getRoomRole(document.version, peer) === 'student') return false;
+    reachability.visitors.set(peer, scheduler.now());
+    return true;
+  }
+
+  #send(peer: NodeId, purpose: GroupMessage['purpose'], hasDocument = false): void {
+    if (this.#replica === null) return;
+    const { key, version } = this.#replica;
+    const document = hasDocument ? (version?.signed ?? null) : null;
+    this.#context.controlPlane.send(peer, { type: 'group', key, purpose, digest: this.#digest, document });
+  }
+
+  #checkCaughtUp(): void {
+    const { reachability, scheduler, changed } = this.#context;
+    if (this.#isCaughtUp || this.#replica === null) return;
+    const others = this.#members.filter((node) => reachability.present.has(node));
+    const waitedMs = scheduler.now() - this.#sinceMs;
+    this.#isCaughtUp =
+      others.length === 0
+        ? waitedMs >= catchUpMs.alone && (reachability.hasMemberList || waitedMs >= catchUpMs.unanswered)
+        : waitedMs >= catchUpMs.unanswered || others.every((node) => this.#contacts.get(node) === true);
+    if (this.#isCaughtUp) changed.emit();
+  }
+
+  /** Signs the document again if its signer has left the group, because other tabs no longer accept that version. */
+  #replaceFormerSigner(): void {
+    const { self, document } = this.#context;
+    const version = this.#replica?.version;
+    if (!version || this.#isResigning || isController(document.version, version.signer)) return;
+    if (!this.#isCaughtUp || this.isCutOff || !this.#members.includes(self)) return;
+    this.#isResigning = true;
+    document.change({ kind: 'speed', speed: version.document.speed }, self, (error) => {
+      this.#isResigning = false;
+      createFailureLogger('The group document could not be signed again')(error);
+    });
+  }
+
+  get #digest(): number {
+    return hashText(this.#replica?.version?.digest ?? '');
+  }
+
+  get #members(): readonly NodeId[] {
+    return this.#context.document.version?.document.group?.members ?? [];
+  }
+
+  get #peers(): readonly NodeId[] {
+    const { peers, visitors } = this.#context.reachability;
+    return [...new Set([...this.#members, ...visitors.keys()])].filter((node) => peers.has(node));
+  }
+
+  /** The members that follow the group and respond, in seating order. */
+  get #responding(): readonly NodeId[] {
+    if (!this.#isCaughtUp) return [];
+    const { self, mesh } = this.#context;
+    const links = mesh.links();
+    return this.#members.filter(
+      (node) => node === self || (this.#contacts.has(node) && isWorkingLinkState(links.get(node)?.state)),
+    );
+  }
+}
