@@ -5,7 +5,7 @@ import { startFirefox } from '../support/firefox.js';
 import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
 import { startWebKit } from '../support/safari.js';
-import { openSettings } from '../support/screens/lobby.js';
+import { openNetworkDialog } from '../support/screens/lobby.js';
 import { startServer } from '../support/server.js';
 import { openTab } from '../support/tabs.js';
 import {
@@ -48,7 +48,7 @@ test("on plain HTTP, the network check lists a phone's problems on an accessible
   });
   const lobby = await openTab(await browser.newContext(), `${server.plainUrl}/?host=1&name=Kim`);
   const opening = lobby.page.context().waitForEvent('page');
-  await (await openSettings(lobby.page)).getByRole('link', { name: 'Check the network' }).click();
+  await (await openNetworkDialog(lobby.page)).getByRole('link', { name: 'Check the network' }).click();
   const host = await opening;
   const link = await readQrLink(host);
 

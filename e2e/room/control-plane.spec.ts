@@ -9,7 +9,7 @@ import {
 } from '../../client/src/room/document/signed.js';
 import { HostileTab } from '../support/hostile.js';
 import { test } from '../support/live.js';
-import { openParticipant, openSettings } from '../support/screens/lobby.js';
+import { openNetworkDialog, openParticipant, openSettings } from '../support/screens/lobby.js';
 import {
   getHostTab,
   getItemOrThrow,
@@ -183,11 +183,11 @@ test.describe('the invite link', () => {
     const byLink = await openTab(context, `${link}&name=mia`);
     await expect.poll(async () => (await byLink.room()).trust).toBe('link');
     await expect(
-      (await openSettings(byLink.page)).getByText('This key matches the one in your link.'),
+      (await openNetworkDialog(byLink.page)).getByText('This key matches the one in your link.'),
     ).toBeVisible();
     await expect.poll(async () => (await getItemOrThrow(tabs, 1).room()).trust).toBe('first-use');
     await expect(
-      (await openSettings(getItemOrThrow(tabs, 1).page)).getByText(
+      (await openNetworkDialog(getItemOrThrow(tabs, 1).page)).getByText(
         'this tab trusted the first host key it received',
       ),
     ).toBeVisible();

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { listVisibleControls } from '../support/screens/controls.js';
 import { expandRow } from '../support/screens/my-node.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
@@ -87,6 +88,7 @@ test('a student can crash and restart their PBFT replica @full', async ({ page }
   await startPbft(page, 'backup');
   await expandRow(page, 'Other faults');
   await page.getByRole('button', { name: 'Crash my node' }).click();
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Restart my node' }).click();
   await expect(page.getByRole('heading', { name: 'You are a backup' })).toBeVisible();
 });
@@ -116,7 +118,9 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
   await expect(
     page.getByRole('status').filter({ hasText: 'Your command bulgogi is committed.' }),
   ).toBeInViewport();
+  await expandRow(page, 'Latest choices');
   await expect(page.getByRole('region', { name: 'Latest choices' })).toContainText('bulgogi 1');
+  await page.keyboard.press('Escape');
   await page.evaluate(async () => {
     const [alone = '', ...others] = window.quorate.status().voters;
     const cuts = others.flatMap((other) =>
@@ -139,7 +143,26 @@ test('a tab that loses the distributed lock shows which fencing token has expire
   await page.getByRole('button', { name: 'Request lock' }).click();
   const held = page.getByText(/You hold the lock/);
   const number = /\d+/.exec(await held.innerText())?.[0];
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Crash my node' }).click();
   await page.getByRole('button', { name: 'Restart my node' }).click();
+  await expandRow(page, 'Presence and locks');
   await expect(page.getByText(`this tab was away, so you lost ticket ${number}.`)).toBeVisible();
+});
+
+test('a voter’s phone shows the cluster without scrolling, and one button besides the commands @full', async ({
+  page,
+}) => {
+  await open(page, 'host=0#my-node');
+  await expect(page.getByRole('button', { name: 'Crash my node' })).toBeInViewport();
+  expect(await listVisibleControls(page.getByRole('main'), '.message-section *, [inert] *')).toEqual([
+    'Crash my node',
+  ]);
+  for (const size of [
+    { width: 360, height: 640 },
+    { width: 844, height: 390 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(page.getByRole('region', { name: 'Voters' })).toBeInViewport({ ratio: 1 });
+  }
 });

@@ -1,4 +1,3 @@
-import type { Observation } from '@quorate/shared/core';
 import type { EventSentenceFormatters } from '../ui/text/event-sentences.js';
 import type { InvariantText } from './common/invariant-text.js';
 import { invariantsText, wordingText } from './common/text.js';
@@ -58,7 +57,6 @@ export type RoleCardText = {
   readonly roleDescriptions: Labels;
   /** The heading of the panel that shows the state of the user's own node. */
   readonly stateTitle: string;
-  readonly summary: (of: Observation) => string;
   readonly ofEpoch: (leader: string, epoch: number) => string;
   /** Says what a follower does if it receives nothing from `leader` in time. */
   readonly ifSilent?: (leader: string, time: string) => string;

@@ -1,4 +1,3 @@
-import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { getMessageShape } from '../model/layout/diagram-style.js';
 import { logFamilyText } from './common/log/text.js';
@@ -8,7 +7,6 @@ import { pbft as pbftKo } from './pbft/text.ko.js';
 import { raftText } from './raft/text.js';
 import { raft as raftKo } from './raft/text.ko.js';
 import { protocolViews } from './registry.js';
-import { zabText } from './zab/text.js';
 
 describe('protocol texts', () => {
   it('say "its own client" when a node serves a lease read to itself', () => {
@@ -44,12 +42,6 @@ describe('protocol texts', () => {
       expect(pbftText.value.events[code]('Ada', data, (id) => id)).not.toContain('Eve');
       expect(pbftKo.events[code]('Ada', data, (id) => id)).not.toContain('Eve');
     }
-  });
-
-  it('use the singular for a count of one', () => {
-    const one = { lastIndex: 1, commitIndex: 1 } as Observation;
-    expect(raftText.value.roleCard.summary(one)).toBe('1 entry, 1 committed');
-    expect(zabText.value.roleCard.summary(one)).toBe('1 transaction, 1 committed');
   });
 });
 

@@ -8,16 +8,19 @@ import { type Feature, Slot } from './feature.js';
 import { TopBar } from './frame/TopBar.js';
 import { RoomCodeDialog } from './lobby/invite/InvitePanel.js';
 import { Lobby } from './lobby/Lobby.js';
-import { SettingsDialog } from './lobby/settings/SettingsDialog.js';
+import { NetworkDialog, SettingsDialog } from './lobby/settings/SettingsDialog.js';
 import { RejectedUpdatesList } from './notices/RejectedUpdates.js';
 import { RoomNotices } from './notices/RoomNotices.js';
 import { MyNodeScreen } from './phone/MyNodeScreen.js';
+import { NodeDetailsDialog } from './phone/NodeDetails.js';
 import { ProjectorPanelSender } from './projector/ProjectedPanel.js';
 import { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';
 import { ProjectorView } from './projector/ProjectorView.js';
 
 const dialogs: { readonly [name: string]: () => JSX.Element } = {
   code: () => <RoomCodeDialog />,
+  network: () => <NetworkDialog />,
+  'node-details': () => <NodeDetailsDialog />,
   refused: () => <RejectedUpdatesList />,
   settings: () => <SettingsDialog />,
 };

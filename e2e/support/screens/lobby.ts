@@ -11,6 +11,13 @@ export async function openSettings(page: Page): Promise<Locator> {
   return page.getByRole('dialog');
 }
 
+/** Opens the network details in the lobby's settings, and returns the dialog. */
+export async function openNetworkDialog(page: Page): Promise<Locator> {
+  const dialog = await openSettings(page);
+  await dialog.getByRole('button', { name: 'Network…' }).click();
+  return dialog;
+}
+
 export async function closeSettings(page: Page): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).last().click();
   // While the dialog is open, the rest of the page ignores the keyboard.

@@ -83,8 +83,6 @@ test('the on-screen commentary does not reveal that the primary equivocates whil
   const { text, why } = describeEquivocation(getNarratedRun(stores), event);
   expect(text).toMatch(/^A node sent/);
   expect(why).not.toMatch(/leader|primary/);
-  await advanceTimeUntilFound('the run pauses', () => app.quorate.status().paused);
-  await app.sim.waitFor(app.quorate.resume());
   await advanceTimeUntilFound('it is proven', () => stores.viewStore.safety.value?.excluded.includes(leader));
   expect(getClusterMembers(stores).filter(({ byzantineStrategies }) => byzantineStrategies !== null)).toEqual(
     [],

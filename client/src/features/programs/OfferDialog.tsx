@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { readLatestDraft } from '../../browser/drafts.js';
 import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
 import { getRoomInfo, isSpectator } from '../../stores/room.js';
+import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
@@ -9,11 +10,16 @@ import './programs.css';
 
 export const offerDialogName = 'offer-code';
 
-export const openOfferDialog: Action = {
+const openOfferDialog: Action = {
   label: () => `${programsText.value.offerTitle}…`,
   isAvailable: ({ room }) => getRoomInfo(room) !== null && !isSpectator(room),
   perform: ({ navigation }) => navigation.toggleOverlay(offerDialogName),
 };
+
+/** The menu item that opens the dialog. A phone omits it, because students write their code on laptops. */
+export function OfferButton() {
+  return useIsNarrow() ? null : <ActionButton action={openOfferDialog} />;
+}
 
 /** Lists the user's drafts, and sends one of them to the host. */
 export function OfferDialog() {

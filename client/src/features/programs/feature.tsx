@@ -1,10 +1,9 @@
 import { readLatestDraft } from '../../browser/drafts.js';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
-import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
 import { getLobbyProtocol } from '../../screens/lobby/protocol-choice.js';
 import { formatEditorUrl } from '../../ui/platform/page-urls.js';
-import { OfferDialog, offerDialogName, openOfferDialog } from './OfferDialog.js';
+import { OfferButton, OfferDialog, offerDialogName } from './OfferDialog.js';
 import { ProgramChoice, ReviewDialog, reviewDialogName } from './ProgramChoice.js';
 import { RequestForm } from './RequestForm.js';
 import { RunningCode } from './RunningCode.js';
@@ -22,7 +21,7 @@ export const programs: Feature = {
       getProtocolKind(cluster) === 'custom' && (
         <EditLink assignment={Object(cluster.status.value.options).assignment} />
       ),
-    menuItems: () => <ActionButton action={openOfferDialog} />,
+    menuItems: () => <OfferButton />,
     dialog: (_, { name }) =>
       name === offerDialogName ? <OfferDialog /> : name === reviewDialogName && <ReviewDialog />,
     aboveCommandInput: ({ room, cluster }) =>

@@ -133,7 +133,7 @@ function ProjectorLesson({ lesson }: Props) {
       </header>
       {scene !== undefined && <StepExplanation lesson={lesson} scene={scene} />}
       <ClassScene lesson={lesson} />
-      {scene !== undefined && <Legend />}
+      {scene !== undefined && <Legend isBrief />}
       <LessonPollResult lesson={lesson} />
       <LessonPoll lesson={lesson} />
       <TaskPrompt lesson={lesson} />

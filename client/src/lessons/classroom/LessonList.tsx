@@ -1,12 +1,15 @@
 import { ActionButton } from '../../screens/actions/action.js';
+import { useCluster } from '../../stores/index.js';
 import { course, unitNames } from '../curriculum.js';
 import { unitsText } from '../text.js';
 import { createStartAction } from './actions.js';
+import { countMissingTabs } from './class-lesson.js';
 import { classroomText } from './text.js';
 import './lesson-list.css';
 
 /** The dialog in which the teacher picks a lesson. */
 export function LessonList() {
+  const cluster = useCluster();
   const text = classroomText.value;
   return (
     <div class="teach-list">
@@ -25,7 +28,10 @@ export function LessonList() {
                     key={entry.id}
                     action={{ ...createStartAction(entry, () => title), title: () => summary }}
                   >
-                    <span>{title}</span> <small>{text.tabCount(entry.lesson.nodeCount)}</small>{' '}
+                    <span>{title}</span>{' '}
+                    {countMissingTabs(cluster, entry.lesson) > 0 && (
+                      <small>{text.tabCount(entry.lesson.nodeCount)}</small>
+                    )}{' '}
                     <small class="teach-summary">{summary}</small>
                   </ActionButton>
                 );

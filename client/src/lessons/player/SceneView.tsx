@@ -76,7 +76,7 @@ export function SceneView({ lesson, scene, isRunning, isPanelFirst, panel: repla
         </h2>
         <span class="chip">{isRunning ? text.running : text.paused}</span>
       </div>
-      <ClusterPanel hasInspector hasStatus={false} labelsOwnNode={false} />
+      <ClusterPanel hasInspector hasBriefLegend hasStatus={false} labelsOwnNode={false} />
       {Panel !== undefined && (
         <div class="scene-panel">
           <ClusterPhaseIndicator phase={isRunning ? undefined : phase} />

@@ -40,6 +40,25 @@ export function keepIndexInView(
   return [{ kind: 'index', index } as const, ...later].slice(0, columns.length);
 }
 
+/** Collapses the indexes for which `isHidden` returns true. Adjacent collapsed columns become one. */
+export function foldColumns(
+  columns: readonly LogColumn[],
+  isHidden: (index: Index) => boolean,
+): readonly LogColumn[] {
+  const result: LogColumn[] = [];
+  for (const given of columns) {
+    const column: LogColumn =
+      given.kind === 'index' && isHidden(given.index)
+        ? { kind: 'fold', first: given.index, last: given.index }
+        : given;
+    const previous = result.at(-1);
+    if (column.kind === 'fold' && previous?.kind === 'fold')
+      result[result.length - 1] = { ...previous, last: column.last };
+    else result.push(column);
+  }
+  return result;
+}
+
 export type LogCell =
   | { readonly kind: 'none' }
   /** The entry has been compacted into a snapshot. */

@@ -50,7 +50,7 @@ export function NodeRow(
 
 /** Returns a key that identifies a column of a table of log indexes or sequence numbers. */
 export function getColumnKey(column: LogColumn): string {
-  return column.kind === 'fold' ? 'fold' : String(column.index);
+  return column.kind === 'fold' ? `fold ${column.first}` : String(column.index);
 }
 
 /**

@@ -35,7 +35,6 @@ export const multiPaxos: typeof multiPaxosText.value = {
       acceptor: '리더의 제안을 수락합니다. 정족수(quorum) 이상이 수락하면 그 슬롯의 값이 선택됩니다.',
     },
     stateTitle: '내 슬롯',
-    summary: ({ commitIndex }) => `슬롯 ${formatNumber(commitIndex)}개 선택됨`,
     ofEpoch: (leader, epoch) => `리더 ${leader}, 제안 번호 ${epoch}`,
     ifSilent: (leader, time) =>
       `${time} 안에 ${leader}의 하트비트가 오지 않으면 새 제안 번호로 1단계를 시작합니다.`,

@@ -39,7 +39,6 @@ export const multiPaxosText = defineText('multiPaxos', {
       acceptor: 'You accept the leader’s proposals. A slot’s value is chosen once a quorum accepts it.',
     },
     stateTitle: 'My slots',
-    summary: ({ commitIndex }) => `${formatCount(commitIndex, 'slot', 'slots')} chosen`,
     ofEpoch: (leader, epoch) => `leader ${leader}, ballot ${epoch}`,
     ifSilent: (leader, time) => `With no heartbeat from ${leader} in ${time}, you start a new ballot.`,
     ifNoLeader: (time) => `With no leader in ${time}, you start a new ballot.`,

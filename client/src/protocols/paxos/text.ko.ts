@@ -47,7 +47,6 @@ export const paxos: typeof paxosText.value = {
       learner: '투표는 하지 않습니다. 값을 보낼 수 있고, 어느 값이 선택되었는지 학습합니다.',
     },
     stateTitle: '내 제안 번호',
-    summary: () => '',
     ofEpoch: (leader, epoch) => `제안자 ${leader}, 제안 번호 ${epoch}`,
     ifNoLeader: (time) => `${time} 뒤에 다시 시도합니다.`,
     votesSoFar: (yes, needed) => `정족수 ${needed}개 중 ${yes}개의 응답을 받았습니다.`,

@@ -49,7 +49,6 @@ export const paxosText = defineText('paxos', {
       learner: 'You don’t vote. You can submit a value, and you learn which one is chosen.',
     },
     stateTitle: 'My ballots',
-    summary: () => '',
     ofEpoch: (leader, epoch) => `proposer ${leader}, ballot ${epoch}`,
     ifNoLeader: (time) => `You retry in ${time}.`,
     votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'reply', 'replies')}. The quorum is ${needed}.`,

@@ -1,9 +1,15 @@
 import { getOwn, type Observation, type SequenceWindowProgress } from '@quorate/shared/core';
 import { epochColourIndex } from '../../model/layout/diagram-style.js';
-import { computeLogColumns, keepIndexInView, type LogColumn } from '../../model/layout/log-strip.js';
+import {
+  computeLogColumns,
+  foldColumns,
+  keepIndexInView,
+  type LogColumn,
+} from '../../model/layout/log-strip.js';
 import type { Member } from '../../model/membership/member.js';
 import { findDivergentNodes, findFirstDivergence, type NodeDigests } from '../../model/view-state/digests.js';
 import { rootFontPx } from '../../ui/font.js';
+import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { useSize } from '../../ui/hooks/useSize.js';
 import { QuorumBar } from '../../ui/QuorumBar.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -18,7 +24,7 @@ import {
   NodeRow,
 } from '../common/node-table.js';
 import type { OwnStateProps, PanelProps } from '../protocol-view.js';
-import { describeBatch } from './batch-label.js';
+import { describeBatch, isSessionBatch } from './batch-label.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
 import {
   findSkippedSequenceNumber,
@@ -51,7 +57,10 @@ export function SequencesPanel({ run }: PanelProps) {
     node?.nodeState === 'running' ? slotsOf(node.observation) : [],
   );
   const violation = run.isAgreementViolated() ? findFirstDivergence(run.state.batches, ids(members)) : null;
-  const columns = keepIndexInView(useColumns(size.width, slots, namesWidth), violation?.position);
+  const columns = foldColumns(
+    keepIndexInView(useColumns(size.width, slots, namesWidth), violation?.position),
+    (sequence) => sequence !== violation?.position && isExecutedSession(run, slots, sequence),
+  );
   const divergence = findDivergentBatchesBySequence(columns, run.state.batches, members);
   const [width, height] = [size.width / rootFontPx(), size.height / rootFontPx()];
   const foldCount = columns.filter(({ kind }) => kind === 'fold').length;
@@ -111,7 +120,9 @@ export function OwnSequences({ run, observation: { slots } }: OwnStateProps) {
 function OwnRow(props: PanelProps & { readonly slots: SequenceWindowProgress }) {
   const { run } = props;
   const { ref, size } = useSize<HTMLDivElement>();
-  const columns = useColumns(size.width, [props.slots], 0);
+  const columns = foldColumns(useColumns(size.width, [props.slots], 0), (sequence) =>
+    isExecutedSession(run, [props.slots], sequence),
+  );
   const lacked = findSkippedSequenceNumber(props.slots);
   return (
     <div class="strips own" ref={ref}>
@@ -127,6 +138,18 @@ function OwnRow(props: PanelProps & { readonly slots: SequenceWindowProgress }) 
       </table>
       {lacked !== null && <p class="entry-line">{sequencesText.value.youLack(lacked)}</p>}
     </div>
+  );
+}
+
+/** Returns whether every replica that reports a sequence number has executed it to open a client's session. */
+function isExecutedSession(
+  { state }: PanelProps['run'],
+  slots: readonly SequenceWindowProgress[],
+  sequence: number,
+): boolean {
+  const reported = slots.flatMap(({ shown }) => shown.filter((slot) => slot.sequence === sequence));
+  return (
+    reported.length > 0 && reported.every((slot) => slot.phase === 'executed' && isSessionBatch(state, slot))
   );
 }
 
@@ -218,12 +241,13 @@ function ids(members: readonly Member[]): readonly string[] {
   return members.map(({ id }) => id);
 }
 
-/** Shows the newest stable checkpoint among the replicas and its high watermark. */
+/** Shows the newest stable checkpoint among the replicas and its high watermark, except on a phone. */
 function Watermarks(props: { readonly slots: readonly SequenceWindowProgress[] }) {
   const newest = props.slots.toSorted((a, b) => b.low - a.low)[0];
+  const isNarrow = useIsNarrow();
   return (
     <p class="hint entry-line" role="status">
-      {newest === undefined ? '' : sequencesText.value.checkpoints(newest.low, newest.high)}
+      {newest === undefined || isNarrow ? '' : sequencesText.value.checkpoints(newest.low, newest.high)}
     </p>
   );
 }
@@ -240,7 +264,7 @@ function Head(props: {
         {props.hasNames === true && <td />}
         {props.columns.map((column) =>
           column.kind === 'fold' ? (
-            <th key="fold" class="fold" title={text.fold(column.first, column.last)}>
+            <th key={getColumnKey(column)} class="fold" title={text.fold(column.first, column.last)}>
               …
             </th>
           ) : (

@@ -53,10 +53,6 @@ export const pbft: typeof pbftText.value = {
         '프라이머리가 정한 순서를 PREPARE와 COMMIT으로 확인합니다. 레플리카가 3f\u00a0+\u00a01개면 정족수는 2f\u00a0+\u00a01개입니다.',
     },
     stateTitle: '내 순번',
-    summary: ({ slots }) =>
-      slots === undefined
-        ? ''
-        : `${formatNumber(slots.executed)}번까지 실행, 안정 체크포인트 ${formatNumber(slots.low)}, 상한 워터마크 ${formatNumber(slots.high)}`,
     ofEpoch: (leader, epoch) => `프라이머리 ${leader}, 뷰 ${epoch}`,
     ifSilent: (leader, time) =>
       `${appendKoreanParticle(leader, '이/가')} ${time} 안에 요청을 처리하지 못하면 뷰 변경(view change)을 시작합니다.`,

@@ -58,10 +58,6 @@ export const pbftText = defineText('pbft', {
         'You confirm the primary’s order with PREPARE and COMMIT. With 3f\u00a0+\u00a01 replicas, a quorum is 2f\u00a0+\u00a01.',
     },
     stateTitle: 'My sequence numbers',
-    summary: ({ slots }) =>
-      slots === undefined
-        ? ''
-        : `executed up to ${formatNumber(slots.executed)}, stable checkpoint ${formatNumber(slots.low)}, high watermark ${formatNumber(slots.high)}`,
     ofEpoch: (leader, epoch) => `primary ${leader}, view ${epoch}`,
     ifSilent: (leader, time) =>
       `If ${leader} gets no request executed within ${time}, you start a view change.`,

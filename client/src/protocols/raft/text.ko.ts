@@ -64,8 +64,6 @@ export const raft: typeof raftText.value = {
       follower: '리더의 로그를 복제합니다. 엔트리가 정족수(quorum)만큼 복제되면 리더가 커밋합니다.',
     },
     stateTitle: '내 로그',
-    summary: ({ lastIndex, commitIndex }) =>
-      `엔트리 ${formatNumber(lastIndex)}개, 커밋 ${formatNumber(commitIndex)}개`,
     ofEpoch: (leader, epoch) => `리더 ${leader}, 임기 ${epoch}`,
     ifSilent: (leader, time) =>
       `선거 타임아웃: ${time} 안에 ${leader}의 하트비트가 오지 않으면 선거를 시작합니다.`,

@@ -72,8 +72,6 @@ export const raftText = defineText('raft', {
       follower: 'You copy the leader’s log. The leader commits an entry once a quorum stores it.',
     },
     stateTitle: 'My log',
-    summary: ({ lastIndex, commitIndex }) =>
-      `${formatCount(lastIndex, 'entry', 'entries')}, ${formatNumber(commitIndex)} committed`,
     ofEpoch: (leader, epoch) => `leader ${leader}, term ${epoch}`,
     ifSilent: (leader, time) =>
       `Election timeout: with no heartbeat from ${leader} in ${time}, you start an election.`,

@@ -58,8 +58,6 @@ export const zab: typeof zabText.value = {
       observing: '커밋된 트랜잭션을 받아 읽기에 응답합니다. 정족수에는 포함되지 않습니다.',
     },
     stateTitle: '내 히스토리',
-    summary: ({ lastIndex, commitIndex }) =>
-      `트랜잭션 ${formatNumber(lastIndex)}개, 커밋 ${formatNumber(commitIndex)}개`,
     ofEpoch: (leader, epoch) => `리더 ${leader}, 에포크 ${epoch}`,
     votesSoFar: (yes, needed) => `정족수 ${needed}개 중 ${yes}개가 모였습니다.`,
   },

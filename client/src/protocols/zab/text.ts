@@ -62,8 +62,6 @@ export const zabText = defineText('zab', {
       observing: 'You receive committed transactions and serve reads, but don’t count towards a quorum.',
     },
     stateTitle: 'My history',
-    summary: ({ lastIndex, commitIndex }) =>
-      `${formatCount(lastIndex, 'transaction', 'transactions')}, ${formatNumber(commitIndex)} committed`,
     ofEpoch: (leader, epoch) => `leader ${leader}, epoch ${epoch}`,
     votesSoFar: (yes, needed) => `You have ${yes} so far. The quorum is ${needed}.`,
   },

@@ -27,6 +27,7 @@ import { Slot, useIsPageReplaced } from '../feature.js';
 import { getInviteQuery } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
+import { openNodeDetails } from '../phone/NodeDetails.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { ContentsLink, EditorLink } from './ContentsLink.js';
 import { formatSpeed, SpeedSlider } from './SpeedSlider.js';
@@ -52,7 +53,7 @@ export function TopBar() {
       {!(isNarrow && hasTabs) && <span class="brand">Quorate</span>}
       {hasTabs && <ViewTabs views={hasSpeed ? ['lobby', 'cluster'] : ['lobby', 'cluster', 'my-node']} />}
       {!isNarrow && <RunChip />}
-      <RejectedUpdatesBadge />
+      {canManageRoom(room) && <RejectedUpdatesBadge />}
       <span class="space" />
       {!isNarrow && connection !== null && <span class="room-code mono">{getRoomInfo(room)?.code}</span>}
       {hasSpeed && <RunSpeed />}
@@ -61,6 +62,7 @@ export function TopBar() {
       <Menu title="⋯" label={topBarText.value.menu}>
         {hasRunControls && isNarrow && <RunSpeed />}
         {hasSpeed && hasTabs && <ActionButton action={showOwnNode} />}
+        {isNarrow && hasTabs && <ActionButton action={openNodeDetails} />}
         {isCrowded && otherPage}
         {connection === null && <EditorLink />}
         <ActionButton action={toggleRoomCode} />

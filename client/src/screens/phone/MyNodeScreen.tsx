@@ -1,29 +1,18 @@
-import {
-  canControl,
-  getProtocolKind,
-  getRunId,
-  isRunActive,
-  toleratesByzantine,
-} from '../../cluster/cluster.js';
+import { getProtocolKind, getRunId, isRunActive } from '../../cluster/cluster.js';
 import { useRoom, useStores } from '../../stores/index.js';
-import { canTypeFreely, getOwnGroup, getPresets, requireRoom } from '../../stores/room.js';
+import { getOwnGroup, getPresets } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
-import { Button } from '../../ui/Button.js';
-import { useTransientText } from '../../ui/hooks/useTransientText.js';
+import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { ActionButton } from '../actions/action.js';
 import { GroupRing } from '../cluster/diagram/GroupRing.js';
-import { NodeFaultControls } from '../cluster/inspector/NodeFaultControls.js';
 import { crashDeniedReason, crashOrRestart } from '../cluster/inspector/node-actions.js';
-import { PendingEventsList } from '../cluster/inspector/PendingEvents.js';
 import { PlaybackIndicator } from '../cluster/playback/PlaybackIndicator.js';
-import { CommittedMessageCounts, MessageStatusText, PresetButtons } from '../commands/MessageControls.js';
-import { ProtocolInput } from '../commands/ProtocolInput.js';
-import { commandText, submitText } from '../commands/text.js';
+import { MessageStatusText, PresetButtons } from '../commands/MessageControls.js';
 import { Slot } from '../feature.js';
 import { KeepScreenOnHint } from '../lobby/WaitingPanel.js';
 import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
 import { useDisplayedRun } from '../use-displayed-run.js';
-import { Disclosure } from './Disclosure.js';
+import { NodeDetails } from './NodeDetails.js';
 import { RoleCard } from './RoleCard.js';
 import { myNodeText } from './text.js';
 import { ViolationBanner } from './ViolationBanner.js';
@@ -32,13 +21,14 @@ import './my-node.css';
 type MemberProps = { readonly member: ClusterMember };
 
 /**
- * The screen for a student's phone. It shows their node's role and state, the values that they can submit,
- * and one button that injects a fault. Everything else is in collapsed rows.
+ * The screen for a student's phone. It shows the cluster, their node's role and state, the values that they can
+ * submit, and one button that injects a fault. Everything else is in `NodeDetails`.
  */
 export function MyNodeScreen() {
   const { cluster, room, roster } = useStores();
   const ownGroup = getOwnGroup(room);
   const members = useClusterMembers();
+  const isNarrow = useIsNarrow();
   const { self } = roster;
   if (self === undefined) return null;
   // Ignore the state left over from a run that has stopped.
@@ -53,8 +43,8 @@ export function MyNodeScreen() {
           {ownGroup !== undefined && <small> {groupText.value.name(ownGroup.number)}</small>}
         </h1>
         <PlaybackIndicator />
-        {member !== undefined && room !== null && <WhereAmI />}
       </div>
+      {takesPart && <Voters />}
       <RoleCard member={member} />
       <Slot name="aboveCommandInput" />
       {takesPart && self.nodeState !== 'crashed' && (
@@ -62,9 +52,9 @@ export function MyNodeScreen() {
           <MessageSection />
         </Slot>
       )}
-      {takesPart && (member === undefined ? <Voters /> : <OwnState member={member} />)}
+      {member !== undefined && <OwnState member={member} />}
       {member !== undefined && <MainFault member={member} />}
-      {takesPart && <Details member={member} />}
+      {takesPart && !isNarrow && <NodeDetails member={member} />}
       {takesPart && room !== null && <KeepScreenOnHint />}
     </main>
   );
@@ -99,72 +89,25 @@ function MainFault({ member }: MemberProps) {
   );
 }
 
-/** Lists the collapsed parts of the screen. `member` is undefined if the user's node is only a client. */
-function Details({ member }: { readonly member: ClusterMember | undefined }) {
-  const { cluster, room } = useStores();
-  const isLog = getProtocolKind(cluster) === 'log';
-  return (
-    <div class="panel own-details">
-      {member !== undefined && <OtherFaults member={member} />}
-      {member !== undefined && (
-        <Disclosure title={myNodeText.value.pending}>
-          <PendingEventsList node={member.id} />
-        </Disclosure>
-      )}
-      {isLog && (
-        <Disclosure title={submitText.value.latestChoices} isInitiallyOpen={member === undefined}>
-          <CommittedMessageCounts />
-        </Disclosure>
-      )}
-      <Slot name="ownDetails" />
-      {isLog && canTypeFreely(room) && (
-        // The input is rendered even while it is folded, so that its shortcut can find it.
-        <details class="disclosure">
-          <summary>{submitText.value.typed}</summary>
-          <ProtocolInput title={commandText.value.ask} />
-        </details>
-      )}
-    </div>
-  );
-}
-
-/** Offers the faults that the user may inject besides the main one. Renders nothing if there are none. */
-function OtherFaults({ member }: MemberProps) {
-  const stores = useStores();
-  const { cluster, roster } = stores;
-  const text = myNodeText.value;
-  if (canControl(cluster))
-    return (
-      <Disclosure title={text.otherFaults}>
-        <NodeFaultControls member={member} />
-      </Disclosure>
-    );
-  const canCrash = roster.self?.nodeState !== 'crashed' && crashDeniedReason(stores, member) === null;
-  // Only under a Byzantine-tolerant protocol is a crash not the main fault.
-  if (!canCrash || !toleratesByzantine(cluster)) return null;
-  return (
-    <Disclosure title={text.otherFaults}>
-      <ActionButton action={crashOrRestart(member)}>{text.crash}</ActionButton>
-    </Disclosure>
-  );
-}
-
 /**
- * Draws the voters on a non-voting student's phone. It uses the short status that every node broadcasts, so
+ * Draws the voters. It uses the short status that every node broadcasts, so
  * the phone does not have to download traces.
  */
 function Voters() {
   const stores = useStores();
   const { cluster, viewStore } = stores;
+  const traced = useClusterMembers();
   const { run, protocol, voters, nodes } = cluster.status.value;
   if (run === null || protocol === null) return null;
   const faults = viewStore.faults.value;
+  // Only the traces say who has delivered a broadcast, and this screen already follows them for its deliveries.
+  const members =
+    getProtocolKind(cluster) === 'broadcast'
+      ? traced.filter(({ id }) => voters.includes(id))
+      : getGroupMembers(stores, { run, protocol, voters, nodes, faults });
   return (
     <section class="voter-diagram" aria-label={myNodeText.value.voters}>
-      <GroupRing
-        members={getGroupMembers(stores, { run, protocol, voters, nodes, faults })}
-        faults={faults}
-      />
+      <GroupRing members={members} faults={faults} />
     </section>
   );
 }
@@ -193,26 +136,8 @@ function OwnState({ member: { id, node, protocol } }: MemberProps) {
     <section class="panel" aria-label={roleCard.stateTitle}>
       <header>
         <h2>{roleCard.stateTitle}</h2>
-        <p>{roleCard.summary(observation)}</p>
       </header>
       {state}
     </section>
-  );
-}
-
-function WhereAmI() {
-  const room = useRoom();
-  const text = myNodeText.value;
-  const [feedback, setFeedback] = useTransientText();
-  return (
-    <Button
-      kind="quiet"
-      onClick={() => {
-        requireRoom(room).flash();
-        setFeedback(text.whereDone);
-      }}
-    >
-      {feedback ?? text.whereAmI}
-    </Button>
   );
 }

@@ -27,7 +27,7 @@ import { offlineText } from '../text.js';
 import { myNodeText } from './text.js';
 import './my-node.css';
 
-/** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
+/** Shows the role of the user's node, and what happens when its timer expires or else what the role does. */
 export function RoleCard(props: { readonly member: ClusterMember | undefined }) {
   const stores = useStores();
   usePeriodicRerender(200);
@@ -43,14 +43,10 @@ export function RoleCard(props: { readonly member: ClusterMember | undefined }) 
           </p>
         )}
       </div>
-      {part !== '' && (
-        <p class="muted">
-          <Sentence text={part} />
-        </p>
-      )}
-      {next !== '' && (
+      {/* One sentence keeps the buttons in view on a phone. */}
+      {(next || part) !== '' && (
         <p>
-          <Sentence text={next} />
+          <Sentence text={next || part} />
         </p>
       )}
       {props.member !== undefined && stores.roster.self?.nodeState !== 'crashed' && (

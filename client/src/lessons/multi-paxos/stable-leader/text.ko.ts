@@ -24,7 +24,7 @@ export const stableLeaderLesson: typeof text.value = {
       ],
     }),
     leader: ({ leader, pizza, slot }) => ({
-      body: `이제 같은 노드들이 슬롯마다 Paxos 인스턴스를 하나씩 두는 Multi-Paxos를 실행합니다. ${josa(leader, '이/가')} 1단계를 마치고 유일한 제안자인 [리더](leader)가 되었고, 2단계에서 ${slot}번 슬롯의 값으로 ${josa(pizza, '이/가')} 선택되었습니다. 그 앞 슬롯은 중복 요청을 가려내는 데 쓰는 클라이언트 세션을 엽니다.`,
+      body: `이제 같은 노드들이 슬롯마다 Paxos 인스턴스를 하나씩 두는 Multi-Paxos를 실행합니다. ${josa(leader, '이/가')} 1단계를 마치고 유일한 제안자인 [리더](leader)가 되었고, 2단계에서 ${slot}번 슬롯의 값으로 ${josa(pizza, '이/가')} 선택되었습니다.`,
     }),
     predict: ({ leader, tea, slot }) => ({
       body: `장애는 없고, Prepare를 보낸 다른 노드도 없습니다. 이제 ${leader}의 클라이언트가 ${josa(tea, '을/를')} 제출합니다. ${slot}번 슬롯을 위한 새 Paxos 인스턴스가 필요합니다.`,

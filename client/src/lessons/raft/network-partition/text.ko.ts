@@ -20,7 +20,7 @@ export const networkPartitionLesson: typeof text.value = {
       body: `클라이언트가 보낸 ${josa(tea, '을/를')} ${josa(oldLeader, '이/가')} 인덱스 ${index}에 추가하고 ${follower}에게 복제했습니다. 사본 2개는 과반수가 아니므로 이 엔트리는 [커밋](commit)할 수 없고, 클라이언트는 응답을 받지 못합니다.`,
     }),
     predict: ({ newLeader, tea, bulgogi, index }) => ({
-      body: `${josa(newLeader, '은/는')} 당선 직후의 빈 [no-op](noOp), 클라이언트를 등록하는 [세션](clientSession), ${josa(bulgogi, '을/를')} 커밋했습니다. 로그는 인덱스 ${index}부터 다릅니다. 이제 네트워크가 복구됩니다.`,
+      body: `${josa(newLeader, '은/는')} 당선 직후의 빈 [no-op](noOp)에 이어 ${josa(bulgogi, '을/를')} 커밋했습니다. 로그는 인덱스 ${index}부터 다릅니다. 이제 네트워크가 복구됩니다.`,
       question: `인덱스 ${index}의 ${tea} 엔트리는 어떻게 될까요?`,
       choices: {
         committed: {

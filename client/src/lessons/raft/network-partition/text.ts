@@ -30,7 +30,7 @@ export const text = defineText('networkPartitionLesson', {
       body: `A client submitted ${tea} to ${oldLeader}, which appended it at index ${index} and replicated it to ${follower}. Two copies are not a majority, so ${oldLeader} cannot [commit](commit) the entry, and the client gets no answer.`,
     }),
     predict: ({ newLeader, tea, bulgogi, index }: NamedFacts<'newLeader' | 'tea' | 'bulgogi', 'index'>) => ({
-      body: `${newLeader} committed an empty [no-op](noOp) when elected, a [session](clientSession) entry to register a client, and then ${bulgogi}. The logs differ from index ${index} on. Next, the network heals.`,
+      body: `${newLeader} committed an empty [no-op](noOp) when elected, and then ${bulgogi}. The logs differ from index ${index} on. Next, the network heals.`,
       question: `What happens to the entry ${tea} at index ${index}?`,
       choices: {
         committed: {

@@ -1,5 +1,10 @@
 import type { Observation } from '@quorate/shared/core';
-import { getLastReportedIndex, getLogCell, type LogColumn } from '../../../model/layout/log-strip.js';
+import {
+  foldColumns,
+  getLastReportedIndex,
+  getLogCell,
+  type LogColumn,
+} from '../../../model/layout/log-strip.js';
 import type { Member } from '../../../model/membership/member.js';
 import {
   findFirstDivergence,
@@ -26,6 +31,7 @@ import {
   formatEntryContent,
   type NodeLogEntry,
 } from './entry-text.js';
+import { findEntryContent } from './merged-log.js';
 import { getLabelledHeight, layOutTable } from './table-layout.js';
 import { logText } from './text.js';
 import '../node-table.css';
@@ -58,7 +64,10 @@ export function LogsPanel({ run, entries }: Props) {
   const emPx = smallFontPx();
   const width = size.width / emPx;
   const layout = layOutTable(content, { width, height: size.height / emPx });
-  const { columns } = layout;
+  const columns = foldColumns(
+    layout.columns,
+    (index) => index !== violation?.position && isSessionIndex(run, index),
+  );
   const divergence = findDivergentStoresByIndex(columns, run.state.stores, members);
   const toPx = (em: number): string => `${em * emPx}px`;
   const sizes = {
@@ -164,7 +173,7 @@ function Head(
         <td />
         {props.columns.map((column) =>
           column.kind === 'fold' ? (
-            <th key="fold" class="fold" title={text.fold(column.first, column.last)}>
+            <th key={getColumnKey(column)} class="fold" title={text.fold(column.first, column.last)}>
               …
             </th>
           ) : (
@@ -212,31 +221,34 @@ function Row(props: RowProps) {
 function CellView(props: RowProps & { readonly column: LogColumn; readonly observation: Observation }) {
   const { run, member, leader, column, observation } = props;
   const text = logText.value.table;
-  if (column.kind === 'fold') {
-    const isBehind = observation.lastIndex < column.last;
-    const title = text.fold(column.first, Math.min(column.last, observation.lastIndex));
-    return (
-      <td class="fold" title={title}>
-        {observation.lastIndex >= column.first && <span class={isBehind ? 'bars behind' : 'bars'} />}
-        {isBehind && observation.lastIndex > 0 && <small>{observation.lastIndex}</small>}
-      </td>
-    );
-  }
-  const cell = getLogCell(observation, column.index);
-  const isFollowed = run.selectedEntry === column.index;
+  const covers = (index = 0): boolean =>
+    column.kind === 'fold' ? index >= column.first && index <= column.last : index === column.index;
   const leading = leader?.node?.observation;
   const progress = member === leader ? undefined : leading?.progress?.[member.id];
   const leaderColour = { '--epoch': getEpochColourCssVar(leading?.epoch ?? 0) };
   const markers = (
     <>
-      {progress?.match === column.index && <span class="match-dot" style={leaderColour} />}
-      {progress?.next === column.index && (
+      {covers(progress?.match) && <span class="match-dot" style={leaderColour} />}
+      {covers(progress?.next) && (
         <span class="next-arrow" style={leaderColour}>
           ▽
         </span>
       )}
     </>
   );
+  if (column.kind === 'fold') {
+    const isBehind = observation.lastIndex < column.last;
+    const title = text.fold(column.first, Math.min(column.last, observation.lastIndex));
+    return (
+      <td class="fold" title={title}>
+        {markers}
+        {observation.lastIndex >= column.first && <span class={isBehind ? 'bars behind' : 'bars'} />}
+        {isBehind && observation.lastIndex >= column.first && <small>{observation.lastIndex}</small>}
+      </td>
+    );
+  }
+  const cell = getLogCell(observation, column.index);
+  const isFollowed = run.selectedEntry === column.index;
   if (cell.kind === 'none') {
     const isMissing = props.isLabelled && isFollowed && findHolders(run, column.index).length > 0;
     return (
@@ -297,6 +309,16 @@ function Entry(props: RowProps & NodeLogEntry & { readonly isDivergent: boolean 
 function findHolders({ members }: PanelProps['run'], index: number): readonly NodeLogEntry[] {
   const logs = members.flatMap(({ node }) => node?.observation ?? []);
   return findEntriesAtIndex(logs, index);
+}
+
+/** Returns whether an index is unselected, and only opens a client's session in every log that has it. */
+function isSessionIndex(run: PanelProps['run'], index: number): boolean {
+  const contents = findHolders(run, index).map(({ observation }) =>
+    findEntryContent(run.state.narration, observation, index),
+  );
+  return (
+    index !== run.selectedEntry && contents.length > 0 && contents.every((content) => content === 'session')
+  );
 }
 
 /** The index above a column of the logs. Clicking it selects or deselects that entry. */

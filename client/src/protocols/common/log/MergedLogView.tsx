@@ -6,7 +6,7 @@ import { CheckIcon } from '../../../ui/icons.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import type { PanelProps } from '../../protocol-view.js';
-import { type LogBranch, type LogSegment, mergeLogs } from './merged-log.js';
+import { type LogBranch, type LogSegment, type MergedLog, mergeLogs } from './merged-log.js';
 import { logText } from './text.js';
 import './merged-log.css';
 
@@ -21,13 +21,16 @@ export function MergedLogView(props: PanelProps & { readonly pending?: JSX.Eleme
   const text = logText.value.merged;
   const { narration } = run.state;
   const nodes = run.members.map(({ id }) => id);
-  const { commonPrefix, branches } = useMemo(() => mergeLogs(narration, nodes), [narration, nodes.join()]);
+  const { commonPrefix, branches } = useMemo(
+    () => omitSessions(mergeLogs(narration, nodes)),
+    [narration, nodes.join()],
+  );
   const all = [commonPrefix, ...branches.map(({ segments }) => segments)];
   const isEmpty = props.pending === undefined && all.flat().length === 0;
   return (
     <section class={branches.length > 1 ? 'merged-log forks' : 'merged-log'} aria-label={text.history}>
       {isEmpty ? (
-        <p class="empty">{logText.value.table.empty}</p>
+        <p class="empty">{text.noCommands}</p>
       ) : (
         <>
           <Segments run={run} segments={commonPrefix} />
@@ -48,6 +51,19 @@ export function MergedLogView(props: PanelProps & { readonly pending?: JSX.Eleme
       )}
     </section>
   );
+}
+
+/** Removes the entries that open client sessions, except where a branch begins. The others keep their indexes. */
+function omitSessions({ commonPrefix, branches }: MergedLog): MergedLog {
+  const isShown = (segment: LogSegment): boolean =>
+    segment.kind === 'command' || segment.content !== 'session';
+  return {
+    commonPrefix: commonPrefix.filter(isShown),
+    branches: branches.map((branch) => ({
+      ...branch,
+      segments: branch.segments.filter((segment, i) => i === 0 || isShown(segment)),
+    })),
+  };
 }
 
 /** Explains the entries of a log that has no commands yet, for touch screens, which cannot show tooltips. */

@@ -66,7 +66,7 @@ export const log: typeof logText.value = {
     catchingUp: (names) => `따라잡는 중: ${names.join(', ')}`,
     indexes: (first, last) =>
       `인덱스 ${formatNumber(first)}${last === first ? '' : `–${formatNumber(last)}`}`,
-    noCommands: '보여 줄 명령이 없습니다. 리더 선출과 클라이언트 세션도 로그 엔트리를 만듭니다.',
+    noCommands: '보여 줄 명령이 없습니다.',
     history: '복제 로그',
   },
   table: {

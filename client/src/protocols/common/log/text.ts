@@ -80,7 +80,7 @@ export const logText = defineText('log', {
     catchingUp: (names: readonly string[]) => `catching up: ${names.join(', ')}`,
     indexes: (first: number, last: number) =>
       `index ${formatNumber(first)}${last === first ? '' : `–${formatNumber(last)}`}`,
-    noCommands: 'No commands to show. Elections and client sessions also add log entries.',
+    noCommands: 'No commands to show.',
     history: 'Replicated log',
   },
   table: {

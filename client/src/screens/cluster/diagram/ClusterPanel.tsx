@@ -41,6 +41,8 @@ type Props = {
   readonly hasInspector?: boolean;
   /** Whether the user's own node is labelled "this tab". */
   readonly labelsOwnNode?: boolean;
+  /** Whether the legend omits the messages that are no longer on screen. */
+  readonly hasBriefLegend?: boolean;
   /** Called when a node is clicked, instead of opening its inspector. */
   readonly onNodeClick?: (node: string) => void;
 };
@@ -50,6 +52,7 @@ export function ClusterPanel({
   hasStatus = true,
   hasInspector = false,
   labelsOwnNode = true,
+  hasBriefLegend = false,
   onNodeClick,
 }: Props) {
   const { cluster, viewStore, navigation, selection } = useStores();
@@ -120,7 +123,7 @@ export function ClusterPanel({
         {hasInspector && <MessagePicker diagram={ref} drawn={drawn} isFrozen={isFrozen} />}
       </div>
       <footer>
-        <Legend />
+        <Legend isBrief={hasBriefLegend} />
         {hasStatus && <StatusLine {...{ isFrozen, hasInspector }} />}
       </footer>
       <ClusterTable members={members} />

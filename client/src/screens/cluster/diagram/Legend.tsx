@@ -19,8 +19,13 @@ import './ring.css';
 
 type Props = { readonly members: readonly ClusterMember[]; readonly links: readonly DiagramLink[] };
 
+type LegendOptions = {
+  /** Whether to omit the messages that arrived before the run last paused, as a lesson's step does. */
+  readonly isBrief?: boolean;
+};
+
 /** The legend of the cluster diagram. It lists only the marks that the diagram has used. */
-export function Legend() {
+export function Legend({ isBrief = false }: LegendOptions) {
   const { viewStore } = useStores();
   const members = useDrawnMembers();
   const { completed } = viewStore.panels.value;
@@ -28,7 +33,7 @@ export function Legend() {
   const props = { members, links };
   return (
     <ul class="legend">
-      <MessageItems {...props} />
+      <MessageItems {...props} isBrief={isBrief} />
       <LinkItems {...props} />
       <NodeItems {...props} />
     </ul>
@@ -48,7 +53,10 @@ function Item({ label, children }: { readonly label: string; readonly children: 
  * Returns a sample message for each marker that has been drawn in this run, including `lost` and `duplicated`.
  * Markers stay listed, so that the legend does not keep changing its height.
  */
-function useUsedMarkers(members: readonly ClusterMember[]): ReadonlyMap<string, MessageDisplayInfo> {
+function useUsedMarkers(
+  members: readonly ClusterMember[],
+  isBrief: boolean,
+): ReadonlyMap<string, MessageDisplayInfo> {
   const { cluster, viewStore } = useStores();
   const { diagram } = getRunProtocol(cluster);
   const { run, completed, flights } = viewStore.panels.value;
@@ -57,7 +65,11 @@ function useUsedMarkers(members: readonly ClusterMember[]): ReadonlyMap<string, 
   const scanned = useMemo<{ last?: TrackedMessage | undefined }>(() => ({}), [used, [...drawn].join()]);
   const added = completed.slice(scanned.last === undefined ? 0 : completed.lastIndexOf(scanned.last) + 1);
   scanned.last = completed.at(-1);
-  for (const { from, to, info, end, reason, appliedFaults } of [...added, ...flights.values()]) {
+  if (isBrief && cluster.status.value.paused) used.clear();
+  for (const { from, to, info, end, reason, appliedFaults } of [
+    ...(isBrief ? [] : added),
+    ...flights.values(),
+  ]) {
     if (from === to || !drawn.has(from) || !drawn.has(to)) continue;
     used.set(getMarkerName(diagram, info), info);
     // Nodes start one after another, so even a run without faults loses its first messages.
@@ -67,10 +79,10 @@ function useUsedMarkers(members: readonly ClusterMember[]): ReadonlyMap<string, 
   return used;
 }
 
-function MessageItems({ members }: Props) {
+function MessageItems({ members, isBrief }: Props & Required<LegendOptions>) {
   const { diagram, text } = getRunProtocol(useCluster());
   const { legend, markers } = diagramText.value;
-  const used = useUsedMarkers(members);
+  const used = useUsedMarkers(members, isBrief);
   const named = new Map<string, { readonly label: string; readonly info: MessageDisplayInfo }>();
   for (const { label, ...sample } of diagram.legend) {
     const info = { epoch: 0, entries: 0, summary: {}, ...sample };

@@ -41,7 +41,6 @@ export function SettingsDialog() {
           <PresetsForm />
         </Section>
       )}
-      {room !== null && <NetworkSection />}
       {room !== null && <RoomSection />}
     </div>
   );
@@ -86,12 +85,15 @@ function RunSection() {
   );
 }
 
-function NetworkSection() {
+/** The dialog with the links between the tabs, the host key and the signaling server. */
+export function NetworkDialog() {
   const room = useRoom();
   const text = lobbyText.value;
   return (
-    <Section title={roomSettingsText.value.network}>
+    <div class="settings">
+      <h2>{roomSettingsText.value.network}</h2>
       <MeshDiagram />
+      <HostKey />
       {canManageRoom(room) && <p class="hint">{text.serverOnly}</p>}
       <div class="buttons">
         {canManageRoom(room) && (
@@ -102,9 +104,14 @@ function NetworkSection() {
         )}
         <ActionButton action={{ ...toggleSignaling, isAvailable: ({ cluster }) => canControl(cluster) }} />
       </div>
-    </Section>
+    </div>
   );
 }
+
+const openNetworkDialog: Action = {
+  label: () => `${roomSettingsText.value.network}…`,
+  perform: ({ navigation }) => navigation.toggleOverlay('network'),
+};
 
 const enlargeCode: Action = {
   label: () => lobbyText.value.enlargeCode,
@@ -122,10 +129,10 @@ function RoomSection() {
   return (
     <Section title={roomSettingsText.value.room}>
       <p>{own[role ?? 'nothing']}</p>
-      <HostKey />
       <div class="buttons">
         <ActionButton action={enlargeCode} />
         <ActionButton action={openTabs(rehearsalTabCount)} />
+        <ActionButton action={openNetworkDialog} />
       </div>
       <div class="buttons">
         <LeaveButton />
