@@ -17,6 +17,7 @@ import { ChallengeSession } from '../lessons/challenges/session/challenge-sessio
 import { ChallengePage } from '../lessons/challenges/views/ChallengePage.js';
 import { ContentsPage } from '../lessons/contents/ContentsPage.js';
 import { findLesson } from '../lessons/curriculum.js';
+import { findLab } from '../lessons/labs/all.js';
 import {
   parseLessonPosition,
   parsePlaygroundRoute,
@@ -33,6 +34,7 @@ import { formatEditorUrl } from '../ui/platform/page-urls.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { mountCluster } from './mount.js';
 import { mountRecordingViewer } from './mount-recording.js';
+import { startLab } from './start-lab.js';
 import { openLessonInPlayground, startLesson } from './start-lesson.js';
 
 /*
@@ -69,8 +71,8 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
 }
 
 function showContents(element: Element): void {
-  // A lesson or challenge that exists would have been opened instead.
-  const unknownId = params.get('lesson') || params.get('challenge') || null;
+  // A lesson, challenge or lab that exists would have been opened instead.
+  const unknownId = params.get('lesson') || params.get('challenge') || params.get('lab') || null;
   loadFonts();
   mountPage(h(ContentsPage, { unknownId }), element);
 }
@@ -185,6 +187,9 @@ async function show(element: Element): Promise<void> {
     await restoreLanguage();
     element.before(notice(branchesText.peek().otherVersion(other)));
   }
+  const labId = params.get('lab');
+  const lab = findLab(labId);
+  if (labId !== null && lab !== undefined) return startLab(labId, lab, Number(params.get('round')), element);
   const lesson = findLesson(params.get('lesson'));
   if (lesson !== undefined && params.get('open') === 'playground') return openLessonInPlayground(lesson);
   if (lesson !== undefined) return startLesson(lesson, parseLessonPosition(location.search), element);

@@ -80,6 +80,11 @@ export function parsePlaygroundRoute(search: string): ChallengeRoute | Playgroun
   };
 }
 
+/** Builds the query string of a lab that a learner plays alone. */
+export function formatLabQuery(lab: string, round = 1): string {
+  return round === 1 ? `?lab=${lab}` : `?lab=${lab}&round=${round}`;
+}
+
 /** A quiz, the seed that selects its questions, and the answers given so far. */
 export type QuizRoute = {
   readonly quiz: QuizName;

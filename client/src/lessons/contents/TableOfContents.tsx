@@ -5,8 +5,9 @@ import { topBarText } from '../../screens/frame/text.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { formatEditorUrl, isOfflineFile } from '../../ui/platform/page-urls.js';
 import { type CourseEntry, course, type UnitName, unitNames } from '../curriculum.js';
+import { labs } from '../labs/all.js';
 import { type CourseItem, isCompleted, listBookmarks, listCompleted, reloadProgress } from '../progress.js';
-import { formatLessonQuery } from '../routes.js';
+import { formatLabQuery, formatLessonQuery } from '../routes.js';
 import { unitsText } from '../text.js';
 import { findResumePosition, listExercises, listKeyTerms, suggestLesson } from './course-items.js';
 import { ResetProgress } from './ResetProgress.js';
@@ -52,6 +53,7 @@ export function TableOfContents({ base }: Props) {
         </nav>
         <ResetProgress />
       </div>
+      <LabsSection base={base} />
       {unitNames.map((unit) => (
         <UnitSection key={unit} unit={unit} base={base} />
       ))}
@@ -93,6 +95,26 @@ function SuggestedLessonLink({ base }: Props) {
         ? text[course.some(isLessonCompleted) ? 'continue' : 'start'](title)
         : text.resume(title, position.step)}
     </a>
+  );
+}
+
+function LabsSection({ base }: Props) {
+  const { title, summary } = contentsText.value.labs;
+  return (
+    <section id="labs" class="contents-unit" aria-label={title}>
+      <div class="unit-heading">
+        <h3>{title}</h3>
+        <p class="muted">{summary}</p>
+      </div>
+      <div class="unit-lessons">
+        {Object.entries(labs).map(([id, lab], i) => (
+          <a key={id} class="panel contents-card" href={base + formatLabQuery(id)}>
+            <ProgressMark item={`lab:${id}`} number={i + 1} />
+            <CardText {...lab.text.value} />
+          </a>
+        ))}
+      </div>
+    </section>
   );
 }
 

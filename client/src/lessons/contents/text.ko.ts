@@ -32,6 +32,7 @@ export const contents: typeof contentsText.value = {
     quiz: '퀴즈 풀기',
     unit: (title) => `다음 단원: ${title}`,
   },
+  labs: { title: '그룹 실습', summary: '3~6명이 함께 하는 실습입니다. 여기서는 혼자 모든 역할을 맡습니다.' },
   more: '더 해 보기',
   playground: {
     title: '자유 실험',

@@ -34,6 +34,10 @@ export const contentsText = defineText('contents', {
     quiz: 'Take the quiz',
     unit: (title: string) => `Next unit: ${title}`,
   },
+  labs: {
+    title: 'Group labs',
+    summary: 'Made for a table of three to six. Here you play every member yourself.',
+  },
   more: 'More',
   playground: {
     title: 'Playground',

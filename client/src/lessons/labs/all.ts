@@ -1,8 +1,13 @@
 import { getOwn } from '@quorate/shared/core';
+import { crashRaft } from './crash-raft/lab.js';
+import { getTheMessageThrough } from './get-the-message-through/lab.js';
 import type { Lab } from './lab.js';
 
 /** Every lab by its id, in the order of the course. */
-export const labs: { readonly [id: string]: Lab } = {};
+export const labs: { readonly [id: string]: Lab } = {
+  'get-the-message-through': getTheMessageThrough,
+  'crash-raft': crashRaft,
+};
 
 export function findLab(id: string | null): Lab | undefined {
   return id === null ? undefined : getOwn(labs, id);

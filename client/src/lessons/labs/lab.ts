@@ -1,7 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { FunctionComponent } from 'preact';
-import type { TraceScope } from '../../api/types.js';
 import type { Facts, PanelName, StepText } from '../lesson.js';
 import type { Stage } from '../stage/stage.js';
 
@@ -57,7 +56,7 @@ export type LabMove = {
   /** Identifies the move in every language. */
   readonly name: string;
   readonly label: string;
-  /** Becomes the player's answer, for a move that may leave nothing in the trace. */
+  /** Becomes the player's answer, which disables the button. A move may leave nothing in the trace. */
   readonly answer?: string;
   play(): Promise<void> | void;
 };
@@ -81,6 +80,8 @@ export type LabStep<RoundFacts = Facts> = {
   readonly durationMs?: number;
   /** Returns the result once the step is over. It must test for a state that lasts. */
   check?(context: RoundContext<RoundFacts>): StepResult<RoundFacts> | false;
+  /** Real time for which `check` must keep returning a result. The default is 0, or 2 s for a lost round. */
+  readonly settleMs?: number;
   /** Returns the buttons of a player whose node is up. */
   moves?(context: RoundContext<RoundFacts>, player: NodeId): readonly LabMove[];
   /** Returns whether to explain to a player how to close the tab and come back, and to offer a crash button. */
@@ -89,8 +90,6 @@ export type LabStep<RoundFacts = Facts> = {
   readonly mayLoseQuorum?: boolean;
   /** Replaces the cluster diagram, the panel and the description of the player's node. */
   readonly View?: FunctionComponent<RoundViewProps<RoundFacts>>;
-  /** The traces that every page follows during the step. The default is `run`. */
-  readonly traceScope?: TraceScope;
 };
 
 export type Round<RoundFacts = Facts> = {

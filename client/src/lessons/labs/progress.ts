@@ -4,7 +4,7 @@ import type { Lab, LabStep, Round, StepResult } from './lab.js';
 
 /* Pure queries and transitions of a `LabProgress`. The transitions leave its revision unchanged. */
 
-type GroupAnswer = { readonly question: string; readonly node: string; readonly choice: string };
+export type GroupAnswer = { readonly question: string; readonly node: string; readonly choice: string };
 
 const noAttempt = { players: [], isSimulated: false, run: null, step: null, facts: {}, pause: null } as const;
 

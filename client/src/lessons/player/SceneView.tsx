@@ -22,7 +22,7 @@ import './scene.css';
 /** The time span of the lease chart, in ms of cluster time. A longer one would make the recent past unreadable. */
 const leaseChartSpanMs = 1_200;
 
-const panels: { readonly [Name in PanelName]: FunctionComponent } = {
+export const panels: { readonly [Name in PanelName]: FunctionComponent } = {
   nodes: NodeStates,
   mergedLog: MergedLog,
   deliveries: CompactDeliveries,

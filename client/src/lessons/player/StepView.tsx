@@ -77,7 +77,7 @@ function HeaderCell({ scope, text }: { readonly scope: 'col' | 'row'; readonly t
 }
 
 type QuestionProps = {
-  readonly text: StepText;
+  readonly text: Pick<StepText, 'question' | 'choices'>;
   readonly chosen: string | undefined;
   /** Null if the choice can no longer be changed. */
   readonly onChoose: ((choice: string) => void) | null;
@@ -112,11 +112,22 @@ export function PredictionFeedback(props: {
   readonly chosen: string;
 }) {
   const { lesson, asked, chosen } = props;
-  const text = playerText.value;
   const { choices = {} } = useStepText(lesson)(asked);
+  return (
+    <ChoiceReply choices={choices} chosen={chosen} isCorrect={lesson.steps[asked.step]?.answer === chosen} />
+  );
+}
+
+/** Shows the reply to a prediction. Renders nothing if `chosen` is not one of the choices. */
+export function ChoiceReply(props: {
+  readonly choices: NonNullable<StepText['choices']>;
+  readonly chosen: string;
+  readonly isCorrect: boolean;
+}) {
+  const { choices, chosen, isCorrect } = props;
+  const text = playerText.value;
   const choice = getOwn(choices, chosen);
   if (choice === undefined) return null;
-  const isCorrect = lesson.steps[asked.step]?.answer === chosen;
   return (
     <div class={`prediction-feedback ${isCorrect ? 'correct' : ''}`}>
       <small>

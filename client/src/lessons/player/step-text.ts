@@ -9,6 +9,11 @@ export type FindNodeName = (id: string) => string | undefined;
 export function getStepText(lesson: Lesson, { step, facts }: Scene, findName: FindNodeName): StepText {
   const render = lesson.text.value.steps[step] as ((facts: Facts) => StepText) | undefined;
   if (render === undefined) throw new Error(`The lesson has no step "${step}".`);
+  return render(markUpFacts(facts, findName));
+}
+
+/** Prepares facts for display: node ids become names, and all other strings are marked up as commands. */
+export function markUpFacts(facts: Facts, findName: FindNodeName): Facts {
   const markUp = (value: string): string => {
     const name = findName(value);
     return name === undefined ? quoteUserText(value) : markUpNodeName(name);
@@ -17,5 +22,5 @@ export function getStepText(lesson: Lesson, { step, facts }: Scene, findName: Fi
     key,
     typeof value === 'number' ? value : typeof value === 'string' ? markUp(value) : value.map(markUp),
   ]);
-  return render(Object.fromEntries(displayed));
+  return Object.fromEntries(displayed);
 }

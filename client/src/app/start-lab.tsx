@@ -1,0 +1,42 @@
+import { effect } from '@preact/signals';
+import { createSimulationApi } from '../cluster/simulated/script-api.js';
+import type { Lab } from '../lessons/labs/lab.js';
+import { startSoloLab } from '../lessons/labs/solo.js';
+import { LabPage } from '../lessons/labs/views/LabPage.js';
+import { markCompleted } from '../lessons/progress.js';
+import { formatLabQuery } from '../lessons/routes.js';
+import { browserScheduler } from '../net/browser/ports.js';
+import { ContentsLink } from '../screens/frame/ContentsLink.js';
+import { PreferenceButtons } from '../screens/frame/PreferenceButtons.js';
+import { createStores } from '../stores/index.js';
+import { restoreLanguage } from '../ui/text/language.js';
+import { mountCluster } from './mount.js';
+
+/** Shows a lab in a simulated cluster, and keeps its round in the URL. An invalid `first` round counts as 1. */
+export async function startLab(id: string, lab: Lab, first: number, element: Element): Promise<void> {
+  await restoreLanguage();
+  const { driver, cluster } = startSoloLab(lab, browserScheduler, {
+    round: first - 1 in lab.rounds ? first : 1,
+  });
+  const content = (
+    <>
+      <header class="bar">
+        <span class="brand">Quorate</span>
+        <ContentsLink />
+        <span class="space" />
+        <PreferenceButtons />
+      </header>
+      <LabPage driver={driver} />
+    </>
+  );
+  mountCluster(createStores({ cluster, room: null, connection: null }), element, {
+    page: { name: 'lesson', content },
+    actions: [],
+  });
+  Object.assign(window, { quorate: createSimulationApi(cluster) });
+  effect(() => {
+    const { round, phase } = driver.progress;
+    history.replaceState(null, '', formatLabQuery(id, round));
+    if (phase === 'finished') markCompleted(`lab:${id}`);
+  });
+}

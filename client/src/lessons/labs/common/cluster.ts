@@ -1,0 +1,72 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { NodeSummary } from '../../../api/types.js';
+import { textbookRaft } from '../../../protocols/raft/options.js';
+import type { Facts } from '../../lesson.js';
+import type { Stage } from '../../stage/stage.js';
+
+/* The queries here read the nodes' summaries. Unlike the trace, those are complete on a page that has just opened. */
+
+/** At this speed a message takes a quarter of a second, and an election timeout about two seconds. */
+export const labSpeed = 1 / 10;
+
+/** Clients retry without backoff, which would make a group wait for up to 20 seconds. */
+const raftOptions = { ...textbookRaft, retryMinMs: 250, retryMaxMs: 250 };
+
+/** Starts Raft on the players' nodes, and returns the leader once all of them follow it. */
+export async function startRaftRun(stage: Stage, players: readonly NodeId[]): Promise<NodeId> {
+  await stage.setSpeed(labSpeed);
+  await stage.start({ protocol: 'raft', voters: players, options: raftOptions });
+  return stage.until(() =>
+    players.find((leader) =>
+      players.every((node) => findSummary(stage, node)?.observation.leader === leader),
+    ),
+  );
+}
+
+/** Removes every breakpoint, including those that an earlier coordinator has set. */
+export function clearBreakpoints(stage: Stage): Promise<void> {
+  return stage.control((control, run) => control.breakpoints.clear(run));
+}
+
+export function listUp(stage: Stage): readonly NodeId[] {
+  return stage.status.voters.filter((node) => stage.isUp(node));
+}
+
+export function listDown(stage: Stage): readonly NodeId[] {
+  return stage.status.voters.filter((node) => !stage.isUp(node));
+}
+
+/** Returns a node's latest summary, or undefined if the node is down or has sent none. */
+export function findSummary(stage: Stage, node: NodeId): NodeSummary | undefined {
+  return stage.isUp(node) ? stage.status.nodes[node] : undefined;
+}
+
+/** Returns the last few values that a node has committed or delivered, oldest first. */
+export function listDecided(stage: Stage, node: NodeId): readonly string[] {
+  return stage.status.nodes[node]?.decided ?? [];
+}
+
+/** Returns whether some voter is up, and every voter that is up has committed or delivered the values. */
+export function haveAllDecided(stage: Stage, ...values: readonly string[]): boolean {
+  const up = listUp(stage);
+  return (
+    up.length > 0 && up.every((node) => values.every((value) => listDecided(stage, node).includes(value)))
+  );
+}
+
+/** The facts from which `DecidedValues` draws a round's result. */
+export type Snapshot = Facts & { readonly down: readonly NodeId[] };
+
+/** Returns the name of the fact that lists a node's values in a `Snapshot`. */
+export function getValuesKey(node: NodeId): string {
+  return `at ${node}`;
+}
+
+/** Records which voters are down, and what each voter has committed or delivered apart from `omitted`. */
+export function takeSnapshot(stage: Stage, omitted?: string): Pick<Snapshot, 'down'> {
+  const rows = stage.status.voters.map((node) => [
+    getValuesKey(node),
+    listDecided(stage, node).filter((value) => value !== omitted),
+  ]);
+  return { ...Object.fromEntries(rows), down: listDown(stage) };
+}

@@ -1,0 +1,271 @@
+import type { NodeId } from '@quorate/shared/core';
+import { electionTimeout } from '../../raft/set-up.js';
+import { without } from '../../stage/nodes.js';
+import type { Stage } from '../../stage/stage.js';
+import { exampleValues } from '../../text.js';
+import {
+  clearBreakpoints,
+  findSummary,
+  haveAllDecided,
+  listDecided,
+  listDown,
+  listUp,
+  startRaftRun,
+  takeSnapshot,
+} from '../common/cluster.js';
+import { createLinksMove, createSubmitMove, isIsolated, listReconnectMoves } from '../common/moves.js';
+import { defineRound, type Lab, type LabStep, type RoundContext } from '../lab.js';
+import { Logs, LogsWithLostEntry } from './Logs.js';
+import { type RaftFacts, text } from './text.js';
+
+type Context = RoundContext<RaftFacts>;
+
+/** How long the last round waits for the remaining tabs once a majority has recovered. */
+const stragglerMs = 20_000;
+/** How long the state must be unchanged before tabs count as closed. Members close them at about the same time. */
+const closingMs = 1_500;
+
+async function setUp(stage: Stage, players: readonly NodeId[]) {
+  const leader = await startRaftRun(stage, players);
+  const { pizza, tea, bulgogi } = exampleValues.value;
+  const count = players.length;
+  const majority = Math.floor(count / 2) + 1;
+  return {
+    pizza,
+    tea,
+    bulgogi,
+    command: pizza,
+    tries: 1,
+    leader,
+    count,
+    majority,
+    tolerated: count - majority,
+  };
+}
+
+/** Also commits a first command, and keeps the leader in place until the breakpoints are cleared. */
+async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
+  const facts = await setUp(stage, players);
+  await stage.hold(electionTimeout);
+  const { leader, term } = await stage.until(() => findLeader(stage));
+  // This opens the leader's client session, without which it could append nothing while it is partitioned.
+  stage.beginSubmit(leader, facts.pizza);
+  await stage.until(() => haveAllDecided(stage, facts.pizza));
+  return { ...facts, leader, oldLeader: leader, oldTerm: term };
+}
+
+/** Returns the leader with the highest term among the nodes that are up. */
+function findLeader(stage: Stage, among = stage.status.voters) {
+  const leaders = among.flatMap((leader) => {
+    const state = findSummary(stage, leader)?.observation;
+    return state?.role === 'leader' ? { leader, term: state.epoch } : [];
+  });
+  return leaders.toSorted((a, b) => b.term - a.term)[0];
+}
+
+function isOldLeaderInPlace({ stage, facts }: Context): boolean {
+  return findLeader(stage, [facts.oldLeader])?.term === facts.oldTerm;
+}
+
+/** Ends a step with a snapshot once every running node has committed the commands. */
+function checkCommitted(stage: Stage, ...commands: readonly string[]) {
+  const leader = findLeader(stage);
+  return (
+    leader !== undefined &&
+    haveAllDecided(stage, ...commands) && { facts: { ...takeSnapshot(stage), ...leader } }
+  );
+}
+
+const commit = defineRound<RaftFacts>({
+  text: () => text.value.commit,
+  answer: 'viaLeader',
+  setUp,
+  steps: {
+    atLeader: {
+      moves: ({ stage, facts }, player) =>
+        findLeader(stage)?.leader === player ? [createSubmitMove(stage, player, facts.pizza)] : [],
+      check: ({ stage, facts }) => checkCommitted(stage, facts.pizza),
+    },
+    atFollower: {
+      moves: ({ stage, facts }, player) =>
+        findLeader(stage)?.leader === player ? [] : [createSubmitMove(stage, player, facts.tea)],
+      check: ({ stage, facts }) => checkCommitted(stage, facts.tea),
+    },
+  },
+  verdicts: { committed: 'solved' },
+  panel: 'nodes',
+  Result: Logs,
+});
+
+const failover = defineRound<RaftFacts>({
+  text: () => text.value.failover,
+  answer: 'timeout',
+  setUp: setUpWithCommand,
+  steps: {
+    close: {
+      mayClose: () => true,
+      check: (context) => {
+        const down = listDown(context.stage);
+        if (!isOldLeaderInPlace(context)) return {};
+        return down.length > 0 && { verdict: 'followerClosed', facts: { down } };
+      },
+    },
+    elect: {
+      enter: ({ stage }) => clearBreakpoints(stage),
+      check: ({ stage, facts }) => {
+        const elected = findLeader(stage);
+        return elected !== undefined && elected.term > facts.oldTerm && { facts: elected };
+      },
+    },
+    submit: {
+      moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.tea)],
+      check: ({ stage, facts }) => checkCommitted(stage, facts.tea),
+    },
+  },
+  verdicts: { elected: 'solved', followerClosed: 'lost' },
+  panel: 'nodes',
+  Result: Logs,
+});
+
+/** The group closes tabs and tries a command. Each try has its own command. */
+const tryCommand: LabStep<RaftFacts> = {
+  mayClose: () => true,
+  mayLoseQuorum: true,
+  settleMs: closingMs,
+  moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.command)],
+  check: ({ stage, facts, answers }) => {
+    const { command, pizza, tries, tolerated } = facts;
+    const down = listDown(stage);
+    if (down.length > tolerated)
+      return Object.values(answers).includes(command) && { verdict: 'tooMany', facts: { down } };
+    if (!haveAllDecided(stage, command)) return false;
+    return {
+      next: down.length === tolerated ? 'oneMore' : 'tryMore',
+      facts: { down, command: `${pizza} ${tries + 1}`, tries: tries + 1 },
+    };
+  },
+};
+
+const majority = defineRound<RaftFacts>({
+  text: () => text.value.majority,
+  answer: 'minority',
+  setUp,
+  steps: {
+    tryFirst: tryCommand,
+    tryMore: tryCommand,
+    oneMore: {
+      mayClose: ({ stage, facts }) => listUp(stage).length >= facts.majority,
+      mayLoseQuorum: true,
+      moves: (context, player) =>
+        listUp(context.stage).length < context.facts.majority
+          ? [createSubmitMove(context.stage, player, context.facts.bulgogi)]
+          : [],
+      check: ({ facts, answers }) => Object.values(answers).includes(facts.bulgogi) && {},
+    },
+    stalled: {
+      mayLoseQuorum: true,
+      // The request is lost if its client's tab closes, so the others can submit it too.
+      moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.bulgogi)],
+      check: ({ stage, facts }) => checkCommitted(stage, facts.bulgogi),
+    },
+  },
+  verdicts: { found: 'solved', tooMany: 'lost' },
+  panel: 'nodes',
+  Result: Logs,
+});
+
+const twoLeaders = defineRound<RaftFacts>({
+  text: () => text.value.twoLeaders,
+  answer: 'overwritten',
+  setUp: setUpWithCommand,
+  steps: {
+    cut: {
+      moves: ({ stage }, player) => [createLinksMove(stage, player)],
+      check: (context) => {
+        const { stage, players, facts } = context;
+        if (!isOldLeaderInPlace(context)) return { verdict: 'leaderCrashed' };
+        if (without(players, facts.oldLeader).some((node) => isIsolated(stage, node)))
+          return { verdict: 'followerCut' };
+        return isIsolated(stage, facts.oldLeader) && {};
+      },
+    },
+    elect: {
+      enter: ({ stage }) => clearBreakpoints(stage),
+      moves: ({ stage, facts }, player) =>
+        player === facts.oldLeader ? [] : listReconnectMoves(stage, player),
+      check: ({ stage, players, facts }) => {
+        if (!isIsolated(stage, facts.oldLeader)) return { next: 'cut' };
+        const elected = findLeader(stage, without(players, facts.oldLeader));
+        return elected !== undefined && { facts: elected };
+      },
+    },
+    submit: {
+      moves: (context, player) => {
+        const { oldLeader, tea, bulgogi } = context.facts;
+        return [createSubmitMove(context.stage, player, player === oldLeader ? tea : bulgogi)];
+      },
+      check: (context) => {
+        const { stage, facts, answers } = context;
+        const old = findSummary(stage, facts.oldLeader)?.observation;
+        if (old === undefined || !isOldLeaderInPlace(context)) return { verdict: 'leaderCrashed' };
+        const isAppended = answers[facts.oldLeader] === facts.tea && old.lastIndex > old.commitIndex;
+        return (
+          isAppended && listUp(stage).some((node) => listDecided(stage, node).includes(facts.bulgogi)) && {}
+        );
+      },
+    },
+    heal: {
+      moves: ({ stage }, player) => listReconnectMoves(stage, player),
+      // The client's retry is a new entry, which only some nodes may have committed so far.
+      check: ({ stage, facts }) =>
+        stage.isUp(facts.oldLeader) &&
+        haveAllDecided(stage, facts.bulgogi) && { facts: takeSnapshot(stage, facts.tea) },
+    },
+  },
+  verdicts: { overwritten: 'solved', followerCut: 'lost', leaderCrashed: 'lost' },
+  panel: 'nodes',
+  Result: LogsWithLostEntry,
+});
+
+/** Returns whether a node is down or has restarted. While messages are held, a restarted node applies nothing. */
+function hasLostMemory(stage: Stage, node: NodeId): boolean {
+  return !stage.isUp(node) || findSummary(stage, node)?.observation.appliedIndex === 0;
+}
+
+const outage = defineRound<RaftFacts>({
+  text: () => text.value.outage,
+  answer: 'log',
+  setUp: setUpWithCommand,
+  steps: {
+    closeAll: {
+      // No page can observe that every tab is closed. With messages held, the order of the crashes is irrelevant.
+      enter: async ({ stage }) => {
+        await stage.hold({ event: 'send' });
+      },
+      mayClose: ({ stage }, player) => !hasLostMemory(stage, player),
+      mayLoseQuorum: true,
+      settleMs: closingMs,
+      check: ({ stage, players }) => players.every((node) => hasLostMemory(stage, node)) && {},
+    },
+    reopen: {
+      enter: ({ stage }) => clearBreakpoints(stage),
+      mayLoseQuorum: true,
+      check: ({ stage, facts }) => checkCommitted(stage, facts.pizza),
+    },
+    stragglers: {
+      check: ({ stage, facts, elapsedMs }) =>
+        (listDown(stage).length === 0 || elapsedMs >= stragglerMs) && checkCommitted(stage, facts.pizza),
+    },
+  },
+  verdicts: { survived: 'solved' },
+  panel: 'nodes',
+  Result: Logs,
+});
+
+/** A group finds out which crashes and partitions its Raft cluster survives. */
+export const crashRaft: Lab = {
+  text,
+  minPlayers: 3,
+  simulatedPlayers: 5,
+  rounds: [commit, failover, majority, twoLeaders, outage],
+};

@@ -1,0 +1,326 @@
+import { signal } from '@preact/signals';
+import type { NodeId } from '@quorate/shared/core';
+
+import type { LabProgress } from '../../api/labs.js';
+import { type Cluster, requireControl } from '../../cluster/cluster.js';
+import type { Scheduler } from '../../net/index.js';
+import { listAvailableTabs } from '../common/start.js';
+import { Stage, StageCancelledError } from '../stage/stage.js';
+import type { Lab, LabMove, LabStep, RoundContext, StepResult } from './lab.js';
+import {
+  addFacts,
+  completeStep,
+  findStep,
+  type GroupAnswer,
+  getPredictionKey,
+  getRound,
+  openRound,
+  startAttempt,
+} from './progress.js';
+
+export type LabState = {
+  readonly progress: LabProgress;
+  readonly members: readonly NodeId[];
+  readonly answers: readonly GroupAnswer[];
+  /** Whether this page sets up rounds and records the results of steps. */
+  readonly isCoordinator: boolean;
+  readonly isPausedByTeacher: boolean;
+  /** The round to which the teacher last moved every group. */
+  readonly move: { readonly serial: number; readonly round: number } | null;
+};
+
+/** Holds the state of a lab: in the group document, or in memory for a learner who plays alone. */
+export type LabStore = {
+  /** Returns the current state. A component that calls it re-renders when the state changes. */
+  read(): LabState;
+  /** Does nothing unless the revision is one more than the recorded one. */
+  record(progress: LabProgress): Promise<void>;
+  answer(answer: GroupAnswer): Promise<void>;
+};
+
+export type LabScheduler = Pick<Scheduler, 'now' | 'after'>;
+
+/** Work for the coordinator. It resolves to the progress to record, or to null if that is unchanged. */
+type Task = (stage: Stage) => Promise<LabProgress | null>;
+
+export const tickMs = 250;
+/** How long a failure must last before it is recorded. A page that has just opened sees an incomplete cluster. */
+const confirmFailureMs = 2_000;
+const retryMs = 2_000;
+/** The `question` under which answers during an attempt are recorded. Their choice is `ATTEMPT_ID/CHOICE`. */
+const attemptQuestion = 'attempt';
+
+/**
+ * Runs a lab on one page. Everything that outlasts a step is in the store, so any page can become the coordinator
+ * at any time. The actions take the progress that the user saw, and do nothing if it has changed since.
+ */
+export class LabDriver {
+  readonly lab: Lab;
+  readonly store: LabStore;
+  readonly cluster: Cluster;
+  /** The error of the coordinator's latest task, which it retries. Null if there is none. */
+  readonly error = signal<unknown>(null);
+  readonly #scheduler: LabScheduler;
+  #observer: { readonly run: string | null; readonly stage: Stage } | null = null;
+  #task: { readonly revision: number; readonly stage: Stage } | null = null;
+  #stopwatch = { step: '', elapsedMs: 0, tickedAtMs: 0 };
+  /** The condition that `#hasLasted` was last asked about, and the tick in which it was first true. */
+  #condition = { name: '', sinceMs: 0, lastTick: 0 };
+  #tickCount = 0;
+  #retryAtMs = 0;
+
+  constructor(lab: Lab, store: LabStore, cluster: Cluster, scheduler: LabScheduler) {
+    this.lab = lab;
+    this.store = store;
+    this.cluster = cluster;
+    this.#scheduler = scheduler;
+  }
+
+  /** Starts checking the lab's state periodically. Returns a function that stops doing so. */
+  run(): () => void {
+    let cancelTimer: () => void;
+    const tick = (): void => {
+      cancelTimer = this.#scheduler.after(tickMs, tick);
+      this.#tick();
+    };
+    cancelTimer = this.#scheduler.after(0, tick);
+    return () => {
+      cancelTimer();
+      this.#cancelTask();
+    };
+  }
+
+  /* Queries */
+
+  get progress(): LabProgress {
+    return this.store.read().progress;
+  }
+
+  get context(): RoundContext {
+    const { progress, answers } = this.store.read();
+    const { run } = this.cluster.readStatus();
+    if (this.#observer?.run !== run) this.#observer = { run, stage: this.#createStage() };
+    const prefix = `${progress.attemptId}/`;
+    const given = answers.filter(
+      ({ question, choice }) => question === attemptQuestion && choice.startsWith(prefix),
+    );
+    return {
+      stage: this.#observer.stage,
+      players: progress.players,
+      facts: progress.facts,
+      answers: Object.fromEntries(given.map(({ node, choice }) => [node, choice.slice(prefix.length)])),
+      elapsedMs: this.#stopwatch.step === identifyStep(progress) ? this.#stopwatch.elapsedMs : 0,
+    };
+  }
+
+  /** The current step, if the players can act in it now. */
+  get playableStep(): LabStep | undefined {
+    const state = this.store.read();
+    const { progress } = state;
+    const isReady = progress.step?.isReady === true && progress.run === this.cluster.readStatus().run;
+    return isReady && !isPaused(state) ? findStep(this.lab, progress) : undefined;
+  }
+
+  /** Returns the members whose tabs are open and responding. */
+  listPresent(): readonly NodeId[] {
+    const tabs = listAvailableTabs(this.cluster);
+    return this.store.read().members.filter((node) => tabs.some(({ id }) => id === node));
+  }
+
+  listMoves(player: NodeId): readonly LabMove[] {
+    const { context } = this;
+    if (!context.players.includes(player) || !context.stage.isUp(player)) return [];
+    return this.playableStep?.moves?.(context, player) ?? [];
+  }
+
+  /* Actions */
+
+  predict(node: NodeId, choice: string, seen = this.progress): Promise<void> {
+    return this.store.answer({ node, question: getPredictionKey(seen.round), choice });
+  }
+
+  answer(node: NodeId, choice: string, seen = this.progress): Promise<void> {
+    return this.store.answer({ node, question: attemptQuestion, choice: `${seen.attemptId}/${choice}` });
+  }
+
+  async play(player: NodeId, move: LabMove, seen = this.progress): Promise<void> {
+    await move.play();
+    if (move.answer !== undefined) await this.answer(player, move.answer, seen);
+  }
+
+  /** Starts the round with the members that are present. */
+  start(seen = this.progress): Promise<void> {
+    return this.#record(startAttempt(this.lab, seen, this.listPresent()));
+  }
+
+  /** Starts the round again. If a player is absent, the group first decides whether to wait. */
+  restart(seen = this.progress): Promise<void> {
+    return this.#isPlayerAbsent(seen)
+      ? this.#record(openRound(this.lab, seen, seen.round))
+      : this.start(seen);
+  }
+
+  complete(result: StepResult = {}, seen = this.progress): Promise<void> {
+    return this.#record(completeStep(this.lab, seen, result));
+  }
+
+  /** Opens a round. The number after the last round finishes the lab. */
+  open(round: number, seen = this.progress): Promise<void> {
+    return this.#record(openRound(this.lab, seen, round));
+  }
+
+  /** Records a pause. The coordinator then pauses the run. */
+  pause(seen = this.progress): Promise<void> {
+    const { run, paused } = this.cluster.readStatus();
+    return this.#record({ ...seen, pause: { resumesRun: run !== null && !paused } });
+  }
+
+  async resume(seen = this.progress): Promise<void> {
+    // The progress changes first, or the coordinator would pause the run again.
+    const recorded = this.#record({ ...seen, pause: null });
+    const resumesRun = seen.pause?.resumesRun === true;
+    await Promise.all([recorded, resumesRun && requireControl(this.cluster).resume(seen.run ?? undefined)]);
+  }
+
+  /* Coordination */
+
+  #tick(): void {
+    const state = this.store.read();
+    const { progress, isCoordinator, isPausedByTeacher } = state;
+    this.#tickCount += 1;
+    this.#updateStopwatch(state);
+    if (!isCoordinator) this.error.value = null;
+    const override = isCoordinator ? this.#findOverride(state) : null;
+    const mayWork = isCoordinator && !isPausedByTeacher;
+    if (!mayWork || override !== null || this.#task?.revision !== progress.revision) this.#cancelTask();
+    if (this.#task !== null || this.#scheduler.now() < this.#retryAtMs) return;
+    try {
+      const task = override === null ? mayWork && this.#findTask(progress) : async () => override;
+      if (task !== false) void this.#perform(task, progress);
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  /** Returns the progress that replaces whatever the group is doing, or null if the group can carry on. */
+  #findOverride({ progress, move }: LabState): LabProgress | null {
+    if (move !== null && move.serial !== progress.move)
+      return { ...openRound(this.lab, progress, move.round), move: move.serial };
+    if (
+      progress.phase === 'setUp' &&
+      this.#isPlayerAbsent(progress) &&
+      this.#hasLasted('absent', confirmFailureMs)
+    )
+      return openRound(this.lab, progress, progress.round);
+    return null;
+  }
+
+  #findTask(progress: LabProgress): Task | false {
+    const { phase, isSimulated, pause } = progress;
+    const { run, paused } = this.cluster.readStatus();
+    if (phase === 'predict' || phase === 'finished' || isSimulated)
+      return run !== null && ((stage) => stage.stop().then(() => null));
+    if (phase === 'setUp') return (stage) => this.#setUp(stage, progress);
+    if (phase === 'result') return false;
+    // Two pages that were both coordinators for a moment may each have started a run.
+    if (run !== progress.run)
+      return (
+        this.#hasLasted('otherRun', confirmFailureMs) &&
+        (async () => openRound(this.lab, progress, progress.round))
+      );
+    if (pause !== null) return pause.resumesRun && !paused && ((stage) => stage.pause().then(() => null));
+    return this.#findStepTask(progress);
+  }
+
+  #findStepTask(progress: LabProgress): Task | false {
+    const step = findStep(this.lab, progress);
+    if (step === undefined || progress.step === null) return false;
+    const { context } = this;
+    const { name, isReady } = progress.step;
+    if (!isReady)
+      return async (stage) => {
+        const facts = (await step.enter?.({ ...context, stage })) ?? {};
+        return { ...addFacts(progress, facts), step: { name, isReady: true } };
+      };
+    if (context.elapsedMs < (step.durationMs ?? 0)) return false;
+    const result: StepResult | false = step.check?.(context) ?? (step.durationMs !== undefined && {});
+    if (result === false) return false;
+    const isLost = getRound(this.lab, progress).verdicts[result.verdict ?? ''] === 'lost';
+    const settleMs = Math.max(step.settleMs ?? 0, isLost ? confirmFailureMs : 0);
+    const condition = [progress.revision, result.verdict, result.next].join();
+    return this.#hasLasted(condition, settleMs) && (async () => completeStep(this.lab, progress, result));
+  }
+
+  async #setUp(stage: Stage, progress: LabProgress): Promise<LabProgress> {
+    await stage.stop();
+    const facts = (await getRound(this.lab, progress).setUp?.(stage, progress.players)) ?? {};
+    return completeStep(this.lab, { ...progress, run: stage.status.run }, { facts });
+  }
+
+  async #perform(work: Task, { revision }: LabProgress): Promise<void> {
+    const task = { revision, stage: this.#createStage() };
+    this.#task = task;
+    try {
+      const next = await work(task.stage);
+      if (next !== null && this.#task === task) await this.#record(next);
+      this.error.value = null;
+    } catch (error) {
+      // A task that was cancelled or replaced is expected to fail, because its run may be gone.
+      if (this.#task === task && !(error instanceof StageCancelledError)) this.#fail(error);
+    } finally {
+      if (this.#task === task) this.#task = null;
+    }
+  }
+
+  #fail(error: unknown): void {
+    this.error.value = error;
+    this.#retryAtMs = this.#scheduler.now() + retryMs;
+  }
+
+  #cancelTask(): void {
+    this.#task?.stage.cancel();
+    this.#task = null;
+  }
+
+  /** Records the successor of a progress, unless another member has recorded one first. */
+  #record(progress: LabProgress): Promise<void> {
+    return this.store.record({ ...progress, revision: progress.revision + 1 });
+  }
+
+  /** Returns whether it has been called with this name in every tick of the last `durationMs`. */
+  #hasLasted(name: string, durationMs: number): boolean {
+    const nowMs = this.#scheduler.now();
+    const previous = this.#condition;
+    const isUnbroken = previous.name === name && previous.lastTick === this.#tickCount - 1;
+    this.#condition = { name, sinceMs: isUnbroken ? previous.sinceMs : nowMs, lastTick: this.#tickCount };
+    return nowMs - this.#condition.sinceMs >= durationMs;
+  }
+
+  #updateStopwatch(state: LabState): void {
+    const [step, nowMs] = [identifyStep(state.progress), this.#scheduler.now()];
+    const previous = this.#stopwatch;
+    const isRunning = !isPaused(state) && state.progress.step?.isReady !== false;
+    const elapsedMs = previous.elapsedMs + (isRunning ? nowMs - previous.tickedAtMs : 0);
+    this.#stopwatch = { step, elapsedMs: step === previous.step ? elapsedMs : 0, tickedAtMs: nowMs };
+  }
+
+  #isPlayerAbsent({ players }: LabProgress): boolean {
+    const present = this.listPresent();
+    return players.some((player) => !present.includes(player));
+  }
+
+  #createStage(): Stage {
+    return new Stage(this.cluster, {
+      advance: (ms) => new Promise((resolve) => void this.#scheduler.after(ms, resolve)),
+      waitFor: (call) => call,
+    });
+  }
+}
+
+export function isPaused({ progress, isPausedByTeacher }: LabState): boolean {
+  return isPausedByTeacher || progress.pause !== null;
+}
+
+function identifyStep({ round, attemptId, phase, step }: LabProgress): string {
+  return [round, attemptId, phase, step?.name].join();
+}

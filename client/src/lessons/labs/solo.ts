@@ -1,0 +1,57 @@
+import { signal } from '@preact/signals';
+
+import { runInRealTime } from '../../cluster/real-time.js';
+import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { createExampleNodes } from '../../features/playground/example-nodes.js';
+import { LabDriver, type LabScheduler, type LabStore } from './driver.js';
+import type { Lab } from './lab.js';
+import { type GroupAnswer, initialProgress } from './progress.js';
+
+/* A lab in a simulated cluster. This module includes the simulator, so a room's page imports it lazily. */
+
+export type SoloOptions = {
+  readonly round?: number;
+  readonly playerCount?: number;
+  readonly seed?: number;
+  /** Returns whether to suspend the simulation, because the learner's group is paused. */
+  readonly isSuspended?: () => boolean;
+};
+
+/** Starts a lab in which one learner plays every member. */
+export function startSoloLab(lab: Lab, scheduler: LabScheduler, options: SoloOptions = {}) {
+  const { round = 1, playerCount = lab.simulatedPlayers, isSuspended = () => false } = options;
+  const { names, seed } = createExampleNodes(playerCount);
+  const cluster = new SimulatedCluster({ names, seed: options.seed ?? seed });
+  const members = cluster.nodes.peek().map(({ id }) => id);
+  const progress = signal({ ...initialProgress, round });
+  const answers = signal<readonly GroupAnswer[]>([]);
+  const store: LabStore = {
+    read: () => ({
+      progress: progress.value,
+      members,
+      answers: answers.value,
+      isCoordinator: true,
+      isPausedByTeacher: isSuspended(),
+      move: null,
+    }),
+    record: async (next) => {
+      if (next.revision === progress.peek().revision + 1) progress.value = next;
+    },
+    answer: async (answer) => {
+      const others = answers
+        .peek()
+        .filter(({ node, question }) => node !== answer.node || question !== answer.question);
+      answers.value = [...others, answer];
+    },
+  };
+  const driver = new LabDriver(lab, store, cluster, scheduler);
+  const stopDriver = driver.run();
+  const stopClock = runInRealTime(scheduler, (ms) => {
+    if (!isSuspended()) cluster.advance(ms);
+  });
+  const stop = (): void => {
+    stopDriver();
+    stopClock();
+  };
+  return { driver, cluster, stop };
+}

@@ -1,0 +1,53 @@
+import { useMemo } from 'preact/hooks';
+import { withoutControl } from '../../../cluster/cluster.js';
+import { ClusterPanel } from '../../../screens/cluster/diagram/ClusterPanel.js';
+import { Inspector } from '../../../screens/cluster/inspector/Inspector.js';
+import { StoresProvider, useStores } from '../../../stores/index.js';
+import type { PanelName } from '../../lesson.js';
+import { panels } from '../../player/SceneView.js';
+import { findOutcome, findStep } from '../progress.js';
+import type { LabViewProps } from './lab-view.js';
+import './lab.css';
+
+/** Shows the step's own view, the picture of a solved round, or otherwise the live cluster. */
+export function LabPicture({ view: { active, progress, round, self, isSolo, isPaused, act } }: LabViewProps) {
+  const isSolved = progress.phase === 'result' && findOutcome(active.lab, progress)?.isSolved === true;
+  const View = isSolved ? round.Result : findStep(active.lab, progress)?.View;
+  if (View === undefined) return progress.run === null ? null : <LiveScene panel={round.panel} />;
+  return (
+    <div class="panel lab-picture" inert={isPaused}>
+      <View
+        {...active.context}
+        self={self}
+        isSolo={isSolo}
+        onAnswer={(choice) => self !== null && act(() => active.answer(self, choice, progress))}
+        onComplete={(result) => act(() => active.complete(result, progress))}
+      />
+    </div>
+  );
+}
+
+function LiveScene({ panel }: { readonly panel: PanelName | undefined }) {
+  const stores = useStores();
+  // The inspector only observes, so that a member cannot crash a classmate's node from it.
+  const observing = useMemo(() => ({ ...stores, cluster: withoutControl(stores.cluster) }), [stores]);
+  const setOwnNode = stores.cluster.control?.setOwnNode ?? null;
+  const Panel = panel === undefined ? undefined : panels[panel];
+  return (
+    <StoresProvider stores={observing}>
+      <div class="panel lab-scene">
+        <ClusterPanel
+          hasStatus={false}
+          labelsOwnNode={false}
+          {...(setOwnNode && { onNodeClick: setOwnNode })}
+        />
+        {Panel !== undefined && (
+          <div class="lab-panel">
+            <Panel />
+          </div>
+        )}
+        {stores.selection.inspected.value !== null && <Inspector />}
+      </div>
+    </StoresProvider>
+  );
+}

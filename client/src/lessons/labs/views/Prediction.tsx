@@ -1,0 +1,57 @@
+import { ActionButton } from '../../../screens/actions/action.js';
+import { toggleRoomCode } from '../../../screens/actions/page-actions.js';
+import { Button } from '../../../ui/Button.js';
+import { StepQuestion } from '../../player/StepView.js';
+import { findOutcome, listAwaitedMembers } from '../progress.js';
+import { labsText } from '../text.js';
+import type { LabViewProps } from './lab-view.js';
+import './lab.css';
+
+/** Shows a round's goal and its question, and lets any member start the round. */
+export function Prediction({ view }: LabViewProps) {
+  const text = labsText.value;
+  const { driver, shared, progress, round, member, present, absent, act } = view;
+  const chosen = view.getPrediction();
+  const awaited = view.isAlone ? [] : listAwaitedMembers(progress, present, shared.answers);
+  const previous = view.isAlone ? undefined : findOutcome(driver.lab, progress, progress.round - 1);
+  const isLocked = member === null || (chosen !== undefined && progress.attempt > 0);
+  const mustPredict = member !== null && chosen === undefined;
+  const isEveryoneReady = awaited.length + absent.length === 0;
+  return (
+    <>
+      <p class="lab-goal">{round.text().goal}</p>
+      <StepQuestion
+        text={round.text()}
+        chosen={chosen}
+        onChoose={isLocked ? null : (choice) => act(() => driver.predict(member, choice, progress))}
+      />
+      <p class="muted" role="status">
+        {mustPredict ? text.predictAlone : awaited.length > 0 && text.awaited(view.formatNames(awaited))}{' '}
+        {present.length < driver.lab.minPlayers && text.tooFew(driver.lab.minPlayers)}
+      </p>
+      <AbsentMembers view={view} nodes={absent} />
+      {view.hasControls && !mustPredict && (
+        <div class="lab-buttons">
+          <Button kind={isEveryoneReady ? 'main' : 'quiet'} onClick={() => act(() => driver.start(progress))}>
+            {isEveryoneReady ? text.start : text.startAnyway}
+          </Button>
+        </div>
+      )}
+      {previous !== undefined && <p class="hint">{text.previous(previous.summary)}</p>}
+    </>
+  );
+}
+
+/** Names the members whose tabs are closed, and offers the QR code with which they can come back. */
+export function AbsentMembers({ view, nodes }: LabViewProps & { readonly nodes: readonly string[] }) {
+  const text = labsText.value;
+  if (nodes.length === 0 || view.isSolo) return null;
+  return (
+    <div class="lab-aside">
+      <p>{text.absent(view.formatNames(nodes))}</p>
+      {view.hasControls && (
+        <ActionButton action={{ ...toggleRoomCode, label: () => text.showCode, kind: () => 'quiet' }} />
+      )}
+    </div>
+  );
+}

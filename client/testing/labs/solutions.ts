@@ -1,0 +1,109 @@
+import type { LabProgress } from '../../src/api/labs.js';
+
+/* The moves that solve each round. The same scripts run in the simulator, in a simulated room and on real tabs. */
+
+/** The members of a group, as a script controls them. */
+export type LabPlayers = {
+  /** Waits until a step is ready, and returns the progress at that time. */
+  untilStep(name: string): Promise<LabProgress>;
+  /** Waits until a player is offered the move with this name, and plays it. */
+  press(player: string, move: string): Promise<void>;
+  /** Waits until a player's node has delivered something. */
+  untilDelivered(player: string): Promise<void>;
+  close(...players: readonly string[]): Promise<void>;
+  reopen(...players: readonly string[]): Promise<void>;
+};
+
+export type RoundScript<Players = LabPlayers> = (group: Players) => Promise<void>;
+
+/** Waits for a step, and returns the player that a fact names, one other player, and all other players. */
+export async function findRoles(group: LabPlayers, step: string, fact: string) {
+  const { players, facts } = await group.untilStep(step);
+  const named = String(facts[fact]);
+  const others = players.filter((player) => player !== named);
+  return [named, String(others[0]), others] as const;
+}
+
+const crashRaft: readonly RoundScript[] = [
+  async (group) => {
+    const [leader] = await findRoles(group, 'atLeader', 'leader');
+    await group.press(leader, 'submit');
+    const [, follower] = await findRoles(group, 'atFollower', 'leader');
+    await group.press(follower, 'submit');
+  },
+  async (group) => {
+    const [leader, follower] = await findRoles(group, 'close', 'leader');
+    await group.close(leader);
+    await group.untilStep('submit');
+    await group.press(follower, 'submit');
+  },
+  async (group) => {
+    const [leader, last, followers] = await findRoles(group, 'tryFirst', 'leader');
+    await group.press(leader, 'submit');
+    await group.untilStep('tryMore');
+    await group.close(...followers.slice(-Math.floor(followers.length / 2)));
+    await group.press(leader, 'submit');
+    await group.untilStep('oneMore');
+    await group.close(leader);
+    await group.press(last, 'submit');
+    await group.untilStep('stalled');
+    await group.reopen(leader);
+  },
+  async (group) => {
+    const [leader, follower] = await findRoles(group, 'cut', 'leader');
+    await group.press(leader, 'cut');
+    await group.untilStep('submit');
+    await group.press(leader, 'submit');
+    await group.press(follower, 'submit');
+    await group.untilStep('heal');
+    await group.press(leader, 'reconnect');
+  },
+  async (group) => {
+    const { players } = await group.untilStep('closeAll');
+    await group.close(...players);
+    await group.reopen(...players);
+  },
+];
+
+/** Broadcasts the message, and returns its sender and the nodes whose copies are waiting. */
+export async function broadcastHeldCopies(group: LabPlayers) {
+  const [sender] = await findRoles(group, 'broadcast', 'sender');
+  await group.press(sender, 'broadcast');
+  const { facts } = await group.untilStep('crash');
+  return { sender, targets: [facts['targets']].flat().map(String) };
+}
+
+const crashSender: RoundScript = async (group) => {
+  const { sender, targets } = await broadcastHeldCopies(group);
+  await group.press(String(targets[0]), 'receive');
+  await group.untilDelivered(String(targets[0]));
+  await group.close(sender);
+};
+
+async function separateSenders(group: LabPlayers, firstStep: string): Promise<void> {
+  const [sender, otherSender] = await findRoles(group, firstStep, 'sender');
+  await group.press(sender, 'cut');
+  await group.press(sender, 'broadcast');
+  await group.press(otherSender, 'broadcast');
+  await group.untilStep('deliver');
+  await group.untilDelivered(otherSender);
+  await group.press(sender, 'reconnect');
+}
+
+/** One script for each round, by the lab's id. */
+export const solutions: { readonly [lab: string]: readonly RoundScript[] } = {
+  'crash-raft': crashRaft,
+  'get-the-message-through': [
+    crashSender,
+    crashSender,
+    crashSender,
+    (group) => separateSenders(group, 'broadcast'),
+    (group) => separateSenders(group, 'cut'),
+  ],
+};
+
+export function getSolution(lab: string, round: number): RoundScript {
+  const script = solutions[lab]?.[round - 1];
+  if (script === undefined) throw new RangeError(`there is no solution for round ${round} of ${lab}`);
+  return script;
+}

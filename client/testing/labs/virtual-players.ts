@@ -1,0 +1,83 @@
+import { assert } from '@quorate/shared/core';
+import type { LabProgress } from '../../src/api/labs.js';
+import { listDecided } from '../../src/lessons/labs/common/cluster.js';
+import type { LabDriver, LabScheduler } from '../../src/lessons/labs/driver.js';
+import { findOutcome, getRound } from '../../src/lessons/labs/progress.js';
+import type { LabPlayers, RoundScript } from './solutions.js';
+
+const pollMs = 100;
+const timeoutMs = 90_000;
+
+/** Plays a lab through its drivers. Something else must advance the virtual clock meanwhile. */
+export abstract class VirtualPlayers implements LabPlayers {
+  readonly #clock: LabScheduler;
+
+  constructor(clock: LabScheduler) {
+    this.#clock = clock;
+  }
+
+  /** Returns the driver of a player's page or, by default, of any open page. */
+  abstract driverOf(player?: string): LabDriver;
+  abstract close(...players: readonly string[]): Promise<void>;
+  abstract reopen(...players: readonly string[]): Promise<void>;
+
+  get progress(): LabProgress {
+    return this.driverOf().progress;
+  }
+
+  sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => void this.#clock.after(ms, resolve));
+  }
+
+  async until<Found>(find: () => Found | false | undefined): Promise<Found> {
+    for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs += pollMs) {
+      const found = find();
+      if (found !== false && found !== undefined) return found;
+      await this.sleep(pollMs);
+    }
+    throw new Error(`the lab is stuck at ${JSON.stringify(this.progress)}`, {
+      cause: this.driverOf().error.value,
+    });
+  }
+
+  untilStep(name: string): Promise<LabProgress> {
+    return this.until(() => {
+      const { progress } = this;
+      return progress.step?.name === name && progress.step.isReady && progress;
+    });
+  }
+
+  async untilDelivered(player: string): Promise<void> {
+    await this.until(() => listDecided(this.driverOf(player).context.stage, player).length > 0);
+  }
+
+  async press(player: string, name: string): Promise<void> {
+    const driver = this.driverOf(player);
+    const { revision } = this.progress;
+    const move = await this.until(
+      () =>
+        driver.progress.revision >= revision && driver.listMoves(player).find((each) => each.name === name),
+    );
+    await driver.play(player, move);
+  }
+
+  /** Waits for the verdict, and returns it with its explanation and the facts. */
+  async untilResult() {
+    await this.until(() => this.progress.phase === 'result');
+    const { lab, progress } = this.driverOf();
+    const outcome = findOutcome(lab, progress);
+    assert(outcome !== undefined, 'the verdict has no text');
+    return { ...progress, ...outcome, explanation: outcome.explain(progress.facts as never) };
+  }
+
+  /** Makes every present member predict correctly, starts the round, plays a script, and returns the result. */
+  async playRound(script: RoundScript<this>) {
+    const driver = this.driverOf();
+    const { lab, progress } = driver;
+    for (const member of driver.listPresent())
+      await this.driverOf(member).predict(member, getRound(lab, progress).answer, progress);
+    await driver.start();
+    await script(this);
+    return this.untilResult();
+  }
+}
