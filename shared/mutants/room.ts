@@ -16,6 +16,40 @@ export const roomMutants: readonly BaseMutant[] = [
     foundBy: ['rights', 'no-unauthorised-crash'],
   },
   {
+    name: 'full-permissions-cross-groups',
+    description: 'Full permissions give a student no control over another group.',
+    edits: [{ file: 'room/document/permissions', find: ' && !document.groupWork?.assignment', replace: '' }],
+    maxSeeds: 300,
+    foundBy: ['groups-isolated'],
+  },
+  {
+    name: 'switch-groups-at-work',
+    description: 'A student cannot switch to another group once the groups have started.',
+    edits: [{ file: 'room/document/group-changes', find: ' || isWorking)', replace: ')' }],
+    maxSeeds: 300,
+    foundBy: ['groups-isolated'],
+  },
+  {
+    name: 'report-for-any-group',
+    description: "Only a group's members report its state.",
+    edits: [
+      {
+        file: 'room/groups/group-reports',
+        find: 'document.groupOf(from) === key.number',
+        replace: 'document.groupOf(from) !== null',
+      },
+    ],
+    maxSeeds: 300,
+    foundBy: ['groups-isolated'],
+  },
+  {
+    name: 'exhaust-group-versions',
+    description: "A member cannot use up the version numbers of its group's document.",
+    edits: [{ file: 'room/document/group-replica', find: '> this.#dateMs()', replace: '< 0' }],
+    maxSeeds: 300,
+    foundBy: ['groups-restart'],
+  },
+  {
     name: 'co-hosts-appoint',
     description: 'Only the host appoints co-hosts.',
     edits: [{ file: 'room/document/permissions', find: "appoint: 'host'", replace: "appoint: 'co-host'" }],

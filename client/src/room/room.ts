@@ -283,11 +283,10 @@ export class Room {
 
   #spread({ signed: document }: RoomDocumentVersion): void {
     const { controlPlane } = this.#components;
-    const areGroupsWorking = this.#components.document.workingGroups !== null;
-    if (!areGroupsWorking && (this.#hasDocument || !this.reachability.isLargeRoom))
+    const { isFlooding } = this.#components.document;
+    if (!isFlooding && (this.#hasDocument || !this.reachability.isLargeRoom))
       return controlPlane.broadcast({ type: 'document', document });
-    // A new tab's first version is news only to neighbours that joined at the same time. While groups work,
-    // every tab passes each version on.
+    // A new tab's first version is news only to neighbours that joined at the same time.
     for (const peer of this.reachability.peers)
       controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
   }

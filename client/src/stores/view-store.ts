@@ -88,6 +88,11 @@ export class ViewStore {
   /** The state of the displayed run, or of the last run after it has stopped. */
   #view = emptyViewState(null);
   #shown: RunId | null = null;
+  /**
+   * The latest run of the room (null) and of each group that this page has displayed. A teacher who returns to a
+   * group does not receive its earlier events again.
+   */
+  readonly #groupRuns = new Map<string | null, readonly [run: RunId, protocol: string]>();
   /** The protocol of each of the room's current runs and of the run displayed last. */
   #protocols: ReadonlyMap<RunId, string> = new Map();
   #pending: TraceEvent[] = [];
@@ -332,8 +337,9 @@ export class ViewStore {
 
   #updateProtocols(): void {
     const last = [...this.#protocols].filter(([run]) => run === this.#shown);
-    const { run, protocol } = this.#cluster.status.peek();
-    const current = run === null || protocol === null ? [] : [[run, protocol] as const];
-    this.#protocols = new Map([...last, ...current]);
+    const { run, protocol, group } = this.#cluster.status.peek();
+    if (run === null || protocol === null) this.#groupRuns.delete(group);
+    else this.#groupRuns.set(group, [run, protocol]);
+    this.#protocols = new Map([...last, ...this.#groupRuns.values()]);
   }
 }

@@ -1,5 +1,6 @@
 import { listSeeds } from '@quorate/shared/testing/seeds';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { fuzzGroups } from './group-fuzzer.js';
 import { computeFuzzFingerprint, fuzzRoom } from './room-fuzzer.js';
 
 beforeEach(() => {
@@ -11,6 +12,11 @@ beforeEach(() => {
 // `npm run rooms` runs thousands of seeds.
 test.each(listSeeds([1, 2, 3, 4], 8))('a fuzzed room with seed %d violates no invariant', async (seed) => {
   const { violation, transcript } = await fuzzRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
+  expect(violation, transcript.join('\n')).toBeNull();
+});
+
+test.each(listSeeds([5, 10], 4))('fuzzed groups with seed %d stay isolated and can restart', async (seed) => {
+  const { violation, transcript } = await fuzzGroups({ seed, tabs: 7 + (seed % 4), steps: 30 });
   expect(violation, transcript.join('\n')).toBeNull();
 });
 

@@ -19,9 +19,6 @@ import {
   type UserAction,
 } from './user-actions.js';
 
-/** Time advances in slices of this length, and pending promises run between slices. */
-const sliceMs = 20;
-const microtasksPerSlice = 8;
 /** Maximum time for the room to converge after the last fault is repaired. */
 const settledWithinMs = 150_000;
 const readWithinMs = 60_000;
@@ -121,7 +118,7 @@ export class RoomFuzzer {
 
   async #play(): Promise<RoomViolation | null> {
     this.sim.host.open();
-    await this.#advance(100);
+    await this.sim.advanceWithPromises(100);
     if (this.sim.tabs.length > maxSmallRoomTabs || nextBoolean(this.#random, 0.7)) await this.#openAllTabs();
     for (let step = 0; step < this.#seed.steps; step += 1) {
       this.#step(step);
@@ -132,7 +129,9 @@ export class RoomFuzzer {
         ({ isPrompt, atMs }) => isPrompt && atMs < this.#nowMs,
       );
       const isLong = nextBoolean(this.#random, isWaiting ? 0.5 : 0.05);
-      await this.#advance(isLong ? nextInt(this.#random, 5_000, 20_000) : nextInt(this.#random, 0, 800));
+      await this.sim.advanceWithPromises(
+        isLong ? nextInt(this.#random, 5_000, 20_000) : nextInt(this.#random, 0, 800),
+      );
       const violation = this.#checker.check();
       if (violation !== null) return violation;
     }
@@ -143,7 +142,7 @@ export class RoomFuzzer {
   async #openAllTabs(): Promise<void> {
     for (const tab of this.sim.tabs) {
       if (!tab.isOpen) tab.open();
-      await this.#advance(nextInt(this.#random, 0, 200));
+      await this.sim.advanceWithPromises(nextInt(this.#random, 0, 200));
     }
     this.#logEvent('all tabs are open');
   }
@@ -218,7 +217,7 @@ export class RoomFuzzer {
   /** Appoints the tabs as co-hosts, and makes each sign a different document with the same version number. */
   async #signConflictingVersions(coHosts: readonly VirtualTab[]): Promise<void> {
     for (const tab of coHosts) this.#appoint(tab);
-    await this.#advance(1_000);
+    await this.sim.advanceWithPromises(1_000);
     for (const tab of coHosts) {
       const actor = { tab, tabs: this.sim.tabs, random: this.#random, serial: this.#seed.steps };
       this.#perform(tab, createRenameAction(actor, tab.name));
@@ -279,7 +278,7 @@ export class RoomFuzzer {
       case 'lose signals':
         this.#nemesis.loseSignals();
         this.#nemesis.breakAllLinks();
-        await this.#advance(3_000);
+        await this.sim.advanceWithPromises(3_000);
         this.#nemesis.end();
         break;
       case 'kill without a server':
@@ -288,7 +287,7 @@ export class RoomFuzzer {
         break;
       case 'lose links without signaling':
         this.#perform(host, stopSignalingAction);
-        await this.#advance(1_000);
+        await this.sim.advanceWithPromises(1_000);
         this.#nemesis.breakAllLinks();
         break;
       case 'co-hosts conflict':
@@ -297,9 +296,9 @@ export class RoomFuzzer {
       case 'forge while closed':
         this.actionHistory.onPageClosed(other);
         other.close();
-        await this.#advance(1_000);
+        await this.sim.advanceWithPromises(1_000);
         this.#forgeTabRecord(host, other);
-        await this.#advance(1_000);
+        await this.sim.advanceWithPromises(1_000);
         other.open();
     }
     return this.#waitForConvergence();
@@ -315,7 +314,7 @@ export class RoomFuzzer {
     }
     const actor = { tab: host, tabs, random: this.#random, serial: this.#seed.steps };
     this.#perform(host, createRenameAction(actor, 'broadcast'));
-    await this.#advance(broadcastWithinMs);
+    await this.sim.advanceWithPromises(broadcastWithinMs);
     const late = others.find(({ version }) => version?.digest !== host.version?.digest);
     if (late === undefined) return this.#checker.check();
     return { invariant: 'one-document', reason: `the host's change did not reach ${late.name} in time` };
@@ -324,7 +323,7 @@ export class RoomFuzzer {
   async #waitForConvergence(): Promise<RoomViolation | null> {
     const untilMs = this.#nowMs + settledWithinMs;
     // Give the latest event time to take effect.
-    await this.#advance(1_000);
+    await this.sim.advanceWithPromises(1_000);
     for (;;) {
       const isFullMesh = this.#isFullMesh && !this.#nemesis.hasCuts;
       const left = findUnconvergedState(this.sim, this.actionHistory, isFullMesh);
@@ -334,7 +333,7 @@ export class RoomFuzzer {
       const isOver = this.#nowMs >= untilMs;
       if (left === null && (isResumed || isOver)) return null;
       if (isOver) return left;
-      await this.#advance(1_000);
+      await this.sim.advanceWithPromises(1_000);
     }
   }
 
@@ -358,7 +357,7 @@ export class RoomFuzzer {
       );
       this.#logEvent(`${reader.name} performs: ${read.text}`);
       for (let left = readWithinMs; left > 0 && read.outcome === null; left -= 1_000)
-        await this.#advance(1_000);
+        await this.sim.advanceWithPromises(1_000);
       const found =
         read.answer instanceof Object && 'value' in read.answer ? read.answer.value : read.outcome;
       if (found !== value)
@@ -415,12 +414,5 @@ export class RoomFuzzer {
     const traces = this.sim.openTabs.map(({ room }) => JSON.stringify(room.trace.buffer.events()));
     const text = [...this.#log, ...this.#digests, ...traces].join('\n');
     return bytesToHex(sha256(new TextEncoder().encode(text)));
-  }
-
-  async #advance(ms: number): Promise<void> {
-    for (let left = ms; left > 0; left -= sliceMs) {
-      this.sim.advance(Math.min(left, sliceMs));
-      for (let turn = 0; turn < microtasksPerSlice; turn += 1) await undefined;
-    }
   }
 }

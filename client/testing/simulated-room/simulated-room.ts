@@ -16,6 +16,8 @@ export const simulatedRoomCode = 'maple-otter-42';
  */
 const maxMicrotaskTurns = 32;
 const stepMs = 10;
+const sliceMs = 20;
+const microtasksPerSlice = 8;
 
 export type SimulatedRoomOptions = Pick<SimulationEnvironment, 'maxFullMeshTabs' | 'isFast' | 'onVersion'> & {
   /** Unique names for the first tabs. The remaining tabs get default names. */
@@ -98,6 +100,14 @@ export class SimulatedRoom {
 
   advance(ms: number): void {
     this.clock.advance(ms);
+  }
+
+  /** Advances virtual time in short slices, and lets pending promises run between them. */
+  async advanceWithPromises(ms: number): Promise<void> {
+    for (let left = ms; left > 0; left -= sliceMs) {
+      this.advance(Math.min(left, sliceMs));
+      for (let turn = 0; turn < microtasksPerSlice; turn += 1) await undefined;
+    }
   }
 
   /** Advances virtual time until the condition is true. Throws if that takes longer than `timeoutMs`. */

@@ -141,16 +141,16 @@ export class VirtualTab {
     return this.#page;
   }
 
+  /** Signs with this tab's key, synchronously. */
+  get signer(): Signer {
+    const { publicKey } = this.#keys;
+    return { node: this.id, publicKey, sign: (bytes, done) => done(createFakeSignature(publicKey, bytes)) };
+  }
+
   /** Creates and signs the initial room document, with this tab as the host. */
   createRoomDocument(): void {
-    const { publicKey } = this.#keys;
-    const signer: Signer = {
-      node: this.id,
-      publicKey,
-      sign: (bytes, done) => done(createFakeSignature(publicKey, bytes)),
-    };
     const { code, clock } = this.#environment;
-    signFirstDocumentVersion(signer, createRoomDocument(code, this.id, clock.dateMs()), (version) => {
+    signFirstDocumentVersion(this.signer, createRoomDocument(code, this.id, clock.dateMs()), (version) => {
       this.#version = version;
     });
   }

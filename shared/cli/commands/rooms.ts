@@ -28,7 +28,7 @@ export const roomsCommand = new Command('rooms')
   )
   .option('--seeds <n>', 'number of seeds', parseCount, 100)
   .option('--from <seed>', 'the first seed', createIntegerOptionParser(1, maxSeed), 1)
-  .option('--tabs <n>', 'tabs per room (default: three to six, depending on the seed)', parseCount)
+  .option('--tabs <n>', 'tabs per room (default: three to ten, depending on the seed)', parseCount)
   .option(
     '--steps <n>',
     'number of random actions before all faults are cleared',

@@ -177,6 +177,11 @@ export class RoomGossipOverlay {
     this.#dispatch({ type: 'connectFailed', now: this.#now(), peer });
   }
 
+  /** Makes a tab a neighbour at once, as if the random walk of its JOIN had ended here (HyParView, section 4.2). */
+  invite(peer: NodeId): void {
+    this.receive(peer, { type: 'forwardJoin', newNode: peer, timeToLive: 0 });
+  }
+
   stop(): void {
     this.#isStopped = true;
     for (const cancel of this.#timers.values()) cancel();

@@ -21,6 +21,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   readonly key: GroupKey;
   /** The room's current version, which determines who may sign. The owner keeps it up to date. */
   room: RoomDocumentVersion;
+  readonly #dateMs: () => number;
 
   /** `stored` comes from this tab's disk. It is ignored if it belongs to another group. */
   constructor(
@@ -35,6 +36,8 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
       isSameGroup(version?.document ?? null, key) ? version : createGroupVersion(room.document, key),
     );
     this.key = key;
+    this.#dateMs = options.dateMs;
+
     this.room = room;
   }
 
@@ -49,6 +52,9 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const version = decodeGroupVersion(signed);
     if (!isSameGroup(version.document, this.key) || version.document.host !== this.room.document.host)
       throw new InvalidDocumentVersionError('it belongs to another group');
+    // A member could otherwise use up the numbers. The clock is a limit that correct tabs never reach, and that rises.
+    if (Math.max(version.document.version, version.document.lab?.revision ?? 0) > this.#dateMs())
+      throw new InvalidDocumentVersionError('its version number is too high');
     // This is no sign of forgery: the sender may know of a change in the seating that this tab has yet to receive.
     return isController(this.combine(version), version.signer) ? version : null;
   }

@@ -11,6 +11,9 @@ import { isActivityChange, isRemovedFromRoom } from './permissions.js';
 import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
 import type { RoomDocumentVersion } from './signed.js';
 
+/** Time that gossip needs to span the room again after group work, in real ms. */
+const reunionMs = 15_000;
+
 /**
  * The documents that this tab follows: the room's and, while groups work, that of one group. It presents them as
  * one version, so the rest of the room treats a group's activity like that of a whole class.
@@ -34,6 +37,7 @@ export class RoomDocuments {
   workingGroups: readonly Group[] | null = null;
   readonly #options: RoomDocumentReplicaOptions;
   #groupNumbers: ReadonlyMap<NodeId, number> = new Map();
+  #floodsUntilMs = 0;
   #opened: number | null = null;
   #previousGroupRuns: readonly RunEntry[] = [];
 
@@ -41,10 +45,9 @@ export class RoomDocuments {
     this.#options = options;
     this.room = new RoomDocumentReplica(options);
     this.room.onVersion((version, mustBroadcast) => {
-      const wereWorking = this.workingGroups !== null;
+      if (this.workingGroups !== null) this.#floodsUntilMs = options.dateMs() + reunionMs;
       this.#selectGroup();
-      // Groups have no gossip between them, so each tab passes the version on to its own links.
-      this.#roomAdopted.emit(version, mustBroadcast || wereWorking || this.workingGroups !== null);
+      this.#roomAdopted.emit(version, mustBroadcast || this.isFlooding);
       this.#emit();
     });
     this.#selectGroup(storedGroup);
@@ -59,6 +62,11 @@ export class RoomDocuments {
   get replacedRuns(): readonly RunId[] {
     const ofRoom = this.group?.room.document.runs ?? [];
     return [...ofRoom, ...this.#previousGroupRuns].map(({ id }) => id);
+  }
+
+  /** True if every tab passes each room version on to its own links, because gossip does not cross between groups. */
+  get isFlooding(): boolean {
+    return this.workingGroups !== null || this.#options.dateMs() < this.#floodsUntilMs;
   }
 
   get hasHostMismatch(): boolean {

@@ -23,6 +23,7 @@ function roomLinks() {
   const overlay = {
     requestedPeers: new Set([100, 101, 102, 103, 104].map(id)),
     isAlone: false,
+    invite: () => undefined,
     lookFor: () => undefined,
   };
   const requests = {

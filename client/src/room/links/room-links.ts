@@ -56,6 +56,7 @@ export class RoomLinks {
   #needsServerLinks = false;
   #isClient = false;
   #isReporting = false;
+  #wereGroupsWorking = false;
   /** Callbacks that are waiting for a link, by tab. */
   readonly #waiting = new Map<NodeId, Map<DoneCallback, { readonly allowsTunnel: boolean }>>();
   #uses = 0;
@@ -99,6 +100,9 @@ export class RoomLinks {
     const { self, topology, reachability, roster, scheduler } = this.#context;
     reachability.update();
     const { peers: linked, present, reachable, tabCount } = reachability;
+    const areGroupsWorking = this.#context.document.workingGroups !== null;
+    if (this.#wereGroupsWorking && !areGroupsWorking) topology.reunite(present);
+    this.#wereGroupsWorking = areGroupsWorking;
     const isUp = (peer: NodeId): boolean => linked.has(peer);
     const countOf = (node: NodeId): number => roster.linksOf(node).length;
     const now = scheduler.now();

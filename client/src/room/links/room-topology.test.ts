@@ -12,7 +12,7 @@ const neighboursOf = (links: RoomTopology, tabs: readonly NodeId[]) => links.nei
 function linksOf(requestedPeers: readonly NodeId[] = [], isAlone = false) {
   const lookedFor: NodeId[] = [];
   const lookFor = (peer: NodeId) => lookedFor.push(peer);
-  const overlay = { requestedPeers: new Set(requestedPeers), isAlone, lookFor };
+  const overlay = { requestedPeers: new Set(requestedPeers), isAlone, lookFor, invite: () => undefined };
   const [self = ''] = tabsOf(1);
   return { self, overlay, lookedFor, links: new RoomTopology(self, 'maple-otter-42', overlay) };
 }
@@ -36,7 +36,12 @@ describe('RoomTopology', () => {
     const tabs = tabsOf(40);
     const asked = new Map<NodeId, number>();
     for (const self of tabs) {
-      const overlay = { requestedPeers: new Set<NodeId>(), isAlone: true, lookFor: () => undefined };
+      const overlay = {
+        requestedPeers: new Set<NodeId>(),
+        isAlone: true,
+        invite: () => undefined,
+        lookFor: () => undefined,
+      };
       const contacts = neighboursOf(new RoomTopology(self, 'room', overlay), tabs);
       expect(contacts.size).toBe(2);
       expect(contacts.has(self)).toBe(false);

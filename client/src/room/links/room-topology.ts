@@ -10,7 +10,7 @@ import { hashText } from '../tools/hash.js';
 const fullMeshHysteresis = 3 / 4;
 
 /** The part of the HyParView overlay that determines which links a tab needs. */
-type GossipOverlayView = Pick<RoomGossipOverlay, 'requestedPeers' | 'isAlone' | 'lookFor'>;
+type GossipOverlayView = Pick<RoomGossipOverlay, 'requestedPeers' | 'isAlone' | 'lookFor' | 'invite'>;
 
 /**
  * Chooses which tabs this tab connects to, so that broadcasts reach the whole room. A small room is a full
@@ -49,6 +49,12 @@ export class RoomTopology {
     else this.#lookFor(contacts.filter((contact) => !joined.has(contact)));
     chosen.delete(this.#self);
     return chosen;
+  }
+
+  /** Joins the separate overlays of the groups into one. Each tab takes its successor in the ring as a neighbour. */
+  reunite(present: Iterable<NodeId>): void {
+    const [successor = this.#self] = this.#contacts([...new Set(present).add(this.#self)]);
+    if (successor !== this.#self) this.#overlay.invite(successor);
   }
 
   /**

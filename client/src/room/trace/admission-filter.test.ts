@@ -142,7 +142,7 @@ describe('a non-voter that sends fabricated trace events in which it is the lead
 test('holds back at most 8 MiB of large events, and keeps those of other nodes', () => {
   const admission = new TraceAdmissionFilter();
   admission.admit([event('a'), ...new Array<TraceEvent>(100).fill(createLargeEvent('r'))]);
-  const nodes = admission.followRuns([{ ...raft, servers: ['n1'] }]).map(({ node }) => node);
+  const nodes = admission.followRuns([{ ...raft, servers: [...voters, 'n1'] }]).map(({ node }) => node);
   expect(nodes).toEqual(['a', ...new Array<string>(10).fill('n1')]);
 });
 
