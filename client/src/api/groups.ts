@@ -58,22 +58,46 @@ export type CurrentGroup = Group & {
 /** Whether a node is up and, if not, why: it was crashed, its tab is closed, or its tab does not respond. */
 export type NodeAvailability = 'up' | 'crashed' | 'closed' | 'silent';
 
+/** A group's run. A lab or a lesson reveals its own outcome, so there the last four fields are false or empty. */
+export type GroupRunReport = {
+  readonly id: string;
+  readonly protocol: string;
+  readonly voters: readonly string[];
+  readonly leader: string | null;
+  readonly epoch: number;
+  readonly speed: number;
+  readonly paused: boolean;
+  /** True if some voter is in an election or a view change. */
+  readonly isElecting: boolean;
+  /** True if a network or clock fault is active. */
+  readonly hasFaults: boolean;
+  readonly isAgreementViolated: boolean;
+  /** True if there is signed evidence of equivocation. */
+  readonly hasEquivocation: boolean;
+  /** The Byzantine nodes that are no longer secret. */
+  readonly byzantineNodes: readonly string[];
+  /** The latest decided commands, oldest first. Empty if agreement is violated. */
+  readonly decided: readonly string[];
+};
+
 /** A group's state, as one of its members reports it to the teacher. */
 export type GroupReport = {
   readonly members: readonly { readonly id: string; readonly availability: NodeAvailability }[];
-  readonly run: {
-    readonly id: string;
-    readonly protocol: string;
-    readonly voters: readonly string[];
-    readonly leader: string | null;
-    readonly epoch: number;
-    readonly paused: boolean;
-    readonly isAgreementViolated: boolean;
-  } | null;
+  readonly run: GroupRunReport | null;
   readonly lab: LabProgress | null;
-  /** `step` is the number of steps reached. */
-  readonly lesson: { readonly step: number; readonly status: LessonProgress['status'] } | null;
+  readonly lesson: Pick<LessonProgress, 'status' | 'scenes' | 'isSimulated'> | null;
+  /** The `question` of the poll that the members are answering, or null. */
+  readonly openQuestion: string | null;
   readonly answers: readonly GroupAnswer[];
+  /** For how long each condition has held, in real ms. Null if it does not hold. */
+  readonly durationsMs: {
+    readonly noQuorum: number | null;
+    /** A quorum is up, but no quorum follows the same leader. */
+    readonly noLeader: number | null;
+    /** A server has a request, and nothing commits. */
+    readonly pendingRequest: number | null;
+    readonly noProgress: number;
+  };
 };
 
 export type GroupInfo = Group & {
@@ -85,6 +109,11 @@ export type GroupInfo = Group & {
   readonly report: GroupReport | null;
   /** False if no member is reporting at the moment, so that `report` may be out of date. */
   readonly isReporting: boolean;
+  /**
+   * When the report was last known to be current or, if there is none, when this tab began to wait for one. It
+   * is in ms since the Unix epoch on this tab's clock.
+   */
+  readonly updatedAtMs: number;
 };
 
 /**

@@ -9,6 +9,7 @@ import { programs } from '../features/programs/feature.js';
 import { raftExtensions } from '../features/raft-extensions/feature.js';
 import { recordings } from '../features/recordings/feature.js';
 import { classroom } from '../lessons/classroom/feature.js';
+import { groups } from '../lessons/groups/feature.js';
 import { scenarios } from '../lessons/scenarios/feature.js';
 import type { Feature } from '../screens/feature.js';
 import { runScreensFeature } from '../screens/run-screens.js';
@@ -23,6 +24,7 @@ export const allFeatures: readonly Feature[] = [
   playground,
   raftExtensions,
   programs,
+  groups,
   membership,
   costs,
   leases,

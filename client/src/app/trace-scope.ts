@@ -18,8 +18,7 @@ function getNeededScope({ cluster, room, navigation, timeline }: ScopeStores): T
     case 'lobby':
       return 'nothing';
     case 'cluster':
-      // The overview needs only the node summaries.
-      return navigation.isOverview.value ? 'nothing' : 'run';
+      return 'run';
     case 'my-node':
       // A broadcast protocol shows all nodes' deliveries here too.
       return getProtocolKind(cluster) === 'broadcast' || timeline.hasJoinedLate ? 'run' : 'own';

@@ -64,11 +64,6 @@ export type ProtocolView = {
     /** Returns the backup peers that a node knows but has no link to. */
     readonly getPassiveView: (member: Member) => ReadonlySet<NodeId>;
   };
-  /** The progress of a protocol that chooses a single value. */
-  readonly decision?: {
-    /** Describes in one sentence how close the nodes are to choosing a value. */
-    readonly describe: (members: readonly Member[], nameOf: (node: NodeId) => string) => string;
-  };
 };
 
 /** A sentence about a run and its explanation. Both may contain the markup that `Sentence` renders. */

@@ -67,6 +67,11 @@ export class RoomSignals {
     return this.#room?.page.wallMs() ?? null;
   }
 
+  /** Returns the system time in ms since the Unix epoch, or null before joining. */
+  dateMs(): number | null {
+    return this.#room?.page.scheduler.dateMs() ?? null;
+  }
+
   /** Declares which nodes' traces the screen needs, so that other traces are not transferred. */
   setTraceScope(shown: TraceScope): void {
     this.#shown = shown;

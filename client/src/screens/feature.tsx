@@ -1,6 +1,5 @@
 import { signal } from '@preact/signals';
 import { type ComponentChildren, Fragment, type FunctionComponent, type JSX } from 'preact';
-import type { TabInfo } from '../api/types.js';
 import type { TrackedMessage } from '../model/view-state/state.js';
 import type { ExplainedSentence } from '../protocols/protocol-view.js';
 import type { Stores } from '../stores/index.js';
@@ -13,8 +12,6 @@ import type { ClusterMember } from './members.js';
 /** The places in the screens that features can fill, with the props that each place passes. */
 export type SlotProps = {
   topBar: NoProps;
-  /** Replaces the number of voters or nodes that follows the protocol's name in the top bar. */
-  runSummary: NoProps;
   /** Extra items in the top bar's menu. */
   menuItems: NoProps;
   /** Extra items in the top bar's menu while the lobby or the playground's setup is shown. */
@@ -37,18 +34,7 @@ export type SlotProps = {
   aboveStart: NoProps;
   /** Extra options shown below the lobby's protocol selector. */
   startOptions: NoProps;
-  /** Extra settings for the next run, shown in the Settings dialog. */
-  runSettings: NoProps;
-  /** A slot that replaces the lobby's controls for choosing the number of voters and starting or stopping a run. */
-  startControls: NoProps;
-  /** Replaces the label that says whether a tab is a voter. */
-  tabRole: { readonly tab: TabInfo };
-  /** Replaces the checkbox that makes a tab a voter. */
-  voterChoice: { readonly tab: TabInfo };
 
-  aboveClusterView: NoProps;
-  /** Replaces the displayed run, in the cluster view and the projector view. */
-  run: NoProps;
   /** Replaces the buttons that step through time. */
   headlineControls: NoProps;
   /** Extra marks on the timeline, which shows the events with indexes from `first` up to `end`. */
@@ -117,11 +103,6 @@ export type Feature = {
    * ones. Otherwise returns null.
    */
   readonly replacementActions?: (stores: Stores) => readonly Action[] | null;
-  /**
-   * Returns the voters to show in the lobby if this feature divides the room into several clusters, and null
-   * otherwise.
-   */
-  readonly lobbyVoters?: (stores: Stores<'cluster' | 'room'>) => readonly string[] | null;
   /** Returns a headline that replaces the usual one, or null. */
   readonly headline?: (stores: Stores) => HeadlineText | null;
 };

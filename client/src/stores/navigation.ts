@@ -2,13 +2,15 @@ import { computed, type ReadonlySignal, type Signal, signal } from '@preact/sign
 import { type Cluster, isRunActive } from '../cluster/cluster.js';
 import { loadPreference, savePreference } from '../preferences.js';
 import type { RoomSignals } from '../room/index.js';
-import { getRoomInfo, isHost, isSpectator } from './room.js';
+import { getCurrentGroup, getRoomInfo, isHost, isSpectator } from './room.js';
 
 /** The names of the main screens inside a room. */
 export type ViewName = 'lobby' | 'cluster' | 'my-node';
 
+/** One group's screen, or the comparison of the groups' results for one question. Both are numbered from 1. */
+export type GroupPage = { readonly name: 'group' | 'results'; readonly number: number };
+
 const panelKey = 'quorate.panel';
-const overviewHash = '#overview';
 /** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
 const screenInHash = /^[^~]*/;
 /** Below this width in pixels, a student sees their own node by default instead of the cluster view. */
@@ -21,11 +23,8 @@ export class NavigationStore {
    * view (or the user's own node on a phone).
    */
   readonly chosenView: Signal<ViewName | null> = signal(viewOfHash());
-  /**
-   * The user's choice of whether to show all groups (independent clusters in one room) at once.
-   * Null selects the default, which is to show all if there are several and this tab belongs to none.
-   */
-  readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
+  /** The page that replaces the overview of all groups, or null. */
+  readonly groupPage: Signal<GroupPage | null> = signal(null);
   /** The name of the open dialog, or null. */
   readonly overlay: Signal<string | null> = signal(null);
   /** The name of the panel that the user chose to show beside the cluster diagram, or null for the default. */
@@ -37,22 +36,20 @@ export class NavigationStore {
   /** Whether the user has switched this tab to the projector view. */
   readonly isProjectorMode: Signal<boolean> = signal(false);
   readonly view: ReadonlySignal<ViewName>;
-  readonly isOverview: ReadonlySignal<boolean>;
   readonly #room: RoomSignals | null;
 
   constructor(cluster: Cluster, room: RoomSignals | null) {
     this.#room = room;
     this.view = computed(() => {
-      const chosen = this.chosenView.value;
-      const hasOwnNode = !isSpectator(room);
+      const group = getCurrentGroup(room);
+      if (group === null && getRoomInfo(room)?.groupWork && !isRunActive(cluster)) return 'lobby';
+      // The lobby controls the whole room, so a group has none.
+      const chosen = group !== null && this.chosenView.value === 'lobby' ? null : this.chosenView.value;
+      const hasOwnNode = group?.own ?? !isSpectator(room);
       if (chosen !== null && (chosen !== 'my-node' || hasOwnNode)) return chosen;
       if (!isRunActive(cluster)) return 'lobby';
-      const isStudent = room !== null && hasOwnNode && !isHost(room);
+      const isStudent = room !== null && hasOwnNode && (group !== null || !isHost(room));
       return isStudent && innerWidth < narrowPx ? 'my-node' : 'cluster';
-    });
-    this.isOverview = computed(() => {
-      const info = getRoomInfo(room);
-      return Boolean(info?.groupWork?.assignment) && (this.chosenOverview.value ?? info?.group === null);
     });
   }
 
@@ -63,12 +60,7 @@ export class NavigationStore {
 
   show(view: ViewName): void {
     this.chosenView.value = view;
-    const isAll = view === 'cluster' && this.chosenOverview.value === true;
-    history.replaceState(
-      history.state,
-      '',
-      location.hash.replace(screenInHash, isAll ? overviewHash : `#${view}`),
-    );
+    history.replaceState(history.state, '', location.hash.replace(screenInHash, `#${view}`));
   }
 
   /** Selects the panel beside the cluster diagram, and persists the choice. */
@@ -88,7 +80,6 @@ function screenHash(): string {
 }
 
 function viewOfHash(): ViewName | null {
-  if (screenHash() === overviewHash) return 'cluster';
   const hash = screenHash().slice(1);
   return hash === 'lobby' || hash === 'cluster' || hash === 'my-node' ? hash : null;
 }

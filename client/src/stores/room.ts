@@ -1,5 +1,13 @@
 import { QuorateError } from '../api/error.js';
-import type { GroupInfo, LessonInfo, RoomInfo, SuggestedCommandValues, TabInfo } from '../api/types.js';
+import type {
+  CurrentGroup,
+  GroupAssignment,
+  GroupInfo,
+  LessonInfo,
+  RoomInfo,
+  SuggestedCommandValues,
+  TabInfo,
+} from '../api/types.js';
 import type { RoomSignals } from '../room/index.js';
 import { commonText } from '../ui/text/common.text.js';
 
@@ -32,6 +40,16 @@ export function getGroups(room: OptionalRoom): readonly GroupInfo[] {
 /** Returns the group that this tab's node belongs to, if any. */
 export function getOwnGroup(room: OptionalRoom): GroupInfo | undefined {
   return getGroups(room).find((group) => group.own);
+}
+
+/** Returns the group that this tab works in or has opened. */
+export function getCurrentGroup(room: OptionalRoom): CurrentGroup | null {
+  return getRoomInfo(room)?.group ?? null;
+}
+
+/** Returns the activity that the groups are working on. */
+export function getAssignment(room: OptionalRoom): GroupAssignment | null {
+  return getRoomInfo(room)?.groupWork?.assignment ?? null;
 }
 
 /** Returns the lesson that the room is being taught, or null if there is none. */

@@ -76,6 +76,7 @@ export const noticesText = defineText('notices', {
 /** Text for a room that is split into groups, which each run their own cluster. */
 export const groupText = defineText('group', {
   name: (n: number) => `Group ${n}`,
+  pausedBy: (host: string) => `${host} has paused every group.`,
   onlyWatches: 'This tab is not in a group, so it can only watch.',
   count: (n: number) => formatCount(n, 'group'),
 });

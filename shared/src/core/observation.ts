@@ -90,6 +90,12 @@ export function findLeader(
   return newest.find(([, { leader }]) => leader !== null && older.includes(leader))?.[1].leader ?? null;
 }
 
+/** Returns whether a server has a request or an entry that it does not know to be committed. */
+export function hasPendingRequest({ lastIndex, commitIndex, detail }: Observation): boolean {
+  // PBFT and Multi-Paxos append a request to the log only once it is committed.
+  return lastIndex > commitIndex || Number(detail['waiting'] ?? detail['pendingRequests']) > 0;
+}
+
 /** Maximum length of a string in `Observation.detail`. Readers reject an observation with a longer one. */
 export const maxObservationDetailLength = 4_096;
 

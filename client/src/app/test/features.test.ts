@@ -20,7 +20,7 @@ function storesWithDialog(name: string | null): Stores {
 
 test('no two actions share a key', () => {
   const keys = getPageActions({ connection: null }).flatMap(({ shortcut }) => shortcut?.keys ?? []);
-  expect(keys).toContain('g');
+  expect(keys).toContain('ArrowRight');
   expect(keys).toEqual([...new Set(keys)]);
 });
 

@@ -106,13 +106,19 @@ export function formatPollResults(roomCode: string | undefined): readonly string
 }
 
 /** Formats a date as YYYY-MM-DD in the local time zone. */
-function formatLocalDate(date: Date): string {
+export function formatLocalDate(date: Date): string {
   const parts = [date.getFullYear(), date.getMonth() + 1, date.getDate()];
   return parts.map((part) => String(part).padStart(2, '0')).join('-');
 }
 
-function quoteCsvText(text: string): string {
+export function quoteCsvText(text: string): string {
   return quoteCsvField(stripMarkup(text));
+}
+
+/** Downloads lines as a CSV file. */
+export function saveCsv(name: string, lines: readonly string[]): void {
+  // Excel reads the file as UTF-8 only if it starts with a byte order mark.
+  saveLines(name, [`\uFEFF${lines.join('\n')}`]);
 }
 
 /** Downloads the results of the current room or, outside a room, all results that this browser has. */
@@ -120,7 +126,5 @@ export const savePollResults: Action = {
   label: () => pollsText.value.saveResults,
   title: () => pollsText.value.saveResultsTitle,
   isAvailable: ({ room }) => getRoomResults(getRoomInfo(room)?.code).length > 0,
-  // Excel reads the file as UTF-8 only if it starts with a byte order mark.
-  perform: ({ room }) =>
-    saveLines('quorate-polls.csv', [`\uFEFF${formatPollResults(getRoomInfo(room)?.code).join('\n')}`]),
+  perform: ({ room }) => saveCsv('quorate-polls.csv', formatPollResults(getRoomInfo(room)?.code)),
 };

@@ -4,7 +4,7 @@ import type { RecordedFailure } from '../../cluster/recordings/index.js';
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { getPageActions } from '../../screens/actions/page-actions.js';
-import { RunLayout } from '../../screens/cluster/ClusterView.js';
+import { ClusterView } from '../../screens/cluster/ClusterView.js';
 import { ContentsLink } from '../../screens/frame/ContentsLink.js';
 import { Overlay } from '../../screens/frame/Overlay.js';
 import { PreferenceButtons } from '../../screens/frame/PreferenceButtons.js';
@@ -89,7 +89,7 @@ export function RecordedPage({ runs }: Props) {
       ) : (
         <>
           {recorded.failure !== null && <FailureBanner failure={recorded.failure} />}
-          <RunLayout key={recorded.run} />
+          <ClusterView key={recorded.run} />
         </>
       )}
       <Overlay actions={getPageActions(stores)} />

@@ -3,14 +3,14 @@ import { chooseLesson } from './actions.js';
 import { classroomText } from './text.js';
 import '../../screens/lobby/start-card.css';
 
-/** The lobby's primary action for a teacher, which opens the list of lessons. */
+/** The lobby's card that opens the list of lessons. */
 export function TeachCard() {
   const text = classroomText.value;
   return (
     <section class="panel start-card" aria-label={text.cardTitle}>
       <h2>{text.cardTitle}</h2>
       <p class="muted">{text.cardIntro}</p>
-      <ActionButton action={{ ...chooseLesson, kind: () => 'main' }} />
+      <ActionButton action={chooseLesson} />
     </section>
   );
 }

@@ -1,4 +1,10 @@
-import { type Index, type RunId, serverInstanceName, Throttle } from '@quorate/shared/core';
+import {
+  hasPendingRequest,
+  type Index,
+  type RunId,
+  serverInstanceName,
+  Throttle,
+} from '@quorate/shared/core';
 import { type Runtime, realTimeTraceOptions } from '@quorate/shared/runtime';
 import { maxTraceDelayMs, type TraceEvent } from '@quorate/shared/trace';
 import type { NodeWorkerEnvironment } from './ports.js';
@@ -183,5 +189,5 @@ function significantFields({ run, observation, applied, decided, tally }: State)
   const { role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners } =
     observation;
   const fields = [role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners];
-  return [run, applied, decided, tally, ...fields];
+  return [run, applied, decided, tally, hasPendingRequest(observation), ...fields];
 }

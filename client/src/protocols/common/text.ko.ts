@@ -30,7 +30,7 @@ export const wording: typeof wordingText.value = {
   commandsWaitForLeader: '리더가 없습니다. 명령은 리더가 선출될 때까지 대기합니다.',
   leaderlessPartition: '리더가 없는',
   groupLeader: (name, epoch) => `리더 ${name}, ${epoch}`,
-  groupNoLeader: (epoch) => (epoch === '' ? '아직 리더 없음' : `리더 없음, ${epoch}`),
+  groupNoLeader: (epoch) => `리더 없음, ${epoch}`,
   partitionMinority: '리더를 소수 파티션에 두기',
 
   committedSoFar: '지금까지 커밋된 명령',
@@ -63,10 +63,6 @@ export const wording: typeof wordingText.value = {
   noReply: (needed, of) => `아직 응답이 없습니다. 커밋하려면 정족수(${of}개 중 ${needed}개)가 필요합니다.`,
   ownCommitted: (word) => `내 명령 ${appendKoreanParticle(word, '이/가')} 커밋되었습니다.`,
   ownNoQuorum: '정족수에 못 미쳐 명령이 커밋되지 않습니다.',
-  groupCommitted: (committed, last) =>
-    committed === last
-      ? `커밋 ${formatNumber(committed)}`
-      : `${formatNumber(last)}개 중 ${formatNumber(committed)}개 커밋`,
   matchIndex: '일치 인덱스',
   nextIndex: '다음 인덱스',
   solidEntry: '실선: 커밋됨',

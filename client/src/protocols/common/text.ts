@@ -31,8 +31,8 @@ export const wordingText = defineText('wording', {
   leaderOffline: (node: string) => `The leader, ${node}, went offline.`,
   commandsWaitForLeader: 'There is no leader. Your commands wait until there is one.',
   leaderlessPartition: 'a partition with no leader',
-  groupLeader: (name: string, epoch: string) => `leader ${name}, ${epoch}`,
-  groupNoLeader: (epoch: string) => (epoch === '' ? 'no leader yet' : `no leader, ${epoch}`),
+  groupLeader: (name: string, epoch: string) => `Leader ${name}, ${epoch}`,
+  groupNoLeader: (epoch: string) => `No leader, ${epoch}`,
   partitionMinority: 'Partition the leader into a minority',
 
   committedSoFar: 'Committed so far',
@@ -66,10 +66,6 @@ export const wordingText = defineText('wording', {
   noReply: (needed: number, of: number) => `No reply yet. Committing needs a quorum: ${needed} of ${of}.`,
   ownCommitted: (word: string) => `Your command ${word} is committed.`,
   ownNoQuorum: 'Without a quorum, your commands can’t commit.',
-  groupCommitted: (committed: number, last: number) =>
-    committed === last
-      ? `${formatNumber(committed)} committed`
-      : `${formatNumber(committed)} of ${formatNumber(last)} committed`,
   matchIndex: 'match index',
   nextIndex: 'next index',
   solidEntry: 'solid: committed',

@@ -77,8 +77,6 @@ export const multiPaxos: typeof multiPaxosText.value = {
     noReply: (needed, of) => `아직 응답이 없습니다. 정족수(${of}개 중 ${needed}개)가 수락해야 선택됩니다.`,
     ownCommitted: (command) => `내 명령 ${appendKoreanParticle(command, '이/가')} 선택되었습니다.`,
     ownNoQuorum: '정족수에 못 미쳐 명령이 선택되지 않습니다.',
-    groupCommitted: (chosen, last) =>
-      `${chosen === last ? '' : `${formatNumber(last)}개 중 `}${formatNumber(chosen)}개 선택됨`,
     solidEntry: '실선: 선택됨',
     dashedEntry: '점선: 수락됨',
     committedEntry: '선택됨',

@@ -79,8 +79,6 @@ export const multiPaxosText = defineText('multiPaxos', {
     noReply: (needed, of) => `No reply yet. It is chosen once a quorum accepts it: ${needed} of ${of}.`,
     ownCommitted: (command) => `Your command ${command} is chosen.`,
     ownNoQuorum: 'Without a quorum, your commands can’t be chosen.',
-    groupCommitted: (chosen, last) =>
-      `${formatNumber(chosen)}${chosen === last ? '' : ` of ${formatNumber(last)}`} chosen`,
     solidEntry: 'solid: chosen',
     dashedEntry: 'dashed: accepted',
     committedEntry: 'chosen',

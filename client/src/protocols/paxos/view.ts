@@ -8,7 +8,7 @@ import { combineText } from '../protocol-text.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { BallotsPanel, OwnBallots } from './BallotsPanel.js';
 import { getPaxosNodeState, getPaxosNodeStates } from './ballots.js';
-import { describeOutcome, describePaxos, summariseBallots } from './describe.js';
+import { describePaxos, summariseBallots } from './describe.js';
 import { ballotsText, paxosText } from './text.js';
 import { paxosTraceRules } from './trace-rules.js';
 
@@ -70,8 +70,5 @@ export const paxosView: ProtocolView = {
     ofNode,
     ofCluster: (running) =>
       running.some((each) => ofNode(each) === 'chosen') ? 'chosen' : ofCluster(running),
-  },
-  decision: {
-    describe: describeOutcome,
   },
 };

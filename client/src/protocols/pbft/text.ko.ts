@@ -128,7 +128,7 @@ export const pbft: typeof pbftText.value = {
     commandsWaitForLeader: '프라이머리가 없습니다. 명령은 뷰 변경이 끝날 때까지 대기합니다.',
     leaderlessPartition: '프라이머리가 없는',
     groupLeader: (name, view) => `프라이머리 ${name}, ${view}`,
-    groupNoLeader: (view) => (view === '' ? '아직 프라이머리 없음' : `프라이머리 없음, ${view}`),
+    groupNoLeader: (view) => `프라이머리 없음, ${view}`,
     partitionMinority: '프라이머리를 소수 파티션에 두기',
     pauseAtLead: '새 뷰가 시작될 때',
     committedWhy: (_holders, of, needed) =>

@@ -134,8 +134,8 @@ export const pbftText = defineText('pbft', {
     },
     commandsWaitForLeader: 'There is no primary. Your commands wait for a view change.',
     leaderlessPartition: 'a partition with no primary',
-    groupLeader: (name, view) => `primary ${name}, ${view}`,
-    groupNoLeader: (view) => (view === '' ? 'no primary yet' : `no primary, ${view}`),
+    groupLeader: (name, view) => `Primary ${name}, ${view}`,
+    groupNoLeader: (view) => `No primary, ${view}`,
     partitionMinority: 'Partition the primary into a minority',
     pauseAtLead: 'a new view starts',
     committedWhy: (_holders, of, needed) =>

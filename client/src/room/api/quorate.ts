@@ -59,7 +59,7 @@ import {
   validatePresetsOrHiddenWord,
 } from './checks.js';
 import { RoomFaultsApi } from './faults.js';
-import { buildGroupReport } from './group-report.js';
+import { GroupReportBuilder } from './group-report.js';
 import { maintainGroups } from './group-upkeep.js';
 import { RoomGroupsApi } from './groups.js';
 import { buildNewRunEntry } from './new-run.js';
@@ -144,7 +144,8 @@ export class Quorate implements QuorateApi {
     this.#requests.clearHistory();
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
-    room.groupReports.buildReport = () => buildGroupReport(room, observed);
+    const reports = new GroupReportBuilder(room, observed);
+    room.groupReports.buildReport = () => reports.build();
     maintainGroups(room);
     this.#startSafetyMonitor();
     const { summaries } = room.trace;

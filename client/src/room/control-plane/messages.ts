@@ -98,7 +98,11 @@ const ControlMessageSchema = v.variant('type', [
     key: GroupKeySchema,
     /** `unchanged` confirms the sender's last report, and `request` asks for that report again. */
     content: v.variant('kind', [
-      v.object({ kind: v.picklist(['current', 'outdated']), report: GroupReportSchema }),
+      v.object({
+        kind: v.picklist(['current', 'outdated']),
+        report: GroupReportSchema,
+        ageMs: CounterSchema,
+      }),
       v.object({ kind: v.literal('unchanged') }),
       v.object({ kind: v.literal('request') }),
     ]),

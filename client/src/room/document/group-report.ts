@@ -1,4 +1,5 @@
 import { CounterSchema } from '@quorate/shared/core';
+import { maxCommandTextLength, maxRecentCommands } from '@quorate/shared/trace';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
@@ -7,7 +8,7 @@ import { RunEntrySchema } from './document.js';
 import { GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
 import { GroupAnswersSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
-import { LessonProgressSchema } from './lesson.js';
+import { LessonProgressSchema, NodesSchema } from './lesson.js';
 
 export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object({
   members: v.pipe(
@@ -16,21 +17,44 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
   ),
   run: v.nullable(
     v.object({
-      ...v.pick(RunEntrySchema, ['id', 'protocol', 'voters', 'paused', 'isAgreementViolated']).entries,
+      ...v.pick(RunEntrySchema, ['id', 'protocol', 'voters', 'speed', 'paused', 'isAgreementViolated'])
+        .entries,
       leader: v.nullable(NodeIdSchema),
       epoch: CounterSchema,
+      isElecting: v.boolean(),
+      hasFaults: v.boolean(),
+      hasEquivocation: v.boolean(),
+      byzantineNodes: NodesSchema,
+      decided: v.pipe(
+        v.array(v.pipe(v.string(), v.maxLength(maxCommandTextLength))),
+        v.maxLength(maxRecentCommands),
+      ),
     }),
   ),
   lab: v.nullable(LabProgressSchema),
-  lesson: v.nullable(v.object({ step: CounterSchema, status: LessonProgressSchema.entries.status })),
+  lesson: v.nullable(v.pick(LessonProgressSchema, ['status', 'scenes', 'isSimulated'])),
+  openQuestion: v.nullable(GroupAnswersSchema.item.entries.question),
   answers: GroupAnswersSchema,
+  durationsMs: v.object({
+    noQuorum: v.nullable(CounterSchema),
+    noLeader: v.nullable(CounterSchema),
+    pendingRequest: v.nullable(CounterSchema),
+    noProgress: CounterSchema,
+  }),
 });
 
 /** What a tab stores about groups: its own group's document and, for a teacher, each group's latest report. */
 export const StoredGroupsSchema = v.object({
   document: v.nullable(SignedGroupDocumentSchema),
   reports: v.pipe(
-    v.array(v.object({ key: GroupKeySchema, report: GroupReportSchema })),
+    v.array(
+      v.object({
+        key: GroupKeySchema,
+        report: GroupReportSchema,
+        /** When the group stopped reporting, in ms since the Unix epoch. Null if it was still reporting. */
+        lostAtMs: v.nullable(v.number()),
+      }),
+    ),
     v.maxLength(maxGroups),
   ),
 });

@@ -11,6 +11,7 @@ import type { RoomSaver } from '../room-saver.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import type { GroupSync } from './group-sync.js';
+import { ageReport, continueOutages } from './report-durations.js';
 
 /** The interval at which a group's report is compared with the last one sent, in real ms. */
 const checkEveryMs = 500;
@@ -23,9 +24,11 @@ const saveEveryMs = 2_000;
 type ReportMessage = Extract<ControlMessage, { type: 'groupReport' }>;
 type Received = {
   readonly key: GroupKey;
-  readonly report: GroupReport;
-  /** Who sent the report, and when it was last confirmed. Null if the group is not reporting. */
-  source: { readonly from: NodeId; readonly atMs: number } | null;
+  report: GroupReport;
+  /** The time to which the report's durations refer, on the scheduler's clock. */
+  atMs: number;
+  /** Who sent the report. Null if the group is not reporting. */
+  source: NodeId | null;
 };
 
 export type GroupReportsDependencies = {
@@ -47,20 +50,30 @@ export type GroupReportsDependencies = {
  */
 export class GroupReports {
   /** Returns the state of this tab's group. The API provides it, because it has the nodes' observed states. */
-  buildReport: () => GroupReport | null = () => null;
+  buildReport: () => { readonly report: GroupReport; readonly fingerprint: string } | null = () => null;
   readonly #context: GroupReportsDependencies;
   readonly #received = new Map<number, Received>();
-  /** The report, as JSON, that each teacher last received from this tab. */
+  /** The fingerprint of the report that each teacher last received from this tab. */
   readonly #sent = new Map<NodeId, { readonly text: string; readonly atMs: number }>();
+  /** When this tab first saw each group at work, on the scheduler's clock. */
+  readonly #startedAtMs = new Map<number, number>();
   readonly #saving: Throttle;
   #cancelTimer: (() => void) | null = null;
 
   constructor(context: GroupReportsDependencies) {
     this.#context = context;
     const { saver, scheduler } = context;
-    for (const stored of saver.reports) this.#received.set(stored.key.number, { ...stored, source: null });
+    for (const { key, report, lostAtMs } of saver.reports) {
+      const ageMs = lostAtMs === null ? 0 : Math.max(0, scheduler.dateMs() - lostAtMs);
+      this.#received.set(key.number, { key, report, atMs: scheduler.now() - ageMs, source: null });
+    }
+    const toStored = ({ key, report, source, atMs }: Received) => ({
+      key,
+      report,
+      lostAtMs: source === null ? this.#toDateMs(atMs) : null,
+    });
     this.#saving = new Throttle(
-      () => saver.saveReports([...this.#received.values()].map(({ key, report }) => ({ key, report }))),
+      () => saver.saveReports([...this.#received.values()].map(toStored)),
       () => saveEveryMs,
       scheduler,
     );
@@ -69,16 +82,36 @@ export class GroupReports {
   list(): readonly GroupInfo[] {
     const { self, document } = this.#context;
     return (document.version?.document.groupWork?.groups ?? []).map((group) => {
-      const { report = null, source = null } = this.#received.get(group.number) ?? {};
+      const {
+        report = null,
+        source = null,
+        atMs = this.#startedAtMs.get(group.number),
+      } = this.#received.get(group.number) ?? {};
       const shown = document.group?.key.number === group.number;
-      return { ...group, own: group.members.includes(self), shown, report, isReporting: source !== null };
+      return {
+        ...group,
+        own: group.members.includes(self),
+        shown,
+        report,
+        isReporting: source !== null,
+        updatedAtMs: this.#toDateMs(atMs),
+      };
     });
+  }
+
+  #toDateMs(atMs = this.#context.scheduler.now()): number {
+    const { scheduler } = this.#context;
+    return scheduler.dateMs() - (scheduler.now() - atMs);
   }
 
   /** Applies a new version of either document. */
   follow(): void {
     for (const [number, { key }] of this.#received) if (!this.#isCurrent(key)) this.#received.delete(number);
-    if (this.#context.document.workingGroups !== null) this.#scheduleCheck();
+    const { document, scheduler } = this.#context;
+    if (document.workingGroups === null) return this.#startedAtMs.clear();
+    for (const { number } of document.workingGroups)
+      if (!this.#startedAtMs.has(number)) this.#startedAtMs.set(number, scheduler.now());
+    this.#scheduleCheck();
   }
 
   stop(): void {
@@ -105,24 +138,44 @@ export class GroupReports {
       this.#sent.delete(from);
       return;
     }
-    const source = { from, atMs: scheduler.now() };
     if (content.kind === 'unchanged') {
       // The stored report may be another member's, from the moment in which two of them were reporting.
-      if (before?.source?.from === from) before.source = source;
+      if (before?.source === from) this.#confirm(before);
       else if (from === this.#context.self) this.#sent.delete(from);
       else controlPlane.send(from, { type: 'groupReport', key, content: { kind: 'request' } });
       return;
     }
-    const received = { key, report: content.report, source: content.kind === 'current' ? source : null };
+    // A teacher's tab has done this for the reports that it passes on.
+    const report =
+      before?.source && this.#teachers.includes(this.#context.self)
+        ? continueOutages(ageReport(before.report, scheduler.now() - before.atMs), content.report)
+        : content.report;
+    const received = {
+      key,
+      report,
+      atMs: scheduler.now() - content.ageMs,
+      source: content.kind === 'current' ? from : null,
+    };
     this.#received.set(key.number, received);
     for (const projector of this.#listProjectors()) this.#forward(projector, received);
     this.#saving.request();
     changed.emit();
   }
 
-  #forward(projector: NodeId, { key, report, source }: Received): void {
+  #confirm(received: Received): void {
+    const nowMs = this.#context.scheduler.now();
+    received.report = ageReport(received.report, nowMs - received.atMs);
+    received.atMs = nowMs;
+  }
+
+  #forward(projector: NodeId, { key, report, source, atMs }: Received): void {
+    const ageMs = Math.round(this.#context.scheduler.now() - atMs);
     const kind = source === null ? 'outdated' : 'current';
-    this.#context.controlPlane.send(projector, { type: 'groupReport', key, content: { kind, report } });
+    this.#context.controlPlane.send(projector, {
+      type: 'groupReport',
+      key,
+      content: { kind, report, ageMs },
+    });
   }
 
   #scheduleCheck(): void {
@@ -140,10 +193,10 @@ export class GroupReports {
       const { source } = received;
       if (source === null) continue;
       // A projector page receives no confirmations, and relies on the teacher's tab while it has a link to it.
-      if (!this.#teachers.includes(self) && reachability.peers.has(source.from))
-        received.source = { ...source, atMs: scheduler.now() };
-      else if (scheduler.now() - source.atMs > reportTimeoutMs) {
+      if (!this.#teachers.includes(self) && reachability.peers.has(source)) this.#confirm(received);
+      else if (scheduler.now() - received.atMs > reportTimeoutMs) {
         received.source = null;
+        this.#saving.request();
         for (const projector of this.#listProjectors()) this.#forward(projector, received);
         changed.emit();
       }
@@ -154,16 +207,19 @@ export class GroupReports {
     const { self, document, groupSync, links, reachability, scheduler, controlPlane } = this.#context;
     const isReporter = groupSync.reporter === self;
     links.setReporting(isReporter);
-    const report = isReporter ? this.buildReport() : null;
-    if (report === null || document.group === null) return this.#sent.clear();
+    const built = this.buildReport();
+    if (!isReporter || built === null || document.group === null) return this.#sent.clear();
     const { key } = document.group;
-    const text = JSON.stringify([key, report]);
+    const { report, fingerprint } = built;
+    const text = JSON.stringify(key) + fingerprint;
     for (const teacher of this.#teachers.filter((node) => node === self || reachability.peers.has(node))) {
       const last = this.#sent.get(teacher);
       if (last?.text === text && scheduler.now() - last.atMs < confirmEveryMs) continue;
       this.#sent.set(teacher, { text, atMs: scheduler.now() });
       const content =
-        last?.text === text ? ({ kind: 'unchanged' } as const) : ({ kind: 'current', report } as const);
+        last?.text === text
+          ? ({ kind: 'unchanged' } as const)
+          : ({ kind: 'current', report, ageMs: 0 } as const);
       const message = { type: 'groupReport', key, content } as const;
       if (teacher === self) this.#receive(self, message);
       else if (controlPlane.send(teacher, message) === 'overflow') this.#sent.delete(teacher);

@@ -1,7 +1,8 @@
 import { isRunActive } from '../../cluster/cluster.js';
 import { requireConnection } from '../../stores/connection.js';
 import type { Stores } from '../../stores/index.js';
-import { isSpectator } from '../../stores/room.js';
+import { getAssignment, getHostName, isSpectator } from '../../stores/room.js';
+import { groupText } from '../../stores/text.js';
 import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
 import { setTheme, theme } from '../../ui/theme.js';
 import { features } from '../feature.js';
@@ -17,10 +18,11 @@ export const togglePause: Action = {
   shortcut: {
     keys: [' '],
     help: () => shortcutText.value.togglePause,
-    when: ({ cluster, navigation }) => isRunActive(cluster) && !navigation.isOverview.value,
+    when: ({ cluster }) => isRunActive(cluster),
   },
   isAvailable: ({ cluster }) => cluster.control !== null,
-  disabledReason: ({ commands }) => commands.hostOnlyReason(),
+  disabledReason: ({ commands, room }) =>
+    getAssignment(room)?.paused ? groupText.value.pausedBy(getHostName(room)) : commands.hostOnlyReason(),
   perform: controlRun((control, run, { cluster }) =>
     cluster.readStatus().paused ? control.resume(run) : control.pause(run),
   ),

@@ -7,18 +7,6 @@ import './cluster-view.css';
 /** The main screen, which shows either one run in detail or the overview of all groups. */
 export function ClusterView() {
   return (
-    <>
-      <Slot name="aboveClusterView" />
-      <Slot name="run">
-        <RunLayout />
-      </Slot>
-    </>
-  );
-}
-
-/** Lays out one run: the headline, the cluster diagram with its buttons, and the selected panel. */
-export function RunLayout() {
-  return (
     <main class="cluster-view">
       <HeadlineBar />
       <ClusterPanel hasInspector />

@@ -9,8 +9,14 @@ import {
 } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { type Stores, useStores } from '../../stores/index.js';
-import type { NavigationStore, ViewName } from '../../stores/navigation.js';
-import { canManageRoom, getGroups, getRoomInfo, getRoomLesson } from '../../stores/room.js';
+import type { ViewName } from '../../stores/navigation.js';
+import {
+  canManageRoom,
+  getAssignment,
+  getCurrentGroup,
+  getRoomInfo,
+  getRoomLesson,
+} from '../../stores/room.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { Menu } from '../../ui/Menu.js';
@@ -44,14 +50,14 @@ export function TopBar() {
   const isNarrow = useIsNarrow();
   const hasTabs = !useIsPageReplaced();
   const hasRunControls = showsRunControls(stores);
-  // The speed slider takes the place of the tab for the user's own node.
   const hasSpeed = hasRunControls && !isNarrow;
+  const views = listViews(stores, hasSpeed);
   const isCrowded = hasRunControls || isNarrow;
   const otherPage = connection === null ? <ContentsLink /> : <ActionButton action={openProjector} />;
   return (
     <header class="bar top-bar">
       {!(isNarrow && hasTabs) && <span class="brand">Quorate</span>}
-      {hasTabs && <ViewTabs views={hasSpeed ? ['lobby', 'cluster'] : ['lobby', 'cluster', 'my-node']} />}
+      {hasTabs && views.length > 1 && <ViewTabs views={views} />}
       {!isNarrow && <RunChip />}
       {canManageRoom(room) && <RejectedUpdatesBadge />}
       <span class="space" />
@@ -89,6 +95,7 @@ const openProjector: Action = {
 };
 
 const showOwnNode: Action = {
+  isAvailable: ({ room }) => getCurrentGroup(room) === null,
   label: () => viewsText.value['my-node'],
   perform: ({ navigation }) => navigation.show('my-node'),
 };
@@ -102,15 +109,14 @@ function RunChip() {
   return (
     <span class="chip run">
       <strong>{getRunProtocolText(cluster).name}</strong>
-      <Slot name="runSummary">
-        <RunSummary
-          parts={[
-            describeRunSize(cluster, others),
-            hasClients && topBarText.value.clients(others),
-            !canControl(cluster) && formatSpeed(speed),
-          ]}
-        />
-      </Slot>
+
+      <RunSummary
+        parts={[
+          describeRunSize(cluster, others),
+          hasClients && topBarText.value.clients(others),
+          !canControl(cluster) && formatSpeed(speed),
+        ]}
+      />
     </span>
   );
 }
@@ -119,26 +125,24 @@ function RunChip() {
  * Returns a label with the number of voters. For a broadcast protocol, it gives the number of all nodes,
  * including non-voters.
  */
-export function describeRunSize(cluster: Cluster, nonVoters: number): string {
+function describeRunSize(cluster: Cluster, nonVoters: number): string {
   const { voters, options } = cluster.status.value;
   const text = topBarText.value;
   if (getProtocolKind(cluster) === 'broadcast') return text.nodes(voters.length + nonVoters);
   return getRunProtocol(cluster).describeRoles?.(voters, options) ?? text.voters(voters.length);
 }
 
-export function RunSummary({ parts }: { readonly parts: readonly (string | false)[] }) {
+function RunSummary({ parts }: { readonly parts: readonly (string | false)[] }) {
   return parts
     .filter((part) => part !== false)
     .map((part, i) => <span key={part}>{` ${i === 0 ? '' : '· '}${part}`}</span>);
 }
 
-/**
- * Returns whether the screen shows all groups at once. A group is a subset of the room's tabs that runs its
- * own cluster.
- */
-export function showsAllGroups(navigation: NavigationStore): boolean {
-  const view = navigation.view.value;
-  return view === 'lobby' || (view === 'cluster' && navigation.isOverview.value);
+function listViews({ room }: Stores<'room'>, hasSpeed: boolean): readonly ViewName[] {
+  const group = getCurrentGroup(room);
+  if (group !== null) return group.own ? ['cluster', 'my-node'] : ['cluster'];
+  // The speed slider takes the place of the tab for the user's own node.
+  return hasSpeed ? ['lobby', 'cluster'] : ['lobby', 'cluster', 'my-node'];
 }
 
 function ViewTabs({ views }: { readonly views: readonly ViewName[] }) {
@@ -156,11 +160,11 @@ function ViewTabs({ views }: { readonly views: readonly ViewName[] }) {
 }
 
 /** Returns whether this tab can pause the displayed run and change its speed. */
-function showsRunControls({ cluster, room, navigation }: Stores): boolean {
-  // A lesson's script pauses and resumes the run itself.
-  if (!isRunActive(cluster) || !canControl(cluster) || getRoomLesson(room) !== null) return false;
-  // The controls apply to one run, so they are hidden while all groups are shown.
-  return getGroups(room).length === 0 || !showsAllGroups(navigation);
+function showsRunControls({ cluster, room }: Stores): boolean {
+  // Lessons and labs pause and resume the run themselves.
+  const isScripted =
+    getRoomLesson(room) !== null || (getAssignment(room)?.activity.kind ?? 'protocol') !== 'protocol';
+  return isRunActive(cluster) && canControl(cluster) && !isScripted;
 }
 
 function RunSpeed() {

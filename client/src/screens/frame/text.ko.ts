@@ -28,7 +28,6 @@ export const topBar: typeof topBarText.value = {
   code: '코드와 QR 코드 보기',
   voters: (n) => `투표 노드 ${n}개`,
   nodes: (n) => `노드 ${n}개`,
-  watching: (n) => `관람 ${n}`,
   clients: (n) => `클라이언트 ${n}개`,
   realTime: '실시간',
   slower: (times) => `${formatNumber(times)}배 느리게`,

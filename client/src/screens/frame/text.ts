@@ -29,7 +29,6 @@ export const topBarText = defineText('topBar', {
   code: 'Show the code and the QR code',
   voters: (n: number) => formatCount(n, 'voter'),
   nodes: (n: number) => formatCount(n, 'node'),
-  watching: (n: number) => `${n} watching`,
   clients: (n: number) => formatCount(n, 'client'),
   realTime: 'real time',
   slower: (times: number) => `${formatNumber(times)}× slower`,

@@ -1,9 +1,11 @@
 import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
 import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { enterRoom } from './enter-room.js';
 import { JoinForm } from './JoinForm.js';
 import { RejoinButtons } from './RejoinButtons.js';
+import { StudyGroupForm } from './StudyGroupForm.js';
 import { loadHostName } from './saved-names.js';
 import { homeText } from './text.js';
 import './home.css';
@@ -17,11 +19,9 @@ type Props = {
   readonly saveButton: ComponentChildren;
 };
 
-/** The home page, where a user hosts a class, joins one, or starts learning alone. */
+/** The home page, where a user hosts a class or a study group, joins one, or starts learning alone. */
 export function HomePage({ demo, contents, saveButton }: Props) {
-  const stores = useStores();
   const text = homeText.value;
-  const hostName = loadHostName();
   // `npm run site` marks its pages, which have no signaling server.
   const isStaticSite = document.documentElement.hasAttribute('data-static-site');
   return (
@@ -29,26 +29,7 @@ export function HomePage({ demo, contents, saveButton }: Props) {
       <div class="landing-entry">
         <h1>{text.title}</h1>
         <p class="landing-intro">{text.intro}</p>
-        <div class="buttons">
-          {isStaticSite ? (
-            <a class="button" href={text.urls.hosting}>
-              {text.hostButton}
-            </a>
-          ) : (
-            <Button
-              kind="main"
-              title={text.hostAs(hostName)}
-              onClick={() => enterRoom(stores, { host: hostName })}
-            >
-              {text.hostButton}
-            </Button>
-          )}
-          <a class={isStaticSite ? 'button main' : 'button'} href="playground/">
-            {text.learnAlone}
-          </a>
-        </div>
-        {!isStaticSite && <RejoinButtons />}
-        {isStaticSite ? <p class="muted">{text.staticSite}</p> : <JoinForm />}
+        {isStaticSite ? <StaticSiteEntry /> : <RoomEntry />}
       </div>
       <div class="panel landing-demo">{demo}</div>
       <p class="landing-links">
@@ -60,6 +41,50 @@ export function HomePage({ demo, contents, saveButton }: Props) {
       </p>
       <div class="landing-contents">{contents}</div>
     </main>
+  );
+}
+
+function RoomEntry() {
+  const stores = useStores();
+  const text = homeText.value;
+  const hostName = loadHostName();
+  const [isStudyGroup, setStudyGroup] = useState(false);
+  if (isStudyGroup) return <StudyGroupForm cancel={() => setStudyGroup(false)} />;
+  return (
+    <>
+      <div class="buttons">
+        <Button
+          kind="main"
+          title={text.hostAs(hostName)}
+          onClick={() => enterRoom(stores, { host: hostName })}
+        >
+          {text.hostButton}
+        </Button>
+        <Button onClick={() => setStudyGroup(true)}>{text.studyGroup}</Button>
+        <a class="button" href="playground/">
+          {text.learnAlone}
+        </a>
+      </div>
+      <RejoinButtons />
+      <JoinForm />
+    </>
+  );
+}
+
+function StaticSiteEntry() {
+  const text = homeText.value;
+  return (
+    <>
+      <div class="buttons">
+        <a class="button" href={text.urls.hosting}>
+          {text.hostButton}
+        </a>
+        <a class="button main" href="playground/">
+          {text.learnAlone}
+        </a>
+      </div>
+      <p class="muted">{text.staticSite}</p>
+    </>
   );
 }
 

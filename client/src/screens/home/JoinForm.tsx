@@ -1,3 +1,4 @@
+import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { requireConnection } from '../../stores/connection.js';
 import { useStores } from '../../stores/index.js';
@@ -50,20 +51,7 @@ export function JoinForm() {
           onInput={(event) => setCode(event.currentTarget.value)}
         />
       </label>
-      {room !== '' && (
-        <label>
-          {text.name}
-          <input
-            {...requiredField}
-            ref={nameField}
-            id="join-name"
-            value={name}
-            maxLength={maxNameLength}
-            autocapitalize="words"
-            onInput={(event) => setName(event.currentTarget.value)}
-          />
-        </label>
-      )}
+      {room !== '' && <NameField field={nameField} name={name} setName={setName} />}
       <div class="buttons">
         <Button kind={room === '' ? 'plain' : 'main'}>{text.joinButton}</Button>
         {room !== '' && (
@@ -73,5 +61,26 @@ export function JoinForm() {
         )}
       </div>
     </form>
+  );
+}
+
+export function NameField(props: {
+  readonly field: RefObject<HTMLInputElement | null>;
+  readonly name: string;
+  readonly setName: (name: string) => void;
+}) {
+  return (
+    <label>
+      {homeText.value.name}
+      <input
+        {...requiredField}
+        ref={props.field}
+        id="join-name"
+        value={props.name}
+        maxLength={maxNameLength}
+        autocapitalize="words"
+        onInput={(event) => props.setName(event.currentTarget.value)}
+      />
+    </label>
   );
 }

@@ -1,10 +1,12 @@
+import { maxGroupMembers } from '../../api/seating.js';
 import { requireConnection } from '../../stores/connection.js';
 import type { Stores } from '../../stores/index.js';
+import { requireRoom } from '../../stores/room.js';
 import { saveParticipantName } from './saved-names.js';
 
 /** How a user enters a room: as its host, as a named participant or as a spectator. */
 type RoomEntryRequest =
-  | { readonly host: string }
+  | { readonly host: string; readonly isStudyGroup?: true }
   | { readonly room: string; readonly key: string | null; readonly name: string }
   | { readonly room: string; readonly key: string | null; readonly watch: true };
 
@@ -13,17 +15,30 @@ type RoomEntryRequest =
  * returns to the home page and a reload continues with the same code and name.
  */
 export function enterRoom(
-  { connection, commands }: Stores<'connection' | 'commands'>,
+  { connection, commands, room }: Stores<'connection' | 'commands' | 'room'>,
   entry: RoomEntryRequest,
 ): void {
   if ('name' in entry) saveParticipantName(entry.name);
   history.pushState(null, '', searchOf(entry));
   commands.act(() => {
-    if ('host' in entry) return requireConnection(connection).host(entry.host);
+    if ('host' in entry)
+      return entry.isStudyGroup
+        ? hostStudyGroup({ connection, room }, entry.host)
+        : requireConnection(connection).host(entry.host);
     return 'watch' in entry
       ? requireConnection(connection).watch(entry.room, entry.key)
       : requireConnection(connection).join(entry.room, entry.name, entry.key);
   });
+}
+
+/** Opens a room in which everyone, including the host, is a member of one group. */
+async function hostStudyGroup(
+  { connection, room }: Stores<'connection' | 'room'>,
+  name: string,
+): Promise<void> {
+  saveParticipantName(name);
+  await requireConnection(connection).host(name);
+  await requireRoom(room).api.groups.split(maxGroupMembers, { includesHost: true });
 }
 
 function searchOf(entry: RoomEntryRequest): string {

@@ -3,10 +3,14 @@ import { defineText } from '../../ui/text/language.js';
 export const homeText = defineText('home', {
   title: 'Learn consensus by breaking it.',
   intro:
-    'Every browser tab in your class becomes a real Raft, Paxos, ZAB or PBFT node. Close a tab to crash it, or make it Byzantine, and see what the others do.',
+    'In a group lab, every table runs its own Raft or PBFT cluster, and every browser tab is a real node. Close a tab to crash it, or play a Byzantine node, and see what the others do.',
   hostButton: 'Host a class',
   hostAs: (name: string) => `Opens a room under the name “${name}”. You can rename your tab there.`,
   defaultHostName: 'Teacher',
+  studyGroup: 'Start a study group',
+  studyGroupIntro: 'For three to six people, without a teacher. You take part like everyone else.',
+  invite: 'Invite the others',
+  cancel: 'Cancel',
   learnAlone: 'Learn on your own',
   name: 'Your name',
   joinTitle: 'Join a class',

@@ -49,19 +49,15 @@ export function StartPanel() {
       )}
       <p class="muted protocol-description">{getProtocolView(protocol).text.value.description}</p>
       <Slot name="startOptions" />
-      <Slot name="startControls">
-        <VoterSummary />
-        <RunButtons action={isRunning ? stopRun : startRun} />
-      </Slot>
+
+      <VoterSummary />
+      <RunButtons action={isRunning ? stopRun : startRun} />
     </section>
   );
 }
 
-/**
- * Shows the number of voters and the faults that they tolerate. `tolerance` replaces the description of the
- * faults that a single cluster tolerates.
- */
-export function VoterSummary(props: { readonly tolerance?: string }) {
+/** Shows the number of voters and the faults that they tolerate. */
+function VoterSummary() {
   const stores = useStores();
   const protocol = getLobbyProtocol(stores);
   const { voters } = getVoterChoice(stores);
@@ -74,7 +70,7 @@ export function VoterSummary(props: { readonly tolerance?: string }) {
         // Emphasise the text if there are too few voters to tolerate a Byzantine node.
         <span class={toleratesNoByzantine ? '' : 'muted'}>
           {' '}
-          — {props.tolerance ?? describeFaultTolerance(protocol, voters.length)}
+          — {describeFaultTolerance(protocol, voters.length)}
         </span>
       )}
     </p>
@@ -82,7 +78,7 @@ export function VoterSummary(props: { readonly tolerance?: string }) {
 }
 
 /** Describes how many crashed and Byzantine nodes a cluster of this size tolerates. */
-export function describeFaultTolerance(protocol: string, voters: number): string {
+function describeFaultTolerance(protocol: string, voters: number): string {
   const text = lobbyText.value;
   if (voters === 0) return text.crashTolerance(null);
   const { byzantineNodes, crashes } = computeFaultTolerance(protocol, voters);
@@ -92,11 +88,11 @@ export function describeFaultTolerance(protocol: string, voters: number): string
 }
 
 /** The button that starts or stops a run, with the reason why it is disabled, and the Settings button. */
-export function RunButtons({ action }: { readonly action: Action }) {
+function RunButtons({ action }: { readonly action: Action }) {
   const stores = useStores();
   const isRunning = isRunActive(stores.cluster);
   const problem = isRunning ? null : (action.disabledReason?.(stores) ?? null);
-  // A teacher's primary action is to teach a lesson.
+  // A teacher's primary action is to start a group lab.
   const kind = () => (canManageRoom(stores.room) ? 'plain' : 'main');
   return (
     <>

@@ -3,7 +3,6 @@ import { isRunActive } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { rotateVoters, suggestStudentVoters, suggestVoters } from '../../model/membership/voters.js';
 import type { Stores } from '../../stores/index.js';
-import { features } from '../feature.js';
 import { getChosenProtocol } from './protocol-choice.js';
 
 /** The voters that the host has chosen, or null to use the suggested ones. */
@@ -11,11 +10,6 @@ const chosen = signal<readonly string[] | null>(null);
 
 export type VoterChoice = {
   readonly voters: readonly string[];
-  /**
-   * True if a feature has divided the room into several clusters. The listed voters are then those of all the
-   * clusters.
-   */
-  readonly isDivided: boolean;
   readonly isSuggested: boolean;
   /**
    * The voters to use in the next run so that other tabs get a turn. It has the same size as the current set.
@@ -32,13 +26,9 @@ export function getVoterChoice(stores: Stores<'cluster' | 'room' | 'roster'>): V
   const picked =
     chosen.value?.filter((id) => present.includes(id)) ??
     (room !== null && protocol === 'custom' ? suggestStudentVoters : suggestVoters)(roster.tabs, protocol);
-  const divided = features.value
-    .map(({ lobbyVoters }) => lobbyVoters?.(stores) ?? null)
-    .find((each) => each !== null);
-  const voters = divided ?? (isRunActive(cluster) ? cluster.status.value.voters : picked);
+  const voters = isRunActive(cluster) ? cluster.status.value.voters : picked;
   return {
     voters,
-    isDivided: divided !== undefined,
     isSuggested: chosen.value === null,
     next: rotateVoters(roster.tabs, voters),
   };

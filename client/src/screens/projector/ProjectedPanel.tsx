@@ -30,7 +30,10 @@ export function sendSelectedPanel(stores: Stores): () => void {
       navigation.stepPanel.value = null;
       hasSelected = false;
     }
-    hasSelected ||= navigation.panel.value !== previous.panel || navigation.stepPanel.value !== null;
+    hasSelected ||=
+      navigation.panel.value !== previous.panel ||
+      navigation.stepPanel.value !== null ||
+      navigation.groupPage.value !== null;
     previous = { step: step.value, panel: navigation.panel.value };
     const selected = hasSelected || isHost(room) ? describeSelectedPanel(stores) : null;
     untracked(() => room?.setProjectorPanel(selected));
@@ -39,6 +42,8 @@ export function sendSelectedPanel(stores: Stores): () => void {
 
 function describeSelectedPanel(stores: Stores): ProjectorPanel | null {
   const { room, navigation } = stores;
+  const page = navigation.groupPage.value;
+  if (page !== null) return { name: page.name, data: String(page.number) };
   const name = (getRoomLesson(room) === null ? navigation.panel : navigation.stepPanel).value;
   if (name === null) return null;
   const { projection, isAvailable } = getAllPanels().find((panel) => panel.name === name) ?? {};

@@ -1,3 +1,4 @@
+import { findGroupOf } from '../../api/seating.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { useStores } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
@@ -10,7 +11,6 @@ import { HeadlineBar } from '../cluster/headline/HeadlineBar.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { PlaybackIndicator } from '../cluster/playback/PlaybackIndicator.js';
 import { InvariantsStatus } from '../cluster/safety/InvariantsStatus.js';
-import { Slot } from '../feature.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import { ProjectedPanel } from './ProjectedPanel.js';
@@ -27,10 +27,9 @@ export function ProjectorView() {
   if (navigation.view.value === 'lobby') return <ProjectorLobby />;
   return (
     <main class="projector">
-      <Slot name="run">
-        <HeadlineBar />
-        <ProjectorPanes />
-      </Slot>
+      <HeadlineBar />
+      <ProjectorPanes />
+
       {/* The join address, for students who arrive late. */}
       <footer class="projector-footer">
         <p>
@@ -60,6 +59,7 @@ function ProjectorLobby() {
   const { room, roster } = useStores();
   const text = lobbyText.value;
   const invite = useInvite();
+  const groups = getGroups(room);
   const here = roster.tabs.filter(({ presence, watching }) => presence === 'here' && !watching);
   return (
     <main class="projector-lobby">
@@ -76,14 +76,17 @@ function ProjectorLobby() {
         </p>
         <h2>{narrationText.value.joinedCount(here.length)}</h2>
         <ul aria-live="polite">
-          {here.map((tab) => {
-            const group = getGroups(room).find(({ members }) => members.includes(tab.id));
-            return (
-              <li key={tab.id}>
-                {tabName(tab)} {group !== undefined && <small>{groupText.value.name(group.number)}</small>}
-              </li>
-            );
-          })}
+          {groups.map(({ number, members }) => (
+            <li key={number}>
+              <small>{groupText.value.name(number)}</small>{' '}
+              {members.map((id) => roster.nameOf(id)).join(', ')}
+            </li>
+          ))}
+          {here
+            .filter(({ id, host }) => findGroupOf(groups, id) === undefined && !(host && groups.length > 0))
+            .map((tab) => (
+              <li key={tab.id}>{tabName(tab)}</li>
+            ))}
         </ul>
       </section>
     </main>

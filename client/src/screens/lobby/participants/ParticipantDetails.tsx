@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { TabInfo } from '../../../api/types.js';
 import { canControl, isRunActive } from '../../../cluster/cluster.js';
@@ -7,7 +8,6 @@ import { canManageRoom, isHost, requireRoom } from '../../../stores/room.js';
 import { tabName } from '../../../stores/roster.js';
 import { Button } from '../../../ui/Button.js';
 import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
-import { Slot } from '../../feature.js';
 import { saveHostName } from '../../home/saved-names.js';
 import { homeText } from '../../home/text.js';
 import { formatBrowserName } from '../browser-name.js';
@@ -18,14 +18,34 @@ import './participants.css';
 
 const maxNameLength = 32;
 
-type Props = { readonly tab: TabInfo; readonly voters: readonly string[] };
-
-/** A tab's browser and connection, and the controls that make it a voter or a co-host, rename it or remove it. */
-export function ParticipantDetails({ tab, voters }: Props) {
+/** The checkbox that makes a tab a voter of the next run. */
+export function VoterCheckbox({
+  tab,
+  voters,
+}: {
+  readonly tab: TabInfo;
+  readonly voters: readonly string[];
+}) {
   const stores = useStores();
-  const { cluster, room } = stores;
-  const text = getLobbyText(stores);
-  const mayChoose = canControl(cluster) && !isRunActive(cluster) && getEligibleVoterTabs([tab]).length > 0;
+  const { cluster } = stores;
+  if (!canControl(cluster) || isRunActive(cluster) || getEligibleVoterTabs([tab]).length === 0) return null;
+  return (
+    <label class="vote-choice">
+      <input type="checkbox" checked={voters.includes(tab.id)} onChange={() => toggleVoter(voters, tab.id)} />
+      {getLobbyText(stores).willVote(tab.name)}
+    </label>
+  );
+}
+
+type Props = {
+  readonly tab: TabInfo;
+  /** The control that chooses the tab's role or group. */
+  readonly children: ComponentChildren;
+};
+
+/** A tab's browser and connection, and the controls that make it a co-host, rename it or remove it. */
+export function ParticipantDetails({ tab, children }: Props) {
+  const { room } = useStores();
   return (
     <>
       <p class="participant-about">
@@ -33,18 +53,7 @@ export function ParticipantDetails({ tab, voters }: Props) {
         <small>{formatBrowserName(tab)}</small>
         <small>{describeConnection(tab)}</small>
       </p>
-      {mayChoose && (
-        <Slot name="voterChoice" props={{ tab }}>
-          <label class="vote-choice">
-            <input
-              type="checkbox"
-              checked={voters.includes(tab.id)}
-              onChange={() => toggleVoter(voters, tab.id)}
-            />
-            {text.willVote(tab.name)}
-          </label>
-        </Slot>
-      )}
+      {children}
       {canManageRoom(room) && !tab.watching && <RenameForm key={tab.name} tab={tab} />}
       <ActionButton action={toggleCoHost(tab)} />
       <ActionButton action={removeTab(tab)} />

@@ -5,19 +5,18 @@ import { countTabs, getTabRole } from '../../../model/membership/tab-counts.js';
 import { getEligibleVoterTabs } from '../../../model/membership/tabs.js';
 import { getMinFaultTolerantVoterCount } from '../../../model/membership/voters.js';
 import { getProtocolName } from '../../../protocols/registry.js';
-import { useStores } from '../../../stores/index.js';
+import { useRoom, useStores } from '../../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../../stores/room.js';
 import { tabName } from '../../../stores/roster.js';
 import { Menu } from '../../../ui/Menu.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
-import { Slot } from '../../feature.js';
 import { openTabs } from '../open-tabs.js';
 import { getLobbyProtocol, getLobbyText } from '../protocol-choice.js';
 import { linkText, lobbyText, roomControlText } from '../text.js';
 import { getVoterChoice } from '../voter-choice.js';
 import { NodeTile } from './NodeTile.js';
-import { ParticipantDetails } from './ParticipantDetails.js';
+import { ParticipantDetails, VoterCheckbox } from './ParticipantDetails.js';
 import './participants.css';
 
 /** Shows who has joined. Clicking a participant opens a menu with their details and actions. */
@@ -26,7 +25,6 @@ export function ParticipantsPanel() {
   const { room } = stores;
   const text = getLobbyText(stores);
   const { voters } = getVoterChoice(stores);
-  const { removed = [], unreachable = [] } = getRoomInfo(room) ?? {};
   // A projector runs no node, so it is listed last and not counted.
   const tabs = getTabs(room).toSorted((a, b) => Number(a.watching) - Number(b.watching));
   const { here, vote, watch, closed } = countTabs(
@@ -39,25 +37,21 @@ export function ParticipantsPanel() {
         <h2>{text.tabs(here)}</h2>
         <p>{text.counts(vote, watch, closed)}</p>
       </header>
-      {unreachable.length > 0 && (
-        <p class="error" role="status">
-          {text.unreached(unreachable)}
-        </p>
-      )}
+      <UnreachableNotice />
       <ul class={`node-tiles ${tabs.length > maxLargeTiles ? 'is-compact' : ''}`}>
         {tabs.map((tab) => (
           <li key={tab.id} class="participant">
             <Menu title={<ParticipantTile tab={tab} voters={voters} />}>
-              <ParticipantDetails tab={tab} voters={voters} />
+              <ParticipantDetails tab={tab}>
+                <VoterCheckbox tab={tab} voters={voters} />
+              </ParticipantDetails>
             </Menu>
           </li>
         ))}
       </ul>
       {canManageRoom(room) && (
         <footer>
-          {removed.map((tab) => (
-            <ActionButton key={tab.id} action={readmitTab(tab)} />
-          ))}
+          <ReadmitButtons />
           <NextStepHint />
         </footer>
       )}
@@ -74,17 +68,12 @@ function ParticipantTile({ tab, voters }: TileProps) {
   const text = getLobbyText(useStores());
   const role = getTabRole(tab, voters);
   const isOffline = tab.presence !== 'here' || !isTabReachable(tab);
+  const roleLabel = tab.watching ? linkText.value.watching : role === 'votes' ? text.votes : text.watches;
   const title = describeTitle(tab);
   return (
     <NodeTile name={tabName(tab)} isVoter={role === 'votes'} isOffline={isOffline}>
       {title !== null && `${title} · `}
-      {isOffline ? (
-        linkText.value[tab.presence === 'here' ? tab.link : tab.presence]
-      ) : (
-        <Slot name="tabRole" props={{ tab }}>
-          {tab.watching ? linkText.value.watching : role === 'votes' ? text.votes : text.watches}
-        </Slot>
-      )}
+      {isOffline ? linkText.value[tab.presence === 'here' ? tab.link : tab.presence] : roleLabel}
     </NodeTile>
   );
 }
@@ -110,6 +99,21 @@ function NextStepHint() {
       <ActionButton action={openTabs(missing)} />
     </>
   );
+}
+
+export function UnreachableNotice() {
+  const names = getRoomInfo(useRoom())?.unreachable ?? [];
+  if (names.length === 0) return null;
+  return (
+    <p class="error" role="status">
+      {lobbyText.value.unreached(names)}
+    </p>
+  );
+}
+
+export function ReadmitButtons() {
+  const removed = getRoomInfo(useRoom())?.removed ?? [];
+  return removed.map((tab) => <ActionButton key={tab.id} action={readmitTab(tab)} />);
 }
 
 function readmitTab({ id, name }: Pick<TabInfo, 'id' | 'name'>): Action {

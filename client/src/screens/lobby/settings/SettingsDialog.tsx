@@ -8,7 +8,6 @@ import { canManageRoom, getRoomInfo, isHost, requireRoom } from '../../../stores
 import { Button } from '../../../ui/Button.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
-import { Slot } from '../../feature.js';
 import { SpeedSlider } from '../../frame/SpeedSlider.js';
 import { HostKey, toggleSignaling } from '../invite/InvitePanel.js';
 import { openTabs } from '../open-tabs.js';
@@ -58,7 +57,7 @@ function Section(props: { readonly title: string; readonly children: ComponentCh
 function RunSection() {
   const stores = useStores();
   const text = getLobbyText(stores);
-  const { voters, isDivided, isSuggested, next } = getVoterChoice(stores);
+  const { voters, isSuggested, next } = getVoterChoice(stores);
   const speed = chosenSpeed.value;
   return (
     <Section title={roomSettingsText.value.nextRun}>
@@ -71,8 +70,7 @@ function RunSection() {
       {getProtocolView(getLobbyProtocol(stores)).hasElectionTimeout === true && (
         <p class="hint">{text.electionTakes(commonText.value.ms(electionMs / speed))}</p>
       )}
-      <Slot name="runSettings" />
-      {!isDivided && (
+      {!getRoomInfo(stores.room)?.groupWork && (
         <div class="buttons">
           <p>
             <span class="muted">{text.voters}</span> {voters.map((id) => stores.roster.nameOf(id)).join(', ')}

@@ -1,0 +1,124 @@
+import { maxGroupMembers } from '../../api/seating.js';
+import type { Group, GroupActivity, GroupWork } from '../../api/types.js';
+import { canControl, isRunActive } from '../../cluster/cluster.js';
+import { type Action, controlRoom } from '../../screens/actions/action.js';
+import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
+import type { Stores } from '../../stores/index.js';
+import { canManageRoom, getAssignment, getOwnGroup } from '../../stores/room.js';
+import { groupText } from '../../stores/text.js';
+import { describeActivity } from './activity.js';
+import { showGroupPage } from './group-page.js';
+import { listStudents } from './lobby/tables.js';
+import { groupLobbyText } from './lobby/text.js';
+import { groupsText } from './text.js';
+
+/** The smallest size at which every lab runs on real tabs. */
+export const defaultGroupSize = 4;
+
+function isTeacher({ room }: Stores<'room'>): boolean {
+  return canManageRoom(room) && getOwnGroup(room) === undefined;
+}
+
+export const formGroups: Action = {
+  label: () => groupLobbyText.value.formGroups,
+  title: () => groupLobbyText.value.formGroupsTitle,
+  kind: () => 'main',
+  perform: controlRoom(async (api, { cluster }) => {
+    if (isRunActive(cluster)) await api.stop();
+    await api.groups.split(defaultGroupSize);
+  }),
+};
+
+export const dissolveGroups: Action = {
+  label: () => groupLobbyText.value.dissolve,
+  kind: () => 'quiet',
+  perform: controlRoom(({ groups }) => groups.merge()),
+};
+
+export function joinGroup({ number, members }: Group): Action {
+  const isOwn = ({ room }: Stores): boolean => getOwnGroup(room)?.number === number;
+  return {
+    label: () => groupText.value.name(number),
+    isPressed: isOwn,
+    disabledReason: (stores) =>
+      members.length < maxGroupMembers || isOwn(stores) ? null : groupLobbyText.value.full,
+    perform: controlRoom(({ groups }) => groups.join(number)),
+  };
+}
+
+export function startActivity(work: GroupWork, activity: GroupActivity): Action {
+  return {
+    label: () => groupLobbyText.value.start(describeActivity(activity).title),
+    kind: () => 'main',
+    disabledReason: ({ room }) =>
+      listStudents(work, room).length === 0 ? groupLobbyText.value.needsStudents : null,
+    perform: controlRoom(async ({ groups, speed }) => {
+      await speed.set(chosenSpeed.peek());
+      await groups.start(activity);
+    }),
+  };
+}
+
+export const toggleAllPaused: Action = {
+  label: ({ room }) => groupsText.value[getAssignment(room)?.paused ? 'resumeAll' : 'pauseAll'],
+  shortcut: { keys: [' '] },
+  isAvailable: isTeacher,
+  perform: controlRoom(({ groups }, { room }) => groups.setPaused(getAssignment(room)?.paused !== true)),
+};
+
+export const compareResults: Action = {
+  label: () => groupsText.value.compare,
+  kind: () => 'main',
+  isAvailable: ({ room }) => getAssignment(room)?.activity.kind !== 'protocol',
+  perform: (stores) => showGroupPage(stores, { name: 'results', number: 1 }),
+};
+
+export const showOverview: Action = {
+  label: () => `← ${groupsText.value.allGroups}`,
+  isAvailable: isTeacher,
+  perform: (stores) => showGroupPage(stores, null),
+};
+
+export const openSeating: Action = {
+  label: () => groupsText.value.moveStudents,
+  perform: ({ navigation }) => navigation.toggleOverlay('seating'),
+};
+
+export const chooseRound: Action = {
+  label: () => `${groupsText.value.moveAll}…`,
+  isAvailable: ({ room }) => getAssignment(room)?.activity.kind !== 'protocol',
+  perform: ({ navigation }) => navigation.toggleOverlay('move-groups'),
+};
+
+export function moveGroups(round: number, label: string): Action {
+  return {
+    label: () => label,
+    perform: controlRoom(async ({ groups }, { navigation }) => {
+      await groups.moveTo(round);
+      navigation.overlay.value = null;
+    }),
+  };
+}
+
+export const confirmEnd: Action = {
+  label: () => `${groupsText.value.end}…`,
+  isAvailable: ({ room }) => canManageRoom(room),
+  perform: ({ navigation }) => navigation.toggleOverlay('end-activity'),
+};
+
+export const endActivity: Action = {
+  label: () => groupsText.value.end,
+  isAvailable: ({ room }) => canManageRoom(room),
+  perform: controlRoom(async ({ groups }, { navigation }) => {
+    await groups.stop();
+    navigation.overlay.value = null;
+  }),
+};
+
+/** Starts a new run in a group that is experimenting freely. */
+export const restartCluster: Action = {
+  label: () => groupsText.value.restart,
+  title: () => groupsText.value.restartTitle,
+  isAvailable: ({ cluster, navigation }) => canControl(cluster) && !navigation.isProjector,
+  perform: controlRoom(({ groups }) => groups.restart()),
+};

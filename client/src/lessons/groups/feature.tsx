@@ -1,0 +1,77 @@
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { isRunActive } from '../../cluster/cluster.js';
+import { ActionButton } from '../../screens/actions/action.js';
+import { leaveRoom, toggleProjector, toggleRoomCode } from '../../screens/actions/page-actions.js';
+import type { Feature } from '../../screens/feature.js';
+import { type Stores, useStores } from '../../stores/index.js';
+import {
+  canManageRoom,
+  getAssignment,
+  getCurrentGroup,
+  getOwnGroup,
+  getRoomInfo,
+  isSpectator,
+} from '../../stores/room.js';
+import { confirmEnd, toggleAllPaused } from './actions.js';
+import { GroupBar, StoppedCluster } from './GroupBar.js';
+import { followGroupPage } from './group-page.js';
+import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
+import { SeatingPanel } from './lobby/SeatingPanel.js';
+import { EndActivityDialog, MoveGroupsDialog } from './overview/dialogs.js';
+import { Overview } from './overview/Overview.js';
+import { ResultsPage } from './results/ResultsPage.js';
+
+/** The screens around group work: its lobby, the teacher's overview and the comparison of results. */
+export const groups: Feature = {
+  slots: {
+    aboveStart: ({ room }) => canManageRoom(room) && <GroupLabsCard />,
+    page: renderPage,
+    notices: ({ room }) => {
+      const [group, assignment] = [getCurrentGroup(room), getAssignment(room)];
+      return group !== null && assignment !== null && <GroupBar group={group} assignment={assignment} />;
+    },
+    background: (stores) => isSupervising(stores) && <GroupPageFollower />,
+    menuItems: ({ room }) =>
+      getCurrentGroup(room)?.own === true && (
+        <ActionButton action={canManageRoom(room) ? confirmEnd : leaveRoom} />
+      ),
+    dialog: ({ room }, { name }) => {
+      const work = getRoomInfo(room)?.groupWork;
+      if (!work?.assignment) return false;
+      const { activity } = work.assignment;
+      if (name === 'seating') return <SeatingPanel work={work} />;
+      if (name === 'move-groups') return <MoveGroupsDialog activity={activity} />;
+      return name === 'end-activity' && <EndActivityDialog activity={activity} />;
+    },
+  },
+  replacementActions: ({ room }) =>
+    getAssignment(room) !== null && getCurrentGroup(room) === null
+      ? [toggleAllPaused, toggleProjector, toggleRoomCode]
+      : null,
+};
+
+/** Returns whether this tab oversees all groups, as a teacher's tab and a projector page do. */
+function isSupervising({ room }: Stores<'room'>): boolean {
+  return (canManageRoom(room) || isSpectator(room)) && getOwnGroup(room) === undefined;
+}
+
+function renderPage(stores: Stores): JSX.Element | false {
+  const { cluster, room, navigation } = stores;
+  const info = getRoomInfo(room);
+  if (!info?.groupWork || isRunActive(cluster) || info.lesson !== null || info.poll !== null) return false;
+  const { groupWork: work, group } = info;
+  const { assignment } = work;
+  if (assignment === null) return !navigation.isProjector && <GroupLobby work={work} />;
+  if (group !== null) return assignment.activity.kind === 'protocol' && <StoppedCluster />;
+  if (!isSupervising(stores)) return <GroupLobby work={work} />;
+  const page = navigation.groupPage.value;
+  if (page?.name === 'results') return <ResultsPage activity={assignment.activity} shown={page.number} />;
+  return <Overview assignment={assignment} />;
+}
+
+function GroupPageFollower() {
+  const stores = useStores();
+  useEffect(() => followGroupPage(stores), [stores.room]);
+  return null;
+}

@@ -1,0 +1,32 @@
+import { computed } from '@preact/signals';
+import type { Stores } from '../../stores/index.js';
+import type { GroupPage } from '../../stores/navigation.js';
+import { getAssignment, getGroups, getRoomInfo, isSpectator, requireRoom } from '../../stores/room.js';
+
+type PageStores = Stores<'room' | 'navigation' | 'selection'>;
+
+/** Opens a group or the results, or returns to the overview if `page` is null. */
+export function showGroupPage({ room, navigation, selection }: PageStores, page: GroupPage | null): void {
+  selection.inspect(null);
+  requireRoom(room).api.groups.show(page?.name === 'group' ? page.number : undefined);
+  navigation.groupPage.value = page;
+}
+
+/**
+ * Returns to the overview when the activity changes, and makes a projector page show the same page as the
+ * teacher. Returns a function that stops doing so.
+ */
+export function followGroupPage(stores: PageStores): () => void {
+  const { room } = stores;
+  const findProjected = (): GroupPage | null => {
+    const { name, data } = getRoomInfo(room)?.projectorPanel ?? {};
+    const number = Number(data);
+    if (name === 'results') return { name, number };
+    return name === 'group' && getGroups(room).some((group) => group.number === number)
+      ? { name, number }
+      : null;
+  };
+  const findPage = () => (isSpectator(room) && getAssignment(room) !== null ? findProjected() : null);
+  const key = computed(() => JSON.stringify([getAssignment(room)?.serial, findPage()]));
+  return key.subscribe(() => showGroupPage(stores, findPage()));
+}

@@ -1,0 +1,80 @@
+import type { GroupWork } from '../../../api/types.js';
+import { ActionButton } from '../../../screens/actions/action.js';
+import { joiningText } from '../../../screens/home/text.js';
+import { InvitePanel } from '../../../screens/lobby/invite/InvitePanel.js';
+import { lobbyText } from '../../../screens/lobby/text.js';
+import { KeepScreenOnHint, LeaveButton } from '../../../screens/lobby/WaitingPanel.js';
+import { useRoom } from '../../../stores/index.js';
+import { canManageRoom, getHostName, getOwnGroup } from '../../../stores/room.js';
+import { groupText } from '../../../stores/text.js';
+import { formGroups, joinGroup } from '../actions.js';
+import { formatMemberNames } from '../names.js';
+import { ActivityPanel } from './ActivityPanel.js';
+import { SeatingPanel } from './SeatingPanel.js';
+import { listTables } from './tables.js';
+import { groupLobbyText } from './text.js';
+import '../../../screens/lobby/start-card.css';
+import './group-lobby.css';
+
+type Props = { readonly work: GroupWork };
+
+/** The lobby's primary action for a teacher, which divides the class into groups. */
+export function GroupLabsCard() {
+  const text = groupLobbyText.value;
+  return (
+    <section class="panel start-card" aria-label={text.cardTitle}>
+      <h2>{text.cardTitle}</h2>
+      <p class="muted">{text.cardIntro}</p>
+      <ActionButton action={formGroups} />
+    </section>
+  );
+}
+
+/** The lobby of a room that is divided into groups. A latecomer also sees it until they have a group. */
+export function GroupLobby({ work }: Props) {
+  if (!canManageRoom(useRoom())) return <StudentLobby work={work} />;
+  return (
+    <main class="group-lobby">
+      <InvitePanel />
+      <SeatingPanel work={work} />
+      <ActivityPanel work={work} />
+    </main>
+  );
+}
+
+function StudentLobby({ work }: Props) {
+  const room = useRoom();
+  const text = groupLobbyText.value;
+  const own = getOwnGroup(room);
+  const canChoose = work.seating === 'choice';
+  return (
+    <main class="student-lobby">
+      {own === undefined ? (
+        <>
+          <h1>{canChoose ? text.chooseGroup : joiningText.value.joined}</h1>
+          <p class="muted">{canChoose ? text.chooseGroupHint : text.willBeSeated(getHostName(room))}</p>
+        </>
+      ) : (
+        <>
+          <h1>{text.ownGroup(own.number)}</h1>
+          <p class="own-group-members">{formatMemberNames(room, own.members)}</p>
+          <p class="muted">{lobbyText.value.willStart(getHostName(room))}</p>
+        </>
+      )}
+      {canChoose && (
+        <div class="table-choice">
+          {listTables(work, room).map(({ number, members }) => (
+            <ActionButton key={number} action={joinGroup({ number, members })}>
+              <strong>{groupText.value.name(number)}</strong>{' '}
+              <span>{members.length === 0 ? text.empty : formatMemberNames(room, members)}</span>
+            </ActionButton>
+          ))}
+        </div>
+      )}
+      <KeepScreenOnHint />
+      <div>
+        <LeaveButton />
+      </div>
+    </main>
+  );
+}

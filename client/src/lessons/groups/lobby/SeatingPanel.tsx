@@ -1,0 +1,93 @@
+import type { GroupWork, TabInfo } from '../../../api/types.js';
+import { isTabResponding } from '../../../model/membership/tabs.js';
+import { ActionButton } from '../../../screens/actions/action.js';
+import { openTabs } from '../../../screens/lobby/open-tabs.js';
+import { ParticipantDetails } from '../../../screens/lobby/participants/ParticipantDetails.js';
+import { ReadmitButtons, UnreachableNotice } from '../../../screens/lobby/participants/ParticipantsPanel.js';
+import { useRoom, useStores } from '../../../stores/index.js';
+import { getTabs, requireRoom } from '../../../stores/room.js';
+import { groupText } from '../../../stores/text.js';
+import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
+import { Menu } from '../../../ui/Menu.js';
+import { defaultGroupSize } from '../actions.js';
+import { listStudents, listTables, listUnseated } from './tables.js';
+import { groupLobbyText } from './text.js';
+import './group-lobby.css';
+
+type Props = { readonly work: GroupWork };
+
+/** Lists the groups for the host. Selecting a student opens a menu that moves, renames or removes them. */
+export function SeatingPanel({ work }: Props) {
+  const room = useRoom();
+  const isNarrow = useIsNarrow();
+  const text = groupLobbyText.value;
+  const students = listStudents(work, room);
+  const unseated = listUnseated(work, room);
+  const missing = defaultGroupSize - students.length;
+  return (
+    <section class="panel seating" aria-label={text.groups}>
+      <h2>{text.counts(students.length, work.groups.length)}</h2>
+      <UnreachableNotice />
+      <ul class="seating-groups">
+        {work.groups.map(({ number, members }) => (
+          <SeatingRow
+            key={number}
+            work={work}
+            title={groupText.value.name(number)}
+            tabs={getTabs(room).filter(({ id }) => members.includes(id))}
+          />
+        ))}
+        {unseated.length > 0 && <SeatingRow work={work} title={text.unseated} tabs={unseated} />}
+      </ul>
+      <footer class="buttons">
+        <ReadmitButtons />
+        {!work.includesHost && <p class="hint">{students.length === 0 ? text.noStudents : text.moveHint}</p>}
+        {missing > 0 && !isNarrow && <ActionButton action={openTabs(missing)} />}
+      </footer>
+    </section>
+  );
+}
+
+function SeatingRow({
+  work,
+  title,
+  tabs,
+}: Props & { readonly title: string; readonly tabs: readonly TabInfo[] }) {
+  return (
+    <li>
+      <h3>{title}</h3>
+      <div class="buttons">
+        {tabs.map((tab) => (
+          <Menu key={tab.id} title={isTabResponding(tab) ? tab.name : groupLobbyText.value.offline(tab.name)}>
+            <ParticipantDetails tab={tab}>
+              <GroupSelect work={work} tab={tab} />
+            </ParticipantDetails>
+          </Menu>
+        ))}
+      </div>
+    </li>
+  );
+}
+
+function GroupSelect({ work, tab }: Props & { readonly tab: TabInfo }) {
+  const { room, commands } = useStores();
+  const text = groupLobbyText.value;
+  const current = work.groups.find(({ members }) => members.includes(tab.id));
+  return (
+    <select
+      class="button"
+      aria-label={text.groupOf(tab.name)}
+      value={current?.number ?? ''}
+      onChange={({ currentTarget: { value } }) =>
+        commands.act(() => requireRoom(room).api.groups.join(Number(value), tab.id))
+      }
+    >
+      {current === undefined && <option value="">{text.unseated}</option>}
+      {listTables(work, room).map(({ number }) => (
+        <option key={number} value={number}>
+          {groupText.value.name(number)}
+        </option>
+      ))}
+    </select>
+  );
+}

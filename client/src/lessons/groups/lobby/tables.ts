@@ -1,0 +1,31 @@
+import { maxGroups } from '../../../api/seating.js';
+import type { Group, GroupWork, TabInfo } from '../../../api/types.js';
+import { getEligibleVoterTabs } from '../../../model/membership/tabs.js';
+import type { RoomSignals } from '../../../room/index.js';
+import { getTabs } from '../../../stores/room.js';
+
+/** Minimum number of groups on offer, so that the first student to arrive can already sit at table 6. */
+const minTables = 6;
+
+/** Returns the open tabs that take part in group work. */
+export function listStudents({ includesHost }: GroupWork, room: RoomSignals | null): readonly TabInfo[] {
+  return getEligibleVoterTabs(getTabs(room)).filter(({ host, coHost }) => includesHost || !(host || coHost));
+}
+
+/** Returns the groups that a student can join. Before the start, they include empty ones. */
+export function listTables(work: GroupWork, room: RoomSignals | null): readonly Group[] {
+  const { groups, size, assignment } = work;
+  if (assignment !== null) return groups;
+  const needed = Math.ceil(listStudents(work, room).length / size);
+  const count = Math.max(minTables, needed + 1, (groups.at(-1)?.number ?? 0) + 1);
+  return Array.from(
+    { length: Math.min(count, maxGroups) },
+    (_, i) => groups.find(({ number }) => number === i + 1) ?? { number: i + 1, members: [] },
+  );
+}
+
+export function listUnseated(work: GroupWork, room: RoomSignals | null): readonly TabInfo[] {
+  return listStudents(work, room).filter(
+    ({ id }) => !work.groups.some(({ members }) => members.includes(id)),
+  );
+}

@@ -1,0 +1,15 @@
+import type { RoomSignals } from '../../room/index.js';
+import { getTabs } from '../../stores/room.js';
+
+/** Returns the name of a tab in any group, or undefined if `id` is not a tab's id. */
+export function findTabName(room: RoomSignals | null, id: string): string | undefined {
+  return getTabs(room).find((tab) => tab.id === id)?.name;
+}
+
+export function getMemberName(room: RoomSignals | null, id: string): string {
+  return findTabName(room, id) ?? id.slice(0, 6);
+}
+
+export function formatMemberNames(room: RoomSignals | null, members: readonly string[]): string {
+  return members.map((id) => getMemberName(room, id)).join(', ');
+}

@@ -1,0 +1,90 @@
+import type { GroupAssignment } from '../../../api/types.js';
+import { ActionButton } from '../../../screens/actions/action.js';
+import { toggleRoomCode } from '../../../screens/actions/page-actions.js';
+import { formatRoomCode, useInvite } from '../../../screens/lobby/invite/invite.js';
+import { useStores } from '../../../stores/index.js';
+import { getGroups, getRoomInfo } from '../../../stores/room.js';
+import { groupText } from '../../../stores/text.js';
+import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { Menu } from '../../../ui/Menu.js';
+import { chooseRound, compareResults, confirmEnd, openSeating, toggleAllPaused } from '../actions.js';
+import { describeActivity } from '../activity.js';
+import { ClassPage } from '../ClassPage.js';
+import { listUnseated } from '../lobby/tables.js';
+import { getMemberName } from '../names.js';
+import { groupsText } from '../text.js';
+import { GroupRow } from './GroupRow.js';
+import { describeGroup } from './group-status.js';
+import { groupStatusText } from './text.js';
+import './overview.css';
+
+/** Maximum number of groups whose full rows fit on one screen. */
+const maxFullRows = 6;
+/** Maximum number of groups that fit on the projector with two lines each. */
+const maxDenseRows = 14;
+
+/** Shows one row for each group, and highlights the groups that need help. */
+export function Overview({ assignment }: { readonly assignment: GroupAssignment }) {
+  const { room } = useStores();
+  usePeriodicRerender(500);
+  const text = groupsText.value;
+  const { activity } = assignment;
+  const rows = getGroups(room).map((group) => ({
+    group,
+    status: describeGroup(assignment, group, room?.dateMs() ?? 0, (id) => getMemberName(room, id)),
+  }));
+  const stuckCount = rows.filter(({ status }) => status.kind === 'stuck').length;
+  const caption = [
+    text.kinds[activity.kind],
+    groupText.value.count(rows.length),
+    ...(assignment.paused ? [groupStatusText.value.paused] : []),
+    ...(stuckCount > 0 ? [groupStatusText.value.needHelp(stuckCount)] : []),
+  ];
+  const density =
+    rows.length > maxDenseRows ? 'is-long is-crowded' : rows.length > maxFullRows ? 'is-long' : '';
+  return (
+    <ClassPage caption={caption.join(' · ')} title={describeActivity(activity).title} controls={<Controls />}>
+      <ul class={`group-rows ${density}`} aria-label={text.allGroups}>
+        {rows.map((row) => (
+          <GroupRow key={row.group.number} activity={activity} {...row} />
+        ))}
+      </ul>
+      <Latecomers />
+    </ClassPage>
+  );
+}
+
+function Controls() {
+  return (
+    <>
+      <ActionButton action={toggleAllPaused} />
+      <ActionButton action={compareResults} />
+      <Menu title={groupsText.value.more}>
+        <ActionButton action={chooseRound} />
+        <ActionButton action={openSeating} />
+        <ActionButton action={toggleRoomCode} />
+        <hr />
+        <ActionButton action={confirmEnd} />
+      </Menu>
+    </>
+  );
+}
+
+/** Shows how to join, and who has joined without choosing a group. */
+function Latecomers() {
+  const { room } = useStores();
+  const invite = useInvite();
+  const work = getRoomInfo(room)?.groupWork;
+  const names = work ? listUnseated(work, room).map(({ name }) => name) : [];
+  return (
+    <footer class="latecomers">
+      <p>
+        <span class="muted">
+          {groupsText.value.latecomers} {invite.address}
+        </span>{' '}
+        <strong>{formatRoomCode(invite.code)}</strong>
+      </p>
+      {names.length > 0 && <p>{groupStatusText.value.unseated(names.join(', '))}</p>}
+    </footer>
+  );
+}

@@ -1,0 +1,36 @@
+import type { GroupActivity } from '../../../api/types.js';
+import { ActionButton } from '../../../screens/actions/action.js';
+import { endActivity, moveGroups } from '../actions.js';
+import { describeActivity } from '../activity.js';
+import { saveResults } from '../results/results-csv.js';
+import { groupsText } from '../text.js';
+import './overview.css';
+
+type Props = { readonly activity: GroupActivity };
+
+export function MoveGroupsDialog({ activity }: Props) {
+  const text = groupsText.value;
+  return (
+    <div class="groups-dialog">
+      <h2>{text.moveAll}</h2>
+      <p>{text.moveAllIntro}</p>
+      {describeActivity(activity).rounds.map((label, i) => (
+        <ActionButton key={label} action={moveGroups(i + 1, label)} />
+      ))}
+    </div>
+  );
+}
+
+export function EndActivityDialog({ activity }: Props) {
+  const text = groupsText.value;
+  return (
+    <div class="groups-dialog">
+      <h2>{text.end}</h2>
+      <p>{text.endWarning}</p>
+      <div class="buttons">
+        <ActionButton action={saveResults(activity)} />
+        <ActionButton action={{ ...endActivity, kind: () => 'main' }} />
+      </div>
+    </div>
+  );
+}

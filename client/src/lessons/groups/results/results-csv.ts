@@ -1,0 +1,47 @@
+import type { GroupActivity, GroupInfo } from '../../../api/types.js';
+import { formatLocalDate, quoteCsvText, saveCsv } from '../../../features/polls/poll-results.js';
+import { pollsText } from '../../../features/polls/text.js';
+import type { Action } from '../../../screens/actions/action.js';
+import { getGroups } from '../../../stores/room.js';
+import { describeActivity } from '../activity.js';
+import { collectResults } from './results.js';
+import { groupResultsText } from './text.js';
+
+/** Returns the lines of a CSV file with one row for each group and choice. It contains no student's name. */
+export function formatGroupResults(
+  activity: GroupActivity,
+  groups: readonly GroupInfo[],
+  date: Date,
+): readonly string[] {
+  const findAnonymousName = (id: string): string | undefined => {
+    const members = groups.find((group) => group.members.includes(id))?.members;
+    return members && pollsText.value.anonymousNode(members.indexOf(id) + 1);
+  };
+  const { title } = describeActivity(activity);
+  const rows = collectResults(activity, groups, findAnonymousName).flatMap((results) =>
+    results.groups.flatMap(({ number, counts, outcome }) =>
+      results.choices.map(({ label, isCorrect }, i) => [
+        formatLocalDate(date),
+        ...[title, results.label, results.question].map(quoteCsvText),
+        number,
+        quoteCsvText(label),
+        isCorrect,
+        counts[i],
+        quoteCsvText(outcome?.summary ?? ''),
+      ]),
+    ),
+  );
+  return [
+    'date,activity,round,question,group,choice,correct,answers,outcome',
+    ...rows.map((row) => row.join(',')),
+  ];
+}
+
+export function saveResults(activity: GroupActivity): Action {
+  return {
+    label: () => groupResultsText.value.save,
+    isAvailable: () => activity.kind !== 'protocol',
+    perform: ({ room }) =>
+      saveCsv('quorate-groups.csv', formatGroupResults(activity, getGroups(room), new Date())),
+  };
+}

@@ -1,0 +1,12 @@
+import type { groupResultsText } from './text.js';
+
+export const groupResults: typeof groupResultsText.value = {
+  save: '결과를 CSV로 저장',
+  predictions: '전체 예측',
+  byGroup: '그룹별 결과',
+  correct: '정답',
+  wordedFor: (group) => `그룹 ${group}의 질문 기준`,
+  revealed: '정답 확인함',
+  noOutcome: '아직 결과 없음',
+  noQuestion: '아직 질문까지 진행한 그룹이 없습니다.',
+};

@@ -1,0 +1,12 @@
+import { defineText } from '../../../ui/text/language.js';
+
+export const groupResultsText = defineText('groupResults', {
+  save: 'Save results as CSV',
+  predictions: 'Predictions of the class',
+  byGroup: 'Results by group',
+  correct: 'correct',
+  wordedFor: (group: number) => `as asked in Group ${group}`,
+  revealed: 'Has seen the answer',
+  noOutcome: 'No outcome yet',
+  noQuestion: 'No group has reached a question yet.',
+});
