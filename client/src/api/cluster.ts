@@ -1,6 +1,6 @@
 import type { InvariantReport } from '@quorate/shared/check';
 import type { Observation } from '@quorate/shared/core';
-import type { ByzantineStrategy, FaultWithId } from '@quorate/shared/faults';
+import type { ByzantineBehaviourName, FaultWithId, ManualPlay } from '@quorate/shared/faults';
 import type { PauseTrigger } from '@quorate/shared/runtime';
 
 /* What can be observed about a cluster, whether or not it runs in a room. */
@@ -53,7 +53,9 @@ export type PauseReason = 'commands';
  */
 export type ByzantineNodeInfo = {
   readonly node: string;
-  readonly strategy: ByzantineStrategy;
+  readonly strategy: ByzantineBehaviourName;
+  /** The choices so far, if this page plays the node by hand. */
+  readonly play?: ManualPlay;
   /**
    * True if everyone in the room has been shown that the node is Byzantine. Otherwise only the node's own tab
    * and the tab that made it Byzantine know.

@@ -1,6 +1,13 @@
 import type { HistoryLine } from '@quorate/shared/check';
 import type { BroadcastId } from '@quorate/shared/core';
-import type { ByzantineFaultInput, ByzantineStrategy, FaultInput } from '@quorate/shared/faults';
+import type {
+  ByzantineBehaviourName,
+  ByzantineFaultInput,
+  ByzantineStrategy,
+  ContestedSlot,
+  FaultInput,
+  ManualChoice,
+} from '@quorate/shared/faults';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Breakpoint, PauseTrigger } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
@@ -47,7 +54,15 @@ export type WatchOptions = {
   readonly sessionMs?: number;
 };
 
-export type { Breakpoint, BroadcastId, ByzantineStrategy, Command, CommandResult, Json };
+export type {
+  Breakpoint,
+  BroadcastId,
+  ByzantineBehaviourName,
+  ByzantineStrategy,
+  Command,
+  CommandResult,
+  Json,
+};
 
 /**
  * An injected fault: a network fault, a clock fault or Byzantine behaviour (see `ByzantineApi`). A network fault
@@ -139,6 +154,16 @@ export interface ByzantineApi {
   add(node: string, strategy: ByzantineStrategy, options?: ByzantineOptions): Promise<void>;
   /** Removes one Byzantine strategy from a node, or all of them if `strategy` is omitted. */
   remove(node: string, strategy?: ByzantineStrategy, run?: string): Promise<void>;
+  /**
+   * Lets `players` play their PBFT replicas by hand for one slot. Every replica is sent its role, only the
+   * players learn who plays, and this tab keeps no record. In a room, only a run's first deal takes effect.
+   */
+  deal(players: readonly string[], slot: ContestedSlot, run?: string): Promise<void>;
+  /**
+   * Chooses a message of a node that this tab plays. The node sends it as soon as no breakpoint holds it, and
+   * the choice can be changed until then.
+   */
+  choose(node: string, choice: ManualChoice, run?: string): Promise<void>;
 }
 
 /** Manages the room's members. Only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */

@@ -9,8 +9,12 @@ import {
   anyNodeWildcard,
   type ByzantineFault,
   type ByzantineFaultInput,
+  type ContestedSlot,
+  contestedSlotSchema,
   type Fault,
   FaultError,
+  type ManualChoice,
+  manualChoiceSchema,
   maxFaults,
   parseByzantineFault,
   parseFault,
@@ -171,4 +175,29 @@ export function validateStepInput(given: ManualStepRequest): ValidatedStepInput 
     'bad-step',
     `Pass {node, ${messageStepKinds.join(' | ')}: message id}, {node, fire: timer}, or {until: '${pauseTriggers.join("' | '")}'}.`,
   );
+}
+
+/** Validates the arguments of `byzantine.deal` for a run, and returns the slot. */
+export function parseDeal(
+  protocol: string,
+  voters: readonly string[],
+  players: unknown,
+  slot: unknown,
+): ContestedSlot {
+  if (protocol !== 'pbft') throw new QuorateError('unsupported', 'Only PBFT can be played by hand.');
+  if (v.is(v.array(v.picklist(voters)), players) && v.is(contestedSlotSchema, slot)) return slot;
+  throw new QuorateError('bad-fault', 'Give a list of replicas and {epoch, sequence, digests: [a, b]}.');
+}
+
+/** Validates the argument of `byzantine.choose` for a run with these voters. */
+export function parseManualChoice(voters: readonly string[], choice: unknown): ManualChoice {
+  if (v.is(manualChoiceSchema, choice) && voters.includes(choice.to)) return choice;
+  throw new QuorateError(
+    'bad-fault',
+    "Give {phase: 'PrePrepare'|'Prepare'|'Commit', to, request: 0|1|null}.",
+  );
+}
+
+export function createNotPlayerError(node: string): QuorateError {
+  return new QuorateError('bad-fault', `This tab does not play ${node} by hand.`);
 }

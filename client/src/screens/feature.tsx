@@ -58,7 +58,6 @@ export type SlotProps = {
 
   /** Replaces the button that crashes the user's own node, on that node's screen. */
   ownFault: { readonly member: ClusterMember };
-  belowOwnFault: NoProps;
   /** Extra collapsible rows at the end of the My node screen. Each row is a `Disclosure`. */
   ownDetails: NoProps;
 };

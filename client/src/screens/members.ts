@@ -1,5 +1,5 @@
 import type { FaultWithId } from '@quorate/shared/faults';
-import type { ActiveFault, ByzantineStrategy, ClusterStatus } from '../api/types.js';
+import type { ActiveFault, ByzantineBehaviourName, ClusterStatus } from '../api/types.js';
 import type { RunIdentity } from '../cluster/cluster.js';
 import { epochColourIndex } from '../model/layout/diagram-style.js';
 import { getNodeAppearance, isNodeIsolated } from '../model/layout/node-appearance.js';
@@ -145,10 +145,10 @@ export function describeMemberState(member: ClusterMember): string {
       : '';
   const isRole = member.look === 'running' || member.look === 'candidate';
   const more = member.look === 'cut' && member.isRoleImplied !== true ? roleText : '';
-  const named = (strategies: readonly ByzantineStrategy[]): string =>
+  const named = (strategies: readonly ByzantineBehaviourName[]): string =>
     strategies.map((strategy) => byzantineStateText.value.strategies[strategy].name).join(', ');
   // A full list would wrap onto the neighbouring node.
-  const abbreviated = (strategies: readonly ByzantineStrategy[]): string =>
+  const abbreviated = (strategies: readonly ByzantineBehaviourName[]): string =>
     named(strategies.slice(0, 1)) + (strategies.length > 1 ? ` +${strategies.length - 1}` : '');
   const byzantineText =
     member.byzantineStrategies === null

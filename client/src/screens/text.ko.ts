@@ -40,6 +40,7 @@ export const byzantineState: typeof byzantineStateText.value = {
       name: '공모',
       text: '공모(collusion)하는 노드가 f개를 넘고 그중에 프라이머리나 리더가 있으면 함께 공격합니다.',
     },
+    manual: { name: '직접 조종', text: '사람이 메시지를 하나씩 고릅니다.' },
     random: { name: '무작위', text: '메시지마다 다른 비잔틴 동작을 합니다.' },
   },
   byzantine: '비잔틴',

@@ -46,6 +46,7 @@ export const byzantineStateText = defineText('byzantineState', {
       name: 'Collude',
       text: 'Attacks with the others that collude, once they number more than f and include the primary or leader.',
     },
+    manual: { name: 'Played by hand', text: 'A person chooses each message.' },
     random: { name: 'Random', text: 'Picks a different behaviour for each message.' },
   },
   byzantine: 'Byzantine',

@@ -92,6 +92,30 @@ export interface MessageMutator<Message> {
   voteFor(message: Message, context: MutationContext<Message>): readonly Message[];
   /** Returns a copy of the message that claims to come from node `as`, without that node's signature. */
   impersonate(message: Message, as: NodeId, context: MutationContext<Message>): Message | null;
+  /** Present if a person can play a Byzantine node of this protocol by hand. */
+  readonly manual?: ManualMessageBuilder<Message>;
+}
+
+/** The phases in which a player chooses messages, in order. Each is named as its messages are in the trace. */
+export const manualPhases = ['PrePrepare', 'Prepare', 'Commit'] as const;
+export type ManualPhase = (typeof manualPhases)[number];
+
+type SlotPosition = { readonly epoch: number; readonly sequence: number };
+
+/** Builds and recognises the messages about one sequence number, for a node that is played by hand. */
+export interface ManualMessageBuilder<Message> {
+  /** Returns the digest under which a client's request would be proposed, or null for any other message. */
+  getRequestDigest(message: Message): string | null;
+  /** Returns the phase's message, or null if that needs the client's request and the node has not received it. */
+  create(
+    self: NodeId,
+    phase: ManualPhase,
+    proposal: SlotPosition & { readonly digest: string },
+    request: Message | undefined,
+  ): Message | null;
+  /** Returns whether a message proposes or supports a request for the slot. */
+  concernsSlot(message: Message, slot: SlotPosition): boolean;
+  asksForRetransmission(message: Message, slot: SlotPosition): boolean;
 }
 
 /** Returns a copy of `bytes` with one random bit flipped. */

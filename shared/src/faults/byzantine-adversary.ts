@@ -13,7 +13,12 @@ import {
   seedRandom,
   serverInstanceName,
 } from '../core/index.js';
-import { type ByzantineSpec, type ByzantineStrategy, getSupportedStrategies } from './strategies.js';
+import {
+  type ByzantineBehaviourName,
+  type ByzantineSpec,
+  type ByzantineStrategy,
+  getSupportedStrategies,
+} from './strategies.js';
 
 /**
  * A message that a Byzantine node sends in place of the original, with an extra delay in milliseconds of
@@ -131,7 +136,7 @@ export class ByzantineAdversary {
 
   /** Passes a message through the given strategies in order. */
   private applyStrategies(
-    among: readonly ByzantineStrategy[],
+    among: readonly ByzantineBehaviourName[],
     to: NodeId,
     target: InstanceName,
     message: unknown,
@@ -156,7 +161,7 @@ export class ByzantineAdversary {
   }
 
   private applyStrategy(
-    strategy: ByzantineStrategy,
+    strategy: ByzantineBehaviourName,
     to: NodeId,
     target: InstanceName,
     message: unknown,
@@ -192,9 +197,17 @@ export class ByzantineAdversary {
         return this.targets.has(to) ? this.sabotage(message) : immediately(message);
       case 'colluding':
         return this.collude(to, message);
+      case 'manual':
+        return this.isChosenByPlayer(message) ? [] : immediately(message);
       case 'random':
         return immediately(message);
     }
+  }
+
+  /** Returns whether `ManualAdversary` replaces this message with the player's choice. */
+  private isChosenByPlayer(message: unknown): boolean {
+    const { mutator, spec } = this.options;
+    return spec.play !== undefined && mutator.manual?.concernsSlot(message, spec.play.slot) === true;
   }
 
   /** Applies the mutation if it fits the message, and otherwise leaves the message unchanged. */

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { FaultError } from './faults.js';
-import { byzantineStrategies } from './strategies.js';
+import { manualPlaySchema } from './manual-play.js';
+import { byzantineBehaviourNames, byzantineStrategies } from './strategies.js';
 
 /** Maximum number of colluding nodes. It exceeds the number of voters in any run. */
 const maxColluders = 64;
@@ -11,13 +12,14 @@ const plan = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(0xfff
 /** Schema for validating a `ByzantineSpec` from an untrusted source. */
 export const byzantineSpecSchema = v.strictObject({
   strategies: v.pipe(
-    v.array(strategy),
+    v.array(v.picklist(byzantineBehaviourNames)),
     v.minLength(1),
     v.check((given) => new Set(given).size === given.length, 'each strategy may be listed only once'),
     v.readonly(),
   ),
   plan,
   colluders: v.pipe(v.array(node), v.maxLength(maxColluders), v.readonly()),
+  play: v.exactOptional(manualPlaySchema),
 });
 
 /**

@@ -4,10 +4,7 @@ export {
   type DelayedMessage,
 } from './byzantine-adversary.js';
 export * from './faults.js';
-export {
-  type ByzantineSpec,
-  type ByzantineStrategy,
-  byzantineStrategies,
-  getSupportedStrategies,
-} from './strategies.js';
+export * from './manual-adversary.js';
+export * from './manual-play.js';
+export * from './strategies.js';
 export * from './table.js';

@@ -46,7 +46,7 @@ export class Run {
     this.services = services;
     this.clock = services.localClock;
     this.clockFaults = new ClockFaults(node.self, this.clock);
-    this.outbound = new OutboundPipeline(services);
+    this.outbound = new OutboundPipeline(services, (chosen) => this.breakpoints.matchesSend(chosen));
     this.snapshots = new SnapshotExchange(services, (name, from, snapshot) =>
       this.inbound.receiveSnapshot(name, from, snapshot),
     );
@@ -212,7 +212,10 @@ export class Run {
     }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
       return this.snapshots.receive(from, frame, bytes);
-    if (frame.kind !== 'message') return this.equivocationDetector.receive(from, frame, bytes);
+    if (frame.kind !== 'message') {
+      if (!this.breakpoints.isRunSecret) this.equivocationDetector.receive(from, frame, bytes);
+      return;
+    }
     if (this.instancesByName.get(frame.to)?.running === true) this.inbound.receiveMessage(from, frame, bytes);
     else tracer.lost(frame.to, formatMessageId(from, frame), from, node.self, 'no-instance');
   }

@@ -16,12 +16,15 @@ import { toResultBytesOrError } from '../../api/request-errors.js';
 import type { BreakpointsApi, ByzantineApi, ClientApi, FaultsApi } from '../../api/types.js';
 import {
   checkFaultCount,
+  createNotPlayerError,
   isByzantineFault,
   listBreakpointNodes,
   listFaultNodes,
   parseBreakpoint,
   parseByzantineFaultOrThrow,
+  parseDeal,
   parseFaultOrThrow,
+  parseManualChoice,
   parseSpeed,
   validateStepInput,
   validateVoters,
@@ -209,6 +212,20 @@ function createByzantineApi(simulation: Simulation): ByzantineApi {
           `${protocol.name} does not support the strategy ${strategy}: use ${known.join(', ')}.`,
         );
       simulation.perform({ type: 'addByzantine', node, strategy, plan });
+    },
+    deal: async (players, slot, run) => {
+      const { protocol, voters } = simulation.requireActive(run).cluster.options;
+      simulation.perform({
+        type: 'dealRoles',
+        players,
+        slot: parseDeal(protocol.name, voters, players, slot),
+      });
+    },
+    choose: async (node, given, run) => {
+      const { cluster } = simulation.requireActive(run);
+      const choice = parseManualChoice(cluster.options.voters, given);
+      if (cluster.byzantineNodes.get(node)?.play === undefined) throw createNotPlayerError(node);
+      simulation.perform({ type: 'choose', node, choice });
     },
     remove: async (node, strategy, run) => {
       simulation.requireActive(run);

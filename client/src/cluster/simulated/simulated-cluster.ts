@@ -152,13 +152,16 @@ export class SimulatedCluster implements Cluster {
       const link = id === self ? 'self' : 'direct';
       return { id, name, self: id === self, watching: false, link, presence: 'here', nodeState };
     });
-    const byzantineNodes = (active?.cluster.behaviours ?? []).map(({ node, strategy, revealed, ended }) => ({
-      node,
-      strategy,
-      revealed: revealed || this.#revealsByzantineNodes,
-      ended,
-      canEnd: !ended,
-    }));
+    const byzantineNodes = (active?.cluster.behaviours ?? []).map(
+      ({ node, strategy, play, revealed, ended }) => ({
+        node,
+        strategy,
+        ...(play && { play }),
+        revealed: revealed || this.#revealsByzantineNodes,
+        ended,
+        canEnd: !ended,
+      }),
+    );
     this.#isStale = false;
     this.#updatedAtMs = this.nowMs();
     batch(() => {

@@ -1,4 +1,4 @@
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { ByzantineBehaviourName, ByzantineStrategy } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ByzantineNodeInfo } from '../../api/types.js';
@@ -17,6 +17,7 @@ import { byzantineStateText } from '../../screens/text.js';
 import { type Stores, useCluster, useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
+import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { getByzantineStrategyChoices } from './byzantine-strategies.js';
 import { byzantineText } from './text.js';
 import './byzantine.css';
@@ -75,6 +76,7 @@ function StrategyChoices(props: { readonly member: ClusterMember; readonly disab
   );
   const isOn = (strategy: ByzantineStrategy): boolean =>
     behaviours.some((behaviour) => behaviour.strategy === strategy);
+  const isPhone = useIsNarrow();
   const [isAll] = useState(others.some(isOn));
   const renderStrategy = (strategy: ByzantineStrategy) => (
     <StrategyCheckbox
@@ -89,7 +91,7 @@ function StrategyChoices(props: { readonly member: ClusterMember; readonly disab
     <div class="strategy-list">
       <p class="muted">{disabledReason ?? (room === null ? text.choose : text.chooseInClass)}</p>
       {featured.map(renderStrategy)}
-      {others.length > 0 && (
+      {others.length > 0 && !isPhone && (
         <details open={isAll}>
           <summary>{text.more(others.length)}</summary>
           {others.map(renderStrategy)}
@@ -233,7 +235,7 @@ function outcomeText(
   behaviours: readonly ByzantineNodeInfo[],
 ): string {
   const text = byzantineText.value;
-  const named = (strategies: readonly ByzantineStrategy[]): string =>
+  const named = (strategies: readonly ByzantineBehaviourName[]): string =>
     strategies.map((strategy) => byzantineStateText.value.strategies[strategy].name).join(', ');
   if (behaviours.length > 0) {
     return `${text.now(named(behaviours.map(({ strategy }) => strategy)))} ${describeSecrecy(cluster, behaviours)}`;

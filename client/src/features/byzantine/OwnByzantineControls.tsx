@@ -33,9 +33,7 @@ function listOwnBehaviours({ cluster, roster }: Stores<'cluster' | 'roster'>): r
  * Returns the Byzantine behaviours of the user's own node that are safe to display by default. It omits those
  * that the host has secretly assigned, because the student's neighbours can see the screen.
  */
-export function listDisplayableBehaviours(
-  stores: Stores<'cluster' | 'roster'>,
-): readonly ByzantineNodeInfo[] {
+function listDisplayableBehaviours(stores: Stores<'cluster' | 'roster'>): readonly ByzantineNodeInfo[] {
   return listOwnBehaviours(stores).filter(({ canEnd, revealed }) => canEnd || revealed);
 }
 
@@ -124,7 +122,7 @@ function StrategyButtons({
   const { protocol } = cluster.status.value;
   const primary = member.node?.observation?.leader ?? null;
   const colluderCount = countColludersNeededToBreakSafety(getQuorumConfig(stores));
-  const { featured, others } = getByzantineStrategyChoices(findManifest(protocol ?? '')?.mutator);
+  const { featured } = getByzantineStrategyChoices(findManifest(protocol ?? '')?.mutator);
   const renderStrategy = (strategy: ByzantineStrategy) => {
     const { name, text } = byzantineStateText.value.strategies[strategy];
     return (
@@ -139,10 +137,6 @@ function StrategyButtons({
         <p>{byzantineText.value.howToBreakAgreement(colluderCount, roster.nameOf(primary))}</p>
       )}
       {featured.map(renderStrategy)}
-      <details>
-        <summary>{byzantineText.value.more(others.length)}</summary>
-        <div class="strategy-buttons">{others.map(renderStrategy)}</div>
-      </details>
     </div>
   );
 }
@@ -161,7 +155,8 @@ function adoptStrategy({ id }: ClusterMember, strategy: ByzantineStrategy, onAss
       const replaced = listDisplayableBehaviours(stores).filter((each) => each.strategy !== strategy);
       // Add first, so that the node does not appear correct in between.
       await addByzantineStrategy(stores, id, strategy);
-      for (const each of replaced) await byzantine.remove(id, each.strategy, run);
+      for (const each of replaced)
+        if (each.strategy !== 'manual') await byzantine.remove(id, each.strategy, run);
     }),
   };
 }

@@ -2,8 +2,8 @@ import { toleratesByzantine } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { ByzantineControls, canMakeOwnNodeByzantine } from './ByzantineControls.js';
 import { EvidenceBanner, EvidenceList } from './Evidence.js';
-import { listDisplayableBehaviours, OwnByzantineControls } from './OwnByzantineControls.js';
-import { SecretRoleButton } from './SecretRoleButton.js';
+import { FaultNotice } from './FaultNotice.js';
+import { OwnByzantineControls } from './OwnByzantineControls.js';
 
 /** Lets users make nodes Byzantine, and shows the evidence against nodes that have equivocated. */
 export const byzantine: Feature = {
@@ -16,8 +16,9 @@ export const byzantine: Feature = {
     ownFault: (stores, { member }) =>
       toleratesByzantine(stores.cluster) &&
       canMakeOwnNodeByzantine(stores) && <OwnByzantineControls member={member} />,
-    belowOwnFault: (stores) =>
-      toleratesByzantine(stores.cluster) &&
-      listDisplayableBehaviours(stores).length === 0 && <SecretRoleButton />,
+    aboveCommandInput: ({ cluster, navigation, roster: { self } }) =>
+      navigation.view.value === 'my-node' &&
+      toleratesByzantine(cluster) &&
+      self !== undefined && <FaultNotice self={self.id} />,
   },
 };

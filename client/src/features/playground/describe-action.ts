@@ -42,6 +42,9 @@ export function describeAction(stores: Stores<'cluster' | 'roster'>, action: Sim
       return text[action.type](roster.nameOf(action.node));
     case 'transferLeadership':
       return text.leads(roster.nameOf(action.to));
+    case 'choose':
+      return text.choose(roster.nameOf(action.node), roster.nameOf(action.choice.to));
+    case 'dealRoles':
     case 'addByzantine':
       // Do not name the node, because it may have been chosen secretly for the learner to find.
       return text.byzantine;

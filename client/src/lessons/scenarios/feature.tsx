@@ -1,9 +1,11 @@
 import { canControl } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
+import { manualPlayPanel } from './manual-play/ManualPlayPanel.js';
 import { ScenarioButtons } from './ScenarioButtons.js';
 
 /** Buttons that each set up one situation, such as a partitioned leader. */
 export const scenarios: Feature = {
+  panels: [manualPlayPanel],
   slots: {
     clusterButtons: ({ cluster, viewStore }) => {
       // In the playground's past, the button that starts a branch takes their place.

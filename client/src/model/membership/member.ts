@@ -1,4 +1,4 @@
-import type { ByzantineStrategy, NodeInfo } from '../../api/types.js';
+import type { ByzantineBehaviourName, NodeInfo } from '../../api/types.js';
 import type { NodeAppearance } from '../layout/node-appearance.js';
 import type { NodeView } from '../view-state/state.js';
 
@@ -20,9 +20,9 @@ export type Member = {
    * The Byzantine strategies that the node is publicly known to use. Null if the node is not known to be
    * Byzantine, and empty if it is but its strategies are unknown.
    */
-  readonly byzantineStrategies: readonly ByzantineStrategy[] | null;
+  readonly byzantineStrategies: readonly ByzantineBehaviourName[] | null;
   /** The Byzantine strategies that the node is publicly known to have used earlier. */
-  readonly pastStrategies: readonly ByzantineStrategy[];
+  readonly pastStrategies: readonly ByzantineBehaviourName[];
   /** The rate of the node's clock, where 1 is correct. */
   readonly clockRate: number;
   readonly isSelf: boolean;

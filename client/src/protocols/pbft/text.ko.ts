@@ -200,6 +200,8 @@ export const pbft: typeof pbftText.value = {
       `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}의 상태를 ${getNodeNameFromField(d, 'to', name)}에게 보냈습니다.`,
     'note:state-refused': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}에게서 받은 상태를 거절했습니다: 체크포인트 증명과 맞지 않습니다.`,
+    'note:request-queued': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 요청을 대기열에 넣었습니다.`,
     'note:request-refused': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 요청을 거절했습니다: 대기 중인 요청이 너무 많습니다.`,
     'note:read-refused': (me, d, name) =>
@@ -251,5 +253,6 @@ export const pbftSequences: typeof sequencesText.value = {
     `${appendKoreanParticle(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 채우지 못했습니다. 프라이머리가 바뀔 때까지 투표 없이 실행만 합니다.`,
   ownLoneViewChange: (primary) =>
     `다른 노드는 아직 ${appendKoreanParticle(primary, '을/를')} 따릅니다. 커밋된 요청은 계속 실행하고, 투표는 다음 뷰 변경 뒤에 다시 합니다.`,
-  lacksShort: (sequence) => `${formatNumber(sequence)}번 없음`,
+  lacksShort: (sequence) => `${formatNumber(sequence)}번 대기 중`,
+  conflictShort: '다른 요청을 받음',
 };

@@ -199,6 +199,8 @@ export const pbftText = defineText('pbft', {
       `${me} sent the state at sequence number ${formatEventField(d, 'sequence')} to ${getNodeNameFromField(d, 'to', name)}.`,
     'note:state-refused': (me, d, name) =>
       `${me} rejected the state from ${getNodeNameFromField(d, 'from', name)}: it does not match the checkpoint’s proof.`,
+    'note:request-queued': (me, d, name) =>
+      `${me} queued a request from ${getNodeNameFromField(d, 'client', name)}.`,
     'note:request-refused': (me, d, name) =>
       `${me} rejected a request from ${getNodeNameFromField(d, 'client', name)}: too many are pending.`,
     'note:read-refused': (me, d, name) =>
@@ -259,5 +261,7 @@ export const sequencesText = defineText('pbftSequences', {
     `${summarizeNames(who)} started a view change without a quorum, and will only execute, not vote, until the primary changes.`,
   ownLoneViewChange: (primary: string) =>
     `The others still follow ${primary}. You execute what they commit, and vote again after the next view change.`,
-  lacksShort: (sequence: number) => `missing ${formatNumber(sequence)}`,
+  lacksShort: (sequence: number) => `waiting for no. ${formatNumber(sequence)}`,
+  /** Labels a replica to which an equivocating primary sent another batch than to the rest. */
+  conflictShort: 'got another request',
 });

@@ -1,5 +1,6 @@
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import type { Narration } from '../../model/narration/narration-state.js';
+import { findDivergentNodes } from '../../model/view-state/digests.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { describeVoter } from '../common/consensus.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
@@ -89,10 +90,15 @@ export const pbftView: ProtocolView = {
   }),
   describeNode: (member, state, nodes) => {
     const missing = findBlockingSequenceNumber(state, nodes, member.id);
+    const text = sequencesText.value;
+    const describeCause = (sequence: number): string =>
+      findDivergentNodes(state.batches, nodes, sequence).has(member.id)
+        ? text.conflictShort
+        : text.lacksShort(sequence);
     return {
       ...describeVoter(pbftText.value, member),
       isRoleImplied: member.node?.observation?.role === 'backup',
-      remark: missing === null ? undefined : sequencesText.value.lacksShort(missing),
+      remark: missing === null ? undefined : describeCause(missing),
     };
   },
   tableColumnsOf: ({ epoch, slots }) => [epoch, slots?.low ?? 0, slots?.executed ?? 0, slots?.high ?? 0],

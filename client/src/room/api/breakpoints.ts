@@ -1,6 +1,7 @@
 import type { Breakpoint } from '@quorate/shared/runtime';
 import type { BreakpointInfo, BreakpointsApi } from '../../api/types.js';
 import { listBreakpointNodes, parseBreakpoint } from '../../api/validation.js';
+import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
 import { listActiveRuns } from '../document/document.js';
 import { changeRoomDocument, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
@@ -48,6 +49,7 @@ export class RoomBreakpointsApi implements BreakpointsApi {
 
   async clear(runId?: string): Promise<void> {
     const { room, run } = this.#preconditions.requireRunControl(runId);
+    if (isRunSecret(run)) throw createSecretRunError();
     await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: 'all', add: [] });
   }
 }

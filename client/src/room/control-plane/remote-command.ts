@@ -1,4 +1,4 @@
-import { byzantineSpecSchema } from '@quorate/shared/faults';
+import { byzantineSpecSchema, contestedSlotSchema } from '@quorate/shared/faults';
 import { submissionSchema } from '@quorate/shared/protocols/custom';
 import { messageStepKinds } from '@quorate/shared/runtime';
 import { NodeIdSchema } from '@quorate/shared/wire';
@@ -46,6 +46,8 @@ const ByzantineCommandSchema = v.variant('kind', [
     spec: v.nullable(byzantineSpecSchema),
     amends: v.boolean(),
   }),
+  /** Deals a replica its role. `players` lists those who play by hand if it is one of them, and is empty otherwise. */
+  v.object({ kind: v.literal('role'), run: RunIdSchema, slot: contestedSlotSchema, players: members }),
   v.object({ kind: v.literal('reveal'), run: RunIdSchema }),
   /**
    * Tells the host that a Byzantine server wants to collude with the servers that have the same `plan`
@@ -86,7 +88,8 @@ export type NodeAction = Extract<RemoteCommand, { type: 'node' }>['action'];
 /** Returns true for commands about Byzantine behaviour, which are secret and sent to one tab only. */
 export function isByzantineCommand(action: NodeAction): action is ByzantineCommand {
   return (
-    typeof action === 'object' && ['setByzantine', 'reveal', 'collude', 'colluders'].includes(action.kind)
+    typeof action === 'object' &&
+    ['setByzantine', 'role', 'reveal', 'collude', 'colluders'].includes(action.kind)
   );
 }
 

@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import {
   type BreakpointWithId,
   isPauseTriggerEvent,
+  isSecrecyHold,
   maxBreakpoints,
   type PauseTrigger,
 } from '@quorate/shared/runtime';
@@ -37,6 +38,16 @@ export function resumeRun(run: RunEntry): RunEntry {
     ({ breakpoint, hitBy }) => hitBy === null && breakpoint.untilResume !== true,
   );
   return { ...run, breakpoints, paused: false, stoppedAt: null };
+}
+
+/** Returns whether a breakpoint keeps the run's traces, summaries and evidence in the tabs that produce them. */
+export function isRunSecret(run: RunEntry | null): boolean {
+  return run?.breakpoints.some(isSecrecyHold) === true;
+}
+
+/** Returns the error for an action whose result could identify a Byzantine node in a secret run. */
+export function createSecretRunError(): QuorateError {
+  return new QuorateError('not-allowed', 'That is not possible until the secret roles are revealed.');
 }
 
 function isBreakpointSetAt(run: RunEntry, { breakpoint }: BreakpointWithId, node: NodeId): boolean {

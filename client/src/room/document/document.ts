@@ -1,5 +1,5 @@
 import { CounterSchema, minClusterSpeed, type NodeId, type RunId } from '@quorate/shared/core';
-import { byzantineStrategies, faultSchema, maxFaults } from '@quorate/shared/faults';
+import { byzantineBehaviourNames, faultSchema, maxFaults } from '@quorate/shared/faults';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
@@ -38,7 +38,7 @@ export const ServerIdListSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), 
 /** One publicly revealed Byzantine strategy of a node. `ended` is true if the node has stopped using it. */
 const RevealedByzantineStrategySchema = v.object({
   node: NodeIdSchema,
-  strategy: v.picklist(byzantineStrategies),
+  strategy: v.picklist(byzantineBehaviourNames),
   ended: v.optional(v.boolean(), false),
 });
 const protocolNames: readonly string[] = [...listProtocolNames(), 'custom'];
@@ -81,7 +81,10 @@ export const RunEntrySchema = v.object({
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
    */
   revealed: v.optional(
-    v.pipe(v.array(RevealedByzantineStrategySchema), v.maxLength(maxServers * byzantineStrategies.length)),
+    v.pipe(
+      v.array(RevealedByzantineStrategySchema),
+      v.maxLength(maxServers * byzantineBehaviourNames.length),
+    ),
     [],
   ),
   /**

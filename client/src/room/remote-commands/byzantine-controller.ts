@@ -1,10 +1,18 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
-import type { ByzantineSpec, ByzantineStrategy } from '@quorate/shared/faults';
+import {
+  addManualChoice,
+  type ByzantineSpec,
+  type ByzantineStrategy,
+  createManualSpec,
+  type ManualChoice,
+} from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
 import type { ByzantineNodeInfo } from '../../api/types.js';
+import { createNotPlayerError } from '../../api/validation.js';
 import type { Listeners } from '../../net/index.js';
 import type { NodeSettings } from '../../node/index.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
+import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
 import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
 import { checkByzantinePermission, isController } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
@@ -54,6 +62,7 @@ export class ByzantineController {
   readonly #unreachable: Set<NodeId>;
   readonly #collusion: CollusionReporter;
   readonly #registry = new CollusionRegistry((node, command, done) => this.#send(node, command, done));
+  #isRevealingRole = false;
 
   constructor(context: ByzantineControllerDependencies) {
     this.#context = context;
@@ -103,7 +112,10 @@ export class ByzantineController {
   /** Returns the Byzantine nodes in a run that this tab is allowed to know about. */
   listByzantineNodes({ id, revealed }: RunEntry): readonly ByzantineNodeInfo[] {
     const { self } = this.#context;
-    const own = this.#records.getSpec(id, self)?.strategies ?? [];
+    const { strategies: own = [], play, colluders = [] } = this.#records.getSpec(id, self) ?? {};
+    const partners = colluders.flatMap((node) =>
+      play === undefined || node === self ? [] : { node, strategies: own },
+    );
     const canEnd = (node: NodeId): boolean => (node === self ? this.#canEndOwn(id) : this.#isController);
     const publicEntries = revealed.map((entry) => {
       const { node, strategy } = entry;
@@ -114,9 +126,9 @@ export class ByzantineController {
     const configured = this.#records.all
       .filter(({ run, by, node }) => run === id && by === self && node !== self)
       .map(({ node, spec }) => ({ node, strategies: spec?.strategies ?? [] }));
-    return [
+    const entries = [
       ...publicEntries,
-      ...[...configured, { node: self, strategies: own }].flatMap(({ node, strategies }) =>
+      ...[...configured, ...partners, { node: self, strategies: own }].flatMap(({ node, strategies }) =>
         strategies
           .filter(
             (strategy) => !publicEntries.some((r) => r.node === node && r.strategy === strategy && !r.ended),
@@ -124,13 +136,13 @@ export class ByzantineController {
           .map((strategy) => ({ node, strategy, revealed: false, ended: false, canEnd: canEnd(node) })),
       ),
     ];
+    return entries.map((entry) => (entry.node === self && play !== undefined ? { ...entry, play } : entry));
   }
 
   /** Executes another tab's command about this node's Byzantine behaviour. */
   execute(by: NodeId, command: ByzantineCommand, done: DoneCallback): void {
     this.#execute(by, command, (error) => {
-      if (error === null && (command.kind === 'setByzantine' || command.kind === 'colluders'))
-        this.#save(done);
+      if (error === null && ['setByzantine', 'colluders', 'role'].includes(command.kind)) this.#save(done);
       else done(error);
     });
   }
@@ -139,6 +151,9 @@ export class ByzantineController {
     const { self, commands } = this.#context;
     const run = findActiveRun(this.#document, command.run);
     if (run === null) return done(new QuorateError('not-running', 'That run is not active in this tab.'));
+    if (command.kind === 'role') return this.#acceptRole(run, command, done);
+    // The reply to any other command depends on this node's role.
+    if (isRunSecret(run)) return done(createSecretRunError());
     if (command.kind === 'collude') return this.#acceptRegistration(run, by, command, done);
     if (command.kind === 'colluders') return this.#acceptColluders(run, command, done);
     const own = this.#records.getSpec(run.id, self);
@@ -184,6 +199,44 @@ export class ByzantineController {
     else this.#records.put({ run: run.id, node: self, by, spec });
   }
 
+  /** Stores this node's first role in a run. The reply is the same for every role. */
+  #acceptRole(
+    run: RunEntry,
+    { slot, players }: Extract<ByzantineCommand, { kind: 'role' }>,
+    done: DoneCallback,
+  ): void {
+    const { self } = this.#context;
+    if (run.protocol !== 'pbft' || !run.voters.includes(self))
+      return done(new QuorateError('unsupported', 'Only a PBFT replica can be played by hand.'));
+    if (this.#records.get(run.id, self) !== undefined) return done(null);
+    if (players.includes(self)) this.#setOwn(run, self, createManualSpec(slot, players));
+    else this.#records.put({ run: run.id, node: self, by: self, spec: null });
+    this.#revealRole(run);
+    done(null);
+  }
+
+  /** Records a choice for `node`, which must be this tab's and played by hand. No other tab is contacted. */
+  choose(run: RunEntry, node: NodeId, choice: ManualChoice, done: DoneCallback): void {
+    const { self } = this.#context;
+    const spec = node === self ? this.#records.getSpec(run.id, self) : null;
+    if (spec?.play === undefined) return done(createNotPlayerError(node));
+    this.#setOwn(run, self, { ...spec, play: addManualChoice(spec.play, choice) });
+    this.#save(done);
+  }
+
+  /** Announces that this node is played by hand, unless the run is secret. The next document retries a failure. */
+  #revealRole(run: RunEntry): void {
+    const { self } = this.#context;
+    if (this.#isRevealingRole || isRunSecret(run) || this.#records.getSpec(run.id, self)?.play === undefined)
+      return;
+    if (run.revealed.some(({ node, strategy }) => node === self && strategy === 'manual')) return;
+    this.#isRevealingRole = true;
+    this.#execute(self, { kind: 'reveal', run: run.id }, (error) => {
+      this.#isRevealingRole = false;
+      logRevealError(error);
+    });
+  }
+
   /** Resends this node's collusion status in each run to `CollusionRegistry`. Call it periodically. */
   refreshCollusion(): void {
     this.#collusion.refresh();
@@ -217,7 +270,7 @@ export class ByzantineController {
   /** Adds a Byzantine strategy to a node. */
   add(run: RunEntry, node: NodeId, strategy: ByzantineStrategy, plan: number, done: DoneCallback): void {
     const { reachability } = this.#context;
-    const problem = this.#refusal(node) ?? checkByzantineStrategy(run, node, strategy);
+    const problem = this.#refusal(run, node) ?? checkByzantineStrategy(run, node, strategy);
     if (problem !== null) return done(problem);
     if (!reachability.isPresent(node))
       return done(
@@ -241,7 +294,7 @@ export class ByzantineController {
    * this tab set its behaviour, the command is resent when it returns.
    */
   end(run: RunEntry, node: NodeId, strategy: ByzantineStrategy | null, done: DoneCallback): void {
-    const refusal = this.#refusal(node);
+    const refusal = this.#refusal(run, node);
     if (refusal !== null) return done(refusal);
     this.#enqueue(done, (ended) => {
       const [spec, hasSet] = [this.#specOf(run, node), this.#hasSet(run.id, node)];
@@ -280,7 +333,7 @@ export class ByzantineController {
   /** Makes a node's Byzantine behaviour public. */
   reveal(run: RunEntry, node: NodeId, done: DoneCallback): void {
     const { self, reachability, commands } = this.#context;
-    const refusal = this.#refusal(node);
+    const refusal = this.#refusal(run, node);
     if (refusal !== null) return done(refusal);
     // Queue this, because an earlier command to the node may still be in flight.
     this.#enqueue(done, (ended) => {
@@ -322,6 +375,7 @@ export class ByzantineController {
   follow({ runs, removed }: RoomDocument): void {
     this.#announcer.announceOwn();
     const active = runs.filter(({ running }) => running);
+    for (const run of active) this.#revealRole(run);
     this.#registry.retain(active);
     this.#registry.purge(removed);
     this.#collusion.retain(active);
@@ -331,10 +385,11 @@ export class ByzantineController {
     if (obsolete.length > 0) this.#save(logSaveError);
   }
 
-  #refusal(node: NodeId): QuorateError | null {
+  #refusal(run: RunEntry, node: NodeId): QuorateError | null {
     const { settings, document, self } = this.#context;
     if (settings === null)
       return new QuorateError('watching', 'This page is only an observer and has no node.');
+    if (isRunSecret(run)) return createSecretRunError();
     const code = checkByzantinePermission(document.version, self, node);
     if (code === null) return null;
     const message =
@@ -404,3 +459,4 @@ export class ByzantineController {
 }
 
 const logSaveError = createFailureLogger('Byzantine behaviour could not be saved to disk');
+const logRevealError = createFailureLogger('The role of this node could not be revealed');

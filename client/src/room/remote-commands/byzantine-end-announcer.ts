@@ -1,5 +1,5 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { ByzantineBehaviourName } from '@quorate/shared/faults';
 import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { DoneCallback } from '../tools/done.js';
@@ -48,7 +48,7 @@ export class ByzantineEndAnnouncer {
   /**
    * Returns the strategies that the document lists as active for a node but that this tab knows have ended.
    */
-  #endedStrategies(run: RunId, node: NodeId): readonly ByzantineStrategy[] {
+  #endedStrategies(run: RunId, node: NodeId): readonly ByzantineBehaviourName[] {
     const active = this.#records.getSpec(run, node)?.strategies ?? [];
     const revealed = findActiveRun(this.#document, run)?.revealed ?? [];
     return revealed

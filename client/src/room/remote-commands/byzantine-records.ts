@@ -17,7 +17,7 @@ const ByzantineRecordSchema = v.object({
   node: NodeIdSchema,
   /** The tab that set the behaviour. */
   by: NodeIdSchema,
-  /** The behaviour. Null means that it was cleared but the node has not confirmed that yet. */
+  /** The behaviour. Null if its end is unconfirmed or, for this tab's node, if it was dealt a correct role. */
   spec: v.nullable(byzantineSpecSchema),
 });
 export type ByzantineRecord = v.InferOutput<typeof ByzantineRecordSchema>;

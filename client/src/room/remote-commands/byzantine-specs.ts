@@ -1,5 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
-import { type ByzantineSpec, type ByzantineStrategy, getSupportedStrategies } from '@quorate/shared/faults';
+import {
+  type ByzantineBehaviourName,
+  type ByzantineSpec,
+  type ByzantineStrategy,
+  getSupportedStrategies,
+} from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import { QuorateError } from '../../api/error.js';
 import type { RunEntry } from '../document/document.js';
@@ -8,12 +13,12 @@ import type { RunEntry } from '../document/document.js';
 export function checkByzantineStrategy(
   run: RunEntry,
   node: NodeId,
-  strategy: ByzantineStrategy,
+  strategy: ByzantineBehaviourName,
 ): QuorateError | null {
   if (!run.servers.includes(node))
     return new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
   const known = getSupportedStrategies(findManifest(run.protocol)?.mutator);
-  if (known.includes(strategy)) return null;
+  if (known.some((each) => each === strategy)) return null;
   return new QuorateError(
     'bad-fault',
     `${run.protocol} does not support the strategy ${strategy}: use ${known.join(', ')}.`,
@@ -29,7 +34,7 @@ export function addByzantineStrategy(
   strategy: ByzantineStrategy,
   plan: number,
 ): ByzantineSpec {
-  const before = spec?.strategies ?? [];
+  const before = spec?.strategies.filter((each) => each !== 'manual') ?? [];
   return { strategies: before.includes(strategy) ? before : [...before, strategy], plan, colluders: [] };
 }
 
@@ -71,6 +76,7 @@ export function isSameByzantineSpec(a: ByzantineSpec | null, b: ByzantineSpec | 
   return (
     a.strategies.join() === b.strategies.join() &&
     a.plan === b.plan &&
+    a.play === b.play &&
     a.colluders.join() === b.colluders.join()
   );
 }

@@ -15,6 +15,7 @@ import {
   type RemoteCommand,
 } from '../control-plane/remote-command.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
+import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
   checkByzantinePermission,
@@ -258,6 +259,8 @@ export class RemoteCommands {
         : nodeHandle.control(runId, request, answered);
     }
     if (typeof action === 'object' && action.kind === 'sync') return nodeHandle.sync(() => done(null));
+    // The result of a step shows which messages and timers are pending at this node.
+    if (typeof action === 'object' && isRunSecret(document.ownRun)) return done(createSecretRunError());
     if (typeof action === 'object')
       return nodeHandle.step(document.ownRun?.id ?? '', action, (code) =>
         done(code === null ? null : new QuorateError(code, stepErrorMessages[code])),

@@ -7,6 +7,7 @@ import type { Scheduler } from '../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
+import { isRunSecret } from '../document/breakpoints.js';
 import { findActiveRun, listActiveRuns, type RunEntry } from '../document/document.js';
 import { getRoomRole, listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
@@ -61,6 +62,9 @@ const scriptInterestMs = 60_000;
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
 type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
 
+/** Replaces a node's periodic summary in a secret run. It shows only that the tab is awake. */
+const emptySummary: Summary = { type: 'summary', events: [], faultCounts: {} };
+
 export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
@@ -99,6 +103,7 @@ export class TraceExchange {
   /** This tab's node, or null if the page only observes. */
   #nodeHandle: NodeHandle | null = null;
   #bytesSinceKeyframe = 0;
+  #wasSecret = false;
   #scope: TraceScope = 'nothing';
   /** The time at which this page stops fetching the trace events that a script asked for. */
   #scriptInterestUntilMs = Number.NEGATIVE_INFINITY;
@@ -113,6 +118,7 @@ export class TraceExchange {
       scheduler,
       isKnown: (node) =>
         reachability.isKnown(node) && reachability.isInAudience(node) && !document.isRemoved(node),
+      isSecret: () => this.#isSecret,
       send: (to, frame) => controlPlane.sendTrace(to, frame),
       nextHopTo: (node) => {
         // A backup tab serves the trace of a closed tab, and this tab's own trace from before a reload.
@@ -160,7 +166,7 @@ export class TraceExchange {
     for (const source of [this.buffer, this.summaries])
       source.on((events) => this.evidence.addEvents(events));
     this.#summaryBroadcast = new Throttle(
-      () => this.#summary !== null && controlPlane.broadcast(this.#summary),
+      () => this.#summary !== null && controlPlane.broadcast(this.#isSecret ? emptySummary : this.#summary),
       summaryIntervalMs,
       scheduler,
     );
@@ -169,6 +175,10 @@ export class TraceExchange {
   /** Sets the node whose trace this tab serves. */
   attachNode(nodeHandle: NodeHandle): void {
     this.#nodeHandle = nodeHandle;
+  }
+
+  get #isSecret(): boolean {
+    return isRunSecret(this.#context.document.ownRun);
   }
 
   /** Sets which traces this page shows. They are decoded while the page is visible. */
@@ -198,6 +208,11 @@ export class TraceExchange {
    */
   follow(): void {
     for (const node of this.#context.document.version?.document.removed ?? []) this.faultCounts.forget(node);
+    if (this.#wasSecret && !this.#isSecret) {
+      this.#fetcher.notifyOwnChunk();
+      this.repeatSummary();
+    }
+    this.#wasSecret = this.#isSecret;
     this.#fetcher.follow();
     this.#reader.readNew();
     this.#updateTraceLive();
@@ -223,10 +238,14 @@ export class TraceExchange {
     this.faultCounts.setCounts(self, faultCounts);
     const summary: Summary = { type: 'summary', events: [...events], faultCounts: { ...faultCounts } };
     // Evidence of equivocation is broadcast without delay.
-    if (events.some(({ type }) => type === 'evidence')) return controlPlane.broadcast(summary);
+    if (events.some(({ type }) => type === 'evidence')) {
+      if (!this.#isSecret) controlPlane.broadcast(summary);
+      return;
+    }
     this.#summary = summary;
     this.#summaryRun = events[0]?.run ?? null;
-    this.#summaryBroadcast.request();
+    // Even an empty summary would show when this node's state changes.
+    if (!this.#isSecret) this.#summaryBroadcast.request();
   }
 
   receiveSummary(from: NodeId, { events, faultCounts }: Summary): void {
@@ -256,7 +275,7 @@ export class TraceExchange {
     const { controlPlane } = this.#context;
     this.repeatSummary();
     const events = [...this.evidence.proofs];
-    if (events.length > 0) controlPlane.send(peer, { type: 'proofs', events });
+    if (events.length > 0 && !this.#isSecret) controlPlane.send(peer, { type: 'proofs', events });
   }
 
   /**

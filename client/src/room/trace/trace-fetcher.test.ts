@@ -40,6 +40,7 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
         const source = node === id ? idOf(1) : node;
         return source === id ? null : (findRoute(source, new Set(linksOf(id)), linksOf)?.[0] ?? null);
       },
+      isSecret: () => false,
       isKnown: (node) => node.length === 26,
       pollDelayMs: () => pollDelayMs,
       onChunks: () => undefined,

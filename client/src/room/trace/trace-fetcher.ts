@@ -37,6 +37,8 @@ export type TraceFetcherDependencies = {
   readonly nextHopTo: (node: NodeId) => NodeId | null;
   /** Returns whether a tab belongs to this room and was not removed. */
   readonly isKnown: (node: NodeId) => boolean;
+  /** Returns true while this tab must not serve any trace. */
+  readonly isSecret: () => boolean;
   /** Returns how long this page waits after a response before its next request, in real ms. */
   readonly pollDelayMs: () => number;
   /** Called after new chunks have arrived and been stored. */
@@ -167,7 +169,8 @@ export class TraceFetcher {
   }
 
   #respond(peer: NodeId): void {
-    const { traces, scheduler, send } = this.#context;
+    const { traces, scheduler, send, isSecret } = this.#context;
+    if (isSecret()) return;
     const subscription = this.#subscriptions.get(peer);
     if (subscription !== undefined && scheduler.now() - subscription.requestedAtMs > subscriptionTtlMs)
       return;

@@ -80,12 +80,9 @@ function MainFault({ member }: MemberProps) {
     );
   if (isCrashed) return crashControl;
   return (
-    <>
-      <Slot name="ownFault" props={{ member }}>
-        {crashControl}
-      </Slot>
-      <Slot name="belowOwnFault" />
-    </>
+    <Slot name="ownFault" props={{ member }}>
+      {crashControl}
+    </Slot>
   );
 }
 

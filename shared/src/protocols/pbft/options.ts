@@ -46,6 +46,8 @@ export type PbftOptions = ClientOptions & {
   readonly tentativeExecution: boolean;
   /** Sends reads to all replicas without ordering them. Every result then needs a quorum (section 5.1). */
   readonly readOnlyOptimisation: boolean;
+  /** Writes the digest of each pending request to the trace. Playing a Byzantine node by hand needs it. */
+  readonly traceRequests: boolean;
 };
 
 export const optionSpecs = {
@@ -67,6 +69,7 @@ export const optionSpecs = {
   },
   tentativeExecution: false,
   readOnlyOptimisation: false,
+  traceRequests: false,
   ...clientOptionSpecs,
   // A PBFT client retransmits to all replicas, which costs more than retrying a single server.
   retryMinMs: { ...clientOptionSpecs.retryMinMs, defaultValue: 300 },

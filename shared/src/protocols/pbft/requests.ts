@@ -1,4 +1,5 @@
 import { addTraceNote, type NodeId } from '../../core/index.js';
+import { computeBatchDigest } from './digests.js';
 import {
   type Batch,
   maxReplyBytes,
@@ -69,6 +70,8 @@ function enqueueRequest(step: PbftStepContext, request: Request): boolean {
   }
   const bytes = body.operations.reduce((sum, { length }) => sum + length, 0);
   waiting.push({ request, bytes, isProposed: false });
+  if (options.traceRequests)
+    addTraceNote(step, 'request-queued', { client, digest: computeBatchDigest([request]) });
   return true;
 }
 

@@ -11,7 +11,12 @@ import type { OutboundPipeline } from '../messages/outbound.js';
 import type { RunServices } from '../run-services.js';
 import { PauseTriggerDetector } from '../time/stepping.js';
 import type { Timers } from '../time/timers.js';
-import { type BreakpointEvent, type BreakpointWithId, isPauseTriggerEvent } from './breakpoint.js';
+import {
+  type BreakpointEvent,
+  type BreakpointWithId,
+  isPauseTriggerEvent,
+  isSecrecyHold,
+} from './breakpoint.js';
 
 /** An outgoing message of the server, before it is mutated, signed and framed. */
 export type OutgoingMessage = {
@@ -22,6 +27,7 @@ export type OutgoingMessage = {
 
 /** Applies a run's breakpoints to one node's server, and stores the messages and timeouts that they hold. */
 export class BreakpointTable {
+  isRunSecret = false;
   private readonly run: RunServices;
   private readonly outbound: OutboundPipeline;
   private entries: readonly BreakpointWithId[] = [];
@@ -42,17 +48,28 @@ export class BreakpointTable {
   /** Replaces all breakpoints, and releases the messages and timers that none of the new ones holds. */
   replace(entries: readonly BreakpointWithId[]): void {
     const { self } = this.run.node;
-    this.entries = entries.filter(({ breakpoint }) => breakpoint.nodes?.includes(self) ?? true);
+    this.isRunSecret = entries.some(isSecrecyHold);
+    // Stopping at a breakpoint would show everyone what this node has sent or received.
+    this.entries = entries.filter(
+      ({ breakpoint: { nodes, action } }) =>
+        (nodes?.includes(self) ?? true) && (action === 'hold' || !this.isRunSecret),
+    );
     const ids = new Set(this.entries.map(({ id }) => id));
     for (const byId of [this.hitIds, this.detectors])
       for (const id of byId.keys()) if (!ids.has(id)) byId.delete(id);
     this.createDetectors();
     for (const outgoing of this.heldMessages.splice(0)) {
-      if (this.findSendBreakpoints(outgoing).length > 0) this.heldMessages.push(outgoing);
+      if (this.matchesSend(outgoing)) this.heldMessages.push(outgoing);
       else this.outbound.send(serverInstanceName, outgoing.to, outgoing.target, outgoing.message);
     }
+    this.outbound.sendChosenMessages();
     for (const timer of this.heldTimers.keys())
       if (this.findTimerHold(timer) === undefined) this.releaseTimer(timer);
+  }
+
+  /** Returns whether a breakpoint matches an outgoing message. */
+  matchesSend(outgoing: Omit<OutgoingMessage, 'target'>): boolean {
+    return this.findSendBreakpoints(outgoing).length > 0;
   }
 
   /** Holds an outgoing message if a breakpoint matches it. Returns false if the caller should send it. */
@@ -153,7 +170,7 @@ export class BreakpointTable {
     }
   }
 
-  private findSendBreakpoints({ to, message }: OutgoingMessage): readonly BreakpointWithId[] {
+  private findSendBreakpoints({ to, message }: Omit<OutgoingMessage, 'target'>): readonly BreakpointWithId[] {
     return this.entries.filter(
       ({ breakpoint: { on } }) =>
         on.event === 'send' &&

@@ -30,6 +30,9 @@ const holdableEvents = [
   v.strictObject({ event: v.literal('timeout'), timer: name }),
 ] as const;
 
+/** A node's reports to other tabs: its trace, its summary and its evidence of equivocation. */
+const reportEvent = v.strictObject({ event: v.literal('report') });
+
 const eventSchema = v.variant('event', [
   ...holdableEvents,
   v.strictObject({ event: v.literal('receive'), ...messageFilter, from: nodes }),
@@ -54,19 +57,23 @@ const scope = {
  * Schema of a breakpoint: what a node's runtime does when an event occurs in its server process.
  *
  * - `hold` withholds matching messages and timeouts. When the breakpoint is removed, the messages are sent
- *   and the timers start again.
+ *   and the timers start again. Holding `report` makes the whole run secret; see `isSecrecyHold`.
  * - `pause` and `crash` stop the node, once, at the end of the step in which the event occurs. If the event
  *   is a `send`, the matching messages are withheld too.
  */
 export const breakpointSchema = v.variant('action', [
-  v.strictObject({ action: v.literal('hold'), on: v.variant('event', holdableEvents), ...scope }),
+  v.strictObject({
+    action: v.literal('hold'),
+    on: v.variant('event', [...holdableEvents, reportEvent]),
+    ...scope,
+  }),
   v.strictObject({ action: v.picklist(['pause', 'crash']), on: eventSchema, ...scope }),
 ]);
 
 /** A breakpoint of the form `{action, on, nodes?, untilResume?}`. See "Breakpoints" in the API guide. */
 export type Breakpoint = v.InferOutput<typeof breakpointSchema>;
-export type BreakpointEvent = Breakpoint['on'];
-/** The sending of a message or the expiry of a timer. A breakpoint can hold back only these events. */
+export type BreakpointEvent = v.InferOutput<typeof eventSchema>;
+/** The sending of a message or a report, or the expiry of a timer. A breakpoint can hold back only these events. */
 export type HoldableEvent = Extract<Breakpoint, { action: 'hold' }>['on'];
 /** A breakpoint together with the id that is used to remove it. An id is never reused. */
 export type BreakpointWithId = { readonly id: string; readonly breakpoint: Breakpoint };
@@ -75,7 +82,15 @@ export type BreakpointHit = { readonly id: string; readonly action: 'pause' | 'c
 
 /** Returns whether the event is one that every protocol reports: a candidacy, vote, new leader or commit. */
 export function isPauseTriggerEvent(
-  on: BreakpointEvent,
+  on: Breakpoint['on'],
 ): on is Extract<BreakpointEvent, { event: PauseTrigger }> {
   return pauseTriggers.some((milestone) => milestone === on.event);
+}
+
+/**
+ * Returns whether a breakpoint makes its run secret. In a secret run, a tab learns about other nodes only from
+ * the protocol messages that its own node receives.
+ */
+export function isSecrecyHold({ breakpoint }: BreakpointWithId): boolean {
+  return breakpoint.on.event === 'report';
 }

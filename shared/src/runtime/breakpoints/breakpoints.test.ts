@@ -219,7 +219,7 @@ describe('matching and replacing breakpoints', () => {
     expect(one.eventsOfType('timeout')).toHaveLength(1);
   });
 
-  it.each<[Breakpoint['on'], Effect<never>, Effect<never>]>([
+  it.each<[BreakpointEvent, Effect<never>, Effect<never>]>([
     [{ event: 'note', code: 'lunch' }, note('dinner'), note('lunch')],
     [{ event: 'timeout', timer: 't' }, { ...setTimer, timer: 'other' }, setTimer],
   ])('pauses at %j and at no other event of that kind', (on, other, matching) => {

@@ -183,7 +183,7 @@ export class InboundPipeline {
       );
     if (node.tracing)
       tracer.trace(name, { type: 'delivered', message: id, from, info: spec.protocol.describe(message) });
-    if (name === serverInstanceName) this.outbound.observe(message);
+    if (name === serverInstanceName) this.outbound.observe(from, message);
     loop?.dispatch({ type: 'deliver', from, message });
   }
 

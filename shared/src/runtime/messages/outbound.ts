@@ -2,8 +2,11 @@ import { type InstanceName, type NodeId, nextUint32, serverInstanceName } from '
 import {
   ByzantineAdversary,
   type ByzantineSpec,
+  type ChosenMessage,
   type DelayedMessage,
-  getSupportedStrategies,
+  ManualAdversary,
+  type ManualPlay,
+  requireSupportedBehaviours,
 } from '../../faults/index.js';
 import { encodeFrame } from '../../wire/index.js';
 import { maxOutboxMessages } from '../limits.js';
@@ -16,11 +19,15 @@ export class OutboundPipeline {
   private readonly run: RunServices;
   private readonly outbox = new Outbox(maxOutboxMessages);
   private adversary: ByzantineAdversary | null = null;
+  private manualAdversary: ManualAdversary | null = null;
+  private readonly isHeld: (chosen: ChosenMessage) => boolean;
   private colludingSet: readonly NodeId[] = [];
   private closed = false;
 
-  constructor(run: RunServices) {
+  /** `isHeld` returns whether a breakpoint would withhold a message. */
+  constructor(run: RunServices, isHeld: (chosen: ChosenMessage) => boolean) {
     this.run = run;
+    this.isHeld = isHeld;
   }
 
   /** The nodes with which this node colludes, including itself. Empty if it is correct. */
@@ -42,12 +49,10 @@ export class OutboundPipeline {
     const { self } = this.run.node;
     this.adversary = null;
     this.colludingSet = [];
+    this.setManualPlay(spec?.strategies.includes('manual') === true ? spec.play : undefined);
     if (spec === null) return;
     const { mutator } = protocol;
-    const known = getSupportedStrategies(mutator);
-    const unsupported = spec.strategies.find((strategy) => !known.includes(strategy));
-    if (unsupported !== undefined)
-      throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${unsupported}`);
+    requireSupportedBehaviours(protocol, spec.strategies);
     this.adversary = new ByzantineAdversary({
       self,
       voters,
@@ -56,6 +61,25 @@ export class OutboundPipeline {
       seed: nextUint32(this.run.random),
     });
     this.colludingSet = [self, ...spec.colluders];
+  }
+
+  private setManualPlay(play: ManualPlay | undefined): void {
+    const { node, spec } = this.run;
+    const builder = spec.protocol.mutator?.manual;
+    if (play === undefined || builder === undefined) {
+      this.manualAdversary = null;
+      return;
+    }
+    this.manualAdversary ??= new ManualAdversary(node.self, builder, play);
+    this.manualAdversary.play = play;
+    // A node that is starting receives its breakpoints after its Byzantine behaviour.
+    node.clock.schedule(0, () => this.sendChosenMessages());
+  }
+
+  /** Sends the messages that this node's player has chosen, except for those that a breakpoint withholds. */
+  sendChosenMessages(): void {
+    for (const { to, message } of this.manualAdversary?.takeDueMessages(this.isHeld) ?? [])
+      this.sign(serverInstanceName, to, serverInstanceName, message);
   }
 
   send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
@@ -76,8 +100,11 @@ export class OutboundPipeline {
   }
 
   /** Lets this node, if it is Byzantine, react to a received message by sending extra messages. */
-  observe(message: unknown): void {
-    for (const injected of this.adversary?.onReceive(message) ?? [])
+  observe(from: NodeId, message: unknown): void {
+    if (this.adversary === null) return;
+    this.manualAdversary?.onReceive(from, message);
+    this.sendChosenMessages();
+    for (const injected of this.adversary.onReceive(message))
       this.sendMutated(serverInstanceName, injected.to, serverInstanceName, injected);
   }
 

@@ -9,7 +9,7 @@ import {
   Scheduler,
   seedRandom,
 } from '../../core/index.js';
-import { type ByzantineSpec, type FaultWithId, getSupportedStrategies } from '../../faults/index.js';
+import { type ByzantineSpec, type FaultWithId, requireSupportedBehaviours } from '../../faults/index.js';
 import type {
   BreakpointHit,
   BreakpointWithId,
@@ -228,10 +228,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   setByzantine(id: NodeId, spec: ByzantineSpec | null): void {
     const { runtime } = this.node(id);
     const { protocol, run } = this.options;
-    const supported = getSupportedStrategies(protocol.mutator);
-    const unsupported = spec?.strategies.find((strategy) => !supported.includes(strategy));
-    if (unsupported !== undefined)
-      throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${unsupported}`);
+    requireSupportedBehaviours(protocol, spec?.strategies ?? []);
     if (spec === null) this.byzantineSpecs.delete(id);
     else {
       this.byzantineSpecs.set(id, spec);

@@ -1,6 +1,12 @@
 import * as v from 'valibot';
 import { minClusterSpeed, unreachable } from '../../core/index.js';
-import { byzantineFaultSchema, faultSchema, maxFaults } from '../../faults/index.js';
+import {
+  byzantineFaultSchema,
+  contestedSlotSchema,
+  faultSchema,
+  manualChoiceSchema,
+  maxFaults,
+} from '../../faults/index.js';
 import {
   breakpointSchema,
   type ManualStepError,
@@ -33,6 +39,8 @@ export const simulationActionSchema = v.variant('type', [
   v.object({ type: v.literal('addBreakpoint'), id: name, breakpoint: breakpointSchema }),
   v.object({ type: v.picklist(['removeFaults', 'removeBreakpoints']), ids: listOf(name) }),
   v.object({ type: v.literal('addByzantine'), node, strategy, plan }),
+  v.object({ type: v.literal('dealRoles'), players: listOf(node), slot: contestedSlotSchema }),
+  v.object({ type: v.literal('choose'), node, choice: manualChoiceSchema }),
   /** Removes one Byzantine strategy from a node, or all of them if `strategy` is omitted. */
   v.object({ type: v.literal('removeByzantine'), node, strategy: v.optional(strategy) }),
   v.object({
@@ -132,6 +140,13 @@ function change(
       return cluster.setBreakpoints(cluster.breakpoints.filter(({ id }) => !action.ids.includes(id)));
     case 'addByzantine':
       return cluster.addStrategy(cluster.node(action.node).id, action.strategy, action.plan);
+    case 'dealRoles':
+      return cluster.dealRoles(
+        action.players.map((id) => cluster.node(id).id),
+        action.slot,
+      );
+    case 'choose':
+      return cluster.choose(action.node, { ...action.choice, to: cluster.node(action.choice.to).id });
     case 'removeByzantine':
       return cluster.endBehaviours(
         (each) => each.node === action.node && each.strategy === (action.strategy ?? each.strategy),

@@ -1,5 +1,13 @@
 import { type AnyProtocol, type NodeId, nextFloat, type RunId, seedRandom } from '../../core/index.js';
-import { type ByzantineStrategy, getSupportedStrategies } from '../../faults/index.js';
+import {
+  addManualChoice,
+  type ByzantineBehaviourName,
+  type ByzantineStrategy,
+  type ContestedSlot,
+  type ManualChoice,
+  type ManualPlay,
+  requireSupportedBehaviours,
+} from '../../faults/index.js';
 import { type PauseTrigger, realTimeTraceOptions } from '../../runtime/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { createIdealisedCrypto, type SimulatedIdentity } from '../cluster/crypto.js';
@@ -34,7 +42,9 @@ export type InteractiveClusterOptions = {
  */
 export type ByzantineBehaviour = {
   readonly node: NodeId;
-  readonly strategy: ByzantineStrategy;
+  readonly strategy: ByzantineBehaviourName;
+  /** The player's choices, if the node is played by hand. */
+  readonly play?: ManualPlay;
   /** Colluding nodes with the same plan number act together. */
   readonly plan: number;
   readonly revealed: boolean;
@@ -116,14 +126,37 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
 
   /** Adds a Byzantine strategy to a node. Throws a `RangeError` if the protocol does not support it. */
   addStrategy(node: NodeId, strategy: ByzantineStrategy, plan: number): void {
-    const { protocol } = this.options;
-    if (!getSupportedStrategies(protocol.mutator).includes(strategy))
-      throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${strategy}`);
+    requireSupportedBehaviours(this.options.protocol, [strategy]);
     const isActive = (each: ByzantineBehaviour) =>
       each.node === node && each.strategy === strategy && !each.ended;
     const revealed = this.behaviours.find(isActive)?.revealed ?? false;
     const others = this.behaviours.filter((each) => !isActive(each));
     this.setBehaviours([...others, { node, strategy, plan, revealed, ended: false }]);
+  }
+
+  /** Replaces the nodes that are played by hand. Throws a `RangeError` if the protocol does not support that. */
+  dealRoles(players: readonly NodeId[], slot: ContestedSlot): void {
+    requireSupportedBehaviours(this.options.protocol, ['manual']);
+    const role = {
+      strategy: 'manual',
+      plan: 0,
+      play: { slot, choices: [] },
+      revealed: true,
+      ended: false,
+    } as const;
+    const others = this.behaviours.filter(({ play }) => play === undefined);
+    this.setBehaviours([...others, ...[...new Set(players)].map((node) => ({ ...role, node }))]);
+  }
+
+  /** Records a choice for a node that is played by hand. It has no effect on any other node. */
+  choose(node: NodeId, choice: ManualChoice): void {
+    this.setBehaviours(
+      this.behaviours.map((each) =>
+        each.node === node && each.play !== undefined
+          ? { ...each, play: addManualChoice(each.play, choice) }
+          : each,
+      ),
+    );
   }
 
   /** Ends the selected Byzantine behaviours. Only those that have been revealed stay listed. */
@@ -172,7 +205,8 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
       const strategies = own
         .map(({ strategy }) => strategy)
         .filter((strategy) => strategy !== 'colluding' || colluders.length > tolerated);
-      const spec = strategies.length === 0 ? null : { strategies, plan, colluders };
+      const play = own.find(({ strategy }) => strategy === 'manual')?.play;
+      const spec = strategies.length === 0 ? null : { strategies, plan, colluders, ...(play && { play }) };
       // Setting the same behaviour again would reset an attack that is in progress.
       if (JSON.stringify(spec) !== JSON.stringify(this.byzantineNodes.get(id) ?? null))
         this.setByzantine(id, spec);

@@ -8,7 +8,7 @@ import {
   pickRandom,
   seedRandom,
 } from '../../core/index.js';
-import type { ByzantineStrategy } from '../../faults/index.js';
+import type { ByzantineBehaviourName } from '../../faults/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { Checkpoint } from '../checkpoint.js';
 import type { SimulationViolation } from '../checks/invariant-monitor.js';
@@ -120,7 +120,7 @@ export type SeedSimulationReport = {
   /** The scheduled faults that were injected, in order. */
   readonly schedule: readonly ScheduledFault[];
   /** The Byzantine nodes and their strategies. */
-  readonly byzantineNodes: { readonly [node: NodeId]: readonly ByzantineStrategy[] };
+  readonly byzantineNodes: { readonly [node: NodeId]: readonly ByzantineBehaviourName[] };
   /** The nodes against which some node holds proof of equivocation. */
   readonly provenByzantine: readonly NodeId[];
   /** Number of successful reconfigurations and leadership transfers. */

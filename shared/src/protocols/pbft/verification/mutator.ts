@@ -22,6 +22,7 @@ import {
   type ReplyMessage,
 } from '../messages.js';
 import { createForgedStatement, createOwnStatement, randomDigest } from './fake-statements.js';
+import { pbftManualMessages } from './manual-messages.js';
 import { mutateNewView, mutateViewChange, rememberMessageForFakeViewChange } from './mutate-views.js';
 
 /** The message mutator that Byzantine nodes use to corrupt PBFT messages. */
@@ -31,6 +32,7 @@ export const pbftMutator: MessageMutator<PbftMessage> = {
   mutate,
   voteFor,
   impersonate,
+  manual: pbftManualMessages,
 };
 
 function classify(message: PbftMessage, voters: readonly NodeId[]): MessageClassification {

@@ -1,0 +1,28 @@
+import type { ManualPhase } from '@quorate/shared/core';
+import { defineText } from '../../../ui/text/language.js';
+
+/** The paper's names for the messages, which are the same in every language. */
+export const phaseNames: { readonly [Phase in ManualPhase]: string } = {
+  PrePrepare: 'PRE-PREPARE',
+  Prepare: 'PREPARE',
+  Commit: 'COMMIT',
+};
+
+/** Text for playing a Byzantine node by hand. */
+export const manualText = defineText('manualPlay', {
+  requests: { 0: 'pizza', 1: 'tea' },
+  nothing: 'nothing',
+  send: 'Send',
+  messageFrom: (phase: string, name: string) => `${phase} from ${name}`,
+  to: (name: string) => `To ${name}`,
+  earlier: (phase: string, request: string) => `your ${phase}: ${request}`,
+  received: (name: string, sequence: number) => `What ${name} has for sequence number ${sequence}`,
+  noPrePrepare: 'No PRE-PREPARE, so this replica cannot vote.',
+  notPrepared: (count: number) => `Not prepared: ${count} of 2 matching PREPAREs.`,
+  prepared: (count: number) => `Prepared, with ${count} of 3 matching COMMITs.`,
+  executedRequest: (request: string) => `Committed and executed ${request}.`,
+  restarted: 'This node has restarted, so some earlier messages may not be listed.',
+  picture: 'What each correct replica received',
+  fromTo: 'From ↓ to →',
+  executed: 'Executed',
+});
