@@ -65,17 +65,14 @@ test('tapping "Make my node Byzantine" does not reveal that the host has already
   await expect(makeByzantine).toBeVisible();
 });
 
-test('a phone shows its secretly assigned Byzantine behaviour only while a button is held down @full', async ({
+test('a phone shows its secretly assigned Byzantine behaviour once it is revealed @full', async ({
   page,
 }) => {
   await startPbft(page, 'backup');
   await page.evaluate(() =>
     window.dev.sim.host.quorate.byzantine.add(window.quorate.nodeId() ?? '', 'silent'),
   );
-  await page.getByRole('button', { name: 'Hold to see if you are Byzantine' }).hover();
-  await page.mouse.down();
-  await expect(page.getByText('You are Byzantine: Stay silent.')).toBeVisible();
-  await page.mouse.up();
+  await page.waitForFunction(() => window.dev.room.info.value?.byzantineNodes.length === 1);
   await expect(page.getByRole('main')).not.toContainText('Stay silent');
   await expect(page.getByRole('button', { name: 'Make my node Byzantine' })).toBeVisible();
 

@@ -27,8 +27,7 @@ export async function startContestedSlot(
   const hold = (on: HoldableEvent) =>
     stage.control(({ breakpoints }, run) => breakpoints.add({ action: 'hold', on }, run));
   await stage.setSpeed(1);
-  // No view change may start before the breakpoint on the view timer has reached every tab.
-  await stage.start({ protocol: 'pbft', voters: replicas, options: { ...options, viewTimeoutMs: 16_000 } });
+  await stage.start({ protocol: 'pbft', voters: replicas, options });
   await hold(viewTimeout);
   await stage.until(() => replicas.every((node) => stage.observe(node)));
   // A client's first request opens its session, which takes a sequence number of its own.
@@ -66,7 +65,7 @@ function findQueuedDigest(stage: Stage, since: number, replica: NodeId, client: 
   const notes = stage
     .events(since)
     .flatMap((event) =>
-      event.type === 'note' && event.code === 'request-queued' && event.node === replica ? event.data : [],
+      event.type === 'note' && event.code === 'request-queued' && event.node === replica ? [event.data] : [],
     );
   return notes.find((data) => data['client'] === client)?.['digest']?.toString();
 }

@@ -39,29 +39,35 @@ export function ReceivedMessages(props: {
   readonly node: NodeId;
   readonly slot: ContestedSlot;
   readonly phases: readonly ManualPhase[];
+  /** Omits the node's own votes and progress, which mean nothing if it is played by hand. */
+  readonly isPlayer?: boolean;
 }) {
-  const { node, slot, phases } = props;
+  const { node, slot, isPlayer = false } = props;
   const text = manualText.value;
   const roster = useRoster();
   const { voters } = useCluster().status.value;
   const events = useRunEvents().filter((event) => event.node === node);
   const history = readSlotHistory(events, voters, slot);
   const executed = history.executed[voters.indexOf(node)] ?? null;
+  const omitted = isPlayer ? node : null;
+  const phases = props.phases.filter((phase) => listSenders(voters, phase).some((from) => from !== omitted));
   if (phases.length === 0) return null;
   return (
     <section class="slot-messages">
       <table>
         <caption>{text.received(roster.nameOf(node), slot.sequence)}</caption>
-        <MessageRows history={history} phases={phases} receivers={[node]} players={[]} />
+        <MessageRows history={history} phases={phases} receivers={[node]} players={[]} omitted={omitted} />
       </table>
-      <p role="status">
-        <strong>
-          {executed === null
-            ? describeProgress(findSlotProgress(events, node, slot))
-            : text.executedRequest(formatRequest(executed))}
-        </strong>{' '}
-        {events.some((event) => event.type === 'started' && event.recovered) && text.restarted}
-      </p>
+      {!isPlayer && (
+        <p role="status">
+          <strong>
+            {executed === null
+              ? describeProgress(findSlotProgress(events, node, slot))
+              : text.executedRequest(formatRequest(executed))}
+          </strong>{' '}
+          {events.some((event) => event.type === 'started' && event.recovered) && text.restarted}
+        </p>
+      )}
     </section>
   );
 }
@@ -122,28 +128,31 @@ function MessageRows(props: {
   readonly phases: readonly ManualPhase[];
   readonly receivers: readonly NodeId[];
   readonly players: readonly NodeId[];
+  readonly omitted?: NodeId | null;
 }) {
-  const { history, phases, receivers, players } = props;
+  const { history, phases, receivers, players, omitted } = props;
   const roster = useRoster();
   return (
     <>
       {phases.map((phase) => (
         <tbody key={phase}>
-          {listSenders(history.replicas, phase).map((from, row, senders) => (
-            <tr key={from} class={players.includes(from) ? 'slot-sender byzantine' : 'slot-sender'}>
-              {row === 0 && (
-                <th scope="rowgroup" rowSpan={senders.length}>
-                  {phaseNames[phase]}
+          {listSenders(history.replicas, phase)
+            .filter((from) => from !== omitted)
+            .map((from, row, senders) => (
+              <tr key={from} class={players.includes(from) ? 'slot-sender byzantine' : 'slot-sender'}>
+                {row === 0 && (
+                  <th scope="rowgroup" rowSpan={senders.length}>
+                    {phaseNames[phase]}
+                  </th>
+                )}
+                <th scope="row">
+                  {players.includes(from) && <ByzantineIcon />} {roster.nameOf(from)}
                 </th>
-              )}
-              <th scope="row">
-                {players.includes(from) && <ByzantineIcon />} {roster.nameOf(from)}
-              </th>
-              {receivers.map((to) => (
-                <RequestCell key={to} request={findRequest(history, phase, from, to)} />
-              ))}
-            </tr>
-          ))}
+                {receivers.map((to) => (
+                  <RequestCell key={to} request={findRequest(history, phase, from, to)} />
+                ))}
+              </tr>
+            ))}
         </tbody>
       ))}
     </>

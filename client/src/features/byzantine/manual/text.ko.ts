@@ -2,7 +2,7 @@ import { appendKoreanParticle } from '../../../ui/text/josa.js';
 import type { manualText } from './text.js';
 
 export const manualPlay: typeof manualText.value = {
-  requests: { 0: '피자', 1: '차' },
+  requests: { 0: '피자', 1: '녹차' },
   nothing: '없음',
   send: '보내기',
   messageFrom: (phase, name) => `${name}의 ${phase}`,

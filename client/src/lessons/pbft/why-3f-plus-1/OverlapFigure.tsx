@@ -1,5 +1,6 @@
 import { byzantineQuorumSize, type NodeId } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
+import type { DisplayedRun } from '../../../protocols/protocol-view.js';
 import { useDisplayedRun } from '../../../screens/use-displayed-run.js';
 import { ByzantineIcon } from '../../../ui/byzantine-marks.js';
 import { type Overlap, overlapText, type Votes } from './text.js';
@@ -43,27 +44,31 @@ export function VotesFigure({ facts }: { readonly facts: Votes }) {
   );
 }
 
+type NodeLabels = Pick<DisplayedRun, 'nameOf' | 'isKnownByzantine'>;
 type SetCaption = { readonly title: string; readonly note?: string; readonly isQuorum: boolean };
 
 /** Draws a Venn diagram of two sets of replicas, with A above B. */
-function OverlapFigure(props: {
+export function OverlapFigure(props: {
   readonly title: string;
   readonly sets: Overlap;
   readonly a: SetCaption;
   readonly b: SetCaption;
   readonly bothTitle: string;
+  /** Replaces the displayed run's names and Byzantine marks. */
+  readonly labels?: NodeLabels;
   readonly children?: ComponentChildren;
 }) {
-  const { title, sets, a, b } = props;
+  const run = useDisplayedRun();
+  const { title, sets, a, b, labels = run } = props;
   return (
     <section class="panel overlap-figure" aria-label={title}>
       <h2>{title}</h2>
       <div class="overlap-sets">
         <div class={`overlap-outline upper ${a.isQuorum ? '' : 'short'}`} />
         <div class={`overlap-outline lower ${b.isQuorum ? '' : 'short'}`} />
-        <Region part="upper" title={a.title} note={a.note} nodes={sets.onlyA} />
-        <Region part="shared" title={props.bothTitle} nodes={sets.both} />
-        <Region part="lower" title={b.title} note={b.note} nodes={sets.onlyB} />
+        <Region labels={labels} part="upper" title={a.title} note={a.note} nodes={sets.onlyA} />
+        <Region labels={labels} part="shared" title={props.bothTitle} nodes={sets.both} />
+        <Region labels={labels} part="lower" title={b.title} note={b.note} nodes={sets.onlyB} />
       </div>
       {props.children}
     </section>
@@ -75,8 +80,9 @@ function Region(props: {
   readonly title: string;
   readonly note?: string | undefined;
   readonly nodes: readonly NodeId[];
+  readonly labels: NodeLabels;
 }) {
-  const { nameOf, isKnownByzantine } = useDisplayedRun();
+  const { nameOf, isKnownByzantine } = props.labels;
   return (
     <div class={`overlap-region ${props.part}`}>
       <p>

@@ -1,0 +1,230 @@
+import { appendKoreanParticle } from '../../../ui/text/josa.js';
+import type { text } from './text.js';
+
+type SecretRoundText = typeof text.value.collusion;
+
+const secretSteps: SecretRoundText['steps'] = {
+  prePrepare: ({ primary }) => ({
+    body: `피자와 녹차 요청이 들어왔습니다. 무엇을 먼저 실행할지 [프라이머리](primary)인 ${appendKoreanParticle(primary, '이/가')} 제안합니다.`,
+  }),
+  prepare: () => ({ body: '정상 [백업](backup)은 받은 제안 그대로 PREPARE를 보냅니다.' }),
+  commit: () => ({ body: '정상 레플리카는 [준비된](prepared) 뒤에만 COMMIT을 보냅니다.' }),
+  accuse: () => ({ body: '메시지를 모두 보냈습니다. 무엇을 알 수 있을까요?' }),
+  reveal: () => ({ body: '모든 레플리카의 메시지를 모으는 중…' }),
+};
+
+const violated: SecretRoundText['verdicts']['violated'] = {
+  summary: '일치성 위반',
+  explain: ({ byzantine }) =>
+    `${appendKoreanParticle(byzantine.join(', '), '이/가')} 두 요청 모두에 투표했습니다. 정상 레플리카는 저마다 [정족수](quorum) 3표를 확인하고 같은 [시퀀스 번호](sequenceNumber)에서 서로 다른 요청을 실행했습니다. [일치성](agreement)이 깨진 것입니다.`,
+};
+
+const abandoned = {
+  summary: '시도가 중단됨',
+  explain: () =>
+    '비잔틴 역할을 맡은 사람이 나갔거나 역할이 너무 일찍 공개되었습니다. 역할을 새로 뽑아 다시 해 보세요.',
+};
+
+export const breakPbftLab: typeof text.value = {
+  title: 'PBFT 깨뜨리기',
+  summary: '몰래 비잔틴 레플리카가 되어, 몇 명이면 일치성을 깰 수 있는지 알아봅니다.',
+  primaryOf: (view) => `뷰 ${view}의 프라이머리`,
+  play: {
+    sentIn: (phase, seconds) => `${seconds}초 뒤 ${phase} 전송`,
+    revealIn: (seconds) => `${seconds}초 뒤 역할 공개`,
+    among: (count, names) => `${names} 중 ${count}명이 비잔틴입니다`,
+    spectator: '공개 전까지 각 레플리카의 메시지는 본인 화면에만 보입니다.',
+    client:
+      '이번 라운드에는 클라이언트라서 투표 메시지를 받지 않습니다. 옆 사람 한 명의 화면을 함께 보되 티는 내지 마세요.',
+    byzantinePrimary: '내 역할: 비잔틴 프라이머리',
+    byzantineBackup: '내 역할: 비잔틴 백업',
+    correctPrimary: '내 역할: 정상 프라이머리',
+    correctBackup: '내 역할: 정상 백업',
+    nowYouAre: (name) => `이번에는 정상 레플리카 ${name}의 입장입니다`,
+    aim: '두 레플리카가 서로 다른 요청을 실행하게 만들어 보세요.',
+    collude: (partner, first, second) =>
+      `공모자는 ${partner}입니다. 힌트: 본인 표를 포함해 ${first}에게는 피자 3표, ${second}에게는 녹차 3표가 모여야 합니다.`,
+    idle: '이 단계에는 보낼 메시지가 없습니다.',
+    ownMessagesOnly: '화면을 가리세요. 내 노드는 프로토콜을 따르며, 내 노드가 받은 메시지만 볼 수 있습니다.',
+    who: '누가 비잔틴인지 알 수 있나요?',
+    whoColludes: (primary) => `${primary}의 공모자가 누구인지 알 수 있나요?`,
+    cannotKnow: '이 메시지만으로는 알 수 없다',
+  },
+  deduction: {
+    right: '정답입니다.',
+    lucky: '맞혔지만 증거는 없었습니다.',
+    wrong: '오답입니다.',
+    certain: (observer, names) =>
+      `${appendKoreanParticle(observer, '은/는')} 알 수 있었습니다. 그 열의 메시지는 ${appendKoreanParticle(names.join(), '이/가')} 비잔틴일 때만 나올 수 있습니다.`,
+    ambiguous: (observer, names) =>
+      `${appendKoreanParticle(observer, '은/는')} 알 수 없었습니다. 그 열만 보면 ${names.join(', ')} 중 누구든 가능합니다. 오지 않은 메시지는 늦는 것일 수도 있습니다.`,
+  },
+  figure: {
+    replica: (number) => `레플리카 ${number}`,
+    quorumFor: (request) => `${request} 정족수`,
+    inBoth: (count) => `양쪽 모두: ${count}개`,
+    leaveOut: (request) => `${request} 정족수에서 뺄 사람:`,
+    suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),
+  },
+  commit: {
+    title: '명령 커밋하기',
+    goal: '정상 레플리카 4개로 명령을 커밋하세요.',
+    question: '레플리카가 명령을 실행하려면 일치하는 COMMIT이 몇 개 필요할까요?',
+    choices: {
+      one: {
+        label: '프라이머리의 것 1개',
+        reply: '프라이머리가 비잔틴일 수 있으므로 그것만 믿지는 않습니다.',
+      },
+      three: { label: '4개 중 3개', reply: '3f + 1개 중 2f + 1개가 정족수이고, 여기서는 f = 1입니다.' },
+      four: { label: '4개 모두', reply: '그러면 하나만 침묵해도 클러스터가 멈춥니다.' },
+    },
+    steps: {
+      submit: ({ primary, pizza }) => ({
+        body: `${appendKoreanParticle(primary, '이/가')} [프라이머리](primary)이고 다른 셋은 [백업](backup)입니다. 한 명이 ${appendKoreanParticle(pizza, '을/를')} 제출하고, 누가 누구에게 메시지를 보내는지 보세요.`,
+        hint: '레플리카 4개 중 3개는 실행 중이어야 합니다.',
+      }),
+    },
+    verdicts: {
+      committed: {
+        summary: '세 단계를 거쳐 커밋됨',
+        explain: () =>
+          '프라이머리가 PRE-PREPARE로 명령을 제안했습니다. 각 레플리카는 일치하는 PREPARE 2개로 [준비된](prepared) 뒤 COMMIT을 보냈고, COMMIT이 [정족수](quorum)인 3개 모이자 실행했습니다. 자기 표도 함께 셉니다.',
+      },
+    },
+  },
+  viewChange: {
+    title: '프라이머리 교체하기',
+    goal: '프라이머리의 탭을 닫은 채로 명령을 커밋하세요.',
+    question: '백업은 다운된 프라이머리를 언제 교체할까요?',
+    choices: {
+      heartbeat: {
+        label: '하트비트가 끊겼을 때',
+        reply: '그것은 Raft입니다. 비잔틴 프라이머리는 하트비트만 보내고 일은 하지 않을 수 있습니다.',
+      },
+      request: {
+        label: '요청이 너무 오래 기다렸을 때',
+        reply: '백업의 타이머는 대기 중인 요청이 있을 때만 돕니다.',
+      },
+      never: {
+        label: '교체하지 않고 기다린다',
+        reply: '레플리카 3개면 정족수이므로 계속 진행할 수 있습니다.',
+      },
+    },
+    steps: {
+      close: ({ oldPrimary }) => ({
+        body: `[뷰](view) 0의 [프라이머리](primary)는 ${oldPrimary}입니다. 그 탭을 닫고 라운드가 끝날 때까지 열지 마세요.`,
+      }),
+      submit: ({ oldPrimary, pizza }) => ({
+        body: `${appendKoreanParticle(oldPrimary, '이/가')} 다운되었지만 요청이 없으면 백업은 아무것도 하지 않습니다. ${appendKoreanParticle(pizza, '을/를')} 제출하고 타이머를 보세요.`,
+        hint: '뷰 변경에는 백업 3개가 모두 필요합니다.',
+      }),
+    },
+    verdicts: {
+      replaced: {
+        summary: '뷰 변경으로 프라이머리 교체됨',
+        explain: ({ primary, oldPrimary, view }) =>
+          `요청이 제때 실행되지 않자 백업들이 [뷰 변경](viewChange)을 시작했습니다. 프라이머리는 차례대로 맡으므로 뷰 ${view}에서는 ${primary}입니다. 다음 라운드를 위해 ${oldPrimary}의 탭을 다시 여세요.`,
+      },
+      returned: {
+        summary: '프라이머리가 제때 돌아옴',
+        explain: ({ oldPrimary }) =>
+          `타임아웃이 나기 전에 ${appendKoreanParticle(oldPrimary, '이/가')} 돌아와 요청을 처리했습니다. 명령이 커밋될 때까지 탭을 닫아 두세요.`,
+      },
+    },
+  },
+  oneByzantine: {
+    title: '비잔틴 레플리카 하나',
+    goal: '레플리카 하나가 몰래 비잔틴이 되어 일치성을 노립니다.',
+    question: '넷 중 하나가 비잔틴이면, 정상 레플리카 둘이 서로 다른 요청을 실행하게 만들 수 있을까요?',
+    choices: {
+      always: {
+        label: '어느 역할이든 가능하다',
+        reply: '정상 백업은 프라이머리에게 제안받은 요청에만 투표합니다.',
+      },
+      primary: {
+        label: '프라이머리일 때만 가능하다',
+        reply: '두 요청을 제안할 수는 있지만 정족수는 많아야 한쪽만 채웁니다.',
+      },
+      never: { label: '무엇을 보내도 불가능하다', reply: '기껏해야 다음 뷰 변경까지 요청을 늦출 뿐입니다.' },
+    },
+    steps: secretSteps,
+    verdicts: {
+      held: {
+        summary: '일치성 유지됨',
+        explain: ({ byzantine }) =>
+          `${appendKoreanParticle(byzantine.join(), '이/가')} [비잔틴](byzantine)이었지만 정상 레플리카끼리 다른 요청을 실행하지는 않았습니다. [모순된 메시지](equivocation)를 보내도 3표는 한 요청만 얻을 수 있습니다. 실행하지 못한 레플리카는 타이머가 다시 돌면 따라잡습니다.`,
+      },
+      violated,
+      abandoned,
+    },
+  },
+  collusion: {
+    title: '둘의 공모',
+    goal: '프라이머리와 숨은 공모자가 함께 일치성을 노립니다.',
+    question: '넷 중 둘이 비잔틴이면 최악의 경우 무엇을 할 수 있을까요?',
+    choices: {
+      stall: {
+        label: '클러스터를 멈춘다',
+        reply: '그 이상도 가능합니다. 정상 레플리카 하나만 더하면 정족수가 됩니다.',
+      },
+      violate: {
+        label: '정상 레플리카끼리 어긋나게 한다',
+        reply: '정상 레플리카 각각과 따로 정족수를 이룰 수 있습니다.',
+      },
+      forge: {
+        label: '클라이언트의 요청을 위조한다',
+        reply: '요청에는 클라이언트의 서명이 있어 몇이 모여도 위조할 수 없습니다.',
+      },
+    },
+    steps: secretSteps,
+    verdicts: {
+      violated,
+      held: {
+        summary: '이번에는 일치성 유지됨',
+        explain: ({ byzantine }) =>
+          `${appendKoreanParticle(byzantine.join(', '), '이/가')} [공모](collusion)했지만 정족수 두 개를 채우지 못했습니다. 매 단계 둘 다 한 사람에게는 피자를, 다른 사람에게는 녹차를 보내야 하고, 탭 4개가 모두 열려 있어야 합니다.`,
+      },
+      abandoned,
+    },
+  },
+  quorums: {
+    title: '정족수 세어 보기',
+    goal: '비잔틴 하나는 실패하고 둘은 성공하는 이유를 설명하세요.',
+    question: '레플리카 4개 중 3개씩으로 정족수 둘을 만들면 적어도 몇 개가 겹칠까요?',
+    choices: {
+      none: { label: '0개', reply: '겹치지 않으려면 레플리카가 6개 있어야 합니다.' },
+      one: { label: '1개', reply: '그러려면 레플리카가 3 + 3 − 1 = 5개 있어야 합니다.' },
+      two: { label: '2개', reply: '3 + 3 − 4 = 2, 곧 f + 1개입니다.' },
+    },
+    steps: {
+      choose: () => ({
+        body: '일치성을 깨려면 피자와 녹차가 각각 [정족수](quorum) 3표를 얻어야 합니다. 양쪽에 속한 사람은 두 요청 모두에 투표해야 합니다. 겹치는 부분을 얼마나 줄일 수 있나요?',
+      }),
+      explain: () => ({
+        body: '녹차가 얻은 표를 세어 보고, 무엇이 다른지 서로 설명해 보세요.',
+        question: '비잔틴 하나로는 왜 실패할까요?',
+        choices: {
+          caught: {
+            label: '나머지가 찾아내 제외하기 때문에',
+            reply: '아닙니다. 누구인지 모를 때가 많지만 그래도 일치성은 유지됩니다.',
+          },
+          overlap: {
+            label: '정상 레플리카도 두 번 투표해야 하므로',
+            reply: '맞습니다. 두 정족수는 둘이 겹치는데 그중 비잔틴은 하나뿐입니다.',
+          },
+          signed: {
+            label: '서명 때문에 두 번 투표할 수 없어서',
+            reply: '아닙니다. 두 표 모두에 서명할 수 있습니다. 남의 서명을 못 할 뿐입니다.',
+          },
+        },
+      }),
+    },
+    verdicts: {
+      explained: {
+        summary: '두 정족수는 레플리카 둘이 겹침',
+        explain: () =>
+          '비잔틴이 하나면 두 [정족수](quorum)가 겹치는 곳에 정상 레플리카가 있고, 이 레플리카는 한 요청에만 투표합니다. 둘이면 겹치는 곳을 비잔틴만으로 채울 수 있습니다. 이것이 정족수 교차(quorum intersection)입니다. f + 1개가 겹치므로 3f + 1개로 f개를 견딥니다.',
+      },
+    },
+  },
+};

@@ -1,0 +1,241 @@
+import { defineText } from '../../../ui/text/language.js';
+import type { NamedFacts } from '../../lesson.js';
+import type { HistoryFacts, SecretFacts } from './facts.js';
+
+export type CommitFacts = NamedFacts<'primary' | 'pizza'> & HistoryFacts;
+export type ViewChangeFacts = NamedFacts<'primary' | 'oldPrimary' | 'pizza', 'view'> & {
+  readonly down: readonly string[];
+};
+
+const secretSteps = {
+  prePrepare: ({ primary }: SecretFacts) => ({
+    body: `Clients have requested pizza and tea. The [primary](primary), ${primary}, proposes which comes first.`,
+  }),
+  prepare: () => ({ body: 'Each correct [backup](backup) repeats the proposal in a PREPARE.' }),
+  commit: () => ({ body: 'A correct replica sends a COMMIT only if it is [prepared](prepared).' }),
+  accuse: () => ({ body: 'All messages have been sent. What do they prove?' }),
+  reveal: () => ({ body: 'Collecting every replica’s messages…' }),
+};
+
+const violated = {
+  summary: 'Agreement violated',
+  explain: ({ byzantine }: SecretFacts) =>
+    `${byzantine.join(' and ')} voted for both requests. Each correct replica saw a [quorum](quorum) of three, so they executed different requests at one [sequence number](sequenceNumber). That violates [agreement](agreement).`,
+};
+
+const abandoned = {
+  summary: 'The attempt was abandoned',
+  explain: () => 'A Byzantine player left, or the roles were revealed too early. Try again with new roles.',
+};
+
+export const text = defineText('breakPbftLab', {
+  title: 'Break PBFT',
+  summary: 'Secretly play a Byzantine replica, and find out how many it takes to violate agreement.',
+  primaryOf: (view: number) => `primary of view ${view}`,
+  play: {
+    sentIn: (phase: string, seconds: number) => `${phase}s are sent in ${seconds} s`,
+    revealIn: (seconds: number) => `The roles are revealed in ${seconds} s`,
+    among: (count: number, names: string) =>
+      `${count === 1 ? 'One of these is' : 'Two of these are'} Byzantine: ${names}`,
+    spectator: 'Until the reveal, each replica’s messages appear only on its own screen.',
+    client:
+      'You are a client in this round, so you receive no votes. Watch one neighbour’s screen, and give nothing away.',
+    byzantinePrimary: 'You are the Byzantine primary',
+    byzantineBackup: 'You are a Byzantine backup',
+    correctPrimary: 'You are the correct primary',
+    correctBackup: 'You are a correct backup',
+    nowYouAre: (name: string) => `Now you are ${name}, a correct replica`,
+    aim: 'Try to make two replicas execute different requests.',
+    collude: (partner: string, first: string, second: string) =>
+      `You collude with ${partner}. Hint: ${first} needs three votes for pizza and ${second} three for tea, including their own.`,
+    idle: 'You send nothing in this phase.',
+    ownMessagesOnly:
+      'Hide your screen. Your node follows the protocol, and you see only the messages that it receives.',
+    who: 'Can you tell who is Byzantine?',
+    whoColludes: (primary: string) => `Can you tell who colludes with ${primary}?`,
+    cannotKnow: 'Not from these messages',
+  },
+  deduction: {
+    right: 'Your answer was right.',
+    lucky: 'You guessed well, but had no proof.',
+    wrong: 'Your answer was wrong.',
+    certain: (observer: string, names: readonly string[]) =>
+      `${observer} could tell: the messages in that column are possible only if ${names.join()} is Byzantine.`,
+    ambiguous: (observer: string, names: readonly string[]) =>
+      `${observer} could not know: from that column alone, it could be ${names.join(' or ')}. A missing message may just be late.`,
+  },
+  figure: {
+    replica: (number: number) => `Replica ${number}`,
+    quorumFor: (request: string) => `Quorum for ${request}`,
+    inBoth: (count: number) => `In both: ${count}`,
+    leaveOut: (request: string) => `Leave out of the quorum for ${request}:`,
+    suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),
+  },
+  commit: {
+    title: 'Commit a command',
+    goal: 'Commit a command on four correct replicas.',
+    question: 'How many matching COMMITs does a replica need before it executes a command?',
+    choices: {
+      one: {
+        label: 'One, from the primary',
+        reply: 'The primary could be Byzantine, so no replica relies on it alone.',
+      },
+      three: {
+        label: 'Three of the four',
+        reply: 'That is a quorum: 2f + 1 of 3f + 1 replicas, with f = 1.',
+      },
+      four: { label: 'All four', reply: 'Then one silent replica could stop the cluster.' },
+    },
+    steps: {
+      submit: ({ primary, pizza }: CommitFacts) => ({
+        body: `${primary} is the [primary](primary), and three others are [backups](backup). Have one member submit ${pizza}, and watch who sends messages to whom.`,
+        hint: 'Three of the four replicas must be running.',
+      }),
+    },
+    verdicts: {
+      committed: {
+        summary: 'Committed in three phases',
+        explain: () =>
+          'The primary proposed the command in a PRE-PREPARE. With two matching PREPAREs, a replica was [prepared](prepared) and sent a COMMIT. With a [quorum](quorum) of three COMMITs, it executed the command. Its own votes count too.',
+      },
+    },
+  },
+  viewChange: {
+    title: 'Replace the primary',
+    goal: 'Close the primary’s tab, and commit a command without it.',
+    question: 'When do the backups replace a primary that has crashed?',
+    choices: {
+      heartbeat: {
+        label: 'When its heartbeats stop',
+        reply: 'That is Raft. A Byzantine primary could send heartbeats and do nothing else.',
+      },
+      request: {
+        label: 'When a request has waited too long',
+        reply: 'A backup’s timer runs only while a request is pending.',
+      },
+      never: {
+        label: 'Never: they wait for it',
+        reply: 'Three replicas are a quorum, so they can continue.',
+      },
+    },
+    steps: {
+      close: ({ oldPrimary }: ViewChangeFacts) => ({
+        body: `${oldPrimary} is the [primary](primary) of [view](view) 0. Close that tab, and leave it closed for this round.`,
+      }),
+      submit: ({ oldPrimary, pizza }: ViewChangeFacts) => ({
+        body: `${oldPrimary} is down, but the backups do nothing until a request is pending. Submit ${pizza}, and watch their timers.`,
+        hint: 'A view change needs all three backups.',
+      }),
+    },
+    verdicts: {
+      replaced: {
+        summary: 'A view change replaced the primary',
+        explain: ({ primary, oldPrimary, view }: ViewChangeFacts) =>
+          `The request was not executed in time, so the backups started a [view change](viewChange). Replicas take turns, which made ${primary} the primary of view ${view}. Reopen the tab of ${oldPrimary} for the next round.`,
+      },
+      returned: {
+        summary: 'The primary came back in time',
+        explain: ({ oldPrimary }: ViewChangeFacts) =>
+          `${oldPrimary} returned and ordered the request before the backups timed out. Keep that tab closed until the command commits.`,
+      },
+    },
+  },
+  oneByzantine: {
+    title: 'One Byzantine replica',
+    goal: 'One replica is secretly Byzantine and tries to violate agreement.',
+    question: 'Can one Byzantine replica of four make two correct replicas execute different requests?',
+    choices: {
+      always: {
+        label: 'Yes, in any role',
+        reply: 'Correct backups vote only for what the primary proposed to them.',
+      },
+      primary: {
+        label: 'Only as the primary',
+        reply: 'A primary can propose two requests, but at most one gets a quorum.',
+      },
+      never: {
+        label: 'No, whatever it sends',
+        reply: 'At worst, it delays a request until the next view change.',
+      },
+    },
+    steps: secretSteps,
+    verdicts: {
+      held: {
+        summary: 'Agreement held',
+        explain: ({ byzantine }: SecretFacts) =>
+          `${byzantine.join()} was [Byzantine](byzantine), but no two correct replicas executed different requests. Even with [equivocation](equivocation), only one request can get three votes. A replica that executed nothing catches up once the timers run.`,
+      },
+      violated,
+      abandoned,
+    },
+  },
+  collusion: {
+    title: 'Two collude',
+    goal: 'The primary and a secret partner try to violate agreement.',
+    question: 'What is the worst that two Byzantine replicas of four can do?',
+    choices: {
+      stall: {
+        label: 'Stop the cluster',
+        reply: 'They can do worse: with one correct replica, they form a quorum.',
+      },
+      violate: {
+        label: 'Make correct replicas disagree',
+        reply: 'They can form a separate quorum with each correct replica.',
+      },
+      forge: {
+        label: 'Forge a client’s request',
+        reply: 'Clients sign their requests, so no number of replicas can forge one.',
+      },
+    },
+    steps: secretSteps,
+    verdicts: {
+      violated,
+      held: {
+        summary: 'Agreement held this time',
+        explain: ({ byzantine }: SecretFacts) =>
+          `${byzantine.join(' and ')} [colluded](collusion), but did not complete two quorums. In every phase, both must send pizza to one correct replica and tea to the other, and all four tabs must stay open.`,
+      },
+      abandoned,
+    },
+  },
+  quorums: {
+    title: 'Count the quorums',
+    goal: 'Explain why two Byzantine replicas succeed where one fails.',
+    question: 'Two quorums each contain three of the four replicas. At least how many are in both?',
+    choices: {
+      none: { label: 'None', reply: 'Two separate quorums would need six replicas.' },
+      one: { label: 'One', reply: 'That would need five replicas: 3 + 3 − 1.' },
+      two: { label: 'Two', reply: '3 + 3 − 4 = 2, which is f + 1.' },
+    },
+    steps: {
+      choose: () => ({
+        body: 'To violate agreement, pizza and tea each need a [quorum](quorum) of three. Anyone in both must vote for both requests. How small can you make the overlap?',
+      }),
+      explain: () => ({
+        body: 'Count the votes for tea, and explain the difference to each other.',
+        question: 'Why does one Byzantine replica fail?',
+        choices: {
+          caught: {
+            label: 'The others detect and exclude it',
+            reply: 'No. They often cannot know who it is, and agreement still holds.',
+          },
+          overlap: {
+            label: 'A correct replica would have to vote twice',
+            reply: 'Yes. Two quorums share two replicas, and only one of them is Byzantine.',
+          },
+          signed: {
+            label: 'Signatures stop it from voting twice',
+            reply: 'No. It can sign both votes. It only cannot sign for others.',
+          },
+        },
+      }),
+    },
+    verdicts: {
+      explained: {
+        summary: 'Two quorums share two replicas',
+        explain: () =>
+          'If one replica is Byzantine, the overlap of two [quorums](quorum) includes a correct one, which never votes for both requests. Two Byzantine replicas fill the overlap by themselves. This is quorum intersection: 3f + 1 replicas tolerate f, because quorums share f + 1.',
+      },
+    },
+  },
+});

@@ -1,0 +1,92 @@
+import { manualPhases } from '@quorate/shared/core';
+import type { ManualChoice } from '@quorate/shared/faults';
+import { expect } from 'vitest';
+import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
+import { releasePhase } from '../../src/features/byzantine/manual/phases.js';
+import {
+  findRequest,
+  listOfferedChoices,
+  readSlotHistory,
+  violatesAgreement,
+} from '../../src/features/byzantine/manual/slot-messages.js';
+import { createExampleNodes } from '../../src/features/playground/example-nodes.js';
+import { listSuspects } from '../../src/lessons/labs/break-pbft/suspects.js';
+import { startContestedSlot } from '../../src/lessons/pbft/contested-slot.js';
+import { listExecutedCommands, listViolatedInvariants } from '../../src/lessons/pbft/queries.js';
+import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
+import { Stage } from '../../src/lessons/stage/stage.js';
+
+/** Returns every decision that the screen offers to the players, in the order of phases, players and recipients. */
+export function listDecisions(replicas: readonly string[], players: readonly string[]) {
+  return manualPhases.flatMap((phase) =>
+    players.flatMap((player) =>
+      listOfferedChoices(replicas, players, player, phase).map((offer) => ({ ...offer, phase, player })),
+    ),
+  );
+}
+
+/** Returns every combination of one player's choices. Each digit is the position of a decision's chosen button. */
+export function listCombinations(position: number): readonly string[] {
+  return listDecisions(['0', '1', '2', '3'], [String(position)]).reduce(
+    (prefixes, { alternatives }) => prefixes.flatMap((prefix) => alternatives.map((_, i) => `${prefix}${i}`)),
+    [''],
+  );
+}
+
+/** Plays a combination in a simulation, and checks that exactly the chosen messages arrive. The timers stay held. */
+export async function playByHand(positions: readonly number[], combination: string, seed = 1) {
+  const cluster = new SimulatedCluster({ ...createExampleNodes(4), seed });
+  const stage = new Stage(cluster, cluster);
+  const replicas = takeNodes(4, stage.nodes);
+  const players = replicas.filter((_, i) => positions.includes(i));
+  const slot = await startContestedSlot(stage, replicas, players, { isSecret: true });
+  const chosen = listDecisions(replicas, players).flatMap(
+    ({ player, alternatives }, i): [string, ManualChoice][] => {
+      const choice = alternatives[Number(combination[i])];
+      return choice === undefined ? [] : [[player, choice]];
+    },
+  );
+  for (const phase of manualPhases) {
+    for (const [player, choice] of chosen)
+      if (choice.phase === phase) await cluster.control.byzantine.choose(player, choice);
+    await releasePhase(cluster.control.breakpoints, phase);
+    cluster.advance(500);
+  }
+  const readAt = (observer: string) =>
+    readSlotHistory(
+      stage.events().filter(({ node }) => node === observer),
+      replicas,
+      slot,
+    );
+  for (const [player, { phase, to, request }] of chosen)
+    expect(findRequest(readAt(to), phase, player, to), combination).toBe(request);
+  return {
+    cluster,
+    stage,
+    replicas,
+    players,
+    slot,
+    readAt,
+    history: readSlotHistory(stage.events(), replicas, slot),
+  };
+}
+
+/** Checks that one player neither violates agreement, nor prevents progress, nor incriminates a correct replica. */
+export async function expectAttackToFail(position: number, combination: string, seed = 1): Promise<void> {
+  const { cluster, stage, replicas, players, history, readAt } = await playByHand(
+    [position],
+    combination,
+    seed,
+  );
+  const correct = without(replicas, ...players);
+  expect(violatesAgreement(history, players), combination).toBe(false);
+  for (const node of correct) expect(listSuspects(readAt(node), node, 1), combination).toContain(players[0]);
+  await cluster.control.breakpoints.clear();
+  const listLogs = () => correct.map((node) => listExecutedCommands(stage.events(), node));
+  for (let seconds = 0; seconds < 60 && listLogs().some(({ length }) => length < 2); seconds++)
+    cluster.advance(1_000);
+  expect([...new Set(listLogs().map(String))], combination).toEqual([
+    expect.stringMatching(/pizza.*tea|tea.*pizza/),
+  ]);
+  expect(listViolatedInvariants(cluster.safety()), combination).toEqual([]);
+}
