@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { useEffect, useState } from 'preact/hooks';
+import { isNodeUp } from '../../api/availability.js';
 import { getRunId } from '../../cluster/cluster.js';
-import { isNodeUp } from '../../model/membership/tabs.js';
 import { useStores } from '../../stores/index.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { EvidenceBanner } from './Evidence.js';

@@ -1,4 +1,5 @@
 import { getOwn } from '@quorate/shared/core';
+import { breakPbft } from './break-pbft/lab.js';
 import { crashRaft } from './crash-raft/lab.js';
 import { getTheMessageThrough } from './get-the-message-through/lab.js';
 import type { Lab } from './lab.js';
@@ -7,6 +8,7 @@ import type { Lab } from './lab.js';
 export const labs: { readonly [id: string]: Lab } = {
   'get-the-message-through': getTheMessageThrough,
   'crash-raft': crashRaft,
+  'break-pbft': breakPbft,
 };
 
 export function findLab(id: string | null): Lab | undefined {

@@ -82,6 +82,8 @@ export type LabStep<RoundFacts = Facts> = {
   check?(context: RoundContext<RoundFacts>): StepResult<RoundFacts> | false;
   /** Real time for which `check` must keep returning a result. The default is 0, or 2 s for a lost round. */
   readonly settleMs?: number;
+  /** The correct choice for the step's question. A player sees the reply at once, and needs it to continue. */
+  readonly answer?: string;
   /** Returns the buttons of a player whose node is up. */
   moves?(context: RoundContext<RoundFacts>, player: NodeId): readonly LabMove[];
   /** Returns whether to explain to a player how to close the tab and come back, and to offer a crash button. */
@@ -110,6 +112,8 @@ export type Round<RoundFacts = Facts> = {
    * reopened tab may lack the trace.
    */
   readonly Result?: FunctionComponent<RoundViewProps<RoundFacts>>;
+  /** The verdicts that `Result` draws, if those are not just the solved ones. */
+  readonly drawnVerdicts?: readonly string[];
 };
 
 /** A group activity of a few rounds. The same definition runs on a group's tabs and in a simulation. */

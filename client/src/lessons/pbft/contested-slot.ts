@@ -31,7 +31,7 @@ export async function startContestedSlot(
   await hold(viewTimeout);
   await stage.until(() => replicas.every((node) => stage.observe(node)));
   // A client's first request opens its session, which takes a sequence number of its own.
-  for (const client of clients) await stage.submit(client, { op: 'get', path: '/' });
+  for (const client of clients) await stage.submit(client, { op: 'get', path: '/lunch' });
   const executed = await stage.until(() => findIdleSequence(stage, replicas));
   await hold({ event: 'timeout', timer: 'status' });
   for (const kind of manualPhases) await hold({ event: 'send', kind });

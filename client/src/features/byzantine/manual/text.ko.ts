@@ -8,8 +8,7 @@ export const manualPlay: typeof manualText.value = {
   messageFrom: (phase, name) => `${name}의 ${phase}`,
   to: (name) => `${name}에게`,
   earlier: (phase, request) => `보낸 ${phase}: ${request}`,
-  received: (name, sequence) =>
-    `${appendKoreanParticle(name, '이/가')} 받은 메시지 (시퀀스 번호 ${sequence})`,
+  received: (name, sequence) => `${appendKoreanParticle(name, '이/가')} 받은 메시지 (순번 ${sequence})`,
   noPrePrepare: 'PRE-PREPARE가 없어 투표할 수 없습니다.',
   notPrepared: (count) => `준비 안 됨: 일치하는 PREPARE가 2개 중 ${count}개입니다.`,
   prepared: (count) => `준비됨: 일치하는 COMMIT은 3개 중 ${count}개입니다.`,

@@ -19,7 +19,7 @@ function useReplicas(players: readonly string[]) {
 }
 
 /** Lets the user choose a quorum for each request, and draws their overlap. */
-export function QuorumPicker({ players, self }: RoundViewProps) {
+export function QuorumPicker({ players, self, onComplete }: RoundViewProps) {
   const { replicas, nameOf } = useReplicas(players);
   const { figure } = text.value;
   const { requests } = manualText.value;
@@ -51,6 +51,11 @@ export function QuorumPicker({ players, self }: RoundViewProps) {
             ))}
           </fieldset>
         ))}
+      {self !== null && both.length === 2 && (
+        <Button kind="main" onClick={() => onComplete()}>
+          {figure.smallest}
+        </Button>
+      )}
     </div>
   );
 }

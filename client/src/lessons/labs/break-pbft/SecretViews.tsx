@@ -164,10 +164,9 @@ export function Messages({ facts }: RoundViewProps<HistoryFacts>) {
   return <SlotPicture history={decodeHistory(facts)} players={facts.byzantine} />;
 }
 
-/** Draws the whole run, and says what a correct member could have known. An abandoned attempt has no picture. */
+/** Draws the whole run, and says what a correct member could have known. */
 export function Reveal(props: Props) {
   const { facts, self, isSolo } = props;
-  if (!Object.hasOwn(facts, 'messages')) return null;
   const correct = without(facts.replicas, ...facts.byzantine);
   const observer = isSolo
     ? getSoloObserver(facts.replicas, facts.byzantine)

@@ -98,7 +98,11 @@ const collusion = defineRound<SecretFacts>({
 const quorums = defineRound({
   text: () => text.value.quorums,
   answer: 'two',
-  steps: { choose: { View: QuorumPicker }, explain: { View: QuorumComparison } },
+  steps: {
+    // The picker ends this step itself.
+    choose: { View: QuorumPicker, check: () => false },
+    explain: { View: QuorumComparison, answer: 'overlap' },
+  },
   verdicts: { explained: 'solved' },
   Result: QuorumComparison,
 });

@@ -18,7 +18,7 @@ const revealTimeoutMs = 15_000;
 /** Returns the parts of a round in which one member plays a Byzantine replica, or two collude. */
 export function createSecretRound(
   playerCount: 1 | 2,
-): Pick<Round<SecretFacts>, 'setUp' | 'steps' | 'Result'> {
+): Pick<Round<SecretFacts>, 'setUp' | 'steps' | 'Result' | 'drawnVerdicts'> {
   return {
     async setUp(stage, members) {
       const replicas = takeNodes(4, members);
@@ -34,6 +34,7 @@ export function createSecretRound(
       reveal,
     },
     Result: Reveal,
+    drawnVerdicts: ['held', 'violated'],
   };
 }
 

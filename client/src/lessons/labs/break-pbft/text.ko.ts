@@ -16,7 +16,7 @@ const secretSteps: SecretRoundText['steps'] = {
 const violated: SecretRoundText['verdicts']['violated'] = {
   summary: '일치성 위반',
   explain: ({ byzantine }) =>
-    `${appendKoreanParticle(byzantine.join(', '), '이/가')} 두 요청 모두에 투표했습니다. 정상 레플리카는 저마다 [정족수](quorum) 3표를 확인하고 같은 [시퀀스 번호](sequenceNumber)에서 서로 다른 요청을 실행했습니다. [일치성](agreement)이 깨진 것입니다.`,
+    `${appendKoreanParticle(byzantine.join(', '), '이/가')} 두 요청 모두에 투표했습니다. 정상 레플리카는 저마다 [정족수](quorum) 3표를 확인하고 같은 [순번](sequenceNumber)에서 서로 다른 요청을 실행했습니다. [일치성](agreement)이 깨진 것입니다.`,
 };
 
 const abandoned = {
@@ -62,6 +62,7 @@ export const breakPbftLab: typeof text.value = {
   figure: {
     replica: (number) => `레플리카 ${number}`,
     quorumFor: (request) => `${request} 정족수`,
+    smallest: '더는 줄일 수 없다',
     inBoth: (count) => `양쪽 모두: ${count}개`,
     leaveOut: (request) => `${request} 정족수에서 뺄 사람:`,
     suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),
@@ -206,15 +207,15 @@ export const breakPbftLab: typeof text.value = {
         choices: {
           caught: {
             label: '나머지가 찾아내 제외하기 때문에',
-            reply: '아닙니다. 누구인지 모를 때가 많지만 그래도 일치성은 유지됩니다.',
+            reply: '누구인지 모를 때가 많지만 그래도 일치성은 유지됩니다.',
           },
           overlap: {
             label: '정상 레플리카도 두 번 투표해야 하므로',
-            reply: '맞습니다. 두 정족수는 둘이 겹치는데 그중 비잔틴은 하나뿐입니다.',
+            reply: '두 정족수는 둘이 겹치는데 그중 비잔틴은 하나뿐입니다.',
           },
           signed: {
             label: '서명 때문에 두 번 투표할 수 없어서',
-            reply: '아닙니다. 두 표 모두에 서명할 수 있습니다. 남의 서명을 못 할 뿐입니다.',
+            reply: '두 표 모두에 서명할 수 있습니다. 남의 서명을 못 할 뿐입니다.',
           },
         },
       }),

@@ -25,7 +25,8 @@ const violated = {
 
 const abandoned = {
   summary: 'The attempt was abandoned',
-  explain: () => 'A Byzantine player left, or the roles were revealed too early. Try again with new roles.',
+  explain: (): string =>
+    'A Byzantine player left, or the roles were revealed too early. Try again with new roles.',
 };
 
 export const text = defineText('breakPbftLab', {
@@ -67,6 +68,7 @@ export const text = defineText('breakPbftLab', {
   figure: {
     replica: (number: number) => `Replica ${number}`,
     quorumFor: (request: string) => `Quorum for ${request}`,
+    smallest: 'It cannot get smaller',
     inBoth: (count: number) => `In both: ${count}`,
     leaveOut: (request: string) => `Leave out of the quorum for ${request}:`,
     suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),
@@ -95,7 +97,7 @@ export const text = defineText('breakPbftLab', {
     verdicts: {
       committed: {
         summary: 'Committed in three phases',
-        explain: () =>
+        explain: (): string =>
           'The primary proposed the command in a PRE-PREPARE. With two matching PREPAREs, a replica was [prepared](prepared) and sent a COMMIT. With a [quorum](quorum) of three COMMITs, it executed the command. Its own votes count too.',
       },
     },
@@ -217,15 +219,15 @@ export const text = defineText('breakPbftLab', {
         choices: {
           caught: {
             label: 'The others detect and exclude it',
-            reply: 'No. They often cannot know who it is, and agreement still holds.',
+            reply: 'They often cannot know who it is, and agreement still holds.',
           },
           overlap: {
             label: 'A correct replica would have to vote twice',
-            reply: 'Yes. Two quorums share two replicas, and only one of them is Byzantine.',
+            reply: 'Two quorums share two replicas, and only one of them is Byzantine.',
           },
           signed: {
             label: 'Signatures stop it from voting twice',
-            reply: 'No. It can sign both votes. It only cannot sign for others.',
+            reply: 'It can sign both votes. It only cannot sign for others.',
           },
         },
       }),
@@ -233,7 +235,7 @@ export const text = defineText('breakPbftLab', {
     verdicts: {
       explained: {
         summary: 'Two quorums share two replicas',
-        explain: () =>
+        explain: (): string =>
           'If one replica is Byzantine, the overlap of two [quorums](quorum) includes a correct one, which never votes for both requests. Two Byzantine replicas fill the overlap by themselves. This is quorum intersection: 3f + 1 replicas tolerate f, because quorums share f + 1.',
       },
     },

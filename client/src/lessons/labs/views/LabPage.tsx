@@ -23,7 +23,8 @@ export function LabPage(source: LabSource) {
   const { active, progress } = view;
   const { phase, round, step, revision, isSimulated } = progress;
   const hasPicture = (phase === 'play' || phase === 'result') && !isSimulated;
-  const isTextFirst = findStep(active.lab, progress)?.View !== undefined;
+  const { View, answer } = findStep(active.lab, progress) ?? {};
+  const isTextFirst = View !== undefined && answer === undefined;
   const error = active.error.value;
   useLayoutEffect(() => {
     scrollTo({ top: 0 });

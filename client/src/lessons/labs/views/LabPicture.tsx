@@ -11,8 +11,10 @@ import './lab.css';
 
 /** Shows the step's own view, the picture of a solved round, or otherwise the live cluster. */
 export function LabPicture({ view: { active, progress, round, self, isSolo, isPaused, act } }: LabViewProps) {
-  const isSolved = progress.phase === 'result' && findOutcome(active.lab, progress)?.isSolved === true;
-  const View = isSolved ? round.Result : findStep(active.lab, progress)?.View;
+  const outcome = progress.phase === 'result' ? findOutcome(active.lab, progress) : undefined;
+  const hasResult =
+    outcome !== undefined && (round.drawnVerdicts?.includes(outcome.verdict) ?? outcome.isSolved);
+  const View = hasResult ? round.Result : findStep(active.lab, progress)?.View;
   if (View === undefined) return progress.run === null ? null : <LiveScene panel={round.panel} />;
   return (
     <div class="panel lab-picture" inert={isPaused}>

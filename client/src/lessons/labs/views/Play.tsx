@@ -6,7 +6,7 @@ import { useRoster } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { Sentence } from '../../../ui/Sentence.js';
-import { StepBody, StepQuestion } from '../../player/StepView.js';
+import { ChoiceReply, StepBody, StepQuestion } from '../../player/StepView.js';
 import { findSummary } from '../common/cluster.js';
 import { findStep } from '../progress.js';
 import { labsText } from '../text.js';
@@ -28,20 +28,26 @@ export function Play({ view }: LabViewProps) {
   const { answers, elapsedMs } = active.context;
   const isTimed = step.durationMs !== undefined;
   const hint = stepText.hint ?? (step.check === undefined || isTimed || step.View ? null : text.defaultHint);
-  const endsByButton = step.check === undefined && !isTimed && active.playableStep !== undefined;
+  const chosen = answers[self ?? ''];
+  const isAnswered = self === null || step.answer === undefined || chosen === step.answer;
+  const endsByButton =
+    isAnswered && step.check === undefined && !isTimed && active.playableStep !== undefined;
   return (
     <>
       <div aria-live="polite">
         <StepBody text={stepText} />
       </div>
       {self === null && view.member !== null && <p class="lab-note">{text.latecomer}</p>}
-      {view.isSolo && <PlayerSwitch view={view} />}
+      {view.isSolo && step.View === undefined && <PlayerSwitch view={view} />}
       {self !== null && step.View === undefined && <OwnNode view={view} self={self} />}
       <StepQuestion
         text={stepText}
-        chosen={answers[self ?? '']}
+        chosen={chosen}
         onChoose={self === null ? null : (choice) => act(() => active.answer(self, choice, progress))}
       />
+      {step.answer !== undefined && chosen !== undefined && (
+        <ChoiceReply choices={stepText.choices ?? {}} chosen={chosen} isCorrect={isAnswered} />
+      )}
       {shared.progress.pause !== null && (
         <p class="lab-note" role="status">
           {text.paused}
