@@ -432,3 +432,25 @@ test('a challenge can be solved on the offline page in WebKit @full', async () =
     await safari.close();
   }
 });
+
+test('a lab can be played alone from the offline page @full', async ({ page }) => {
+  await page.goto(file);
+  await page.getByRole('link', { name: /Get the message through/ }).click();
+  for (const name of [
+    /Nothing$/,
+    'Start round',
+    /^Broadcast/,
+    'Close my tab',
+    'Try again',
+    /^Broadcast/,
+    /^Jun$/,
+    'Let my copy through',
+  ])
+    await page.getByRole('button', { name }).click();
+  await expect(page.getByText('Delivered: tea')).toBeVisible();
+  for (const name of [/^Kim$/, 'Close my tab', 'Next round'])
+    await page.getByRole('button', { name }).click();
+  await expect(page).toHaveURL(/round=2/);
+  await page.reload();
+  await expect(page.getByRole('heading', { name: 'Reliable broadcast' })).toBeVisible();
+});

@@ -12,7 +12,7 @@ import { topBarText } from '../screens/frame/text.js';
 import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
 import { useConnection, useRoom, useStores } from '../stores/index.js';
-import { getRoomInfo, getRoomLesson, isSpectator } from '../stores/room.js';
+import { getGroupLabId, getRoomInfo, getRoomLesson, isSpectator } from '../stores/room.js';
 import { errorsText, noticesText } from '../stores/text.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
@@ -36,7 +36,8 @@ export function Root({ getActions, customPage, home }: RootProps) {
   const page = usePage();
   const isWrongHost = getRoomInfo(room)?.hostMismatch ?? false;
   const isRoom = page === 'room' && !isWrongHost;
-  const view = getRoomLesson(room) === null ? navigation.view.value : 'lesson';
+  const view =
+    getRoomLesson(room) === null && getGroupLabId(room) === null ? navigation.view.value : 'lesson';
   const shown = customPage?.name ?? (isRoom ? view : isWrongHost ? 'error' : page);
   useEffect(() => {
     document.documentElement.dataset['screen'] = shown;

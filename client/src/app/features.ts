@@ -10,6 +10,7 @@ import { raftExtensions } from '../features/raft-extensions/feature.js';
 import { recordings } from '../features/recordings/feature.js';
 import { classroom } from '../lessons/classroom/feature.js';
 import { groups } from '../lessons/groups/feature.js';
+import { groupLabs } from '../lessons/labs/feature.js';
 import { scenarios } from '../lessons/scenarios/feature.js';
 import type { Feature } from '../screens/feature.js';
 import { runScreensFeature } from '../screens/run-screens.js';
@@ -30,4 +31,5 @@ export const allFeatures: readonly Feature[] = [
   leases,
   coordination,
   classroom,
+  groupLabs,
 ];

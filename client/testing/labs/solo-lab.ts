@@ -9,7 +9,7 @@ import { VirtualPlayers } from './virtual-players.js';
 
 const stepMs = 20;
 
-class SoloPlayers extends VirtualPlayers {
+export class SoloPlayers extends VirtualPlayers {
   readonly #driver: LabDriver;
 
   constructor(driver: LabDriver, clock: VirtualClock) {

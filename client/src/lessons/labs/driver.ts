@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
+import type { GroupAnswer } from '../../api/groups.js';
 
 import type { LabProgress } from '../../api/labs.js';
 import { type Cluster, requireControl } from '../../cluster/cluster.js';
@@ -11,7 +12,6 @@ import {
   addFacts,
   completeStep,
   findStep,
-  type GroupAnswer,
   getPredictionKey,
   getRound,
   openRound,
@@ -31,7 +31,6 @@ export type LabState = {
 
 /** Holds the state of a lab: in the group document, or in memory for a learner who plays alone. */
 export type LabStore = {
-  /** Returns the current state. A component that calls it re-renders when the state changes. */
   read(): LabState;
   /** Does nothing unless the revision is one more than the recorded one. */
   record(progress: LabProgress): Promise<void>;
@@ -60,6 +59,8 @@ export class LabDriver {
   readonly cluster: Cluster;
   /** The error of the coordinator's latest task, which it retries. Null if there is none. */
   readonly error = signal<unknown>(null);
+  /** A copy of `isPaused` for callers that check too often to read the store. */
+  wasPausedAtLastTick = false;
   readonly #scheduler: LabScheduler;
   #observer: { readonly run: string | null; readonly stage: Stage } | null = null;
   #task: { readonly revision: number; readonly stage: Stage } | null = null;
@@ -188,6 +189,7 @@ export class LabDriver {
     const state = this.store.read();
     const { progress, isCoordinator, isPausedByTeacher } = state;
     this.#tickCount += 1;
+    this.wasPausedAtLastTick = isPaused(state);
     this.#updateStopwatch(state);
     if (!isCoordinator) this.error.value = null;
     const override = isCoordinator ? this.#findOverride(state) : null;

@@ -1,10 +1,9 @@
 import { getOwn, type NodeId } from '@quorate/shared/core';
+import type { GroupAnswer } from '../../api/groups.js';
 import type { LabProgress } from '../../api/labs.js';
 import type { Lab, LabStep, Round, StepResult } from './lab.js';
 
 /* Pure queries and transitions of a `LabProgress`. The transitions leave its revision unchanged. */
-
-export type GroupAnswer = { readonly question: string; readonly node: string; readonly choice: string };
 
 const noAttempt = { players: [], isSimulated: false, run: null, step: null, facts: {}, pause: null } as const;
 

@@ -1,11 +1,12 @@
-import { signal } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
+import type { GroupAnswer } from '../../api/groups.js';
 
 import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../features/playground/example-nodes.js';
 import { LabDriver, type LabScheduler, type LabStore } from './driver.js';
 import type { Lab } from './lab.js';
-import { type GroupAnswer, initialProgress } from './progress.js';
+import { findOutcome, initialProgress } from './progress.js';
 
 /* A lab in a simulated cluster. This module includes the simulator, so a room's page imports it lazily. */
 
@@ -54,4 +55,32 @@ export function startSoloLab(lab: Lab, scheduler: LabScheduler, options: SoloOpt
     stopClock();
   };
   return { driver, cluster, stop };
+}
+
+/**
+ * Plays a small group's current round in this page's own simulation. The first member to solve it records the
+ * verdict for the group. `act` runs an action and displays its error.
+ */
+export function simulateGroupRound(
+  group: LabDriver,
+  scheduler: LabScheduler,
+  act: (action: () => Promise<void>) => void,
+) {
+  const {
+    lab,
+    progress: { round, attemptId },
+  } = group;
+  const solo = startSoloLab(lab, scheduler, { round, isSuspended: () => group.wasPausedAtLastTick });
+  act(() => solo.driver.start());
+  const stopReporting = effect(() => {
+    const outcome = findOutcome(lab, solo.driver.progress);
+    const shared = group.progress;
+    if (outcome?.isSolved === true && shared.attemptId === attemptId && shared.phase === 'play')
+      act(() => group.complete({ verdict: outcome.verdict }, shared));
+  });
+  const stop = (): void => {
+    stopReporting();
+    solo.stop();
+  };
+  return { ...solo, stop };
 }

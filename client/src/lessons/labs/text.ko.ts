@@ -3,7 +3,8 @@ import type { labsText } from './text.js';
 export const labs: typeof labsText.value = {
   group: (number) => `그룹 ${number}`,
   round: (round, count) => `라운드 ${round}/${count}`,
-  menu: '실습 메뉴',
+  menuTitle: '라운드',
+  menu: '라운드 메뉴',
   predictAlone: '먼저 각자 예측해 보세요.',
   previous: (summary) => `이전 라운드: ${summary}`,
   awaited: (names) => `${names} 님의 예측을 기다리고 있습니다.`,
@@ -34,7 +35,7 @@ export const labs: typeof labsText.value = {
   reopenSimulated: '내 탭 다시 열기',
   done: '이미 했습니다.',
   hint: '힌트:',
-  defaultHint: '진행되지 않으면 ⋯ 메뉴에서 라운드를 다시 시작하세요.',
+  defaultHint: '진행되지 않으면 라운드 메뉴에서 다시 시작하세요.',
   continue: '계속',
   pause: '일시정지',
   resume: '재개',
@@ -48,6 +49,6 @@ export const labs: typeof labsText.value = {
   skipped: '건너뜀',
   predictedCorrectly: '예측 적중',
   playAgain: '다시 하기',
-  unknown: '이 라운드를 표시할 수 없습니다. ⋯ 메뉴에서 다시 시작하세요.',
+  unknown: '이 라운드를 표시할 수 없습니다. 라운드 메뉴에서 다시 시작하세요.',
   unknownLab: '배정된 실습이 이 페이지에 없습니다. 탭을 새로고침하세요.',
 };

@@ -3,7 +3,8 @@ import { defineText } from '../../ui/text/language.js';
 export const labsText = defineText('labs', {
   group: (number: number) => `Group ${number}`,
   round: (round: number, count: number) => `Round ${round} of ${count}`,
-  menu: 'Lab menu',
+  menuTitle: 'Round',
+  menu: 'Round menu',
   predictAlone: 'Predict on your own first.',
   previous: (summary: string) => `Previous round: ${summary}`,
   awaited: (names: string) => `Waiting for a prediction from ${names}.`,
@@ -36,7 +37,7 @@ export const labsText = defineText('labs', {
   reopenSimulated: 'Reopen my tab',
   done: 'You have already done this.',
   hint: 'Hint:',
-  defaultHint: 'If nothing happens, restart the round from the ⋯ menu.',
+  defaultHint: 'If nothing happens, restart the round from the Round menu.',
   continue: 'Continue',
   pause: 'Pause',
   resume: 'Resume',
@@ -50,6 +51,6 @@ export const labsText = defineText('labs', {
   skipped: 'Skipped',
   predictedCorrectly: 'You predicted this',
   playAgain: 'Play again',
-  unknown: 'This page cannot display the round. Restart it from the ⋯ menu.',
+  unknown: 'This page cannot display the round. Restart it from the Round menu.',
   unknownLab: 'This page does not have the lab that was assigned. Reload this tab.',
 });

@@ -108,7 +108,7 @@ function LabMenu({ view: { driver, active, shared, progress, isPaused, act } }: 
       ? driver.restart(seen)
       : active.restart();
   return (
-    <Menu title="⋯" label={text.menu}>
+    <Menu title={`${text.menuTitle} ▾`} label={text.menu}>
       {progress.phase === 'play' && !isPaused && (
         <Button onClick={() => act(() => driver.pause())}>{text.pause}</Button>
       )}

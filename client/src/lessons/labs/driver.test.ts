@@ -1,0 +1,153 @@
+import { assert } from '@quorate/shared/core';
+import { describe, expect, it } from 'vitest';
+import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/labs/room-lab.js';
+import { SoloPlayers } from '../../../testing/labs/solo-lab.js';
+import { findRoles, getSolution } from '../../../testing/labs/solutions.js';
+import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { simulateGroupRound } from './solo.js';
+
+const solve = (round: number) => getSolution('crash-raft', round);
+
+/** Runs a script on a group that has been assigned Crash Raft. The room's last tab is closed, for a latecomer. */
+async function withGroup(size: number, script: (group: RoomPlayers, sim: SimulatedRoom) => Promise<void>) {
+  const sim = new SimulatedRoom(size + 2, 1);
+  for (const tab of sim.tabs.slice(0, -1)) {
+    tab.open();
+    sim.advance(1_000);
+  }
+  await sim.waitFor(sim.host.quorate.groups.split(size));
+  const [group] = await startRoomLab(sim, 'crash-raft');
+  assert(group !== undefined, 'there is no group');
+  await sim.waitFor(script(group, sim), labTimeoutMs);
+}
+
+function findCoordinator(group: RoomPlayers): string | undefined {
+  return group
+    .driverOf()
+    .listPresent()
+    .find((node) => group.driverOf(node).store.read().isCoordinator);
+}
+
+describe('a lab in a group', () => {
+  it('shows the result to a member who reopens their tab afterwards', () =>
+    withGroup(3, async (group) => {
+      await group.driverOf().open(2);
+      const { facts } = await group.playRound(solve(2));
+      await group.gather();
+      expect(group.driverOf(String(facts['oldLeader'])).progress).toMatchObject({ phase: 'result', facts });
+    }));
+
+  it('continues after every tab has been closed', () =>
+    withGroup(3, async (group) => {
+      await group.driverOf().open(5);
+      expect(await group.playRound(solve(5))).toMatchObject({ verdict: 'survived', attempt: 1 });
+    }));
+
+  it('starts once if every member presses Start at the same time', () =>
+    withGroup(3, async (group) => {
+      await Promise.all(
+        group
+          .driverOf()
+          .listPresent()
+          .map((node) => group.driverOf(node).start()),
+      );
+      await solve(1)(group);
+      expect(await group.untilResult()).toMatchObject({ isSolved: true, attempt: 1 });
+    }));
+
+  it('can start without a coordinator that closed its tab during the set-up', () =>
+    withGroup(4, async (group) => {
+      await group.driverOf().start();
+      await group.until(() => group.driverOf().cluster.readStatus().run !== null);
+      await group.close(await group.until(() => findCoordinator(group)));
+      await group.until(() => group.progress.phase === 'predict');
+      expect((await group.playRound(solve(1))).players).toHaveLength(3);
+    }));
+
+  it('repeats the set-up in the visible tab if the others are hidden meanwhile', () =>
+    withGroup(3, async (group, sim) => {
+      await group.driverOf().start();
+      const first = await group.until(() => group.driverOf().cluster.readStatus().run ?? false);
+      const coordinator = await group.until(() => findCoordinator(group));
+      const visible = group.progress.players.find((node) => node !== coordinator);
+      for (const tab of sim.openTabs) tab.setHidden(tab.id !== visible);
+      expect((await group.untilStep('atLeader')).run).not.toBe(first);
+    }));
+
+  it('continues when the leader’s phone sleeps instead of closing its tab', () =>
+    withGroup(3, async (group) => {
+      await group.driverOf().open(2);
+      await group.driverOf().start();
+      const [leader, follower] = await findRoles(group, 'close', 'leader');
+      group.tabOf(leader).freeze();
+      await group.until(() => group.driverOf(follower).progress.step?.name === 'submit');
+      expect(group.driverOf(follower).progress.facts['leader']).not.toBe(leader);
+    }));
+
+  it('lets a latecomer play from the next round', () =>
+    withGroup(3, async (group, sim) => {
+      const late = sim.tab(4).id;
+      const first = await group.playRound(async () => {
+        await group.reopen(late);
+        await solve(1)(group);
+      });
+      expect(first.players).not.toContain(late);
+      await group.gather();
+      await group.driverOf().open(2);
+      expect((await group.playRound(solve(2))).players).toContain(late);
+    }));
+
+  it.each(['member', 'teacher'])('stops the run and the steps while a %s has paused', (who) =>
+    withGroup(3, async (group, sim) => {
+      const { groups } = sim.host.quorate;
+      await group.driverOf().open(2);
+      await group.driverOf().start();
+      const [leader] = await findRoles(group, 'close', 'leader');
+      await (who === 'teacher' ? groups.setPaused(true) : group.driverOf().pause());
+      await group.until(() => group.driverOf().cluster.readStatus().paused);
+      await group.close(leader);
+      await group.sleep(10_000);
+      expect(group.progress.step?.name).toBe('close');
+      expect(group.driverOf().context.elapsedMs).toBeLessThan(2_000);
+      await (who === 'teacher' ? groups.setPaused(false) : group.driverOf().resume());
+      await group.untilStep('submit');
+    }),
+  );
+
+  it('follows the teacher’s move once, even during a set-up', () =>
+    withGroup(3, async (group, sim) => {
+      await group.driverOf().start();
+      await sim.host.quorate.groups.moveTo(4);
+      await group.until(() => group.progress.round === 4);
+      await group.driverOf().open(5);
+      await group.sleep(10_000);
+      expect(group.progress).toMatchObject({ round: 5, phase: 'predict' });
+      expect(group.driverOf().cluster.readStatus().run).toBeNull();
+    }));
+
+  it('can restart after a member has recorded a step that does not exist', () =>
+    withGroup(3, async (group) => {
+      await group.driverOf().complete({ next: 'constructor' });
+      await group.sleep(3_000);
+      await group.driverOf().restart();
+      await solve(1)(group);
+      expect((await group.untilResult()).isSolved).toBe(true);
+    }));
+
+  it('simulates the round if too few members are present, and shares the verdict', () =>
+    withGroup(3, async (group, sim) => {
+      await group.close(sim.tab(3).id);
+      await group.until(() => group.driverOf().listPresent().length === 2);
+      await group.driverOf().start();
+      const { driver } = simulateGroupRound(
+        group.driverOf(sim.tab(1).id),
+        sim.clock,
+        (action) => void action(),
+      );
+      await solve(1)(new SoloPlayers(driver, sim.clock));
+      const other = group.driverOf(sim.tab(2).id);
+      await group.until(() => other.progress.phase === 'result');
+      expect(other.progress).toMatchObject({ isSimulated: true, run: null });
+      expect(other.progress.verdicts[0]).toBe('committed');
+    }));
+});

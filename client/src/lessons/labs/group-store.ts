@@ -1,0 +1,44 @@
+import { QuorateError } from '../../api/error.js';
+import type { RoomInfo } from '../../api/types.js';
+import type { RoomSignals } from '../../room/index.js';
+import type { LabStore } from './driver.js';
+import { initialProgress } from './progress.js';
+
+/** Identifies the displayed group and its assignment. */
+export function identifyGroupWork({ group, groupWork }: RoomInfo): string {
+  return `${groupWork?.assignment?.serial}/${group?.number}`;
+}
+
+/** Returns a store that keeps a lab in the document of the group that this tab displays now. */
+export function createGroupStore({ api }: RoomSignals): LabStore {
+  const work = identifyGroupWork(api.room());
+  return {
+    read: () => {
+      // The room's signals are throttled, and a coordinator must see its own latest change.
+      const room = api.room();
+      const group = identifyGroupWork(room) === work ? room.group : null;
+      const assignment = room.groupWork?.assignment;
+      return {
+        progress: group?.lab ?? initialProgress,
+        members: group?.members ?? [],
+        answers: group?.answers ?? [],
+        isCoordinator: group !== null && isCoordinating(room),
+        isPausedByTeacher: assignment?.paused === true,
+        move: assignment?.move ?? null,
+      };
+    },
+    record: async (progress) => {
+      try {
+        if (identifyGroupWork(api.room()) === work) await api.groups.setLab(progress);
+      } catch (error) {
+        if (!(error instanceof QuorateError && error.code === 'conflict')) throw error;
+      }
+    },
+    answer: ({ question, choice }) => api.groups.answer(question, choice),
+  };
+}
+
+/** A hidden page does not coordinate, because its view of the cluster is not updated. */
+function isCoordinating({ group, tabs }: RoomInfo): boolean {
+  return tabs.some(({ id, self, hidden }) => self && !hidden && id === group?.coordinator);
+}

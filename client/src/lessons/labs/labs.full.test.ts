@@ -1,0 +1,23 @@
+import { describe, expect, it } from 'vitest';
+import { playRoomLab } from '../../../testing/labs/room-lab.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+
+describe.each([
+  ['crash-raft', ['committed', 'elected', 'found', 'overwritten', 'survived']],
+  [
+    'get-the-message-through',
+    ['partial', 'relayed', expect.stringMatching(/spread|missed/), 'different', 'same'],
+  ],
+])('%s in a simulated room', (id, verdicts) => {
+  it.each([3, 4, 5, 6])('is finished by a group of %i that closes its tabs', async (size) => {
+    const sim = createSimulatedRoom(size + 1, size);
+    await sim.waitFor(sim.host.quorate.groups.split(size));
+    expect(await playRoomLab(sim, id)).toEqual([verdicts]);
+  });
+
+  it('is finished by a study group whose host closes their tab too', async () => {
+    const sim = createSimulatedRoom(4, 1);
+    await sim.waitFor(sim.host.quorate.groups.split(4, { includesHost: true }));
+    expect(await playRoomLab(sim, id)).toEqual([verdicts]);
+  });
+});

@@ -1,0 +1,106 @@
+import { assert } from '@quorate/shared/core';
+import { LiveCluster } from '../../src/cluster/live-cluster.js';
+import { findLab } from '../../src/lessons/labs/all.js';
+import { LabDriver } from '../../src/lessons/labs/driver.js';
+import { createGroupStore } from '../../src/lessons/labs/group-store.js';
+import { RoomSignals } from '../../src/room/index.js';
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import { getSolution } from './solutions.js';
+import { VirtualPlayers } from './virtual-players.js';
+
+/** Virtual time within which a whole lab must end. */
+export const labTimeoutMs = 900_000;
+
+/** The members of one group in a simulated room. Await its methods inside `sim.waitFor`. */
+export class RoomPlayers extends VirtualPlayers {
+  readonly #sim: SimulatedRoom;
+  readonly #labId: string;
+  readonly #drivers = new Map<string, LabDriver>();
+
+  constructor(sim: SimulatedRoom, labId: string) {
+    super(sim.clock);
+    this.#sim = sim;
+    this.#labId = labId;
+  }
+
+  driverOf(player = [...this.#drivers.keys()][0]): LabDriver {
+    const driver = this.#drivers.get(player ?? '');
+    assert(driver !== undefined, 'the tab is closed');
+    return driver;
+  }
+
+  tabOf(player: string): VirtualTab {
+    const tab = this.#sim.tabs.find(({ id }) => id === player);
+    assert(tab !== undefined, `there is no tab ${player}`);
+    return tab;
+  }
+
+  async close(...players: readonly string[]): Promise<void> {
+    for (const player of players) {
+      this.tabOf(player).close();
+      this.#drivers.delete(player);
+    }
+  }
+
+  /** Opens those of the tabs that are closed, and starts a driver in each as the lab's page does. */
+  async reopen(...players: readonly string[]): Promise<void> {
+    const lab = findLab(this.#labId);
+    assert(lab !== undefined, `there is no lab ${this.#labId}`);
+    for (const player of players.filter((id) => !this.#drivers.has(id))) {
+      const tab = this.tabOf(player);
+      if (!tab.isOpen) tab.open();
+      await this.until(() => tab.room.groupSync.coordinator !== null);
+      const room = new RoomSignals(tab.quorate);
+      room.setTraceScope('run');
+      room.follow(tab.room);
+      const driver = new LabDriver(
+        lab,
+        createGroupStore(room),
+        new LiveCluster(room),
+        tab.room.page.scheduler,
+      );
+      driver.run();
+      this.#drivers.set(player, driver);
+    }
+  }
+
+  /** Reopens every member's tab, and waits until all of them see each other and the same progress. */
+  async gather(members = this.driverOf().store.read().members): Promise<void> {
+    await this.reopen(...members);
+    const isReady = (driver: LabDriver): boolean =>
+      driver.listPresent().length === members.length && driver.progress.revision === this.progress.revision;
+    await this.until(() => members.every((member) => isReady(this.driverOf(member))));
+  }
+
+  /** Solves the remaining rounds, and returns the verdicts. Throws if a round is lost. */
+  async finish(): Promise<readonly (string | null)[]> {
+    while (this.progress.phase !== 'finished') {
+      const { round, isSolved, verdict } = await this.playRound(
+        getSolution(this.#labId, this.progress.round),
+      );
+      assert(isSolved, `round ${round} ended with ${verdict}`);
+      await this.gather();
+      await this.driverOf().open(round + 1);
+    }
+    return this.progress.verdicts;
+  }
+}
+
+/** Assigns a lab to a room that has been split into groups, and returns each group's players. */
+export async function startRoomLab(sim: SimulatedRoom, id: string): Promise<readonly RoomPlayers[]> {
+  const { groups } = sim.host.quorate;
+  await sim.waitFor(groups.start({ kind: 'lab', id }));
+  const gathering = groups.list().map(async ({ members }) => {
+    const players = new RoomPlayers(sim, id);
+    await players.gather(members);
+    return players;
+  });
+  return sim.waitFor(Promise.all(gathering), labTimeoutMs);
+}
+
+/** Makes every group play a lab at the same time, and returns each group's verdicts. */
+export async function playRoomLab(sim: SimulatedRoom, id: string) {
+  const groups = await startRoomLab(sim, id);
+  return sim.waitFor(Promise.all(groups.map((group) => group.finish())), labTimeoutMs);
+}

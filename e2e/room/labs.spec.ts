@@ -1,0 +1,51 @@
+import { expect } from '@playwright/test';
+import { findRoles, getSolution } from '../../client/testing/labs/solutions.js';
+import { test } from '../support/live.js';
+import { openLab } from '../support/screens/labs.js';
+
+test.use({ viewport: { width: 390, height: 664 } });
+
+test('a group closes its leader’s tab, and that member comes back to the result', async ({
+  context,
+  server,
+}) => {
+  const { group } = await openLab(context, server.url, 'crash-raft', 3);
+  await group.chooseFromMenu('Skip round');
+  for (const page of group.openPages)
+    await expect(page.getByRole('heading', { name: 'Force an election' })).toBeVisible();
+  await group.startRound();
+  const [leader] = await findRoles(group, 'close', 'leader');
+  await expect(group.pageOf(leader).locator('.diagram')).toBeInViewport({ ratio: 1 });
+  await expect(group.pageOf(leader).getByText('To come back')).toBeInViewport();
+  await getSolution('crash-raft', 2)(group);
+  expect(await group.untilResult()).toBe('A new leader took over');
+  await expect(group.pageOf(leader).getByRole('row', { name: /old leader/ })).toContainText('pizza');
+});
+
+for (const id of ['crash-raft', 'get-the-message-through'])
+  for (const size of [3, 6])
+    test(`a group of ${size} finishes ${id} @full`, async ({ context, server }) => {
+      test.slow();
+      const { group } = await openLab(context, server.url, id, size);
+      for (let round = 1; round <= 5; round++)
+        await test.step(`round ${round}`, () => group.playRound(getSolution(id, round)));
+      for (const page of group.openPages)
+        await expect(page.getByRole('heading', { name: 'Lab finished' })).toBeVisible();
+    });
+
+test('two remaining members each play in a simulation, and move on together @full', async ({
+  context,
+  server,
+}) => {
+  const { group } = await openLab(context, server.url, 'get-the-message-through', 3);
+  await group.pageOf().close();
+  const page = group.pageOf();
+  await expect(page.getByText('each of you plays in a simulated cluster')).toBeVisible();
+  for (const name of [/Nothing$/, 'Start without waiting', /^Broadcast/, /^Jun$/, 'Let my copy through'])
+    await page.getByRole('button', { name }).click();
+  await expect(page.getByText('Delivered: tea')).toBeVisible();
+  for (const name of [/^Kim$/, 'Close my tab', 'Next round'])
+    await page.getByRole('button', { name }).click();
+  for (const each of group.openPages)
+    await expect(each.getByText('Previous round: Only some nodes delivered')).toBeVisible();
+});

@@ -1,0 +1,123 @@
+import { type BrowserContext, expect, type Page } from '@playwright/test';
+import type { LabProgress } from '../../../client/src/api/labs.js';
+import type { LabPlayers, RoundScript } from '../../../client/testing/labs/solutions.js';
+import { getItemOrThrow, openRoom, type Tab, waitForJoin } from '../tabs.js';
+
+/** How long a step may take on a busy machine. */
+const patiently = { timeout: 60_000 };
+const studentNames = ['Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Nele'];
+
+const moveLabels: { readonly [move: string]: RegExp } = {
+  submit: /^Submit/,
+  broadcast: /^Broadcast/,
+  receive: /^Let my copy through/,
+  cut: /^Cut my links/,
+  reconnect: /^Restore my links/,
+};
+
+/** The members of one group on real tabs. They play by pressing buttons, and by closing and reopening their tabs. */
+export class LabTabs implements LabPlayers {
+  readonly #pages = new Map<string, Page>();
+
+  async add(...tabs: readonly Tab[]): Promise<void> {
+    for (const tab of tabs) this.#pages.set(await tab.id(), tab.page);
+  }
+
+  get openPages(): readonly Page[] {
+    return [...this.#pages.values()].filter((page) => !page.isClosed());
+  }
+
+  /** Returns a player's page or, by default, any open page. */
+  pageOf(player?: string): Page {
+    const page = player === undefined ? this.openPages[0] : this.#pages.get(player);
+    if (page === undefined) throw new Error('there is no such page');
+    return page;
+  }
+
+  async untilStep(name: string): Promise<LabProgress> {
+    const read = (page: Page) => page.evaluate(() => window.quorate.room().group?.lab);
+    for (const page of this.openPages) {
+      await expect.poll(() => read(page), patiently).toMatchObject({ step: { name, isReady: true } });
+      await expect(page.getByRole('main')).toHaveAttribute('data-step', name);
+    }
+    const progress = await read(this.pageOf());
+    if (!progress) throw new Error('the group has no lab');
+    return progress;
+  }
+
+  async press(player: string, move: string): Promise<void> {
+    const page = this.pageOf(player);
+    await page.getByRole('button', { name: moveLabels[move] ?? move }).click();
+    if (move === 'cut') await expect(page.locator('.partition').first()).toBeVisible();
+  }
+
+  async untilDelivered(player: string): Promise<void> {
+    await expect(this.pageOf(player).locator('.lab-own-node')).toContainText(
+      /Delivered: (?!nothing)/,
+      patiently,
+    );
+  }
+
+  async close(...players: readonly string[]): Promise<void> {
+    await Promise.all(players.map((player) => this.pageOf(player).close()));
+  }
+
+  /** Comes back as the lab's page advises: by opening the home page and pressing one's name. */
+  async reopen(...players: readonly string[]): Promise<void> {
+    for (const player of players) {
+      const closed = this.pageOf(player);
+      if (!closed.isClosed()) continue;
+      const { origin, searchParams } = new URL(closed.url());
+      const page = await closed.context().newPage();
+      await page.goto(origin);
+      await page
+        .getByRole('button', { name: `${searchParams.get('name')} in ${searchParams.get('room')}` })
+        .click();
+      expect(await (await waitForJoin(page)).id()).toBe(player);
+      this.#pages.set(player, page);
+    }
+  }
+
+  /** Makes every member choose the first prediction, and presses Start. */
+  async startRound(): Promise<void> {
+    for (const page of this.openPages)
+      await page.locator('[data-phase="predict"] .step-question button').first().click();
+    await this.pageOf().getByRole('button', { name: 'Start round', exact: true }).click();
+  }
+
+  /** Waits for the verdict, reopens every closed tab, and checks that all members see the verdict. Returns it. */
+  async untilResult(): Promise<string> {
+    const verdict = await this.pageOf().locator('.lab-verdict').innerText();
+    await this.reopen(...this.#pages.keys());
+    for (const page of this.openPages)
+      await expect(page.locator('.lab-verdict')).toHaveText(verdict, patiently);
+    return verdict;
+  }
+
+  /** Plays a round and moves on to the next. Returns the verdict. */
+  async playRound(script: RoundScript<this>): Promise<string> {
+    await this.startRound();
+    await script(this);
+    const verdict = await this.untilResult();
+    const next = this.pageOf().getByRole('button', { name: /Next round|Finish the lab/ });
+    await expect(next, verdict).toBeVisible();
+    await next.click();
+    return verdict;
+  }
+
+  async chooseFromMenu(name: string): Promise<void> {
+    await this.pageOf().getByLabel('Round menu').click();
+    await this.pageOf().getByRole('button', { name, exact: true }).click();
+  }
+}
+
+/** Opens a room with a teacher and one group, and assigns a lab. */
+export async function openLab(context: BrowserContext, origin: string, id: string, size: number) {
+  const tabs = await openRoom(context, origin, ['Teacher', ...studentNames.slice(0, size)]);
+  const teacher = getItemOrThrow(tabs, 0);
+  await teacher.page.evaluate((count) => window.quorate.groups.split(count), size);
+  await teacher.page.evaluate((lab) => window.quorate.groups.start({ kind: 'lab', id: lab }), id);
+  const group = new LabTabs();
+  await group.add(...tabs.slice(1));
+  return { teacher, group };
+}
