@@ -1,5 +1,5 @@
 import type { LabProgress } from './labs.js';
-import type { LessonProgress } from './lessons.js';
+import type { LessonProgress, LessonRequest } from './lessons.js';
 
 /* Group work: the seating, the activity that the teacher assigns, and what each group reports. */
 
@@ -85,7 +85,7 @@ export type GroupReport = {
   readonly members: readonly { readonly id: string; readonly availability: NodeAvailability }[];
   readonly run: GroupRunReport | null;
   readonly lab: LabProgress | null;
-  readonly lesson: Pick<LessonProgress, 'status' | 'scenes' | 'isSimulated'> | null;
+  readonly lesson: Pick<LessonProgress, 'status' | 'scenes' | 'isSimulated' | 'group'> | null;
   /** The `question` of the poll that the members are answering, or null. */
   readonly openQuestion: string | null;
   readonly answers: readonly GroupAnswer[];
@@ -152,6 +152,11 @@ export interface GroupsApi {
    * the recorded one, so that a button which two members press at once takes effect once.
    */
   setLab(progress: LabProgress): Promise<void>;
+  /**
+   * Sends a request to the page that runs the current group's lesson. Next has no effect unless `revision` is the
+   * lesson's current one, so two members who press it at once advance one step.
+   */
+  requestLesson(request: LessonRequest, revision: number): Promise<void>;
   /** Records this member's answer to one of its group's questions, replacing any earlier answer. */
   answer(question: string, choice: string): Promise<void>;
 }

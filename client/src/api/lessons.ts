@@ -28,13 +28,25 @@ export type Scene<Name = string, StepFacts = Facts> = {
 export type LessonProgress = {
   /** The lesson's id, as in `playground/?lesson=ID`. */
   readonly id: string;
-  /** Whether the script is running to the next step, waits for the teacher, or cannot continue. */
+  /** Whether the script is running to the next step, waits for Next, or cannot continue. */
   readonly status: 'running' | 'waiting' | 'interrupted';
   /** The steps reached so far, in order. */
   readonly scenes: readonly Scene[];
   /** True if every page runs the lesson in a simulated cluster, instead of showing the room's tabs. */
   readonly isSimulated?: boolean;
+  /** What another member needs to take over a group's lesson. Absent if a teacher leads the lesson. */
+  readonly group?: {
+    /** Must increase with each update, so that a page which has been replaced cannot undo later progress. */
+    readonly revision: number;
+    /** The number of the step that the script has reached or is running to, from 1. */
+    readonly step: number;
+    /** The serial number of the last of the teacher's moves that the group has followed, or 0. */
+    readonly move: number;
+  };
 };
 
-/** A room's current lesson. `by` is the teacher's tab, which runs its script. */
-export type LessonInfo = LessonProgress & { readonly by: string };
+/** A request to the page that runs a group's lesson: to press Next, or to run to a step in a new run. */
+export type LessonRequest = 'next' | { readonly step: number };
+
+/** The current lesson of a room or a group. `by` is the tab that runs its script, and has yet to handle `request`. */
+export type LessonInfo = LessonProgress & { readonly by: string; readonly request?: LessonRequest };

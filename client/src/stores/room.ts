@@ -82,6 +82,11 @@ export function canManageRoom(room: OptionalRoom): boolean {
   return isHost(room) || getRoomInfo(room)?.coHost === true;
 }
 
+/** Whether this tab is a teacher's. The host of a study group manages the room, but is an ordinary member. */
+export function isTeacher(room: OptionalRoom): boolean {
+  return canManageRoom(room) && getRoomInfo(room)?.group?.own !== true;
+}
+
 /** Returns the preset messages that users can submit with one press. */
 export function getPresets(room: OptionalRoom): SuggestedCommandValues {
   return getRoomInfo(room)?.presets ?? commonText.value.defaultPresets;

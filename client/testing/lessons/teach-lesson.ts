@@ -1,8 +1,10 @@
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { type TeachingOptions, TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
 import type { CourseEntry } from '../../src/lessons/curriculum.js';
+import type { StageClock } from '../../src/lessons/stage/stage.js';
 import { RoomSignals } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 /** Timeout for one lesson step, in virtual ms. It is longer than any timeout in a lesson script. */
 const stepTimeoutMs = 300_000;
@@ -14,17 +16,27 @@ export async function teachLesson(
   teacher = sim.host,
   options?: TeachingOptions,
 ) {
-  const room = new RoomSignals(teacher.quorate);
-  room.setTraceScope('run');
-  room.follow(teacher.room);
+  const { room, clock } = followRoom(teacher);
   const cluster = new LiveCluster(room);
-  const session = new TeachingSession(room, cluster, entry, {
-    advance: (ms) => new Promise((resolve) => void teacher.room.page.scheduler.after(ms, resolve)),
-    waitFor: (call) => call,
-  });
+  const session = new TeachingSession(room, cluster, entry, clock);
   await sim.waitFor(session.start(options), stepTimeoutMs);
   const next = async (times = 1): Promise<void> => {
     for (let i = 0; i < times; i++) await sim.waitFor(session.next(), stepTimeoutMs);
   };
   return { session, cluster, next };
+}
+
+/** Returns the signals of a page that displays a lesson, and a clock that stops when that page does. */
+export function followRoom(tab: VirtualTab): { room: RoomSignals; clock: StageClock } {
+  const room = new RoomSignals(tab.quorate);
+  room.setTraceScope('run');
+  room.follow(tab.room);
+  const { scheduler } = tab.room.page;
+  return {
+    room,
+    clock: {
+      advance: (ms) => new Promise((resolve) => void scheduler.after(ms, resolve)),
+      waitFor: (call) => call,
+    },
+  };
 }

@@ -6,26 +6,27 @@ import { ActionButton } from '../../screens/actions/action.js';
 import { Legend } from '../../screens/cluster/diagram/Legend.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
 import { StoresProvider, useStores } from '../../stores/index.js';
-import { canManageRoom, getRoomInfo, getRoomLesson } from '../../stores/room.js';
+import { getRoomInfo, getRoomLesson, isTeacher } from '../../stores/room.js';
 import type { Scene } from '../lesson.js';
 import { SceneView } from '../player/SceneView.js';
 import { LessonHeading, StepBody, useStepText } from '../player/StepView.js';
 import { playerText } from '../player/text.js';
-import { formatNodeNames, leaveLessonAction } from './actions.js';
+import { createRequestAction, formatNodeNames, leaveLessonAction } from './actions.js';
 import {
   type ClassLesson,
+  findAssignedLesson,
   findTabsToInviteBack,
   isLastStep,
   isPollOpen,
   resolveClassLesson,
 } from './class-lesson.js';
+import { LessonButtons } from './LessonButtons.js';
 import { LessonNotices, TaskPrompt } from './LessonNotices.js';
 import { LessonPoll, LessonPollResult } from './LessonPoll.js';
 import { OwnNodeHint } from './OwnNodeHint.js';
 import { SettingUp } from './SettingUp.js';
 import { SimulatedLesson } from './SimulatedLesson.js';
 import { findReplacementPanel } from './StepPanelSelect.js';
-import { TeacherButtons } from './TeacherButtons.js';
 import { classroomText } from './text.js';
 import '../player/lesson-page.css';
 import './classroom.css';
@@ -35,8 +36,11 @@ type Props = { readonly lesson: ClassLesson };
 /** The page that every tab of a room shows during a lesson. */
 export function ClassroomPage() {
   const { room, navigation } = useStores();
-  const lesson = resolveClassLesson(getRoomInfo(room));
+  const info = getRoomInfo(room);
+  const lesson = resolveClassLesson(info);
+  const assigned = findAssignedLesson(info);
   const Page = navigation.isProjector ? ProjectorLesson : TabLesson;
+  if (assigned !== undefined && info?.lesson === null) return <SettingUp entry={assigned} isRunning />;
   if (lesson === null) return <UnknownLesson />;
   return (
     <MalformedStepBoundary>
@@ -50,7 +54,7 @@ export function ClassroomPage() {
 }
 
 /**
- * An error boundary that shows `UnknownLesson` if rendering a step throws, because the teacher's tab has
+ * An error boundary that shows `UnknownLesson` if rendering a step throws, because another tab has
  * published malformed data.
  */
 function MalformedStepBoundary({ children }: { readonly children: ComponentChildren }) {
@@ -64,29 +68,33 @@ function MalformedStepBoundary({ children }: { readonly children: ComponentChild
 }
 
 function UnknownLesson() {
+  const isGroup = getRoomLesson(useStores().room)?.group !== undefined;
   return (
     <main class="home">
       <p class="intro" role="alert">
         {classroomText.value.unknown}
       </p>
       <div>
-        <ActionButton action={leaveLessonAction} />
+        <ActionButton
+          action={
+            isGroup ? createRequestAction({ step: 1 }, () => classroomText.value.restart) : leaveLessonAction
+          }
+        />
       </div>
     </main>
   );
 }
 
-/** Shows the lesson on a laptop or phone, with controls for the teacher and poll choices for a student. */
+/** Shows the lesson on a laptop or phone, with controls for the teacher or the group, and poll choices for a student. */
 function TabLesson({ lesson }: Props) {
   const { room } = useStores();
   const { entry, scenes, scene } = lesson;
-  const isWatching =
-    !canManageRoom(room) && scene !== undefined && !isPollOpen(lesson) && !isLastStep(lesson);
+  const isWatching = !isTeacher(room) && scene !== undefined && !isPollOpen(lesson) && !isLastStep(lesson);
   return (
     <main class="lesson">
       <div class="panel lesson-text">
         <LessonHeading entry={entry} step={scenes.length} />
-        {lesson.isSimulated === true && canManageRoom(room) && (
+        {lesson.isSimulated === true && isTeacher(room) && (
           <p class="muted">{classroomText.value.isSimulated}</p>
         )}
         <LessonNotices lesson={lesson} />
@@ -97,9 +105,9 @@ function TabLesson({ lesson }: Props) {
           <LessonPoll lesson={lesson} />
           {isWatching && <OwnNodeHint lesson={lesson} />}
         </div>
-        {canManageRoom(room) && (
+        {(isTeacher(room) || lesson.group !== undefined) && (
           <div class="lesson-buttons">
-            <TeacherButtons lesson={lesson} />
+            <LessonButtons lesson={lesson} />
           </div>
         )}
       </div>
@@ -152,7 +160,7 @@ function ClassScene({ lesson, children }: Props & { readonly children?: Componen
   // An action in the inspector would make the lesson's text untrue, so the scene can only observe.
   const observing = useMemo(() => ({ ...stores, cluster: withoutControl(stores.cluster) }), [stores]);
   const { entry, scene, status } = lesson;
-  if (scene === undefined) return <SettingUp lesson={lesson} />;
+  if (scene === undefined) return <SettingUp entry={entry} isRunning={status === 'running'} />;
   const panel = entry.lesson.steps[scene.step]?.panel;
   return (
     <StoresProvider stores={observing}>

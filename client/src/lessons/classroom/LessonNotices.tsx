@@ -19,6 +19,7 @@ import {
   countMissingTabs,
   findAbsentNodes,
   findPendingNodes,
+  findTabsToInviteBack,
   getCurrentTask,
   isLastStep,
 } from './class-lesson.js';
@@ -38,7 +39,9 @@ export function TaskPrompt({ lesson }: Props) {
   const task = getCurrentTask(lesson);
   if (task === undefined || lesson.isSimulated === true) return null;
   // The teacher's Next button does the task for a teacher's own node.
-  const nodes = findPendingNodes(cluster, task).filter((id) => id !== lesson.by && !roster.tab(id)?.host);
+  const nodes = findPendingNodes(cluster, task).filter(
+    (id) => lesson.group !== undefined || (id !== lesson.by && !roster.tab(id)?.host),
+  );
   if (nodes.length === 0) return null;
   const own = navigation.isProjector ? undefined : nodes.find((id) => id === roster.self?.id);
   const closed = findAbsentNodes(cluster, nodes);
@@ -80,6 +83,7 @@ export function LessonNotices({ lesson }: Props) {
     isSimulated === true || isRunActive(cluster) ? 0 : countMissingTabs(cluster, entry.lesson);
   if (status === 'interrupted')
     return <Notice text={`${text.interrupted} ${describeDisturbance(stores, lesson)}`} />;
+  if (lesson.group !== undefined) return navigation.isProjector ? null : <InviteBack lesson={lesson} />;
   if (missingTabs > 0 && !isLastStep(lesson))
     return (
       <Notice text={text.missingTabs(entry.lesson.nodeCount, missingTabs)}>
@@ -90,6 +94,14 @@ export function LessonNotices({ lesson }: Props) {
       </Notice>
     );
   return isTeacher ? <TeacherNotice lesson={lesson} /> : null;
+}
+
+/** Reminds a group, which has no projector, of the members who closed their tabs for an earlier step. */
+function InviteBack({ lesson }: Props) {
+  const stores = useStores();
+  const absent = findTabsToInviteBack(stores.cluster, lesson);
+  if (absent.length === 0) return null;
+  return <p role="status">{classroomText.value.mayReturn(formatNodeNames(stores, absent))}</p>;
 }
 
 function TeacherNotice({ lesson }: Props) {

@@ -26,11 +26,13 @@ export function LessonPoll({ lesson }: Props) {
   const text = pollsText.value;
   const { entry, scene, poll } = lesson;
   const getText = useStepText(entry.lesson);
-  const canAnswer = isPollOpen(lesson) && !navigation.isProjector && !isTeaching(stores, lesson);
+  const isAsked = getRoomInfo(stores.room)?.group?.own ?? !isTeaching(stores, lesson);
+  const canAnswer = isPollOpen(lesson) && !navigation.isProjector && isAsked;
   const { chosen, isDelayed, answer } = usePollAnswer(poll);
   if (scene === undefined || poll === null) return null;
   const status = [
-    canAnswer ? isDelayed && text.stillSending : text.answered(poll.answered, poll.participants),
+    (!canAnswer || lesson.group !== undefined) && text.answered(poll.answered, poll.participants),
+    canAnswer && isDelayed && text.stillSending,
     poll.phase === 'discuss' ? text.discussNow : canAnswer && text.canChange,
   ];
   return (
@@ -67,7 +69,8 @@ export function LessonPollResult({ lesson }: Props) {
 /** Records the lesson's poll in the browsers of the host and the co-hosts, whichever of them runs the lesson. */
 function useResultRecording(lesson: ClassLesson): void {
   const { cluster, room } = useStores();
-  const roomCode = canManageRoom(room) ? getRoomInfo(room)?.code : undefined;
+  // The groups' answers reach the teacher in their reports instead.
+  const roomCode = canManageRoom(room) && lesson.group === undefined ? getRoomInfo(room)?.code : undefined;
   useEffect(() => {
     if (roomCode !== undefined) recordLessonPoll(roomCode, cluster, lesson);
   }, [roomCode, getResultKey(cluster, lesson.result?.poll ?? lesson.poll)]);

@@ -1,7 +1,7 @@
 import { useInvite } from '../../screens/lobby/invite/invite.js';
 import { lobbyText } from '../../screens/lobby/text.js';
 import { QrCode } from '../../ui/QrCode.js';
-import type { ClassLesson } from './class-lesson.js';
+import type { CourseEntry } from '../curriculum.js';
 import { classroomText } from './text.js';
 import './classroom.css';
 
@@ -9,12 +9,18 @@ import './classroom.css';
  * The placeholder for the cluster diagram before a lesson's first step. It shows a QR code for joining the
  * room until the lesson starts running.
  */
-export function SettingUp({ lesson }: { readonly lesson: ClassLesson }) {
+export function SettingUp({
+  entry,
+  isRunning,
+}: {
+  readonly entry: CourseEntry;
+  readonly isRunning: boolean;
+}) {
   const invite = useInvite();
   return (
     <section class="panel setting-up">
-      <p>{lesson.entry.lesson.text.value.summary}</p>
-      {lesson.status === 'running' ? (
+      <p>{entry.lesson.text.value.summary}</p>
+      {isRunning ? (
         <p class="muted" role="status">
           {classroomText.value.settingUp}
         </p>

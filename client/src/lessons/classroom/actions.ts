@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { LessonRequest } from '../../api/lessons.js';
 import { LiveCluster } from '../../cluster/live-cluster.js';
 import { isTabResponding } from '../../model/membership/tabs.js';
 import { type Action, controlRoom, controlRun } from '../../screens/actions/action.js';
@@ -17,6 +18,7 @@ import {
   getCurrentTask,
   getNextButtonEffect,
   isLastStep,
+  isPollOpen,
 } from './class-lesson.js';
 import { leaveLesson, type TeachingOptions, TeachingSession } from './teaching-session.js';
 import { classroomText } from './text.js';
@@ -24,9 +26,9 @@ import { classroomText } from './text.js';
 /** The teaching session that this page started most recently. It does not survive a reload. */
 export const latestTeachingSession = signal<TeachingSession | null>(null);
 
-/** Returns whether this tab published the lesson. */
-export function isTeaching({ room }: Stores<'room'>, { by }: ClassLesson): boolean {
-  return getTabs(room).some(({ id, self }) => self && id === by);
+/** Returns whether this tab is the teacher's that published the lesson. */
+export function isTeaching({ room }: Stores<'room'>, { by, group }: ClassLesson): boolean {
+  return group === undefined && getTabs(room).some(({ id, self }) => self && id === by);
 }
 
 /** Returns whether the tab that published the lesson has been reloaded or closed, or has fallen asleep. */
@@ -38,6 +40,20 @@ export function isTeachingTabLost(stores: Stores<'room'>, lesson: ClassLesson): 
 /** Returns a reason to disable a button while the session handles an earlier press, and null otherwise. */
 function getBusyReason(): string | null {
   return latestTeachingSession.value?.state.value === 'busy' ? playerText.value.isRunning : null;
+}
+
+/** Returns the action with which a member, or a teacher who has opened the group, sends a request to its lesson. */
+export function createRequestAction(request: LessonRequest, label: Action['label'], revision = 0): Action {
+  return {
+    label,
+    isAvailable: ({ room }) => getRoomInfo(room)?.canControl === true,
+    disabledReason: getGroupPauseReason,
+    perform: controlRoom(({ groups }) => groups.requestLesson(request, revision)),
+  };
+}
+
+function getGroupPauseReason({ room }: Stores): string | null {
+  return getRoomInfo(room)?.groupWork?.assignment?.paused === true ? playerText.value.paused : null;
 }
 
 /** Opens the list of lessons. */
@@ -78,7 +94,8 @@ export function createRerunAction(
   label: () => string,
   options?: TeachingOptions,
 ): Action {
-  const { entry, scenes, status, isSimulated = false } = lesson;
+  const { entry, scenes, status, isSimulated = false, group } = lesson;
+  if (group !== undefined) return createRequestAction({ step: options?.step ?? group.step }, label);
   return {
     ...createStartAction(entry, label),
     perform: (stores, key) => {
@@ -119,8 +136,9 @@ export const leaveLessonAction: Action = {
   }),
 };
 
-/** Returns the teacher's primary action: the next step, the next lesson, or a new run after an interruption. */
+/** Returns the primary action: the next step, the next lesson, or a new run after an interruption. */
 export function createPrimaryAction(stores: Stores, lesson: ClassLesson): Action {
+  if (lesson.group !== undefined && lesson.status !== 'interrupted') return createGroupNextAction(lesson);
   if (lesson.status === 'interrupted' || (isTeachingTabLost(stores, lesson) && !isLastStep(lesson)))
     return { ...createRepeatAction(lesson), kind: () => 'main' };
   if (!isLastStep(lesson)) return createNextAction(lesson);
@@ -151,6 +169,33 @@ function createNextAction(lesson: ClassLesson): Action {
   };
 }
 
+/** Returns a group's Next button. A member must answer first, but need not wait for the others. */
+function createGroupNextAction(lesson: ClassLesson): Action {
+  const { scene, poll, request, group } = lesson;
+  const text = classroomText.value;
+  const unanswered = poll !== null && isPollOpen(lesson) ? poll.participants - poll.answered : 0;
+  const mustAnswer = ({ room }: Stores): boolean =>
+    isPollOpen(lesson) && poll?.ownAnswer === null && getRoomInfo(room)?.group?.own === true;
+  const label = (stores: Stores): string =>
+    unanswered > 0 && !mustAnswer(stores)
+      ? text.continueUnanswered(unanswered)
+      : createNextAction(lesson).label(stores);
+  return {
+    ...createRequestAction('next', label, group?.revision),
+    kind: () => (unanswered > 0 ? 'plain' : 'main'),
+    shortcut: nextStepShortcut,
+    isAvailable: ({ room }) =>
+      getRoomInfo(room)?.canControl === true && scene !== undefined && !isLastStep(lesson),
+    disabledReason: (stores) => {
+      if (request !== undefined) return playerText.value.isRunning;
+      return (
+        getGroupPauseReason(stores) ??
+        (mustAnswer(stores) ? text.answerFirst : getBlockedReason(stores, lesson))
+      );
+    },
+  };
+}
+
 /** Returns why the lesson cannot run to its next step, or null if it can. */
 function getBlockedReason(stores: Stores, lesson: ClassLesson): string | null {
   const text = classroomText.value;
@@ -171,7 +216,8 @@ export function createBecomeByzantineAction(node: NodeId, strategy: ByzantineStr
   return {
     label: () => classroomText.value.becomeByzantine,
     kind: () => 'main',
-    isAvailable: ({ room }) => canManageRoom(room) || getRoomInfo(room)?.studentPermissions !== 'nothing',
+    isAvailable: ({ room }) =>
+      getRoomInfo(room)?.canControl === true || getRoomInfo(room)?.studentPermissions !== 'nothing',
     perform: controlRun(async (control, run) => {
       await control.byzantine.add(node, strategy, { run });
       await control.reveal(node, run);

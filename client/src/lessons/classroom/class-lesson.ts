@@ -40,6 +40,14 @@ export function resolveClassLesson(room: Pick<RoomInfo, 'lesson' | 'poll'> | nul
   };
 }
 
+/** Returns the lesson that is assigned to the group in view, if any. */
+export function findAssignedLesson(
+  room: Pick<RoomInfo, 'group' | 'groupWork'> | null,
+): CourseEntry | undefined {
+  const activity = room?.group ? room.groupWork?.assignment?.activity : undefined;
+  return activity?.kind === 'lesson' ? findLesson(activity.id) : undefined;
+}
+
 /** Records the poll of the current or the previous step, if any, without the students' names. */
 export function recordLessonPoll(roomCode: string, cluster: Cluster, lesson: ClassLesson): void {
   const { entry, scene, result } = lesson;
@@ -67,7 +75,7 @@ export function isLastStep({ entry, scenes }: ClassLesson): boolean {
 }
 
 /**
- * Returns what the teacher's Next button does now. If a step has both a poll and a task for students, the
+ * Returns what the Next button does now. If a step has both a poll and a task for students, the
  * poll comes first.
  */
 export function getNextButtonEffect(lesson: ClassLesson): 'openPoll' | 'closePoll' | 'run' {

@@ -19,13 +19,12 @@ export function createLessonSimulation(entry: CourseEntry, page: Stores): Lesson
   return { session, stores: { ...simulated, room, connection, commands, navigation, selection } };
 }
 
-/**
- * Creates the `ClassStage` on which the teacher's tab runs a simulated lesson's script. It plays slow motion
- * in real time, to keep up with the simulations that the pages display.
- */
-export function createSimulatedStage({ lesson }: CourseEntry): ClassStage {
+/** Creates the stage on which a simulated lesson's script runs, without animation, and its clock. */
+export function createSimulatedStage({ lesson }: CourseEntry): {
+  stage: ClassStage;
+  playback: PlaybackClock;
+} {
   const cluster = createLessonCluster(lesson);
-  const clock = new PlaybackClock(cluster);
-  clock.isAnimated = true;
-  return new ClassStage(cluster, clock);
+  const playback = new PlaybackClock(cluster);
+  return { stage: new ClassStage(cluster, playback), playback };
 }

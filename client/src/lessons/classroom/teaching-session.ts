@@ -7,6 +7,7 @@ import type { RoomSignals } from '../../room/index.js';
 import type { CourseEntry } from '../curriculum.js';
 import type { Scene } from '../lesson.js';
 import { LessonRunner } from '../player/lesson-runner.js';
+import type { PlaybackClock } from '../player/playback-clock.js';
 import { getStepText } from '../player/step-text.js';
 import { realTimeClock, StageCancelledError, type StageClock } from '../stage/stage.js';
 import {
@@ -20,17 +21,21 @@ import { ClassStage } from './class-stage.js';
 
 /** Least time between two presses of Next, in ms. Without it, a double click would skip a step or a poll. */
 const minPressIntervalMs = 500;
+/** Time for the pages to see that a simulated lesson starts again, and to replace their simulations, in ms. */
+const simulationResetMs = 1_000;
 
 export type TeachingOptions = {
   /** The number of the step to start at, from 1. The earlier steps are fast-forwarded. */
   readonly step?: number;
   /** Whether the lesson runs in a simulated cluster instead of on the room's tabs. */
   readonly isSimulated?: boolean;
+  /** For a group's lesson: its current revision, and the teacher's latest move. */
+  readonly group?: { readonly revision: number; readonly move: number };
 };
 
 /**
- * One pass through a lesson in a room. It runs the script in the teacher's tab, publishes each step in the
- * room document, and turns questions into polls. It only moves forward, and ends with the page.
+ * One pass through a lesson in a room or a group. It runs the script in this tab, publishes each step in the
+ * shared document, and turns questions into polls. It only moves forward, and ends with the page.
  */
 export class TeachingSession {
   readonly state = signal<'busy' | 'ready' | 'ended'>('ready');
@@ -42,6 +47,8 @@ export class TeachingSession {
   #runner: LessonRunner;
   #step = 1;
   #isSimulated = false;
+  #playback: PlaybackClock | null = null;
+  #group: TeachingOptions['group'];
   #stopWatching: (() => void) | null = null;
 
   constructor(room: RoomSignals, cluster: Cluster, entry: CourseEntry, clock = realTimeClock) {
@@ -58,24 +65,33 @@ export class TeachingSession {
     return this.#step;
   }
 
+  /** True from the call to `start` until the session has published the lesson. */
+  get isStarting(): boolean {
+    return this.state.peek() === 'busy' && this.#stopWatching === null;
+  }
+
   /** The voters whose crash or silence may have changed the lesson's outcome. */
   get disturbedNodes(): readonly NodeId[] {
     return this.#stage.disturbedNodes.value;
   }
 
   /** Replaces whatever the room is doing with the lesson. Runs to the step if there are enough tabs. */
-  start({ step = 1, isSimulated = false }: TeachingOptions = {}): Promise<void> {
+  start({ step = 1, isSimulated = false, group }: TeachingOptions = {}): Promise<void> {
     this.#step = step;
     this.#isSimulated = isSimulated;
+    this.#group = group;
     return this.#perform(async () => {
-      // A class that repeats a step keeps its answers, unless another tab has collected them.
-      if (step === 1 || this.#api.room().poll?.by !== this.#api.nodeId()) await withdrawPoll(this.#api);
+      if (group === undefined && this.#api.room().groupWork?.assignment) await this.#api.groups.stop();
+      if (!this.#canKeepPoll()) await withdrawPoll(this.#api);
       await this.#publish('running');
       this.#stopWatching = this.#watchRoom();
       await this.#stage.stop();
       if (isSimulated) {
-        this.#stage = (await import('./simulation.js')).createSimulatedStage(this.#entry);
-        this.#runner = new LessonRunner(this.#entry.lesson, this.#stage);
+        const { stage, playback } = (await import('./simulation.js')).createSimulatedStage(this.#entry);
+        this.#stage = stage;
+        this.#playback = playback;
+        this.#runner = new LessonRunner(this.#entry.lesson, stage);
+        if (step > 1) await this.#clock.advance(simulationResetMs);
       }
       if (countMissingTabs(this.#stage.cluster, this.#entry.lesson) > 0) await this.#publish('waiting');
       else await this.#runToStep(step);
@@ -88,7 +104,10 @@ export class TeachingSession {
    */
   next(): Promise<void> {
     return this.#perform(async () => {
-      await Promise.all([this.#makeNextMove(), this.#clock.advance(minPressIntervalMs)]);
+      const interval = this.#clock.advance(minPressIntervalMs);
+      // A group waits first, because its buttons are disabled only until the next step is published.
+      if (this.#group !== undefined) await interval;
+      await Promise.all([this.#makeNextMove(), interval]);
     });
   }
 
@@ -109,7 +128,7 @@ export class TeachingSession {
     this.#stopWatching?.();
   }
 
-  /** Runs one of the teacher's requests. A script cannot continue after an error, so that ends the session. */
+  /** Runs one request. A script cannot continue after an error, so that ends the session. */
   async #perform(request: () => Promise<void>): Promise<void> {
     if (this.state.peek() !== 'ready') return;
     this.state.value = 'busy';
@@ -119,21 +138,30 @@ export class TeachingSession {
     } catch (error) {
       // Ending the session makes the script's current action fail.
       if (this.#hasEnded) return;
-      const publishing = this.#isTeacher ? this.#publish('interrupted') : null;
+      const publishing = this.#isPublisher ? this.#publish('interrupted') : null;
       this.end();
       await publishing;
       if (!isInterruption(error)) throw error;
-      console.warn('The lesson was interrupted:', error);
+      if (publishing !== null) console.warn('The lesson was interrupted:', error);
     }
   }
 
-  /** Supervises the students' nodes, and ends the session if another teacher replaces or leaves the lesson. */
+  /** Returns whether the current poll, with its answers, can continue in this session. */
+  #canKeepPoll(): boolean {
+    const { poll } = this.#api.room();
+    // A class that repeats a step keeps its answers, unless another tab has collected them.
+    if (this.#group === undefined) return this.#step > 1 && poll?.by === this.#api.nodeId();
+    const polledStep = Object.keys(this.#entry.lesson.steps).indexOf(poll?.about[0] ?? '') + 1;
+    return polledStep === this.#step - 1 || (polledStep === this.#step && poll?.phase !== 'revealed');
+  }
+
+  /** Supervises the students' nodes, and ends the session if another tab replaces or leaves the lesson. */
   #watchRoom(): () => void {
     const { info, status } = this.#room;
     return effect(() => {
       void [info.value, status.value];
       untracked(() => {
-        if (!this.#isTeacher) return this.end();
+        if (!this.#isPublisher) return this.end();
         if (this.#runner.isFinished) return;
         this.#stage.supervise().catch((error: unknown) => {
           if (!this.#hasEnded) console.warn('A reopened tab’s node could not be crashed again:', error);
@@ -146,9 +174,11 @@ export class TeachingSession {
     const lesson = resolveClassLesson(this.#api.room());
     if (lesson === null || this.#runner.isFinished) return;
     const move = getNextButtonEffect(lesson);
-    if (move === 'openPoll') return this.#openPoll();
+    if (move === 'openPoll') await this.#openPoll();
     if (isPollOpen(lesson)) await this.#api.polls.close();
     if (move === 'run') await this.#runToStep(Math.max(this.#step, lesson.scenes.length + 1));
+    // Publishing removes the member's request.
+    else if (lesson.request !== undefined) await this.#publish('waiting');
   }
 
   /**
@@ -166,7 +196,10 @@ export class TeachingSession {
     }
     if (runner.scenes.length < step) {
       await this.#publish('running');
+      const beforeMs = this.#playback?.slowMotionMs ?? 0;
       await runner.next();
+      // Each page is still playing the step in its own simulation.
+      if (this.#playback !== null) await this.#clock.advance(this.#playback.slowMotionMs - beforeMs);
     }
     const task = runner.scenes.at(-1)?.task;
     if (task !== undefined && task.action !== 'becomeByzantine') this.#stage.stopSupervising(task.nodes);
@@ -202,14 +235,22 @@ export class TeachingSession {
   async #publish(status: LessonProgress['status']): Promise<void> {
     this.#throwIfEnded();
     const { scenes } = this.#runner;
-    await this.#api.setLesson({ id: this.#entry.id, status, scenes, isSimulated: this.#isSimulated });
+    this.#group &&= { ...this.#group, revision: this.#group.revision + 1 };
+    const group = this.#group && { group: { ...this.#group, step: this.#step } };
+    await this.#api.setLesson({
+      id: this.#entry.id,
+      status,
+      scenes,
+      isSimulated: this.#isSimulated,
+      ...group,
+    });
   }
 
   #listChoices(scene: Scene): readonly string[] {
     return Object.keys(getStepText(this.#entry.lesson, scene, () => undefined).choices ?? {});
   }
 
-  get #isTeacher(): boolean {
+  get #isPublisher(): boolean {
     return this.#api.room().lesson?.by === this.#api.nodeId();
   }
 
@@ -218,7 +259,8 @@ export class TeachingSession {
   }
 
   #throwIfEnded(): void {
-    if (this.#hasEnded) throw new StageCancelledError();
+    const isReplaced = this.#stopWatching !== null && !this.#isPublisher;
+    if (this.#hasEnded || isReplaced) throw new StageCancelledError();
   }
 }
 

@@ -45,7 +45,7 @@ type Progress = Pick<GroupReport, 'lab' | 'lesson'>;
 
 /** Returns the round of a lab or the step of a lesson that a group is at, from 1. */
 export function getCurrentRound({ lab, lesson }: Progress): number {
-  return lab?.round ?? Math.max(1, lesson?.scenes.length ?? 1);
+  return lab?.round ?? lesson?.group?.step ?? 1;
 }
 
 export function hasFinished(activity: GroupActivity, { lab, lesson }: Progress): boolean {

@@ -15,6 +15,8 @@ const callTimeoutMs = 120_000;
 export class PlaybackClock implements StageClock {
   /** Whether slow motion is played in real time. */
   isAnimated = false;
+  /** Total real time that the slow motion so far takes if it is played, in ms. */
+  slowMotionMs = 0;
   readonly #cluster: SimulatedCluster;
   #frameDueMs = 0;
 
@@ -26,7 +28,10 @@ export class PlaybackClock implements StageClock {
     for (let leftMs = ms; leftMs > 0; leftMs -= frameMs) {
       const stepMs = Math.min(frameMs, leftMs);
       const { paused, speed } = this.#cluster.status.peek();
-      if (this.isAnimated && !paused && speed < 1) await this.#waitInRealTime(stepMs);
+      if (!paused && speed < 1) {
+        this.slowMotionMs += stepMs;
+        if (this.isAnimated) await this.#waitInRealTime(stepMs);
+      }
       this.#cluster.advance(stepMs);
     }
   }

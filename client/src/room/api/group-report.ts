@@ -39,6 +39,7 @@ export class GroupReportBuilder {
         status: lesson.status,
         scenes: lesson.scenes,
         isSimulated: lesson.isSimulated === true,
+        ...(lesson.group && { group: lesson.group }),
       },
       openQuestion: poll?.phase === 'open' || poll?.phase === 'discuss' ? getPollQuestion(poll) : null,
       answers: group.answers,

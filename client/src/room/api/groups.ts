@@ -1,6 +1,7 @@
 import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import type { LessonRequest } from '../../api/lessons.js';
 import { completeSeating, dealToGroups } from '../../api/seating.js';
 import type { GroupActivity, GroupInfo, GroupsApi, LabProgress, SeatingOptions } from '../../api/types.js';
 import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
@@ -92,6 +93,10 @@ export class RoomGroupsApi implements GroupsApi {
 
   setLab(lab: LabProgress): Promise<void> {
     return this.#change('setLab', { lab });
+  }
+
+  requestLesson(request: LessonRequest, revision: number): Promise<void> {
+    return this.#change('requestLesson', { request, revision });
   }
 
   answer(question: string, choice: string): Promise<void> {

@@ -19,6 +19,7 @@ import {
   upsertRun,
 } from './document.js';
 import { applyGroupChange, assertNoGroupWork, seat } from './group-changes.js';
+import { addLessonRequest, replaceLesson } from './lesson.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
@@ -108,7 +109,9 @@ function computeChangedFields(
       return withdrawPoll(document, change.serial);
     case 'setLesson':
       if (change.lesson !== null) assertNoGroupWork(document);
-      return { lesson: change.lesson && { ...change.lesson, by: signer } };
+      return { lesson: change.lesson && replaceLesson(document.lesson, { ...change.lesson, by: signer }) };
+    case 'requestLesson':
+      return { lesson: addLessonRequest(document.lesson, change.request, change.revision) };
     case 'setSeating':
     case 'seat':
     case 'join':

@@ -2,6 +2,8 @@ import { CounterSchema } from '@quorate/shared/core';
 import { byzantineStrategies } from '@quorate/shared/faults';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
+import type { LessonRequest } from '../../api/lessons.js';
 import { maxVoters } from '../../api/limits.js';
 
 const maxScenes = 7;
@@ -11,6 +13,7 @@ const maxScenes = 7;
  */
 const maxFactsLength = 8_192;
 
+const StepNumberSchema = v.pipe(CounterSchema, v.minValue(1), v.maxValue(maxScenes));
 export const NameSchema = v.pipe(v.string(), v.maxLength(64));
 export const NodesSchema = v.pipe(v.array(NodeIdSchema), v.maxLength(maxVoters));
 export const FactsSchema = v.pipe(
@@ -41,6 +44,32 @@ export const LessonProgressSchema = v.object({
   status: v.picklist(['running', 'waiting', 'interrupted']),
   scenes: v.pipe(v.array(SceneSchema), v.maxLength(maxScenes)),
   isSimulated: v.exactOptional(v.boolean()),
+  group: v.exactOptional(v.object({ revision: CounterSchema, step: StepNumberSchema, move: CounterSchema })),
 });
 
-export const LessonSchema = v.object({ ...LessonProgressSchema.entries, by: NodeIdSchema });
+export const LessonRequestSchema = v.union([v.literal('next'), v.object({ step: StepNumberSchema })]);
+
+export const LessonSchema = v.object({
+  ...LessonProgressSchema.entries,
+  by: NodeIdSchema,
+  request: v.exactOptional(LessonRequestSchema),
+});
+type StoredLesson = v.InferOutput<typeof LessonSchema>;
+
+/** Returns the lesson that replaces `current`. Throws `conflict` if a group's lesson already has that revision. */
+export function replaceLesson(current: StoredLesson | null, next: StoredLesson): StoredLesson {
+  if (next.group === undefined || next.group.revision > (current?.group?.revision ?? 0)) return next;
+  throw new QuorateError('conflict', 'Another member has taken over the lesson.');
+}
+
+/** Returns the lesson with a member's request. See `GroupsApi.requestLesson`. */
+export function addLessonRequest(
+  lesson: StoredLesson | null,
+  request: LessonRequest,
+  revision: number,
+): StoredLesson {
+  if (lesson?.group === undefined) throw new QuorateError('not-running', 'The group is not taking a lesson.');
+  const awaitsNext =
+    lesson.status === 'waiting' && lesson.group.revision === revision && lesson.request === undefined;
+  return request !== 'next' || awaitsNext ? { ...lesson, request } : lesson;
+}

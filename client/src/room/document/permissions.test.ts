@@ -26,6 +26,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'recount',
   'withdraw',
   'setLesson',
+  'requestLesson',
   'setSeating',
   'seat',
   'join',

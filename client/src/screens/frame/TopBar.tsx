@@ -16,6 +16,7 @@ import {
   getCurrentGroup,
   getRoomInfo,
   getRoomLesson,
+  isTeacher,
 } from '../../stores/room.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
@@ -59,7 +60,7 @@ export function TopBar() {
       {!(isNarrow && hasTabs) && <span class="brand">Quorate</span>}
       {hasTabs && views.length > 1 && <ViewTabs views={views} />}
       {!isNarrow && <RunChip />}
-      {canManageRoom(room) && <RejectedUpdatesBadge />}
+      {isTeacher(room) && <RejectedUpdatesBadge />}
       <span class="space" />
       {!isNarrow && connection !== null && <span class="room-code mono">{getRoomInfo(room)?.code}</span>}
       {hasSpeed && <RunSpeed />}

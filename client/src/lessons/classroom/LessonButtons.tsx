@@ -11,24 +11,30 @@ import {
   isTeaching,
   leaveLessonAction,
 } from './actions.js';
-import type { ClassLesson } from './class-lesson.js';
+import { type ClassLesson, isLastStep } from './class-lesson.js';
 import { StepPanelSelect } from './StepPanelSelect.js';
 import { classroomText } from './text.js';
 
-/** The buttons of the host and co-hosts. Only the tab that runs the script can advance the lesson. */
-export function TeacherButtons({ lesson }: { readonly lesson: ClassLesson }) {
+/** The buttons of a class's teachers, or of a group's members. */
+export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
   const stores = useStores();
   const text = classroomText.value;
+  const isLed = lesson.group === undefined;
   return (
     <>
       <Menu title="⋯" label={text.menu}>
-        <StepPanelSelect lesson={lesson} />
+        {isLed && <StepPanelSelect lesson={lesson} />}
         <ActionButton action={createRepeatAction(lesson)} />
         <ActionButton action={createSkipAction(lesson)} />
         <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />
-        <ActionButton action={{ ...chooseLesson, label: () => text.chooseAnother }} />
-        <ActionButton action={leaveLessonAction} />
+        {isLed && <ActionButton action={{ ...chooseLesson, label: () => text.chooseAnother }} />}
+        {isLed && <ActionButton action={leaveLessonAction} />}
       </Menu>
+      {!isLed && isLastStep(lesson) && (
+        <p class="lesson-finished" role="status">
+          {text.finished}
+        </p>
+      )}
       {lesson.poll?.phase === 'open' && isTeaching(stores, lesson) && (
         <ActionButton action={startDiscussion} />
       )}
