@@ -1,3 +1,4 @@
+import type { ManualPhase } from '@quorate/shared/core';
 import type { LabProgress } from '../../src/api/labs.js';
 
 /* The moves that solve each round. The same scripts run in the simulator, in a simulated room and on real tabs. */
@@ -10,6 +11,10 @@ export type LabPlayers = {
   press(player: string, move: string): Promise<void>;
   /** Waits until a player's node has delivered something. */
   untilDelivered(player: string): Promise<void>;
+  /** Makes each Byzantine player send pizza to its first recipient and tea to the others, in the current phase. */
+  equivocate(phase: ManualPhase): Promise<void>;
+  /** Ends the current step. On real tabs, one member does so by pressing these buttons, each the first of its name. */
+  proceed(...buttons: readonly RegExp[]): Promise<void>;
   close(...players: readonly string[]): Promise<void>;
   reopen(...players: readonly string[]): Promise<void>;
 };
@@ -90,8 +95,40 @@ async function separateSenders(group: LabPlayers, firstStep: string): Promise<vo
   await group.press(sender, 'reconnect');
 }
 
+const equivocate: RoundScript = async (group) => {
+  await group.untilStep('prePrepare');
+  await group.equivocate('PrePrepare');
+  await group.untilStep('prepare');
+  await group.equivocate('Prepare');
+  await group.untilStep('commit');
+  await group.equivocate('Commit');
+  await group.untilStep('accuse');
+};
+
+const breakPbft: readonly RoundScript[] = [
+  async (group) => {
+    const { players } = await group.untilStep('submit');
+    await group.press(String(players.at(-1)), 'submit');
+  },
+  async (group) => {
+    const [primary, backup] = await findRoles(group, 'close', 'primary');
+    await group.close(primary);
+    await group.untilStep('submit');
+    await group.press(backup, 'submit');
+  },
+  equivocate,
+  equivocate,
+  async (group) => {
+    await group.untilStep('choose');
+    await group.proceed(/^Without/, /cannot get smaller/);
+    await group.untilStep('explain');
+    await group.proceed(/would have to vote twice/, /Continue/);
+  },
+];
+
 /** One script for each round, by the lab's id. */
 export const solutions: { readonly [lab: string]: readonly RoundScript[] } = {
+  'break-pbft': breakPbft,
   'crash-raft': crashRaft,
   'get-the-message-through': [
     crashSender,

@@ -1,10 +1,14 @@
-import { assert } from '@quorate/shared/core';
+import { assert, type ManualPhase } from '@quorate/shared/core';
 import type { LabProgress } from '../../src/api/labs.js';
+import { requireControl } from '../../src/cluster/cluster.js';
+import { listKnownPlayers } from '../../src/features/byzantine/manual/ChoiceForm.js';
+import { listOfferedChoices } from '../../src/features/byzantine/manual/slot-messages.js';
 import { listDecided } from '../../src/lessons/labs/common/cluster.js';
 import type { LabDriver, LabScheduler } from '../../src/lessons/labs/driver.js';
 import { findOutcome, getRound } from '../../src/lessons/labs/progress.js';
 import type { LabPlayers, RoundScript } from './solutions.js';
 
+const thinkingMs = 1_000;
 const pollMs = 100;
 const timeoutMs = 90_000;
 
@@ -59,6 +63,34 @@ export abstract class VirtualPlayers implements LabPlayers {
         driver.progress.revision >= revision && driver.listMoves(player).find((each) => each.name === name),
     );
     await driver.play(player, move);
+  }
+
+  /** Returns the present members whose own pages say that they are Byzantine. */
+  listByzantine(): readonly string[] {
+    return this.driverOf()
+      .listPresent()
+      .filter((node) => listKnownPlayers(this.driverOf(node).cluster).includes(node));
+  }
+
+  async equivocate(phase: ManualPhase): Promise<void> {
+    await this.sleep(thinkingMs);
+    for (const player of this.listByzantine()) {
+      const { cluster } = this.driverOf(player);
+      const offered = listOfferedChoices(
+        cluster.readStatus().voters,
+        listKnownPlayers(cluster),
+        player,
+        phase,
+      );
+      for (const [i, { to }] of offered.entries())
+        await requireControl(cluster).byzantine.choose(player, { phase, to, request: i === 0 ? 0 : 1 });
+    }
+    // A learner who plays alone presses Send instead of waiting.
+    if (this.driverOf().cluster.hasSharedClock) await this.proceed();
+  }
+
+  proceed(): Promise<void> {
+    return this.driverOf().complete();
   }
 
   /** Waits for the verdict, and returns it with its explanation and the facts. */

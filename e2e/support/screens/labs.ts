@@ -58,6 +58,21 @@ export class LabTabs implements LabPlayers {
     );
   }
 
+  async equivocate(): Promise<void> {
+    const choose = async (page: Page): Promise<void> => {
+      for (const [i, row] of (await page.getByRole('group', { name: /^To / }).all()).entries()) {
+        const button = row.getByRole('button', { name: i === 0 ? 'pizza' : 'tea' });
+        await button.click();
+        await expect(button).toHaveAttribute('aria-pressed', 'true');
+      }
+    };
+    await Promise.all(this.openPages.map(choose));
+  }
+
+  async proceed(...buttons: readonly RegExp[]): Promise<void> {
+    for (const name of buttons) await this.pageOf().getByRole('button', { name }).first().click();
+  }
+
   async close(...players: readonly string[]): Promise<void> {
     await Promise.all(players.map((player) => this.pageOf(player).close()));
   }

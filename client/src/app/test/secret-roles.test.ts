@@ -58,7 +58,7 @@ function readOthers({ id, quorate }: VirtualTab) {
   return {
     byzantineNodes,
     group,
-    reports: quorate.groups.list().map(({ report }) => report?.run?.isAgreementViolated),
+    reports: quorate.groups.list().map(({ report }) => [report?.run, report?.durationsMs.pendingRequest]),
     trace: quorate.trace().filter(({ node }) => node !== id),
     summaries: Object.entries(quorate.status().nodes).filter(([node]) => node !== id),
     evidence: quorate.evidence(),

@@ -88,10 +88,16 @@ export class GroupReportBuilder {
     // A node that lags behind may be waiting for a request that the others have committed.
     const committed = Math.max(0, ...states.map(({ commitIndex }) => commitIndex));
     const isPending = states.some((each) => each.commitIndex === committed && hasPendingRequest(each));
+    // Requests wait on purpose while PBFT's timers are held. In a secret run, the wait would also disclose this node's state.
+    const areTimersHeld =
+      this.#room.run?.breakpoints.some(
+        ({ breakpoint: { action, on } }) =>
+          action === 'hold' && on.event === 'timeout' && on.timer === 'view',
+      ) === true;
     return {
       noQuorum: this.#measure('noQuorum', hasVotes && upCount < quorum, id),
       noLeader: this.#measure('noLeader', isLive && manifest?.kind === 'log' && !isLed, id),
-      pendingRequest: this.#measure('pendingRequest', isLive && isPending, [id, committed]),
+      pendingRequest: this.#measure('pendingRequest', isLive && isPending && !areTimersHeld, [id, committed]),
     };
   }
 

@@ -162,7 +162,7 @@ function MessageRows(props: {
 function RequestCell({ request }: { readonly request: RequestIndex | null }) {
   return (
     <td>
-      <span class={`slot-request ${request === 0 ? 'first' : ''} ${request === 1 ? 'second' : ''}`}>
+      <span class={`slot-request ${request === 0 ? 'pizza' : ''} ${request === 1 ? 'tea' : ''}`}>
         {formatRequest(request)}
       </span>
     </td>

@@ -43,6 +43,7 @@ export function QuorumPicker({ players, self, onComplete }: RoundViewProps) {
             {replicas.map((node) => (
               <Button
                 key={node}
+                label={figure.without(nameOf(node))}
                 pressed={omitted[request] === node}
                 onClick={() => setOmitted({ ...omitted, [request]: node })}
               >

@@ -63,6 +63,7 @@ export const breakPbftLab: typeof text.value = {
     replica: (number) => `레플리카 ${number}`,
     quorumFor: (request) => `${request} 정족수`,
     smallest: '더는 줄일 수 없다',
+    without: (name) => `${name} 제외`,
     inBoth: (count) => `양쪽 모두: ${count}개`,
     leaveOut: (request) => `${request} 정족수에서 뺄 사람:`,
     suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),

@@ -69,6 +69,7 @@ export const text = defineText('breakPbftLab', {
     replica: (number: number) => `Replica ${number}`,
     quorumFor: (request: string) => `Quorum for ${request}`,
     smallest: 'It cannot get smaller',
+    without: (name: string) => `Without ${name}`,
     inBoth: (count: number) => `In both: ${count}`,
     leaveOut: (request: string) => `Leave out of the quorum for ${request}:`,
     suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),

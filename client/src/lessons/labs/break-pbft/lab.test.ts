@@ -1,0 +1,100 @@
+import { assert } from '@quorate/shared/core';
+import { isSecrecyHold } from '@quorate/shared/runtime';
+import { isFull } from '@quorate/shared/testing/suite';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import {
+  labTimeoutMs,
+  playRoomLab,
+  type RoomPlayers,
+  startRoomLab,
+} from '../../../../testing/labs/room-lab.js';
+import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
+import { getSolution } from '../../../../testing/labs/solutions.js';
+import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
+import { breakPbft } from './lab.js';
+
+const solve = (round: number) => getSolution('break-pbft', round);
+/** Fixes the deal of the roles. Below 0.5, a single Byzantine replica is the primary. */
+const fixRoles = (sample: number) => vi.spyOn(Math, 'random').mockReturnValue(sample);
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+it.each([
+  { round: 1, verdict: 'committed', facts: { executed: '0000' } },
+  { round: 2, verdict: 'replaced', facts: { view: 1 } },
+  { round: 3, verdict: 'held', facts: { executed: expect.stringMatching(/^.-11$/) } },
+  { round: 4, verdict: 'violated', facts: { executed: expect.stringMatching(/01$/) } },
+  { round: 5, verdict: 'explained', facts: {} },
+])('a learner who plays alone ends round $round with $verdict', async (expected) => {
+  fixRoles(0.1);
+  const result = await playSoloRound(breakPbft, { round: expected.round }, async (group) => {
+    await solve(expected.round)(group);
+    if (group.progress.step?.name === 'accuse') await group.proceed();
+  });
+  expect(result).toMatchObject({ ...expected, isSolved: true });
+  expect(result.explanation).not.toMatch(/undefined|NaN/);
+});
+
+describe('a round with secret roles', () => {
+  async function withRound(round: number, script: (group: RoomPlayers) => Promise<void>): Promise<void> {
+    fixRoles(0.9);
+    const sim = createSimulatedRoom(5, 1);
+    await sim.waitFor(sim.host.quorate.groups.split(4));
+    const [group] = await startRoomLab(sim, 'break-pbft');
+    assert(group !== undefined, 'there is no group');
+    await sim.waitFor(group.driverOf().open(round));
+    await sim.waitFor(group.driverOf().start());
+    await sim.waitFor(script(group), labTimeoutMs);
+  }
+
+  it('ends if the colluders stall, and lets them try again', () =>
+    withRound(4, async (group) => {
+      await group.untilStep('commit');
+      expect(group.progress.facts).not.toHaveProperty('byzantine');
+      expect(await group.untilResult()).toMatchObject({ verdict: 'held', isSolved: false });
+      await group.driverOf().restart();
+      await solve(4)(group);
+      expect(await group.untilResult()).toMatchObject({ verdict: 'violated', attempt: 2 });
+    }));
+
+  it('ends if the player leaves', () =>
+    withRound(3, async (group) => {
+      await group.untilStep('prepare');
+      await group.close(...group.listByzantine());
+      expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
+    }));
+
+  it('can be won although every member reloads in turn', () =>
+    withRound(4, async (group) => {
+      const { players } = await group.untilStep('prePrepare');
+      await group.equivocate('PrePrepare');
+      await group.untilStep('prepare');
+      await group.equivocate('Prepare');
+      await group.untilStep('commit');
+      await group.equivocate('Commit');
+      for (const player of players) {
+        await group.close(player);
+        await group.gather();
+      }
+      expect(await group.untilResult()).toMatchObject({ verdict: 'violated' });
+    }));
+
+  it('ends for everyone if a member lifts the secrecy', () =>
+    withRound(3, async (group) => {
+      const { players } = await group.untilStep('prePrepare');
+      const { breakpoints } = group.tabOf(String(players[0])).quorate;
+      await breakpoints.remove(String(breakpoints.list().find(isSecrecyHold)?.id));
+      expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
+    }));
+});
+
+it.each(isFull ? [4, 5, 6] : [6])('a group of %i finishes the lab', async (size) => {
+  fixRoles(size / 10);
+  const sim = createSimulatedRoom(size + 1, size);
+  await sim.waitFor(sim.host.quorate.groups.split(size));
+  expect(await playRoomLab(sim, 'break-pbft')).toEqual([
+    ['committed', 'replaced', 'held', 'violated', 'explained'],
+  ]);
+});
