@@ -8,8 +8,8 @@ await runToolMain(async () => {
   requireSupportedNodeVersion();
   await ensureDependencies();
   const args = process.argv.slice(2);
-  // The lecture hall needs no browser, and is a subcommand of the command line in `shared/cli`.
-  if (args[0] === 'hall') {
+  // These need no browser, and are subcommands of the command line in `shared/cli`.
+  if (['hall', 'groups'].includes(args[0])) {
     await compileTypeScript('shared');
     return runProgramInThisNodeProcess('shared/dist/cli/main.js', ['bench', ...args]);
   }

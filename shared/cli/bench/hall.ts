@@ -65,10 +65,18 @@ async function runBenchmark({ tabs, lesson, seed, json, save, svg }: Options): P
 /** Returns the traffic during the lesson, with a row for each role and a column for each class size. */
 function tabulateLesson(rows: readonly ClassTrafficRow[]): ResultTable {
   const cellsByRole = new Map<string, string[]>();
-  for (const { role, links, messages, bytes } of rows.filter(({ phase }) => phase === 'Lesson with a poll')) {
-    const counts = [links, messages, bytes / 1_000].map((count) => Math.round(count).toLocaleString('en-US'));
-    cellsByRole.set(role, [...(cellsByRole.get(role) ?? [role]), counts.join(' / ')]);
+  for (const { role, ...traffic } of rows.filter(({ phase }) => phase === 'Lesson with a poll')) {
+    cellsByRole.set(role, [...(cellsByRole.get(role) ?? [role]), formatTraffic(traffic)]);
   }
   const sizes = new Set(rows.map(({ tabs }) => `${tabs} tabs`));
   return [['Links, messages and KB during the lesson', ...sizes], ...cellsByRole.values()];
+}
+
+export type Traffic = Pick<ClassTrafficRow, 'links' | 'messages' | 'bytes'>;
+
+/** Formats a tab's traffic as "links / messages / KB". */
+export function formatTraffic({ links, messages, bytes }: Traffic): string {
+  return [links, messages, bytes / 1_000]
+    .map((count) => Math.round(count).toLocaleString('en-US'))
+    .join(' / ');
 }

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { groupsCommand } from '../bench/groups.js';
 import { hallCommand } from '../bench/hall.js';
 
 export const benchCommand = new Command('bench')
@@ -6,4 +7,5 @@ export const benchCommand = new Command('bench')
   .description(
     'Runs a benchmark in virtual time. `npm run bench -- --help` also lists those in real browsers.',
   )
-  .addCommand(hallCommand);
+  .addCommand(hallCommand)
+  .addCommand(groupsCommand);

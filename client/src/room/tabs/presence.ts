@@ -53,6 +53,11 @@ export class TabPresenceTracker {
    */
   readonly #verified: Set<NodeId>;
   #removedBefore: readonly NodeId[];
+  /** The cached result of `#displayNames`, which is costly in a large room, and what it was computed from. */
+  #named: { readonly inputs: readonly unknown[]; readonly names: ReadonlyMap<NodeId, string> } = {
+    inputs: [],
+    names: new Map(),
+  };
 
   constructor(context: OwnRecordDependencies) {
     this.#context = context;
@@ -68,7 +73,10 @@ export class TabPresenceTracker {
     const projectorOverlay =
       this.#hosts().find((record) => record.projectorOverlay !== null)?.projectorOverlay ?? null;
     const panel = this.#latestPanel();
-    const names = this.#displayNames();
+    const inputs = [this.roster.list(), this.#context.document.version?.digest];
+    if (inputs.some((input, i) => input !== this.#named.inputs[i]))
+      this.#named = { inputs, names: this.#displayNames() };
+    const { names } = this.#named;
     return {
       tabs: this.#tabs(names),
       removed: this.#removed(names),
@@ -84,13 +92,22 @@ export class TabPresenceTracker {
     return getAvailability(this.#tabInfo(record, undefined, this.#context.mesh.links().get(node)));
   }
 
-  /** Returns all tabs except those that were removed from the room. */
+  /**
+   * Returns all tabs except those that were removed from the room. A student who works in a group receives no
+   * updates about other students, so those are omitted too.
+   */
   #tabs(names: ReadonlyMap<NodeId, string>): TabInfo[] {
-    const { version } = this.#context.document;
+    const { self, document, reachability } = this.#context;
+    const { version } = document;
+    const isTeacher = (id: NodeId): boolean => getRoomRole(version, id) !== 'student';
+    const listsAll = document.groupOf(self) === null || isTeacher(self);
     const linkOf = this.#context.mesh.links();
     return this.roster
       .list()
-      .filter((record) => !isRemovedFromRoom(version, record.id))
+      .filter(
+        ({ id }) =>
+          (listsAll || reachability.isInScope(id) || isTeacher(id)) && !isRemovedFromRoom(version, id),
+      )
       .map((record) => this.#tabInfo(record, names.get(record.id), linkOf.get(record.id)));
   }
 
