@@ -38,7 +38,7 @@ it('ends a sweep at its deadline, and reports the jobs that it interrupted', () 
 it('fails a sweep of the mutants that ends before all of them are detected', () => {
   const args = ['scripts/sweep.mjs', '--only', 'mutants', '--minutes', '0.001'];
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: repositoryRoot, encoding: 'utf8' });
-  expect(stderr).toContain('the time ended before every mutant was detected');
+  expect(stderr).toContain('the time ended before the search was complete');
   expect(status).toBe(1);
 });
 

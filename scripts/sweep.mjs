@@ -21,7 +21,7 @@ ${Object.entries(searchDescriptions)
   --workers  number of concurrent processes (default: one per core)
 
 Prints a command that reproduces each failure, and exits with 1 if there is any.
-With --only mutants, it also exits with 1 if the time ends before every mutant is detected.
+With --only mutants or byzantine, it also exits with 1 if the time ends before that search is complete.
 `;
 
 await runToolMain(async () => {
@@ -46,7 +46,7 @@ await runToolMain(async () => {
   process.stdout.write(`${summary.join('\n')}\n`);
   // An undetected mutant uses up all its seeds, so it is the most likely one to be interrupted.
   if (outcomes.every(({ search, missed }) => !search.repeats && missed.length > 0))
-    throw new ToolError('the time ended before every mutant was detected; raise --minutes');
+    throw new ToolError('the time ended before the search was complete; raise --minutes');
   process.exitCode = failures.length === 0 ? 0 : 1;
 });
 

@@ -18,9 +18,10 @@ import { createSweepEnvironment, escapeTestName, formatTestCommand } from './com
 /** @typedef {import('./schedule.mjs').Target} Target */
 /** @typedef {import('../process.mjs').RunOptions} RunOptions */
 
-/** The mutants come first, because they are the only search that can end early and leave time to the others. */
+/** The finite searches come first, because they can end early and leave time to the others. */
 export const searchDescriptions = {
   mutants: 'deliberate bugs in the protocols, the failure detector and the room, each once',
+  byzantine: 'every combination of choices of one PBFT replica that is played by hand, each once',
   simulator: 'every protocol and the failure detector, under random faults',
   checkpoints: 'every protocol, rewound to checkpoints',
   rooms: 'the room fuzzer',
@@ -28,6 +29,9 @@ export const searchDescriptions = {
   unit: 'the seeded unit tests',
   browser: 'the browser tests tagged @sweep',
 };
+
+const finiteSearches = ['mutants', 'byzantine'];
+const byzantineTest = 'client/src/lessons/pbft/contested-slot.sweep.test.ts';
 
 /** Keeps the output of failed and interrupted jobs, and the traces of failed browser tests. */
 const logFolder = path.join(repositoryRoot, '.cache', 'sweep');
@@ -44,7 +48,12 @@ export async function prepareSearch(name, seed, workers) {
   const targets = await listTargets(name, seed);
   if (targets.length === 0) throw new ToolError(`the search "${name}" has nothing to run`);
   // Two rooms of real tabs would slow each other down.
-  return { name, targets, workers: name === 'browser' ? 1 : workers, repeats: name !== 'mutants' };
+  return {
+    name,
+    targets,
+    workers: name === 'browser' ? 1 : workers,
+    repeats: !finiteSearches.includes(name),
+  };
 }
 
 /**
@@ -54,6 +63,8 @@ export async function prepareSearch(name, seed, workers) {
  */
 async function listTargets(search, seed) {
   if (search === 'unit') return listUnitTargets(seed);
+  if (search === 'byzantine')
+    return [0, 1, 2, 3].map((i) => createVitestTarget(`replica ${i}`, [byzantineTest, '-t', `replica ${i}`]));
   if (search === 'browser') return listBrowserTargets(seed);
   // A static import would fail before `shared` has been compiled.
   const { cliSearches } = await import('@quorate/shared/searches');
@@ -81,17 +92,26 @@ async function listUnitTargets(seed) {
   /** @type {readonly { file: string }[]} */
   const entries = readJsonIfValid(list) ?? [];
   const files = entries.map(({ file }) => path.relative(repositoryRoot, file).replaceAll(path.sep, '/'));
+  return files.sort().flatMap((file) => (file === byzantineTest ? [] : createVitestTarget(file, [file])));
+}
+
+/**
+ * @param {string} name
+ * @param {readonly string[]} filters the arguments that select the tests
+ * @returns {Target}
+ */
+function createVitestTarget(name, filters) {
   const reporters = ['--reporter=default', '--reporter=./scripts/sweep/vitest-reporter.mjs'];
-  return files.sort().map((file) => ({
-    name: file,
+  return {
+    name,
     run: (jobSeed, timeLimitMs) => {
-      const args = ['vitest', 'run', file];
+      const args = ['vitest', 'run', ...filters];
       const env = createSweepEnvironment(jobSeed);
       return runJob(formatTestCommand(env, args), path.join(logFolder, `unit-${jobSeed}.log`), (output) =>
         runPackageCommand('vitest', 'vitest', [...args.slice(1), ...reporters], { env, output, timeLimitMs }),
       );
     },
-  }));
+  };
 }
 
 /**

@@ -14,6 +14,7 @@ import { useClusterMembers } from '../../screens/members.js';
 import { useCluster } from '../../stores/index.js';
 import { Menu } from '../../ui/Menu.js';
 import { scenarios } from './all.js';
+import { openManualPlay } from './manual-play/ManualPlayPanel.js';
 import { createScenarioAction } from './scenario.js';
 import './scenario-buttons.css';
 
@@ -30,6 +31,7 @@ export function ScenarioButtons() {
         {scenarios.map((scenario) => (
           <ActionButton key={scenario.name} action={createScenarioAction(scenario)} />
         ))}
+        <ActionButton action={openManualPlay} />
         <ActionButton action={broadcastBurst} />
         <hr />
         {!hasFaults && <ActionButton action={clearFaults} />}

@@ -8,7 +8,7 @@ import { readSlotHistory } from '../../../features/byzantine/manual/slot-message
 import { phaseNames } from '../../../features/byzantine/manual/text.js';
 import { type Action, ActionButton, controlRun } from '../../../screens/actions/action.js';
 import type { Panel } from '../../../screens/feature.js';
-import { useCluster } from '../../../stores/index.js';
+import { type Stores, useCluster } from '../../../stores/index.js';
 import { startContestedSlot } from '../../pbft/contested-slot.js';
 import { takeNodes } from '../../stage/nodes.js';
 import { createScenarioAction } from '../scenario.js';
@@ -18,12 +18,24 @@ import './manual-play.css';
 /** The positions of the replicas that the user can play. */
 const roles = { primary: [0], backup: [1], both: [0, 1] };
 
+function isAvailable({ cluster }: Stores): boolean {
+  return cluster.rewind !== null && toleratesByzantine(cluster);
+}
+
 /** The playground's panel for playing Byzantine PBFT replicas by hand. */
 export const manualPlayPanel: Panel = {
   name: 'manual-play',
   label: () => text.value.label,
-  isAvailable: ({ cluster }) => cluster.rewind !== null && toleratesByzantine(cluster),
+  isAvailable,
   Content: ManualPlayPanel,
+};
+
+export const openManualPlay: Action = {
+  label: () => text.value.open,
+  isAvailable,
+  perform: ({ navigation }) => {
+    navigation.panel.value = manualPlayPanel.name;
+  },
 };
 
 function ManualPlayPanel() {

@@ -1,0 +1,108 @@
+import { expect } from '@playwright/test';
+import { getSolution } from '../../client/testing/labs/solutions.js';
+import { test } from '../support/live.js';
+import { LabTabs } from '../support/screens/labs.js';
+import { getItemOrThrow, openTab, type Tab } from '../support/tabs.js';
+
+const names = ['Ada', 'Jun', 'Kim', 'Lea', 'Noor', 'Sam', 'Ana', 'Dev', 'Minji', 'Tom', 'Eve', 'Raj'];
+const verdicts = [
+  'Committed in three phases',
+  'A view change replaced the primary',
+  'Agreement held',
+  'Agreement violated',
+  'Two quorums share two replicas',
+];
+
+test.use({ viewport: { width: 390, height: 664 } });
+
+async function playRounds(group: LabTabs, ...rounds: readonly number[]): Promise<void> {
+  for (const round of rounds)
+    expect(await group.playRound(getSolution('break-pbft', round))).toBe(verdicts[round - 1]);
+}
+
+test('three groups finish Break PBFT at their own pace while the teacher presses nothing @full', async ({
+  context,
+  server,
+}) => {
+  test.slow();
+  const host = await openTab(context, `${server.url}/?host=1&name=Teacher`);
+  const teacher = host.page;
+  await teacher.setViewportSize({ width: 1280, height: 720 });
+  const link = `${server.url}/?room=${await host.code()}`;
+  await teacher.getByRole('button', { name: 'Work in groups…' }).click();
+  await teacher.getByLabel('Group size').selectOption('Groups of 4');
+  const students: Tab[] = [];
+  for (const name of names) students.push(await openTab(context, `${link}&name=${name}`));
+  await teacher.getByRole('radio', { name: /Break PBFT/ }).check();
+  await teacher.getByRole('button', { name: 'Start: Break PBFT' }).click();
+
+  const groups = [new LabTabs(), new LabTabs(), new LabTabs()] as const;
+  const [fast, restarting, slow] = groups;
+  const seat = async (tab: Tab): Promise<void> => {
+    const place = await tab.page.getByText(/Group \d · Round/).innerText();
+    await getItemOrThrow(groups, Number(/\d/.exec(place)) - 1).add(tab);
+  };
+  for (const student of students) await seat(student);
+  expect(groups.map(({ openPages }) => openPages.length)).toEqual([4, 4, 4]);
+
+  await test.step('the groups drift apart, and one restarts a round', async () => {
+    const restartAndSolve = restarting.playRound(async (group) => {
+      await group.untilStep('submit');
+      await group.chooseFromMenu('Restart round');
+      await expect.poll(async () => (await group.untilStep('submit')).attempt).toBe(2);
+      await getSolution('break-pbft', 1)(group);
+    });
+    await Promise.all([playRounds(fast, 1, 2), restartAndSolve]);
+    await expect(teacher.locator('.group-row')).toHaveCount(3);
+    for (const [i, group] of groups.entries())
+      await expect(group.pageOf().getByText(`Round ${3 - i} of 5`)).toBeVisible();
+  });
+
+  const latecomer = await openTab(context, `${link}&name=Uma`);
+  await seat(latecomer);
+
+  const finishAfterStarterLeaves = async (): Promise<void> => {
+    await slow.playRound(async (group) => {
+      await group.untilStep('submit');
+      // `startRound` pressed Start on the first open page.
+      await Promise.all([group.pageOf().close(), teacher.reload()]);
+      await group
+        .pageOf()
+        .getByRole('button', { name: /^Submit/ })
+        .click();
+    });
+    await playRounds(slow, 2, 3, 4, 5);
+  };
+  await Promise.all([
+    playRounds(fast, 3, 4, 5),
+    playRounds(restarting, 2, 3, 4, 5),
+    finishAfterStarterLeaves(),
+  ]);
+
+  const pages = groups.flatMap(({ openPages }) => openPages);
+  expect(pages).toHaveLength(13);
+  for (const page of pages) await expect(page.getByRole('heading', { name: 'Lab finished' })).toBeVisible();
+  await expect(teacher.locator('.group-row')).toContainText(['Finished', 'Finished', 'Finished']);
+});
+
+test('two replicas that are played by hand violate agreement in the playground @full', async ({
+  page,
+  server,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`${server.url}/playground/?tabs=4`);
+  await page.waitForFunction(() => window.quorate !== undefined);
+  await page.evaluate(() => window.quorate.start({ protocol: 'pbft' }));
+  await page.getByText('Scenarios', { exact: true }).click();
+  await page.getByRole('button', { name: 'Play a Byzantine node…' }).click();
+  await page.getByRole('button', { name: 'Play both' }).click();
+  for (const phase of ['PRE-PREPARE', 'PREPARE', 'COMMIT']) {
+    const send = page.getByRole('button', { name: `Send all ${phase}s` });
+    await expect(send).toBeVisible();
+    for (const [i, row] of (await page.getByRole('group', { name: /^To / }).all()).entries())
+      await row.getByRole('button', { name: i % 2 === 0 ? 'pizza' : 'tea' }).click();
+    await send.click();
+  }
+  await expect(page.getByRole('row', { name: 'Executed pizza tea' })).toBeVisible();
+  await expect(page.getByText('Agreement violated').first()).toBeVisible();
+});
