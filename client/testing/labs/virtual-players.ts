@@ -14,7 +14,9 @@ const timeoutMs = 90_000;
 
 /** Plays a lab through its drivers. Something else must advance the virtual clock meanwhile. */
 export abstract class VirtualPlayers implements LabPlayers {
-  readonly #clock: LabScheduler;
+  /** How long the players wait at the start of each step. */
+discussionMs = 0;
+readonly #clock: LabScheduler;
 
   constructor(clock: LabScheduler) {
     this.#clock = clock;
@@ -44,11 +46,13 @@ export abstract class VirtualPlayers implements LabPlayers {
     });
   }
 
-  untilStep(name: string): Promise<LabProgress> {
-    return this.until(() => {
+  async untilStep(name: string): Promise<LabProgress> {
+    const reached = await this.until(() => {
       const { progress } = this;
       return progress.step?.name === name && progress.step.isReady && progress;
     });
+if (this.discussionMs > 0) await this.sleep(this.discussionMs);
+return reached;
   }
 
   async untilDelivered(player: string): Promise<void> {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { playRoomLab } from '../../../testing/labs/room-lab.js';
+import { labTimeoutMs, playRoomLab, startRoomLab } from '../../../testing/labs/room-lab.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 
 describe.each([
@@ -15,7 +15,16 @@ describe.each([
     expect(await playRoomLab(sim, id)).toEqual([verdicts]);
   });
 
-  it('is finished by a study group whose host closes their tab too', async () => {
+  it('is finished by a group that discusses every step for 90 seconds', async () => {
+const sim = createSimulatedRoom(4, 2);
+await sim.waitFor(sim.host.quorate.groups.split(3));
+const finishing = (await startRoomLab(sim, id)).map((group) => {
+group.discussionMs = 90_000;
+return group.finish(); });
+expect(await sim.waitFor(Promise.all(finishing), 2 * labTimeoutMs)).toEqual([verdicts]);
+});
+
+it('is finished by a study group whose host closes their tab too', async () => {
     const sim = createSimulatedRoom(4, 1);
     await sim.waitFor(sim.host.quorate.groups.split(4, { includesHost: true }));
     expect(await playRoomLab(sim, id)).toEqual([verdicts]);

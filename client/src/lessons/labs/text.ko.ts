@@ -17,6 +17,7 @@ export const labs: typeof labsText.value = {
   settingUp: '클러스터를 준비하는 중…',
   retrying: (error) => `${error} 다시 시도하는 중…`,
   latecomer: '이미 시작된 라운드입니다. 다음 라운드부터, 또는 이 라운드를 다시 시작하면 참여합니다.',
+  allNodes: '모든 노드 비교',
   playAs: '조작할 노드',
   ownNode: (name) => `내 노드: ${name}`,
   decided: { committed: '커밋:', delivered: '전달:' },

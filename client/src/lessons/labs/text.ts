@@ -19,6 +19,7 @@ export const labsText = defineText('labs', {
   retrying: (error: string) => `${error} Retrying…`,
   latecomer:
     'This round started without you. You play from the next round, or when the group restarts this one.',
+  allNodes: 'Compare all nodes',
   playAs: 'Play as',
   ownNode: (name: string) => `You are ${name}`,
   decided: { committed: 'Committed:', delivered: 'Delivered:' },

@@ -30,7 +30,7 @@ export function DecidedValues({ players, facts, kind, roles, overwritten }: Prop
     return cells.length === 0 ? <i>{text.nothing}</i> : cells;
   };
   return (
-    <table class="decided-values">
+    <table class="decided-values" style={{ '--rows': players.length + 1 }}>
       <caption>{text.captions[kind]}</caption>
       <tbody>
         {players.map((node) => (
@@ -39,7 +39,7 @@ export function DecidedValues({ players, facts, kind, roles, overwritten }: Prop
               {roster.nameOf(node)} <small>{roles[node]}</small>{' '}
               {facts.down.includes(node) && <em>{text.crashed}</em>}
             </th>
-            <td>{drawValues(node)}</td>
+            <td>{getValuesKey(node) in facts && drawValues(node)}</td>
           </tr>
         ))}
       </tbody>

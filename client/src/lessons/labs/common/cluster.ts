@@ -10,12 +10,12 @@ import type { Stage } from '../../stage/stage.js';
 export const labSpeed = 1 / 10;
 
 /** Clients retry without backoff, which would make a group wait for up to 20 seconds. */
-const raftOptions = { ...textbookRaft, retryMinMs: 250, retryMaxMs: 250 };
+const clientOptions = { retryMinMs: 250, retryMaxMs: 250 };
 
 /** Starts Raft on the players' nodes, and returns the leader once all of them follow it. */
-export async function startRaftRun(stage: Stage, players: readonly NodeId[]): Promise<NodeId> {
+export async function startRaftRun(stage: Stage, players: readonly NodeId[], options: object = textbookRaft): Promise<NodeId> {
   await stage.setSpeed(labSpeed);
-  await stage.start({ protocol: 'raft', voters: players, options: raftOptions });
+  await stage.start({ protocol: 'raft', voters: players, options: { ...options, ...clientOptions } });
   return stage.until(() =>
     players.find((leader) =>
       players.every((node) => findSummary(stage, node)?.observation.leader === leader),
@@ -64,9 +64,10 @@ export function getValuesKey(node: NodeId): string {
 
 /** Records which voters are down, and what each voter has committed or delivered apart from `omitted`. */
 export function takeSnapshot(stage: Stage, omitted?: string): Pick<Snapshot, 'down'> {
-  const rows = stage.status.voters.map((node) => [
-    getValuesKey(node),
-    listDecided(stage, node).filter((value) => value !== omitted),
-  ]);
+  // A page that has just opened has no summary from a closed tab. That node keeps its row from an earlier snapshot.
+  const { voters, nodes } = stage.status;
+  const rows = voters
+    .filter((node) => node in nodes)
+    .map((node) => [getValuesKey(node), listDecided(stage, node).filter((value) => value !== omitted)]);
   return { ...Object.fromEntries(rows), down: listDown(stage) };
 }

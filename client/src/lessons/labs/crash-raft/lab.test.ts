@@ -1,3 +1,4 @@
+import { isFull } from '@quorate/shared/testing/suite';
 import { describe, expect, it } from 'vitest';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { findRoles, getSolution, type RoundScript } from '../../../../testing/labs/solutions.js';
@@ -5,7 +6,7 @@ import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js
 import { getValuesKey, listDecided } from '../common/cluster.js';
 import { crashRaft } from './lab.js';
 
-describe.each([3, 4, 5, 6])('Crash Raft with %i players', (playerCount) => {
+describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (playerCount) => {
   async function play(round: number, script: RoundScript<VirtualPlayers> = getSolution('crash-raft', round)) {
     const result = await playSoloRound(crashRaft, { round, playerCount }, script);
     expect(result.explanation).not.toMatch(/undefined|NaN/);

@@ -141,7 +141,7 @@ const tryCommand: LabStep<RaftFacts> = {
     if (!haveAllDecided(stage, command)) return false;
     return {
       next: down.length === tolerated ? 'oneMore' : 'tryMore',
-      facts: { down, command: `${pizza} ${tries + 1}`, tries: tries + 1 },
+      facts: { ...takeSnapshot(stage), command: `${pizza} ${tries + 1}`, tries: tries + 1 },
     };
   },
 };
@@ -156,10 +156,8 @@ const majority = defineRound<RaftFacts>({
     oneMore: {
       mayClose: ({ stage, facts }) => listUp(stage).length >= facts.majority,
       mayLoseQuorum: true,
-      moves: (context, player) =>
-        listUp(context.stage).length < context.facts.majority
-          ? [createSubmitMove(context.stage, player, context.facts.bulgogi)]
-          : [],
+      moves: ({ stage, facts }, player) =>
+        listUp(stage).length < facts.majority ? [createSubmitMove(stage, player, facts.bulgogi)] : [],
       check: ({ facts, answers }) => Object.values(answers).includes(facts.bulgogi) && {},
     },
     stalled: {
@@ -200,9 +198,9 @@ const twoLeaders = defineRound<RaftFacts>({
       },
     },
     submit: {
-      moves: (context, player) => {
-        const { oldLeader, tea, bulgogi } = context.facts;
-        return [createSubmitMove(context.stage, player, player === oldLeader ? tea : bulgogi)];
+      moves: ({ stage, facts: { oldLeader, tea, bulgogi } }, player) => {
+        if (player === oldLeader) return [createSubmitMove(stage, player, tea)];
+        return listDecided(stage, player).includes(bulgogi) ? [] : [createSubmitMove(stage, player, bulgogi)];
       },
       check: (context) => {
         const { stage, facts, answers } = context;

@@ -167,7 +167,7 @@ export const text = defineText('crashRaftLab', {
         hint: `${oldLeader} submits ${tea}, and anyone else submits ${bulgogi}.`,
       }),
       heal: ({ bulgogi, tea, oldLeader }: RaftFacts) => ({
-        body: `${bulgogi} is committed, but ${tea} is only in ${oldLeader}’s log. Reconnect ${oldLeader}, and watch that entry.`,
+        body: `${bulgogi} is committed, but ${tea} is only in ${oldLeader}’s log. Reconnect ${oldLeader} to see what becomes of that entry.`,
       }),
     },
     verdicts: {

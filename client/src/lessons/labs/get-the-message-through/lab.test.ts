@@ -1,3 +1,4 @@
+import { isFull } from '@quorate/shared/testing/suite';
 import { describe, expect, it } from 'vitest';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { broadcastHeldCopies, findRoles, getSolution } from '../../../../testing/labs/solutions.js';
@@ -6,7 +7,7 @@ import { getTheMessageThrough } from './lab.js';
 
 const solve = (round: number) => getSolution('get-the-message-through', round);
 
-describe.each([3, 4, 5, 6])('Get the message through with %i players', (playerCount) => {
+describe.each(isFull ? [3, 4, 5, 6] : [4])('Get the message through with %i players', (playerCount) => {
   async function play(round: number, script = solve(round), seed = 1) {
     const result = await playSoloRound(getTheMessageThrough, { round, playerCount, seed }, script);
     expect(result.explanation).not.toMatch(/undefined|NaN/);

@@ -239,7 +239,8 @@ const atomic = defineRound<BroadcastFacts>({
   text: () => text.value.atomic,
   answer: 'waits',
   setUp: async (stage, players) => {
-    await startRaftRun(stage, players);
+    // With PreVote, the partitioned sender does not raise its term, which would distract from the deliveries.
+await startRaftRun(stage, players, { preVote: true });
     return chooseSenders(players);
   },
   steps: {

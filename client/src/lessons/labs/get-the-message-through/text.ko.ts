@@ -6,7 +6,7 @@ const crashSteps = {
     body: `송신자인 ${appendKoreanParticle(sender, '이/가')} 먼저 ${appendKoreanParticle(tea, '을/를')} 브로드캐스트하세요. 각 사본은 수신자가 통과시킬 때까지 대기합니다.`,
   }),
   crash: ({ targets, tea, sender }: BroadcastFacts) => ({
-    body: `${targets.join(', ')}에게 갈 사본이 대기 중입니다. 일부만 ${appendKoreanParticle(tea, '을/를')} [전달](deliver)한 순간에 ${sender}의 탭을 닫으세요.`,
+    body: `${targets.join(', ')}에게 갈 사본이 대기 중입니다. 수신자 중 일부만 ${appendKoreanParticle(tea, '을/를')} [전달](deliver)한 순간에 ${sender}의 탭을 닫으세요.`,
     hint: `사본을 하나만 통과시킨 다음 ${sender}의 탭을 닫고 그대로 두세요.`,
   }),
   watch: ({ sender, tea, missed }: BroadcastFacts) => ({

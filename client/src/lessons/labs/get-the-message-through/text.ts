@@ -15,7 +15,7 @@ const crashSteps = {
     body: `${sender} is the sender, and starts by broadcasting ${tea}. Each copy then waits until its receiver lets it through.`,
   }),
   crash: ({ targets, sender, tea }: BroadcastFacts) => ({
-    body: `Copies for ${targets.join(', ')} are waiting at ${sender}. Close ${sender}’s tab at a moment when only some of you have [delivered](deliver) ${tea}.`,
+    body: `Copies for ${targets.join(', ')} are waiting at ${sender}. Close ${sender}’s tab when some receivers, but not all, have [delivered](deliver) ${tea}.`,
     hint: `Let exactly one copy through. Then close ${sender}’s tab, and leave it closed.`,
   }),
   watch: ({ sender, tea, missed }: BroadcastFacts) => ({

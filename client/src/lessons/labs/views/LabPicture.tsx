@@ -3,9 +3,11 @@ import { withoutControl } from '../../../cluster/cluster.js';
 import { ClusterPanel } from '../../../screens/cluster/diagram/ClusterPanel.js';
 import { Inspector } from '../../../screens/cluster/inspector/Inspector.js';
 import { StoresProvider, useStores } from '../../../stores/index.js';
+import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import type { PanelName } from '../../lesson.js';
 import { panels } from '../../player/SceneView.js';
 import { findOutcome, findStep } from '../progress.js';
+import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
 import './lab.css';
 
@@ -33,6 +35,7 @@ function LiveScene({ panel }: { readonly panel: PanelName | undefined }) {
   const stores = useStores();
   // The inspector only observes, so that a member cannot crash a classmate's node from it.
   const observing = useMemo(() => ({ ...stores, cluster: withoutControl(stores.cluster) }), [stores]);
+  const isNarrow = useIsNarrow();
   const setOwnNode = stores.cluster.control?.setOwnNode ?? null;
   const Panel = panel === undefined ? undefined : panels[panel];
   return (
@@ -43,11 +46,17 @@ function LiveScene({ panel }: { readonly panel: PanelName | undefined }) {
           labelsOwnNode={false}
           {...(setOwnNode && { onNodeClick: setOwnNode })}
         />
-        {Panel !== undefined && (
-          <div class="lab-panel">
-            <Panel />
-          </div>
-        )}
+        {Panel !== undefined &&
+          (isNarrow ? (
+            <details class="lab-details">
+              <summary>{labsText.value.allNodes}</summary>
+              <Panel />
+            </details>
+          ) : (
+            <div class="lab-panel">
+              <Panel />
+            </div>
+          ))}
         {stores.selection.inspected.value !== null && <Inspector />}
       </div>
     </StoresProvider>

@@ -1,13 +1,14 @@
 import { getOwn, type NodeId } from '@quorate/shared/core';
 import { requireControl } from '../../../cluster/cluster.js';
-import { useInvite } from '../../../screens/lobby/invite/invite.js';
 import { describeMemberState, useClusterMembers } from '../../../screens/members.js';
 import { useRoster } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
+import { CheckIcon } from '../../../ui/icons.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { ChoiceReply, StepBody, StepQuestion } from '../../player/StepView.js';
 import { findSummary } from '../common/cluster.js';
+import type { LabMove } from '../lab.js';
 import { findStep } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
@@ -102,12 +103,12 @@ function OwnNode({ view: { active, round }, self }: PlayerProps) {
   const text = labsText.value;
   const roster = useRoster();
   const member = useClusterMembers().find(({ id }) => id === self);
+  const state = member === undefined ? '' : describeMemberState({ ...member, isSelf: false });
   const decided = findSummary(active.context.stage, self)?.decided;
   return (
     <p class="lab-own-node">
       <span>
-        <strong>{text.ownNode(roster.nameOf(self))}</strong>{' '}
-        {member !== undefined && describeMemberState({ ...member, isSelf: false })}
+        <strong>{text.ownNode(roster.nameOf(self))}</strong> {state !== '' && `· ${state}`}
       </span>
       {decided !== undefined && (
         <span>
@@ -124,6 +125,7 @@ function Moves({ view, self }: PlayerProps) {
   const { active, progress, isSolo, act } = view;
   const control = requireControl(active.cluster);
   const { stage, answers } = active.context;
+  const isDone = ({ answer }: LabMove): boolean => answer !== undefined && answer === answers[self];
   if (!stage.isUp(self))
     return (
       <Button onClick={() => act(() => control.restart(self))}>
@@ -136,10 +138,10 @@ function Moves({ view, self }: PlayerProps) {
         <Button
           key={move.name}
           kind={i === 0 ? 'main' : 'plain'}
-          disabledReason={move.answer !== undefined && move.answer === answers[self] ? text.done : null}
+          disabledReason={isDone(move) ? text.done : null}
           onClick={() => act(() => active.play(self, move, progress))}
         >
-          {move.label}
+          {isDone(move) && <CheckIcon />} {move.label}
         </Button>
       ))}
       {isSolo && mayClose({ view, self }) && (
@@ -153,7 +155,8 @@ function Moves({ view, self }: PlayerProps) {
 
 function HowToReturn({ view: { active, act }, self }: PlayerProps) {
   const text = labsText.value;
-  const { address } = useInvite();
+  // The node is stored under this page's origin, which can differ from the address in the invitation.
+  const address = location.host + location.pathname.replace(/\/$/, '');
   return (
     <div class="lab-aside">
       <p>{text.howToReturn(address)}</p>
