@@ -15,8 +15,8 @@ const timeoutMs = 90_000;
 /** Plays a lab through its drivers. Something else must advance the virtual clock meanwhile. */
 export abstract class VirtualPlayers implements LabPlayers {
   /** How long the players wait at the start of each step. */
-discussionMs = 0;
-readonly #clock: LabScheduler;
+  discussionMs = 0;
+  readonly #clock: LabScheduler;
 
   constructor(clock: LabScheduler) {
     this.#clock = clock;
@@ -51,8 +51,8 @@ readonly #clock: LabScheduler;
       const { progress } = this;
       return progress.step?.name === name && progress.step.isReady && progress;
     });
-if (this.discussionMs > 0) await this.sleep(this.discussionMs);
-return reached;
+    if (this.discussionMs > 0) await this.sleep(this.discussionMs);
+    return reached;
   }
 
   async untilDelivered(player: string): Promise<void> {

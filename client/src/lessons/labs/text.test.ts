@@ -10,18 +10,21 @@ const facts = new Proxy({}, { get: () => Object.assign(['Ada'], { replace: () =>
 afterAll(() => setLanguage('en'));
 
 describe.each(Object.entries(labs))('the lab %s', (_, { rounds }) => {
-  it.each(languageCodes)('has text in %s for every step and verdict, with valid glossary links', async (code) => {
-    await setLanguage(code);
-    for (const round of rounds) {
-      const { choices, steps, verdicts } = round.text();
-      expect(choices).toHaveProperty(round.answer);
-      const bodies = [
-        ...Object.keys(round.steps).map((name) => steps[name]?.(facts).body),
-        ...Object.keys(round.verdicts).map((name) => verdicts[name]?.explain(facts)),
-      ];
-      expect(bodies).not.toContain(undefined);
-      for (const piece of parseTerms(bodies.join(' ')))
-        if (piece.kind === 'term') expect(glossaryText.value).toHaveProperty(piece.id);
-    }
-  });
+  it.each(languageCodes)(
+    'has text in %s for every step and verdict, with valid glossary links',
+    async (code) => {
+      await setLanguage(code);
+      for (const round of rounds) {
+        const { choices, steps, verdicts } = round.text();
+        expect(choices).toHaveProperty(round.answer);
+        const bodies = [
+          ...Object.keys(round.steps).map((name) => steps[name]?.(facts).body),
+          ...Object.keys(round.verdicts).map((name) => verdicts[name]?.explain(facts)),
+        ];
+        expect(bodies).not.toContain(undefined);
+        for (const piece of parseTerms(bodies.join(' ')))
+          if (piece.kind === 'term') expect(glossaryText.value).toHaveProperty(piece.id);
+      }
+    },
+  );
 });

@@ -30,7 +30,7 @@ export function DecidedValues({ players, facts, kind, roles, overwritten }: Prop
     return cells.length === 0 ? <i>{text.nothing}</i> : cells;
   };
   return (
-    <table class="decided-values" style={{ '--rows': players.length + 1 }}>
+    <table class="decided-values">
       <caption>{text.captions[kind]}</caption>
       <tbody>
         {players.map((node) => (

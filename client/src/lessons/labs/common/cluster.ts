@@ -13,7 +13,11 @@ export const labSpeed = 1 / 10;
 const clientOptions = { retryMinMs: 250, retryMaxMs: 250 };
 
 /** Starts Raft on the players' nodes, and returns the leader once all of them follow it. */
-export async function startRaftRun(stage: Stage, players: readonly NodeId[], options: object = textbookRaft): Promise<NodeId> {
+export async function startRaftRun(
+  stage: Stage,
+  players: readonly NodeId[],
+  options: object = textbookRaft,
+): Promise<NodeId> {
   await stage.setSpeed(labSpeed);
   await stage.start({ protocol: 'raft', voters: players, options: { ...options, ...clientOptions } });
   return stage.until(() =>

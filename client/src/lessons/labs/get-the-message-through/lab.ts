@@ -240,7 +240,7 @@ const atomic = defineRound<BroadcastFacts>({
   answer: 'waits',
   setUp: async (stage, players) => {
     // With PreVote, the partitioned sender does not raise its term, which would distract from the deliveries.
-await startRaftRun(stage, players, { preVote: true });
+    await startRaftRun(stage, players, { preVote: true });
     return chooseSenders(players);
   },
   steps: {
