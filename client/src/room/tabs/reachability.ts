@@ -154,18 +154,21 @@ export class Reachability {
   }
 
   /**
-   * Returns true if this tab is connected to every tab that the signaling server lists. Returns false if that
-   * list is less than half as long as this tab's list of connections, because the list is then too incomplete
-   * to trust.
+   * Returns true if this tab is connected to every tab that the signaling server lists. Outside a group, returns
+   * false if that list is less than half as long as this tab's list of connections, because the list is then
+   * too incomplete to trust.
    */
   #isFullMesh(): boolean {
     const listed = this.#members.filter(
       ({ nodeId }) => nodeId !== this.#context.self && this.#isTracked(nodeId),
     );
     const linked = [...this.peers].filter((peer) => this.isInScope(peer));
-    return (
-      listed.length * 2 >= Math.max(1, linked.length) && listed.every(({ nodeId }) => this.peers.has(nodeId))
-    );
+    // Most of a group may close at once, and a member that has yet to time out still reports links to the others.
+    const isTrusted =
+      this.#context.document.group === null
+        ? listed.length * 2 >= Math.max(1, linked.length)
+        : this.hasMemberList;
+    return isTrusted && listed.every(({ nodeId }) => this.peers.has(nodeId));
   }
 
   #isTracked(node: NodeId): boolean {
