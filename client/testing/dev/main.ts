@@ -13,6 +13,7 @@ import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
  *   commands per second.
  * - `fixture=two-leaders` runs a fixture from ui-fixtures.ts and pauses. With `late=1`, this tab joins
  *   afterwards.
+ * - `groups=6` shows the teacher's overview with that many example groups.
  * - `lesson=split-vote` teaches a lesson to at least `tabs` tabs instead. Control it with `simulatedClass`;
  *   see simulated-class.ts.
  *
@@ -43,6 +44,7 @@ async function enter(): Promise<void> {
   else if (query.get('host') === '0') await dev.join(simulatedRoomCode, '민지 Minji');
   else await dev.host('Ada');
   if (page === 'lobby') return;
+  if (query.has('groups')) return showExampleGroups(dev.sim);
   const fixture = query.get('fixture');
   if (fixture !== null) {
     const play = (sim: SimulatedRoom) => setUpUiFixture(fixture, sim);
@@ -52,6 +54,15 @@ async function enter(): Promise<void> {
     document.body.dataset['fixture'] = 'ready';
   } else if (query.get('protocol') === 'gossip') await gossip(dev.sim);
   else await raft(dev.sim);
+}
+
+async function showExampleGroups(sim: SimulatedRoom): Promise<void> {
+  const { createExampleGroups } = await import('./example-groups.js');
+  const { groups } = sim.host.quorate;
+  const members = sim.tabs.slice(1).map(({ id }) => id);
+  await sim.waitFor(groups.split([members]));
+  dev.quorate.groups.list = () => createExampleGroups(number('groups', 6), members, dev.room.dateMs() ?? 0);
+  await sim.waitFor(groups.start({ kind: 'lab', id: 'crash-raft' }));
 }
 
 /** Starts a Raft run whose log spans several terms and whose leader is the host. */

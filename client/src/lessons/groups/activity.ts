@@ -4,9 +4,14 @@ import { getMinFaultTolerantVoterCount } from '../../model/membership/voters.js'
 import { getProtocolName } from '../../protocols/registry.js';
 import { findLesson } from '../curriculum.js';
 import { findLab, labs } from '../labs/all.js';
+import type { Lab } from '../labs/lab.js';
 import { groupsText } from './text.js';
 
 export const labActivities = Object.keys(labs).map((id): GroupActivity => ({ kind: 'lab', id }));
+
+export function findAssignedLab(activity: GroupActivity): Lab | undefined {
+  return activity.kind === 'lab' ? findLab(activity.id) : undefined;
+}
 
 type ActivityDescription = {
   readonly title: string;

@@ -3,6 +3,7 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { GroupReport, GroupRunReport } from '../../api/types.js';
 import type { ObservedRuns } from '../../monitor/observed-runs.js';
 import { getRunMembership } from '../../monitor/run-membership.js';
+import { isRunSecret } from '../document/breakpoints.js';
 import type { RunEntry } from '../document/document.js';
 import { getPollQuestion } from '../document/poll.js';
 import type { Room } from '../room.js';
@@ -82,7 +83,8 @@ export class GroupReportBuilder {
     const tolerated = manifest?.faultModel.maxCrashes?.(voters.length, manifest.parseOptions({}));
     const quorum = voters.length - (tolerated ?? maxToleratedCrashes(voters.length));
     const upCount = voters.filter((node) => this.#room.isUp(node)).length;
-    const isLive = hasVotes && upCount >= quorum && !paused;
+    // The nodes of a secret run withhold their states.
+    const isLive = hasVotes && upCount >= quorum && !paused && !isRunSecret(this.#room.run);
     const states = this.#observe(id, voters);
     const isLed = leader !== null && states.filter((each) => each.leader === leader).length >= quorum;
     // A node that lags behind may be waiting for a request that the others have committed.

@@ -1,7 +1,6 @@
 import { getProtocolKind, getRunId, isRunActive } from '../../cluster/cluster.js';
 import { useRoom, useStores } from '../../stores/index.js';
-import { getOwnGroup, getPresets } from '../../stores/room.js';
-import { groupText } from '../../stores/text.js';
+import { getPresets } from '../../stores/room.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { ActionButton } from '../actions/action.js';
 import { GroupRing } from '../cluster/diagram/GroupRing.js';
@@ -26,7 +25,6 @@ type MemberProps = { readonly member: ClusterMember };
  */
 export function MyNodeScreen() {
   const { cluster, room, roster } = useStores();
-  const ownGroup = getOwnGroup(room);
   const members = useClusterMembers();
   const isNarrow = useIsNarrow();
   const { self } = roster;
@@ -38,10 +36,7 @@ export function MyNodeScreen() {
     <main class="my-node">
       {isRunActive(cluster) && <ViolationBanner key={getRunId(cluster)} />}
       <div class="my-node-header">
-        <h1>
-          {self.name}
-          {ownGroup !== undefined && <small> {groupText.value.name(ownGroup.number)}</small>}
-        </h1>
+        <h1>{self.name}</h1>
         <PlaybackIndicator />
       </div>
       {takesPart && <Voters />}

@@ -83,7 +83,7 @@ function ProjectorLobby() {
             </li>
           ))}
           {here
-            .filter(({ id, host }) => findGroupOf(groups, id) === undefined && !(host && groups.length > 0))
+            .filter(({ id }) => findGroupOf(groups, id) === undefined)
             .map((tab) => (
               <li key={tab.id}>{tabName(tab)}</li>
             ))}

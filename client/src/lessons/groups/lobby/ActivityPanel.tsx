@@ -24,7 +24,8 @@ export function ActivityPanel({ work }: Props) {
   const chosen = getChosenActivity();
   const { minMembers } = describeActivity(chosen);
   const hasSmallGroup =
-    work.size < minMembers || work.groups.some(({ members }) => members.length < minMembers);
+    (work.seating === 'dealt' && work.size < minMembers) ||
+    work.groups.some(({ members }) => members.length < minMembers);
   return (
     <section class="panel start-card activity-panel" aria-label={text.chooseActivity}>
       <h2>{text.chooseActivity}</h2>
@@ -110,18 +111,21 @@ function SeatingOptions({ work }: Props) {
     commands.act(() => requireRoom(room).api.groups.split(size, { seating }));
   return (
     <div class="buttons">
-      <select
-        class="button"
-        aria-label={text.size}
-        value={work.size}
-        onChange={({ currentTarget }) => split(Number(currentTarget.value), work.seating)}
-      >
-        {[...new Set([...groupSizes, work.size])].map((size) => (
-          <option key={size} value={size}>
-            {text.groupsOf(size)}
-          </option>
-        ))}
-      </select>
+      {/* A new size would discard the tables that the students have chosen. */}
+      {work.seating === 'dealt' && (
+        <select
+          class="button"
+          aria-label={text.size}
+          value={work.size}
+          onChange={({ currentTarget }) => split(Number(currentTarget.value), work.seating)}
+        >
+          {[...new Set([...groupSizes, work.size])].map((size) => (
+            <option key={size} value={size}>
+              {text.groupsOf(size)}
+            </option>
+          ))}
+        </select>
+      )}
       <select
         class="button"
         aria-label={text.seating}

@@ -57,7 +57,7 @@ function StudentLobby({ work }: Props) {
       ) : (
         <>
           <h1>{text.ownGroup(own.number)}</h1>
-          <p class="own-group-members">{formatMemberNames(room, own.members)}</p>
+          {!canChoose && <p class="own-group-members">{formatMemberNames(room, own.members)}</p>}
           <p class="muted">{lobbyText.value.willStart(getHostName(room))}</p>
         </>
       )}

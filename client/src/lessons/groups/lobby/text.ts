@@ -31,7 +31,7 @@ export const groupLobbyText = defineText('groupLobby', {
   offline: (name: string) => `${name} (offline)`,
   groupOf: (name: string) => `${name}’s group`,
   chooseGroup: 'Choose your group',
-  chooseGroupHint: 'Pick the same number as the others at your table.',
+  chooseGroupHint: 'Everyone at a table picks the same one.',
   willBeSeated: (host: string) => `Waiting for ${host} to put you in a group.`,
   ownGroup: (number: number) => `You are in Group ${number}.`,
   empty: 'empty',

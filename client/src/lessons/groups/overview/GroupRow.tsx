@@ -3,9 +3,8 @@ import { useRoom, useStores } from '../../../stores/index.js';
 import { groupText } from '../../../stores/text.js';
 import { getNameInitial } from '../../../ui/initial.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { findLab } from '../../labs/all.js';
 import { findOutcome, initialProgress } from '../../labs/progress.js';
-import { describeActivity, getCurrentRound, hasFinished } from '../activity.js';
+import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { showGroupPage } from '../group-page.js';
 import { formatMemberNames, getMemberName } from '../names.js';
 import type { GroupStatus } from './group-status.js';
@@ -69,7 +68,7 @@ function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>
 
 /** One bar for each round or step. A round that the group has skipped or lost stays empty. */
 function Rounds({ activity, group: { report } }: Props) {
-  const lab = activity.kind === 'lab' ? findLab(activity.id) : undefined;
+  const lab = findAssignedLab(activity);
   const looks = describeActivity(activity).rounds.map((_, i) => {
     if (report === null) return '';
     const current = hasFinished(activity, report) ? Number.POSITIVE_INFINITY : getCurrentRound(report);

@@ -4,6 +4,7 @@ import { waitForLeader } from '../../../../testing/simulated-room/room-helpers.j
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../../testing/simulated-room/virtual-tab.js';
 import type { GroupActivity } from '../../../api/types.js';
+import { initialProgress } from '../../labs/progress.js';
 import { describeGroup } from './group-status.js';
 
 /** Starts one group of four. Under PBFT, Ada is the primary. */
@@ -113,6 +114,15 @@ describe('a stuck group is highlighted within ten seconds', () => {
     );
   });
 
+  test('if a killed tab’s last record still lists links to the closed tabs', async () => {
+    const { sim, readAfter, jun, kim, lea } = await startGroup();
+    // The browser closes a killed tab's socket, but its peers are not notified.
+    sim.server.setMemberListMutator((members) => members.filter(({ nodeId }) => nodeId !== lea.id));
+    lea.kill();
+    for (const tab of [jun, kim]) tab.close();
+    expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* \| Jun.*Kim.* closed their tabs/);
+  });
+
   test('if it has stopped its cluster', async () => {
     const { sim, readAfter, jun } = await startGroup();
     await sim.waitFor(jun.quorate.stop());
@@ -145,6 +155,46 @@ test('a duration survives reloads, and is the same on a projector, whatever the 
   projector.setClockOffset(120_000);
   sim.advance(10_000);
   expect(read(projector)).toMatch(/^stuck: No quorum for 5[3-5]\ss \| Kim and Lea closed their tabs$/);
+});
+
+describe('a group in a lab', () => {
+  const lab = { kind: 'lab', id: 'crash-raft' } as const;
+
+  async function startStep(round: number, name: string) {
+    const group = await startGroup(lab);
+    const { sim, ada, members } = group;
+    const run = await sim.waitFor(
+      ada.quorate.start({ protocol: 'raft', voters: members.map(({ id }) => id) }),
+    );
+    const step = { name, isReady: true };
+    await sim.waitFor(
+      ada.quorate.groups.setLab({ ...initialProgress, revision: 1, phase: 'play', round, run, step }),
+    );
+    sim.advance(2_000);
+    return group;
+  }
+
+  test('is highlighted if it waits long for one member’s prediction', async () => {
+    const { sim, readAfter, ada, jun, kim } = await startGroup(lab);
+    for (const { quorate } of [ada, jun, kim])
+      await sim.waitFor(quorate.groups.answer('predict/1', 'itself'));
+    expect(readAfter(5_000)).toBe('working: Round 1: Find the leader | 3 of 4 answered');
+    expect(readAfter(45_000)).toMatch(/^stuck: Waiting for .* Lea has not answered$/);
+  });
+
+  test.each([
+    { round: 1, step: 'atLeader', closed: 2, atFirst: /^stuck: No quorum/ },
+    { round: 3, step: 'oneMore', closed: 2, atFirst: /^working: Round 3/ },
+    { round: 5, step: 'closeAll', closed: 4, atFirst: /^working: No contact/ },
+  ])(
+    'that closes $closed tabs in round $round is $atFirst at first',
+    async ({ round, step, closed, atFirst }) => {
+      const { members, readAfter } = await startStep(round, step);
+      for (const tab of members.slice(-closed)) tab.close();
+      expect(readAfter(10_000)).toMatch(atFirst);
+      expect(readAfter(90_000)).toMatch(/^stuck: No (quorum|contact) for 1 minute/);
+    },
+  );
 });
 
 describe('a Byzantine fault', () => {

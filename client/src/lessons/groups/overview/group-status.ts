@@ -8,9 +8,14 @@ import type {
 } from '../../../api/types.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import { redact } from '../../../ui/redaction/redact.js';
-import { findLab } from '../../labs/all.js';
-import { findOutcome, initialProgress, isQuorumExpected, listAwaitedMembers } from '../../labs/progress.js';
-import { describeActivity, getCurrentRound, hasFinished } from '../activity.js';
+import {
+  findOutcome,
+  findStep,
+  initialProgress,
+  isQuorumExpected,
+  listAwaitedMembers,
+} from '../../labs/progress.js';
+import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { groupStatusText } from './text.js';
 
 /** What the overview says about a group. */
@@ -56,7 +61,10 @@ export function describeGroup(
   const text = groupStatusText.value;
   const ageMs = Math.max(0, nowMs - updatedAtMs);
   if (report !== null && hasFinished(activity, report)) return working(text.finished);
-  if (!isReporting && ageMs >= limitsMs.contact) return stuck(text.noReport(ageMs), text.noReportWhy);
+  if (!isReporting && ageMs >= limitsMs.contact) {
+    const isIntended = mayCloseTabs(activity, report) && ageMs < limitsMs.intended;
+    return (isIntended ? working : stuck)(text.noReport(ageMs), text.noReportWhy);
+  }
   if (report === null || !isReporting) return working(text.connecting);
   const context = { activity, report, ageMs, nameOf };
   if (paused) return findFault(context) ?? { ...describeProgress(context), detail: text.paused };
@@ -64,6 +72,12 @@ export function describeGroup(
   // Nothing repairs a violation, whereas a cluster may stall long after it has detected an equivocation.
   if (fault !== null && report.run?.isAgreementViolated) return fault;
   return findStall(context) ?? fault ?? findInactivity(context) ?? describeProgress(context);
+}
+
+/** Returns whether the group is at a step of a lab in which it may close any number of tabs. */
+function mayCloseTabs(activity: GroupActivity, report: GroupReport | null): boolean {
+  const lab = findAssignedLab(activity);
+  return lab !== undefined && findStep(lab, report?.lab ?? initialProgress)?.mayLoseQuorum === true;
 }
 
 function working(headline: string, detail = ''): GroupStatus {
@@ -90,7 +104,7 @@ function findStall(context: Context): GroupStatus | null {
   const { run, durationsMs } = report;
   if (run === null || report.lab?.phase === 'result') return null;
   const text = groupStatusText.value;
-  const lab = activity.kind === 'lab' ? findLab(activity.id) : undefined;
+  const lab = findAssignedLab(activity);
   const isFree = activity.kind === 'protocol';
   const needsQuorum = isFree || (lab !== undefined && isQuorumExpected(lab, report.lab ?? initialProgress));
   const stallMs = isFree ? limitsMs.stall * Math.max(1, defaultSpeed / run.speed) : limitsMs.intended;
@@ -163,7 +177,7 @@ function describeProgress(context: Context): GroupStatus {
   const headline = describeActivity(activity).rounds[getCurrentRound(report) - 1] ?? '';
   const [present, awaited] = [listPresent(report).length, listAwaited(context).length];
   if (awaited > 0) return working(headline, text.answered(present - awaited, present));
-  const lab = findLab(activity.id);
+  const lab = findAssignedLab(activity);
   if (lab !== undefined && report.lab?.phase === 'result')
     return working(headline, findOutcome(lab, report.lab)?.summary);
   if (report.lab?.pause) return working(headline, text.paused);

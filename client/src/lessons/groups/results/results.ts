@@ -1,11 +1,11 @@
 import type { GroupActivity, GroupInfo } from '../../../api/types.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
 import { findLesson } from '../../curriculum.js';
-import { findLab } from '../../labs/all.js';
 import type { Lab } from '../../labs/lab.js';
 import { findOutcome, getPredictionKey, initialProgress } from '../../labs/progress.js';
 import type { Lesson, Scene, StepText } from '../../lesson.js';
 import { type FindNodeName, getStepText } from '../../player/step-text.js';
+import { findAssignedLab } from '../activity.js';
 import { groupsText } from '../text.js';
 import { groupResultsText } from './text.js';
 
@@ -34,7 +34,7 @@ export function collectResults(
   groups: readonly GroupInfo[],
   findName: FindNodeName,
 ): readonly QuestionResults[] {
-  const lab = activity.kind === 'lab' ? findLab(activity.id) : undefined;
+  const lab = findAssignedLab(activity);
   if (lab !== undefined) return collectLabResults(lab, groups);
   const entry = activity.kind === 'lesson' ? findLesson(activity.id) : undefined;
   return entry === undefined ? [] : collectLessonResults(entry.lesson, groups, findName);

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { createExampleGroups } from '../../../../testing/dev/example-groups.js';
+import { formatGroupResults } from './results-csv.js';
+
+const date = new Date(2026, 2, 5);
+const members = ['ada-id', 'jun-id', 'kim-id', 'lea-id'];
+
+test('lists each group’s predictions and outcome for a round of a lab', () => {
+  const lines = formatGroupResults(
+    { kind: 'lab', id: 'crash-raft' },
+    createExampleGroups(3, members, 0),
+    date,
+  );
+  const rows = lines.map((line) => line.replaceAll('"', '').split(','));
+  const correct = rows.filter((row) => row[2] === 'Round 1' && row[6] === 'true');
+  expect(correct.map((row) => row.slice(4).join())).toEqual([
+    '1,It goes to the leader first,true,2,Both commands committed',
+    '2,It goes to the leader first,true,1,Both commands committed',
+    '3,It goes to the leader first,true,0,',
+  ]);
+});
+
+test('lists a lesson’s question once a group has reached it', () => {
+  const facts = { successor: 'ada-id', follower: 'jun-id' };
+  const scenes = ['roles', 'heartbeats', 'candidate', 'elected', 'predict', 'quorum'].map((step) => ({
+    step,
+    facts,
+  }));
+  const answers = members.map((node) => ({ node, question: 'lesson/predict', choice: 'tooFew' }));
+  const listCorrectRows = (stepCount: number) => {
+    const lesson = { status: 'waiting', scenes: scenes.slice(0, stepCount) } as const;
+    const groups = createExampleGroups(1, members, 0).map(({ report, ...group }) => ({
+      ...group,
+      report: report && { ...report, lab: null, lesson, answers },
+    }));
+    const lines = formatGroupResults({ kind: 'lesson', id: 'leader-election' }, groups, date);
+    return lines.filter((line) => line.includes(',true,')).map((line) => line.replaceAll('"', ''));
+  };
+  const row =
+    '2026-03-05,Leader election,Step 5,Will that candidate become the leader?,1,No. Two votes are not enough.,true,4,';
+  expect([4, 5, 6].map(listCorrectRows)).toEqual([[], [row], [`${row}Has seen the answer`]]);
+});

@@ -1,0 +1,58 @@
+import type { GroupInfo, GroupReport } from '../../src/api/types.js';
+import { crashRaft } from '../../src/lessons/labs/crash-raft/lab.js';
+import { getPredictionKey, initialProgress } from '../../src/lessons/labs/progress.js';
+
+/**
+ * Returns groups at various rounds of Crash Raft, of which every seventh has lost its quorum. They all have
+ * the same members, so that a small room can display many groups.
+ */
+export function createExampleGroups(
+  count: number,
+  members: readonly string[],
+  nowMs: number,
+): readonly GroupInfo[] {
+  return Array.from({ length: count }, (_, i) => ({
+    number: i + 1,
+    members,
+    own: false,
+    shown: false,
+    isReporting: true,
+    updatedAtMs: nowMs,
+    report: createReport(members, ((i + 3) % crashRaft.rounds.length) + 1, i % 7 === 1),
+  }));
+}
+
+function createReport(members: readonly string[], round: number, isStuck: boolean): GroupReport {
+  const solved = crashRaft.rounds.slice(0, round - 1);
+  const verdicts = solved.map((each) => Object.keys(each.verdicts)[0] ?? null);
+  return {
+    members: members.map((id, i) => ({ id, availability: isStuck && i % 2 === 1 ? 'closed' : 'up' })),
+    run: {
+      ...{
+        id: 'example',
+        protocol: 'raft',
+        voters: members,
+        leader: null,
+        epoch: round,
+        speed: 1,
+        paused: false,
+      },
+      ...{ isElecting: false, hasFaults: false, isAgreementViolated: false, hasEquivocation: false },
+      byzantineNodes: [],
+      decided: [],
+    },
+    lab: { ...initialProgress, round, phase: 'play', verdicts },
+    lesson: null,
+    openQuestion: null,
+    answers: solved.flatMap(({ text }, i) => {
+      const choices = Object.keys(text().choices);
+      const question = getPredictionKey(i + 1);
+      return members.map((node, j) => ({
+        question,
+        node,
+        choice: choices[(round + j) % choices.length] ?? '',
+      }));
+    }),
+    durationsMs: { noQuorum: isStuck ? 130_000 : null, noLeader: null, pendingRequest: null, noProgress: 0 },
+  };
+}

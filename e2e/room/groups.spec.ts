@@ -1,0 +1,146 @@
+import { readFile } from 'node:fs/promises';
+import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { test } from '../support/live.js';
+import { getItemOrThrow, openTab, Tab, waitForJoin } from '../support/tabs.js';
+
+const phone = { width: 390, height: 664 };
+const otherActivity = 'Or a lesson, or free experiments';
+
+function press(page: Page, name: string | RegExp): Promise<void> {
+  return page.getByRole('button', { name, exact: true }).click();
+}
+
+/** Joins on one phone per name, in order. */
+async function join(context: BrowserContext, link: string, names: readonly string[]): Promise<Page[]> {
+  const pages: Page[] = [];
+  for (const name of names) {
+    const page = await context.newPage();
+    await page.setViewportSize(phone);
+    await page.goto(`${link}&name=${name}`);
+    await page.locator('.student-lobby').waitFor();
+    pages.push(page);
+  }
+  return pages;
+}
+
+async function openGroupLobby(context: BrowserContext, origin: string) {
+  const host = await openTab(context, `${origin}/?host=1&name=Prof`);
+  await press(host.page, 'Work in groups…');
+  await host.page.getByLabel('Group size').selectOption('Groups of 3');
+  return { teacher: host.page, link: `${origin}/?room=${await host.code()}` };
+}
+
+async function pressInMenu(teacher: Page, name: string): Promise<void> {
+  await teacher.getByText('More', { exact: true }).click();
+  await press(teacher, name);
+}
+
+test('a group controls only its own cluster, and the teacher sees when it is stuck @full', async ({
+  context,
+  server,
+}) => {
+  const { teacher, link } = await openGroupLobby(context, server.url);
+  const students = await join(context, link, ['Ada', 'Jun', 'Kim', 'Lea', 'Oto', 'Sam']);
+  const [ada, lea] = [getItemOrThrow(students, 0), getItemOrThrow(students, 3)];
+  await expect(lea.getByRole('main')).toContainText('You are in Group 2.Lea, Oto, Sam');
+  await teacher.getByLabel(otherActivity).selectOption('protocol/raft');
+  await press(teacher, 'Start: Raft');
+  const rows = teacher.locator('.group-row');
+  await expect(rows).toHaveText([/Leader (Ada|Jun|Kim)/, /Leader (Lea|Oto|Sam)/], { timeout: 60_000 });
+  await expect(ada.getByRole('navigation', { name: 'Group 1' })).toBeVisible();
+  await expect(ada.getByRole('button', { name: 'Room', exact: true })).toBeHidden();
+
+  await press(ada, /^Pause/);
+  await expect(rows).toHaveText([/Paused/, /Leader/]);
+  await press(ada, /^Resume/);
+  const { run } = await new Tab(lea).status();
+  await ada.evaluate(() => window.quorate.stop());
+  await expect(rows.first()).toContainText('Stopped for');
+  await press(ada, 'Restart cluster');
+  await expect(rows.first()).toContainText('Leader', { timeout: 60_000 });
+  expect((await new Tab(lea).status()).run).toBe(run);
+
+  await press(teacher, 'Pause all');
+  await expect(lea.getByRole('status').getByText('Prof has paused every group.')).toBeVisible();
+  await press(teacher, 'Resume all');
+  await press(teacher, 'Group 2');
+  await expect(teacher.getByRole('button', { name: /^(Lea|Oto|Sam).*, leader/ })).toBeVisible();
+  await expect(teacher.locator('.disc', { hasText: 'Ada' })).toHaveCount(0);
+  await press(teacher, '← All groups');
+
+  for (const page of students.slice(4)) await page.close();
+  const stuck = teacher.locator('.group-row.stuck');
+  // A tab that closes before it can notify its peers counts as not responding at first.
+  await expect(stuck).toHaveText(/Group 2.*No quorum for (?=.*Oto)(?=.*Sam)/);
+  await teacher.reload();
+  await expect(stuck).toHaveText([/Group 2.*No quorum/]);
+});
+
+test('students choose their table, and the projector follows the teacher to the results @full', async ({
+  context,
+  server,
+}) => {
+  const { teacher, link } = await openGroupLobby(context, server.url);
+  const { page: projector } = await openTab(context, `${link}&watch=1`);
+  await teacher.getByLabel('Seating').selectOption('Students choose');
+  const students = await join(context, link, ['Ada', 'Jun', 'Kim']);
+  for (const page of students.slice(1)) await press(page, /^Group 5/);
+  await teacher.locator('summary', { hasText: 'Ada' }).click();
+  await teacher.getByLabel('Ada’s group').selectOption('Group 5');
+  await expect(getItemOrThrow(students, 0).getByRole('heading')).toHaveText('You are in Group 5.');
+  await press(teacher, 'Start: Crash Raft');
+  const latecomer = getItemOrThrow(await join(context, link, ['Lea']), 0);
+  await expect(teacher.getByText('Not in a group yet: Lea')).toBeVisible();
+  await press(latecomer, /^Group 5/);
+  for (const page of students) await page.getByText('It goes to the leader first').click();
+  await expect(projector.locator('.group-row')).toContainText('3 of 4 answered');
+
+  await press(teacher, 'Group 5');
+  await expect(projector.getByText('It goes to the leader first')).toBeVisible();
+  await press(teacher, '← All groups');
+  await pressInMenu(teacher, 'Move all groups…');
+  await press(teacher, /^Round 3/);
+  await expect(projector.locator('.group-row')).toContainText('Round 3');
+  await press(teacher, 'Compare results');
+  await expect(projector.locator('.class-prediction')).toHaveText([/0$/, /3$/, /0$/]);
+  await press(teacher, 'Round 2');
+  await expect(projector.getByText('Crash Raft · Round 2')).toBeVisible();
+
+  await press(teacher, '← All groups');
+  await pressInMenu(teacher, 'End the activity…');
+  const [download] = await Promise.all([
+    teacher.waitForEvent('download'),
+    press(teacher, 'Save results as CSV'),
+  ]);
+  expect(await readFile(await download.path(), 'utf8')).toMatch(/5,"?It goes to the leader first"?,true,3,/);
+  await press(teacher, 'End the activity');
+  await expect(latecomer.getByRole('heading')).toHaveText('You are in Group 5.');
+  await press(teacher, 'Back to the whole class');
+  await expect(teacher.getByRole('button', { name: 'Teach a lesson…' })).toBeVisible();
+});
+
+test('a student hosts a study group from a phone, and takes part like the others', async ({
+  page: ada,
+  context,
+  server,
+}) => {
+  await ada.setViewportSize(phone);
+  await ada.goto(server.url);
+  await press(ada, 'Start a study group');
+  await ada.getByLabel('Your name').fill('Ada');
+  await press(ada, 'Invite the others');
+  await expect(ada.locator('.group-lobby .qr')).toBeInViewport({ ratio: 1 });
+  const link = `${server.url}/?room=${await (await waitForJoin(ada)).code()}`;
+  const jun = getItemOrThrow(await join(context, link, ['Jun']), 0);
+  await expect(jun.getByText('Ada, Jun')).toBeVisible();
+  await press(ada, 'Start: Crash Raft');
+  await jun.getByText('It goes to the leader first').click();
+  await expect(jun.getByText('Waiting for a prediction from Ada.')).toBeVisible();
+  await ada.getByText('It goes to the leader first').click();
+  await expect(jun.getByRole('button', { name: 'Start round' })).toBeVisible();
+
+  await ada.locator('.top-bar summary').click();
+  await press(ada, 'End the activity…');
+  await press(ada, 'End the activity');
+  await expect(ada.getByRole('region', { name: 'Choose a lab' })).toBeVisible();
+});
