@@ -13,8 +13,6 @@ export const crownPath = 'M1 3l5.6 5L12 0l5.4 8L23 3l-2.6 15H3.6z';
 
 export const PauseIcon = () => <FilledIcon path="M2 1h3v10H2zM7 1h3v10H7z" />;
 export const PlayIcon = () => <FilledIcon path="M2.5 1l8 5-8 5z" />;
-/** A lightning bolt, which indicates a fault. */
-export const BoltIcon = () => <FilledIcon path="M7 0L2 7h3.4L5 12l5-7H6.6z" />;
 
 export function CheckIcon() {
   return (

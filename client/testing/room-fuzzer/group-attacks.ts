@@ -60,12 +60,12 @@ function listAttacks(
       messages.push(message, message);
     },
   );
-  const report = victim.room.groupReports.buildReport();
-  if (report !== null)
+  const report = victim.room.groupReports.buildReport()?.report;
+  if (report !== undefined)
     messages.push({
       type: 'groupReport',
       key,
-      content: { kind: 'current', report: { ...report, members: [] } },
+      content: { kind: 'current', report: { ...report, members: [] }, ageMs: 0 },
     });
   return messages;
 }

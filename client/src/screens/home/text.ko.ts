@@ -3,7 +3,7 @@ import type { errorPageText, homeText, joiningText } from './text.js';
 export const home: typeof homeText.value = {
   title: '직접 고장 내며 배우는 분산 합의',
   intro:
-    '그룹 실습에서는 브라우저 탭 하나하나가 실제 노드가 되어, 그룹마다 Raft나 PBFT 클러스터를 돌립니다. 탭을 닫아 다운시키거나 직접 비잔틴 노드가 되어, 나머지 노드가 어떻게 합의(consensus)하는지 보세요.',
+    '그룹 실습에서는 브라우저 탭 하나하나가 실제 노드가 되어, 그룹마다 Raft나 PBFT 클러스터를 돌립니다. 탭을 닫아 다운시키거나 직접 비잔틴 노드가 되어 보세요.',
   hostButton: '수업 열기',
   hostAs: (name) => `방을 엽니다. 내 이름은 “${name}”이며, 방에서 바꿀 수 있습니다.`,
   defaultHostName: '선생님',

@@ -3,7 +3,7 @@ import { defineText } from '../../ui/text/language.js';
 export const homeText = defineText('home', {
   title: 'Learn consensus by breaking it.',
   intro:
-    'In a group lab, every table runs its own Raft or PBFT cluster, and every browser tab is a real node. Close a tab to crash it, or play a Byzantine node, and see what the others do.',
+    'In a group lab, every table runs its own Raft or PBFT cluster, and every browser tab is a real node. Close a tab to crash it, or play a Byzantine node.',
   hostButton: 'Host a class',
   hostAs: (name: string) => `Opens a room under the name “${name}”. You can rename your tab there.`,
   defaultHostName: 'Teacher',

@@ -1,4 +1,7 @@
+import { findManifest } from '@quorate/shared/manifest';
 import type { GroupActivity, GroupInfo } from '../../../api/types.js';
+import { epochColourIndex } from '../../../model/layout/diagram-style.js';
+import { getProtocolView } from '../../../protocols/registry.js';
 import { useRoom, useStores } from '../../../stores/index.js';
 import { groupText } from '../../../stores/text.js';
 import { getNameInitial } from '../../../ui/initial.js';
@@ -43,6 +46,10 @@ export function GroupRow({ activity, group, status }: Props & { readonly status:
 function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>) {
   const room = useRoom();
   const run = report?.run ?? null;
+  const tint =
+    run === null || findManifest(run.protocol) === null
+      ? 0
+      : epochColourIndex(getProtocolView(run.protocol).diagram, run.epoch);
   const isUp = (member: string): boolean =>
     isReporting && report?.members.find(({ id }) => id === member)?.availability === 'up';
   const getLook = (id: string): string => {
@@ -55,7 +62,7 @@ function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>
       class="group-nodes"
       role="img"
       aria-label={groupStatusText.value.nodesUp(members.filter(isUp).length, members.length)}
-      style={{ '--epoch': run === null ? 'var(--faint)' : getEpochColourCssVar(run.epoch) }}
+      style={{ '--epoch': getEpochColourCssVar(tint) }}
     >
       {members.map((id) => (
         <span key={id} class={`group-node ${getLook(id)}`}>
