@@ -46,7 +46,7 @@ const layers = {
     ['trace'],
     ['tunnels'],
     ['links'],
-    ['data-plane'],
+    ['data-plane', 'groups'],
     ['remote-commands'],
     ['api', 'browser'],
   ],

@@ -13,16 +13,27 @@ const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
 
 /**
  * Writes gzipped copies of the built files for the server to send. Size matters because a whole class loads
- * the page at once over one Wi-Fi access point.
+ * the page at once over one Wi-Fi access point. The scripts that a tab needs to join are compressed with Zopfli,
+ * which is slow but saves 4%. Brotli would save more, but browsers do not accept it over plain HTTP.
  */
 const gzip: Plugin = {
   name: 'gzip',
   apply: 'build',
-  writeBundle: ({ dir = 'dist' }) => {
+  writeBundle: async ({ dir = 'dist' }, bundle) => {
+    // Importing it installs process-wide error handlers, which other users of this file do not want.
+    const { default: zopfli } = await import('@gfx/zopfli');
+    const firstDownload = Object.values(bundle).flatMap((chunk) =>
+      chunk.type === 'chunk' && chunk.moduleIds.some((id) => id.endsWith('/src/app/main.tsx'))
+        ? [chunk.fileName, ...chunk.imports].map(path.normalize)
+        : [],
+    );
     for (const name of readdirSync(dir, { recursive: true, encoding: 'utf8' })) {
-      const file = path.join(dir, name);
-      if (/\.(?:js|css|html|wasm)$/.test(name))
-        writeFileSync(`${file}.gz`, gzipSync(readFileSync(file), { level: 9 }));
+      if (!/\.(?:js|css|html|wasm)$/.test(name)) continue;
+      const bytes = readFileSync(path.join(dir, name));
+      const compressed = firstDownload.includes(name)
+        ? await zopfli.gzipAsync(bytes, { numiterations: 5 })
+        : gzipSync(bytes, { level: 9 });
+      writeFileSync(path.join(dir, `${name}.gz`), compressed);
     }
   },
 };

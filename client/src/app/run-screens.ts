@@ -1,6 +1,6 @@
 /* The entry point of the lazy chunk, which has everything that a tab does not need in order to join a room. */
 
-export { SafetyMonitor } from '../monitor/safety-monitor.js';
+export { startMonitoring } from '../room/api/monitoring.js';
 export { reducers } from '../screens/reducers.js';
 export { enableRedaction } from '../ui/redaction/redact.js';
 export { allFeatures } from './features.js';

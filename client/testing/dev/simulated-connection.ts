@@ -3,7 +3,7 @@ import { QuorateError } from '../../src/api/error.js';
 import { parseRoomCode } from '../../src/app/connection/validation.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { runInRealTime } from '../../src/cluster/real-time.js';
-import { SafetyMonitor } from '../../src/monitor/safety-monitor.js';
+import { startMonitoring } from '../../src/room/api/monitoring.js';
 import { browserPageEnvironment } from '../../src/room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../src/room/index.js';
 import { RoomSignals } from '../../src/room/room-signals.js';
@@ -73,7 +73,7 @@ export class SimulatedConnection implements RoomConnection {
   constructor(tabs: number, studentIndex = 2) {
     this.#tabs = tabs;
     this.#studentIndex = studentIndex;
-    this.quorate.enableSafetyChecks(() => new SafetyMonitor());
+    this.quorate.enableMonitoring(startMonitoring);
   }
 
   /** The simulated room. Throws if this tab has not entered it yet. */

@@ -1,8 +1,8 @@
 import { type NodeId, nextFloat, type RandomState, seedRandom } from '@quorate/shared/core';
 import { deriveNodeId } from '@quorate/shared/wire';
-import { SafetyMonitor } from '../../src/monitor/safety-monitor.js';
 import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
+import { startMonitoring } from '../../src/room/api/monitoring.js';
 import {
   compareDocumentVersions,
   createRoomDocument,
@@ -186,7 +186,7 @@ export class VirtualTab {
       else server.leave(serverConnection, false);
     });
     const quorate = new Quorate();
-    quorate.enableSafetyChecks(() => new SafetyMonitor());
+    quorate.enableMonitoring(startMonitoring);
     this.#page = { scheduler, events, connections, mesh, room, quorate, serverConnection };
     room.trace.setScope(this.tracedNodes);
     relay.disconnected.delete(this.id);

@@ -7,10 +7,11 @@ import {
   maxGroupMembers,
   moveToGroup,
 } from '../../api/seating.js';
-import type { GroupWork, TabInfo } from '../../api/types.js';
+import type { TabInfo } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
 import type { Room } from '../room.js';
 import { catchQuorateError } from '../tools/done.js';
+import { listStudents } from './groups.js';
 import { buildAssignedRun } from './new-run.js';
 
 const checkEveryMs = 250;
@@ -35,17 +36,7 @@ export function maintainGroups(room: Room): void {
   room.onChange(() => {
     if (room.document?.groupWork) checking.request();
   });
-}
-
-/** Returns the present tabs that belong in a group, in the order in which they joined. */
-export function listStudents(
-  room: Room,
-  { includesHost, groups }: Pick<GroupWork, 'includesHost' | 'groups'>,
-): string[] {
-  const takesPart = ({ id, host, coHost }: TabInfo): boolean =>
-    (host ? includesHost : !coHost) || findGroupOf(groups, id) !== undefined;
-  const tabs = room.info().tabs.filter((tab) => !tab.watching && tab.presence === 'here' && takesPart(tab));
-  return room.reachability.inOrderOfJoining(tabs.map(({ id }) => id));
+  checking.request();
 }
 
 function seatArrivals(room: Room): DocumentChange | null {

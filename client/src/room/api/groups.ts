@@ -2,14 +2,22 @@ import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { LessonRequest } from '../../api/lessons.js';
-import { completeSeating, dealToGroups } from '../../api/seating.js';
-import type { GroupActivity, GroupInfo, GroupsApi, LabProgress, SeatingOptions } from '../../api/types.js';
+import { completeSeating, dealToGroups, findGroupOf } from '../../api/seating.js';
+import type {
+  GroupActivity,
+  GroupInfo,
+  GroupsApi,
+  GroupWork,
+  LabProgress,
+  SeatingOptions,
+  TabInfo,
+} from '../../api/types.js';
 import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../document/changes.js';
 import { requireGroupWork } from '../document/group-changes.js';
 import { createPermissionDeniedError } from '../document/permissions.js';
+import type { Room } from '../room.js';
 import { changeRoomDocument, restartCrashedNodesForNewRun } from './async-commands.js';
-import { listStudents } from './group-upkeep.js';
 import { buildAssignedRun } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
@@ -124,4 +132,15 @@ function checkActivity(activity: GroupActivity): GroupActivity {
   if (activity?.kind !== 'protocol') return activity;
   const protocol = requireProtocol(activity.protocol);
   return { ...activity, options: checkProtocolOptions(() => protocol.parseOptions(activity.options ?? {})) };
+}
+
+/** Returns the present tabs that belong in a group, in the order in which they joined. */
+export function listStudents(
+  room: Room,
+  { includesHost, groups }: Pick<GroupWork, 'includesHost' | 'groups'>,
+): string[] {
+  const takesPart = ({ id, host, coHost }: TabInfo): boolean =>
+    (host ? includesHost : !coHost) || findGroupOf(groups, id) !== undefined;
+  const tabs = room.info().tabs.filter((tab) => !tab.watching && tab.presence === 'here' && takesPart(tab));
+  return room.reachability.inOrderOfJoining(tabs.map(({ id }) => id));
 }

@@ -26,7 +26,6 @@ import type {
 import { parseSpeed, requireProtocol, validateStepInput } from '../../api/validation.js';
 import { ObservedRuns } from '../../monitor/observed-runs.js';
 import { getRunMembership } from '../../monitor/run-membership.js';
-import type { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import { assertNothingRunning } from '../document/apply-change.js';
@@ -35,13 +34,11 @@ import {
   findActiveRun,
   isParticipant,
   listActiveRuns,
-  nodeRunsServer,
   type RunEntry,
   studentPermissionLevels,
 } from '../document/document.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import type { Room } from '../room.js';
-import { announceViolations } from './announce-violations.js';
 import {
   changeRoomDocument,
   promisify,
@@ -59,9 +56,8 @@ import {
   validatePresetsOrHiddenWord,
 } from './checks.js';
 import { RoomFaultsApi } from './faults.js';
-import { GroupReportBuilder } from './group-report.js';
-import { maintainGroups } from './group-upkeep.js';
 import { RoomGroupsApi } from './groups.js';
+import type { startMonitoring } from './monitoring.js';
 import { buildNewRunEntry } from './new-run.js';
 import { RoomPollsApi } from './polls.js';
 import { RoomApiPreconditions } from './preconditions.js';
@@ -112,30 +108,18 @@ export class Quorate implements QuorateApi {
   readonly history: QuorateApi['history'] = this.#requests.history.bind(this.#requests);
   readonly offerCode: QuorateApi['offerCode'] = this.#requests.offerCode.bind(this.#requests);
   #observed: ObservedRuns | null = null;
-  #createSafetyMonitor: (() => SafetyMonitor) | null = null;
-  #safety: SafetyMonitor | null = null;
+  #startMonitoring: typeof startMonitoring | null = null;
+  #getVerdict: ReturnType<typeof startMonitoring> | undefined;
 
   /**
-   * Starts checking invariants, beginning with the stored trace. Until then `safety` returns null. The monitor
-   * is passed in because it is not part of the first download.
+   * Starts the room's background work. Until then `safety` returns null. The function is passed in because it is
+   * not part of the first download.
    */
-  enableSafetyChecks(createMonitor: () => SafetyMonitor): void {
-    if (this.#createSafetyMonitor !== null) return;
-    this.#createSafetyMonitor = createMonitor;
-    this.#startSafetyMonitor();
-  }
-
-  #startSafetyMonitor(): void {
+  enableMonitoring(start: typeof startMonitoring): void {
+    if (this.#startMonitoring !== null) return;
+    this.#startMonitoring = start;
     const { room } = this.#preconditions;
-    if (room === null || this.#createSafetyMonitor === null) return;
-    const safety = this.#createSafetyMonitor();
-    this.#safety = safety;
-    const { buffer } = room.trace;
-    const check = (events: readonly TraceEvent[]): void =>
-      safety.addEvents(events, listActiveRuns(room.document), () => buffer.events(), room.page.wallMs());
-    buffer.on(check);
-    if (buffer.events().length > 0) check([]);
-    announceViolations(room, (run) => this.#getVerdict(room, run));
+    if (room !== null && this.#observed !== null) this.#getVerdict = start(room, this.#observed);
   }
 
   /** Connects the API to a room. */
@@ -144,10 +128,7 @@ export class Quorate implements QuorateApi {
     this.#requests.clearHistory();
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
-    const reports = new GroupReportBuilder(room, observed);
-    room.groupReports.buildReport = () => reports.build();
-    maintainGroups(room);
-    this.#startSafetyMonitor();
+    this.#getVerdict = this.#startMonitoring?.(room, observed);
     const { summaries } = room.trace;
     const observe = (events: readonly TraceEvent[]): void =>
       observed.addEvents(
@@ -230,15 +211,7 @@ export class Quorate implements QuorateApi {
     const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
     if (room === null || run === null || run === undefined) return null;
     room.trace.followForScript();
-    return this.#getVerdict(room, run);
-  }
-
-  #getVerdict(room: Room, run: RunEntry): SafetyReport | null {
-    // Secret Byzantine nodes must not show up in a verdict that others can see.
-    const revealed = run.revealed.map(({ node }) => node);
-    const proved = room.trace.evidence.provenByzantineNodes(run.id);
-    const removed = room.document?.removed.filter((node) => nodeRunsServer(run, node));
-    return this.#safety?.verdict(run, [...new Set([...proved, ...revealed])], removed) ?? null;
+    return this.#getVerdict?.(run) ?? null;
   }
 
   trace(since?: number): readonly TraceEvent[] {

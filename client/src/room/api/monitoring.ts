@@ -1,0 +1,35 @@
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { SafetyReport } from '../../api/types.js';
+import type { ObservedRuns } from '../../monitor/observed-runs.js';
+import { SafetyMonitor } from '../../monitor/safety-monitor.js';
+import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
+import type { Room } from '../room.js';
+import { announceViolations } from './announce-violations.js';
+import { GroupReportBuilder } from './group-report.js';
+import { maintainGroups } from './group-upkeep.js';
+
+/**
+ * Starts a room's background work, which a tab does not need in order to join: checking invariants, beginning with
+ * the stored trace, and maintaining and reporting on groups. Returns a function that gives a run's verdict.
+ */
+export function startMonitoring(room: Room, observed: ObservedRuns): (run: RunEntry) => SafetyReport | null {
+  const reports = new GroupReportBuilder(room, observed);
+  room.groupReports.buildReport = () => reports.build();
+  maintainGroups(room);
+
+  const safety = new SafetyMonitor();
+  const { buffer, evidence } = room.trace;
+  const check = (events: readonly TraceEvent[]): void =>
+    safety.addEvents(events, listActiveRuns(room.document), () => buffer.events(), room.page.wallMs());
+  buffer.on(check);
+  if (buffer.events().length > 0) check([]);
+  const getVerdict = (run: RunEntry): SafetyReport | null => {
+    // Secret Byzantine nodes must not show up in a verdict that others can see.
+    const revealed = run.revealed.map(({ node }) => node);
+    const proved = evidence.provenByzantineNodes(run.id);
+    const removed = room.document?.removed.filter((node) => nodeRunsServer(run, node));
+    return safety.verdict(run, [...new Set([...proved, ...revealed])], removed);
+  };
+  announceViolations(room, getVerdict);
+  return getVerdict;
+}
