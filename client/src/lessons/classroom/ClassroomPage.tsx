@@ -94,9 +94,7 @@ function TabLesson({ lesson }: Props) {
     <main class="lesson">
       <div class="panel lesson-text">
         <LessonHeading entry={entry} step={scenes.length} />
-        {lesson.isSimulated === true && isTeacher(room) && (
-          <p class="muted">{classroomText.value.isSimulated}</p>
-        )}
+        {lesson.isSimulated === true && <p class="muted">{classroomText.value.isSimulated}</p>}
         <LessonNotices lesson={lesson} />
         <TaskPrompt lesson={lesson} />
         <div class="lesson-step" aria-live="polite">

@@ -14,6 +14,7 @@ import {
 import { type ClassLesson, isLastStep } from './class-lesson.js';
 import { StepPanelSelect } from './StepPanelSelect.js';
 import { classroomText } from './text.js';
+import './classroom.css';
 
 /** The buttons of a class's teachers, or of a group's members. */
 export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {

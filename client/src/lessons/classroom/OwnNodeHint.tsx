@@ -15,7 +15,7 @@ export function OwnNodeHint({ lesson: { scene, isSimulated } }: { readonly lesso
     members.filter(({ id }) => id === fact),
   );
   const describeOwnNode = (): string => {
-    if (own === undefined) return isSimulated === true ? text.isSimulated : text.notInCluster;
+    if (own === undefined) return isSimulated === true ? '' : text.notInCluster;
     return text.ownNode(own.name, describeMemberState({ ...own, isSelf: false }));
   };
   const describeWhatToWatch = (): string => {
