@@ -1,7 +1,7 @@
-import { expect } from '@playwright/test';
+import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { getSolution } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
-import { LabTabs } from '../support/screens/labs.js';
+import { LabTabs, openLab } from '../support/screens/labs.js';
 import { getItemOrThrow, openTab, type Tab } from '../support/tabs.js';
 
 const names = ['Ada', 'Jun', 'Kim', 'Lea', 'Noor', 'Sam', 'Ana', 'Dev', 'Minji', 'Tom', 'Eve', 'Raj'];
@@ -15,12 +15,23 @@ const verdicts = [
 
 test.use({ viewport: { width: 390, height: 664 } });
 
+const phones: BrowserContext[] = [];
+test.afterEach(() => Promise.all(phones.splice(0).map((phone) => phone.close())));
+
 async function playRounds(group: LabTabs, ...rounds: readonly number[]): Promise<void> {
   for (const round of rounds)
     expect(await group.playRound(getSolution('break-pbft', round))).toBe(verdicts[round - 1]);
 }
 
+/** On a page that plays both colluders, chooses pizza for one correct replica and tea for the other. */
+async function splitVotes(page: Page, phase: string): Promise<void> {
+  await expect(page.getByRole('heading', { name: new RegExp(`^${phase} from`) }).first()).toBeVisible();
+  for (const [i, row] of (await page.getByRole('group', { name: /^To / }).all()).entries())
+    await row.getByRole('button', { name: i % 2 === 0 ? 'pizza' : 'tea' }).click();
+}
+
 test('three groups finish Break PBFT at their own pace while the teacher presses nothing @full', async ({
+  browser,
   context,
   server,
 }) => {
@@ -31,8 +42,13 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
   const link = `${server.url}/?room=${await host.code()}`;
   await teacher.getByRole('button', { name: 'Work in groups…' }).click();
   await teacher.getByLabel('Group size').selectOption('Groups of 4');
+  const join = async (name: string): Promise<Tab> => {
+    const phone = await browser.newContext({ isMobile: true, hasTouch: true });
+    phones.push(phone);
+    return openTab(phone, `${link}&name=${name}`);
+  };
   const students: Tab[] = [];
-  for (const name of names) students.push(await openTab(context, `${link}&name=${name}`));
+  for (const name of names) students.push(await join(name));
   await teacher.getByRole('radio', { name: /Break PBFT/ }).check();
   await teacher.getByRole('button', { name: 'Start: Break PBFT' }).click();
 
@@ -58,7 +74,7 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
       await expect(group.pageOf().getByText(`Round ${3 - i} of 5`)).toBeVisible();
   });
 
-  const latecomer = await openTab(context, `${link}&name=Uma`);
+  const latecomer = await join('Uma');
   await seat(latecomer);
 
   const finishAfterStarterLeaves = async (): Promise<void> => {
@@ -97,12 +113,25 @@ test('two replicas that are played by hand violate agreement in the playground @
   await page.getByRole('button', { name: 'Play a Byzantine node…' }).click();
   await page.getByRole('button', { name: 'Play both' }).click();
   for (const phase of ['PRE-PREPARE', 'PREPARE', 'COMMIT']) {
-    const send = page.getByRole('button', { name: `Send all ${phase}s` });
-    await expect(send).toBeVisible();
-    for (const [i, row] of (await page.getByRole('group', { name: /^To / }).all()).entries())
-      await row.getByRole('button', { name: i % 2 === 0 ? 'pizza' : 'tea' }).click();
-    await send.click();
+    await splitVotes(page, phase);
+    await page.getByRole('button', { name: `Send all ${phase}s` }).click();
   }
   await expect(page.getByRole('row', { name: 'Executed pizza tea' })).toBeVisible();
   await expect(page.getByText('Agreement violated').first()).toBeVisible();
+});
+
+test('a group of three plays both colluders in a simulation @full', async ({ context, server }) => {
+  const { teacher, group } = await openLab(context, server.url, 'break-pbft', 3);
+  await teacher.page.evaluate(() => window.quorate.groups.moveTo(4));
+  for (const each of group.openPages) await expect(each.getByText('Round 4 of 5')).toBeVisible();
+  await group.startRound();
+  const page = group.pageOf();
+  for (const phase of ['PRE-PREPARE', 'PREPARE', 'COMMIT']) {
+    await splitVotes(page, phase);
+    await page.getByRole('button', { name: 'Send', exact: true }).click();
+  }
+  await expect(page.getByText('Committed and executed tea.')).toBeVisible();
+  await group.proceed(/Not from these messages/, /Continue/);
+  await expect(page.getByText('Your answer was right.')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Agreement violated' })).toBeVisible();
 });

@@ -163,3 +163,17 @@ test('a voter’s phone shows the cluster without scrolling, and one button besi
     await expect(page.getByRole('region', { name: 'Voters' })).toBeInViewport({ ratio: 1 });
   }
 });
+
+for (const [strategy, position, notice] of [
+  ['equivocating', 0, /voted for a different request/],
+  ['silent', 1, /No vote from/],
+] as const)
+  test(`a phone shows the effect of another replica that is ${strategy} @full`, async ({ page }) => {
+    await startPbft(page, 'backup');
+    await page.evaluate(
+      ([name, i]) => window.dev.sim.host.quorate.byzantine.add(window.quorate.status().voters[i] ?? '', name),
+      [strategy, position] as const,
+    );
+    await page.getByRole('button', { name: 'pizza' }).click();
+    await expect(page.getByText(notice)).toBeInViewport();
+  });

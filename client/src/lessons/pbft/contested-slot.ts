@@ -30,6 +30,8 @@ export async function startContestedSlot(
   await stage.start({ protocol: 'pbft', voters: replicas, options });
   await hold(viewTimeout);
   await stage.until(() => replicas.every((node) => stage.observe(node)));
+  // A request that a backup forwards late would be ordered again, and could take the contested sequence number.
+  const forwarding = await stage.hold({ event: 'send', kind: 'Request' });
   // A client's first request opens its session, which takes a sequence number of its own.
   for (const client of clients) await stage.submit(client, { op: 'get', path: '/lunch' });
   const executed = await stage.until(() => findIdleSequence(stage, replicas));
@@ -44,6 +46,7 @@ export async function startContestedSlot(
   };
   // The requests reach the primary only once the run is secret, or everyone would know which it should propose.
   await stage.setFaults([{ kind: 'cut', from: anyNodeWildcard, to: primary }]);
+  await forwarding.release();
   const digests = [await submit(clients[0], requests[0]), await submit(clients[1], requests[1])] as const;
   const slot = { epoch: 0, sequence: executed + 1, digests };
   if (isSecret) await hold({ event: 'report' });

@@ -7,7 +7,6 @@ import {
 import type { ContestedSlot } from '@quorate/shared/faults';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { useCluster, useRoster } from '../../../stores/index.js';
-import { ByzantineIcon } from '../../../ui/byzantine-marks.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import {
   findRequest,
@@ -39,18 +38,19 @@ export function ReceivedMessages(props: {
   readonly node: NodeId;
   readonly slot: ContestedSlot;
   readonly phases: readonly ManualPhase[];
-  /** Omits the node's own votes and progress, which mean nothing if it is played by hand. */
-  readonly isPlayer?: boolean;
+  /** If the node is played by hand, all players. Their votes and the node's progress are omitted. */
+  readonly players?: readonly NodeId[];
 }) {
-  const { node, slot, isPlayer = false } = props;
+  const { node, slot, players: omitted = [] } = props;
   const text = manualText.value;
   const roster = useRoster();
   const { voters } = useCluster().status.value;
   const events = useRunEvents().filter((event) => event.node === node);
   const history = readSlotHistory(events, voters, slot);
   const executed = history.executed[voters.indexOf(node)] ?? null;
-  const omitted = isPlayer ? node : null;
-  const phases = props.phases.filter((phase) => listSenders(voters, phase).some((from) => from !== omitted));
+  const phases = props.phases.filter((phase) =>
+    listSenders(voters, phase).some((from) => !omitted.includes(from)),
+  );
   if (phases.length === 0) return null;
   return (
     <section class="slot-messages">
@@ -58,7 +58,7 @@ export function ReceivedMessages(props: {
         <caption>{text.received(roster.nameOf(node), slot.sequence)}</caption>
         <MessageRows history={history} phases={phases} receivers={[node]} players={[]} omitted={omitted} />
       </table>
-      {!isPlayer && (
+      {omitted.length === 0 && phases.includes('Prepare') && (
         <p role="status">
           <strong>
             {executed === null
@@ -94,7 +94,12 @@ export function SlotPicture(props: {
   return (
     <section class="slot-messages">
       <table>
-        <caption>{text.picture}</caption>
+        <caption>
+          {players.length > 0 && (
+            <strong>{text.byzantine(players.map((node) => roster.nameOf(node)).join(', '))}</strong>
+          )}{' '}
+          {text.picture}
+        </caption>
         <thead>
           <tr>
             <td colSpan={2}>{text.fromTo}</td>
@@ -128,16 +133,16 @@ function MessageRows(props: {
   readonly phases: readonly ManualPhase[];
   readonly receivers: readonly NodeId[];
   readonly players: readonly NodeId[];
-  readonly omitted?: NodeId | null;
+  readonly omitted?: readonly NodeId[];
 }) {
-  const { history, phases, receivers, players, omitted } = props;
+  const { history, phases, receivers, players, omitted = [] } = props;
   const roster = useRoster();
   return (
     <>
       {phases.map((phase) => (
         <tbody key={phase}>
           {listSenders(history.replicas, phase)
-            .filter((from) => from !== omitted)
+            .filter((from) => !omitted.includes(from))
             .map((from, row, senders) => (
               <tr key={from} class={players.includes(from) ? 'slot-sender byzantine' : 'slot-sender'}>
                 {row === 0 && (
@@ -145,9 +150,7 @@ function MessageRows(props: {
                     {phaseNames[phase]}
                   </th>
                 )}
-                <th scope="row">
-                  {players.includes(from) && <ByzantineIcon />} {roster.nameOf(from)}
-                </th>
+                <th scope="row">{roster.nameOf(from)}</th>
                 {receivers.map((to) => (
                   <RequestCell key={to} request={findRequest(history, phase, from, to)} />
                 ))}

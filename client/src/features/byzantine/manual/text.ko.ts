@@ -14,6 +14,7 @@ export const manualPlay: typeof manualText.value = {
   prepared: (count) => `준비됨: 일치하는 COMMIT은 3개 중 ${count}개입니다.`,
   executedRequest: (request) => `${appendKoreanParticle(request, '을/를')} 커밋하고 실행했습니다.`,
   restarted: '노드가 재시작해서 그 전에 받은 메시지는 빠져 있을 수 있습니다.',
+  byzantine: (names) => `비잔틴: ${names}`,
   picture: '정상 레플리카가 받은 메시지',
   fromTo: '송신 ↓ 수신 →',
   executed: '실행',

@@ -70,7 +70,7 @@ export function QuorumComparison({ players }: RoundViewProps) {
   const { requests } = manualText.value;
   const describe = (title: string, votes: number) => ({
     title,
-    note: overlapText.value.tally(votes, 3),
+    note: text.value.figure.votes(votes),
     isQuorum: votes >= 3,
   });
   const attacks = [

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { manualPhases, type NodeId } from '@quorate/shared/core';
 import { ChoiceForm, listKnownPlayers } from '../../../features/byzantine/manual/ChoiceForm.js';
 import { ReceivedMessages, SlotPicture } from '../../../features/byzantine/manual/SlotTables.js';
-import { listSenders } from '../../../features/byzantine/manual/slot-messages.js';
+import { findRequest, listSenders } from '../../../features/byzantine/manual/slot-messages.js';
 import { manualText, phaseNames } from '../../../features/byzantine/manual/text.js';
 import { useCluster, useRoster } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
@@ -124,7 +124,7 @@ function Player({ facts, sentCount, nodes }: PhaseProps & { readonly nodes: read
           node={own}
           slot={getSlot(facts)}
           phases={manualPhases.slice(0, sentCount)}
-          isPlayer
+          players={players}
         />
       )}
     </>
@@ -161,7 +161,11 @@ function CorrectMember({ facts, sentCount, node, isSolo }: PhaseProps & { readon
 
 /** Draws every message about a sequence number. */
 export function Messages({ facts }: RoundViewProps<HistoryFacts>) {
-  return <SlotPicture history={decodeHistory(facts)} players={facts.byzantine} />;
+  return (
+    <div class="secret-round">
+      <SlotPicture history={decodeHistory(facts)} players={facts.byzantine} />
+    </div>
+  );
 }
 
 /** Draws the whole run, and says what a correct member could have known. */
@@ -183,7 +187,13 @@ function Deduction({ facts, observer }: { readonly facts: SecretFacts; readonly 
   const roster = useRoster();
   const { run } = useCluster().status.value;
   const { deduction } = text.value;
-  const suspects = listSuspects(decodeHistory(facts), observer, facts.playerCount);
+  const history = decodeHistory(facts);
+  const isAnyMissing = manualPhases.some((phase) =>
+    without(listSenders(history.replicas, phase), observer).some(
+      (from) => findRequest(history, phase, from, observer) === null,
+    ),
+  );
+  const suspects = listSuspects(history, observer, facts.playerCount);
   const names = suspects.map((node) => roster.nameOf(node));
   const answer = suspects.length === 1 ? suspects[0] : null;
   const given = accusation.value?.run === run ? accusation.value.suspect : undefined;
@@ -191,7 +201,8 @@ function Deduction({ facts, observer }: { readonly facts: SecretFacts; readonly 
   return (
     <p>
       {given !== undefined && <strong>{given === answer ? deduction.right : mistake} </strong>}
-      {deduction[answer === null ? 'ambiguous' : 'certain'](roster.nameOf(observer), names)}
+      {deduction[answer === null ? 'ambiguous' : 'certain'](roster.nameOf(observer), names)}{' '}
+      {answer === null && isAnyMissing && deduction.missing}
     </p>
   );
 }

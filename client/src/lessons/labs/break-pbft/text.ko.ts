@@ -43,9 +43,9 @@ export const breakPbftLab: typeof text.value = {
     nowYouAre: (name) => `이번에는 정상 레플리카 ${name}의 입장입니다`,
     aim: '두 레플리카가 서로 다른 요청을 실행하게 만들어 보세요.',
     collude: (partner, first, second) =>
-      `공모자는 ${partner}입니다. 힌트: 본인 표를 포함해 ${first}에게는 피자 3표, ${second}에게는 녹차 3표가 모여야 합니다.`,
+      `공모자는 ${partner}입니다. 힌트: 각자의 표를 포함해 ${first}에게는 피자 3표, ${second}에게는 녹차 3표가 모여야 합니다.`,
     idle: '이 단계에는 보낼 메시지가 없습니다.',
-    ownMessagesOnly: '화면을 가리세요. 내 노드는 프로토콜을 따르며, 내 노드가 받은 메시지만 볼 수 있습니다.',
+    ownMessagesOnly: '내 노드는 프로토콜을 따르며, 내 노드가 받은 메시지만 볼 수 있습니다.',
     who: '누가 비잔틴인지 알 수 있나요?',
     whoColludes: (primary) => `${primary}의 공모자가 누구인지 알 수 있나요?`,
     cannotKnow: '이 메시지만으로는 알 수 없다',
@@ -57,13 +57,15 @@ export const breakPbftLab: typeof text.value = {
     certain: (observer, names) =>
       `${appendKoreanParticle(observer, '은/는')} 알 수 있었습니다. 그 열의 메시지는 ${appendKoreanParticle(names.join(), '이/가')} 비잔틴일 때만 나올 수 있습니다.`,
     ambiguous: (observer, names) =>
-      `${appendKoreanParticle(observer, '은/는')} 알 수 없었습니다. 그 열만 보면 ${names.join(', ')} 중 누구든 가능합니다. 오지 않은 메시지는 늦는 것일 수도 있습니다.`,
+      `${appendKoreanParticle(observer, '은/는')} 알 수 없었습니다. 그 열만 보면 ${names.join(', ')} 중 누구든 가능합니다.`,
+    missing: '오지 않은 메시지는 늦는 것일 수도 있어 증거가 되지 않습니다.',
   },
   figure: {
     replica: (number) => `레플리카 ${number}`,
     quorumFor: (request) => `${request} 정족수`,
     smallest: '더는 줄일 수 없다',
     without: (name) => `${name} 제외`,
+    votes: (count) => `${count >= 3 ? '✓' : '✗'} 3표 중 ${count}표`,
     inBoth: (count) => `양쪽 모두: ${count}개`,
     leaveOut: (request) => `${request} 정족수에서 뺄 사람:`,
     suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),
@@ -136,7 +138,7 @@ export const breakPbftLab: typeof text.value = {
   },
   oneByzantine: {
     title: '비잔틴 레플리카 하나',
-    goal: '레플리카 하나가 몰래 비잔틴이 되어 일치성을 노립니다.',
+    goal: '레플리카 하나가 몰래 비잔틴이 되어 일치성을 노립니다. 화면은 혼자만 보세요.',
     question: '넷 중 하나가 비잔틴이면, 정상 레플리카 둘이 서로 다른 요청을 실행하게 만들 수 있을까요?',
     choices: {
       always: {

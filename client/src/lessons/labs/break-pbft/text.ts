@@ -40,7 +40,7 @@ export const text = defineText('breakPbftLab', {
       `${count === 1 ? 'One of these is' : 'Two of these are'} Byzantine: ${names}`,
     spectator: 'Until the reveal, each replica’s messages appear only on its own screen.',
     client:
-      'You are a client in this round, so you receive no votes. Watch one neighbour’s screen, and give nothing away.',
+      'You are a client in this round, so you receive no votes. Team up with one replica, and keep its role secret.',
     byzantinePrimary: 'You are the Byzantine primary',
     byzantineBackup: 'You are a Byzantine backup',
     correctPrimary: 'You are the correct primary',
@@ -50,8 +50,7 @@ export const text = defineText('breakPbftLab', {
     collude: (partner: string, first: string, second: string) =>
       `You collude with ${partner}. Hint: ${first} needs three votes for pizza and ${second} three for tea, including their own.`,
     idle: 'You send nothing in this phase.',
-    ownMessagesOnly:
-      'Hide your screen. Your node follows the protocol, and you see only the messages that it receives.',
+    ownMessagesOnly: 'Your node follows the protocol, and you see only the messages that it receives.',
     who: 'Can you tell who is Byzantine?',
     whoColludes: (primary: string) => `Can you tell who colludes with ${primary}?`,
     cannotKnow: 'Not from these messages',
@@ -63,13 +62,15 @@ export const text = defineText('breakPbftLab', {
     certain: (observer: string, names: readonly string[]) =>
       `${observer} could tell: the messages in that column are possible only if ${names.join()} is Byzantine.`,
     ambiguous: (observer: string, names: readonly string[]) =>
-      `${observer} could not know: from that column alone, it could be ${names.join(' or ')}. A missing message may just be late.`,
+      `${observer} could not know: from that column alone, it could be ${names.join(' or ')}.`,
+    missing: 'A missing message proves nothing, because it may just be late.',
   },
   figure: {
     replica: (number: number) => `Replica ${number}`,
     quorumFor: (request: string) => `Quorum for ${request}`,
     smallest: 'It cannot get smaller',
     without: (name: string) => `Without ${name}`,
+    votes: (count: number) => `${count >= 3 ? '✓' : '✗'} ${count} of 3 votes`,
     inBoth: (count: number) => `In both: ${count}`,
     leaveOut: (request: string) => `Leave out of the quorum for ${request}:`,
     suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),
@@ -145,7 +146,7 @@ export const text = defineText('breakPbftLab', {
   },
   oneByzantine: {
     title: 'One Byzantine replica',
-    goal: 'One replica is secretly Byzantine and tries to violate agreement.',
+    goal: 'One replica is secretly Byzantine and tries to violate agreement. Keep your screen to yourself.',
     question: 'Can one Byzantine replica of four make two correct replicas execute different requests?',
     choices: {
       always: {

@@ -20,7 +20,9 @@ export function Result({ view }: LabViewProps) {
     isSolved ? driver.open(progress.round + 1, shared.progress) : active.restart(progress);
   return (
     <>
-      <h2 class={`lab-verdict ${isSolved ? 'correct' : ''}`}>{outcome.summary}</h2>
+      <h2 data-verdict={outcome.verdict} class={`lab-verdict ${isSolved ? 'correct' : ''}`}>
+        {outcome.summary}
+      </h2>
       <StepBody text={{ body: outcome.explain(view.textFacts) }} />
       {isSolved && chosen !== undefined && (
         <ChoiceReply choices={round.text().choices} chosen={chosen} isCorrect={chosen === round.answer} />

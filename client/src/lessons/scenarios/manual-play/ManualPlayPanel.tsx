@@ -70,7 +70,13 @@ function CurrentPhase({ slot }: { readonly slot: ContestedSlot }) {
   };
   return (
     <>
-      {phase !== null && players.map((player) => <ChoiceForm key={player} player={player} phase={phase} />)}
+      {phase !== null && (
+        <div class="manual-players">
+          {players.map((player) => (
+            <ChoiceForm key={player} player={player} phase={phase} />
+          ))}
+        </div>
+      )}
       {held.length > 0 && <ActionButton action={advance} />}
       {sent.length > 0 && <SlotPicture history={history} players={players} phases={sent} />}
     </>
