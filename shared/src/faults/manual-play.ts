@@ -1,6 +1,5 @@
 import * as v from 'valibot';
-import { CounterSchema, manualPhases, type NodeId } from '../core/index.js';
-import type { ByzantineSpec } from './strategies.js';
+import { CounterSchema, manualPhases } from '../core/index.js';
 
 /** Maximum number of choices: one for each phase and each of sixteen replicas. */
 const maxChoices = manualPhases.length * 16;
@@ -28,11 +27,6 @@ export const manualPlaySchema = v.strictObject({
 });
 /** The choices of a person who plays a Byzantine node by hand. */
 export type ManualPlay = Readonly<v.InferOutput<typeof manualPlaySchema>>;
-
-/** Returns the behaviour of a player who has yet to make a choice. */
-export function createManualSpec(slot: ContestedSlot, players: readonly NodeId[]): ByzantineSpec {
-  return { strategies: ['manual'], plan: 0, colluders: players, play: { slot, choices: [] } };
-}
 
 /** Adds a choice, replacing any earlier one for the same phase and recipient. */
 export function addManualChoice({ slot, choices }: ManualPlay, choice: ManualChoice): ManualPlay {

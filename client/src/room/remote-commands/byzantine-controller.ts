@@ -3,7 +3,6 @@ import {
   addManualChoice,
   type ByzantineSpec,
   type ByzantineStrategy,
-  createManualSpec,
   type ManualChoice,
 } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
@@ -209,7 +208,13 @@ export class ByzantineController {
     if (run.protocol !== 'pbft' || !run.voters.includes(self))
       return done(new QuorateError('unsupported', 'Only a PBFT replica can be played by hand.'));
     if (this.#records.get(run.id, self) !== undefined) return done(null);
-    if (players.includes(self)) this.#setOwn(run, self, createManualSpec(slot, players));
+    if (players.includes(self))
+      this.#setOwn(run, self, {
+        strategies: ['manual'],
+        plan: 0,
+        colluders: players,
+        play: { slot, choices: [] },
+      });
     else this.#records.put({ run: run.id, node: self, by: self, spec: null });
     this.#revealRole(run);
     done(null);

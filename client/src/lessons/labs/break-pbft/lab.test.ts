@@ -81,6 +81,16 @@ describe('a round with secret roles', () => {
       expect(await group.untilResult()).toMatchObject({ verdict: 'violated' });
     }));
 
+  it('reveals players whose tabs are hidden', () =>
+    withRound(4, async (group) => {
+      await solve(4)(group);
+      const byzantine = group.listByzantine();
+      const { players } = group.progress;
+      const visible = players.find((node) => !byzantine.includes(node));
+      for (const node of players) group.tabOf(node).setHidden(node !== visible);
+      expect(await group.until(() => group.driverOf(visible).progress.verdicts[3] ?? false)).toBe('violated');
+    }));
+
   it('ends for everyone if a member lifts the secrecy', () =>
     withRound(3, async (group) => {
       const { players } = await group.untilStep('prePrepare');
