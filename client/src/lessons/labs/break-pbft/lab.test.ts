@@ -91,6 +91,20 @@ describe('a round with secret roles', () => {
       expect(await group.until(() => group.driverOf(visible).progress.verdicts[3] ?? false)).toBe('violated');
     }));
 
+  it('ends if a member lifts the secrecy during a pause and then restores it', () =>
+    withRound(3, async (group) => {
+      const { players } = await group.untilStep('prePrepare');
+      const { quorate } = group.tabOf(String(players[0]));
+      await group.driverOf().pause();
+      await group.until(() => quorate.status().paused);
+      await quorate.breakpoints.remove(String(quorate.breakpoints.list().find(isSecrecyHold)?.id));
+      await group.until(() => quorate.room().byzantineNodes.some(({ revealed }) => revealed));
+      await quorate.breakpoints.add({ action: 'hold', on: { event: 'report' } });
+      await group.sleep(1_000);
+      await group.driverOf().resume();
+      expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
+    }));
+
   it('ends for everyone if a member lifts the secrecy', () =>
     withRound(3, async (group) => {
       const { players } = await group.untilStep('prePrepare');

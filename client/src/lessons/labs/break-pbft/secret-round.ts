@@ -58,6 +58,9 @@ function createPhase(sentCount: number, durationMs: number): LabStep<SecretFacts
       // A member who ends the secrecy from the console ends the attempt for everyone.
       if (listSecrecyHolds(stage).length === 0) return { verdict: 'abandoned' };
       const isSolo = requireControl(stage.cluster).setOwnNode !== null;
+      // The secrecy may have been ended and restored since the last check.
+      if (!isSolo && stage.cluster.byzantineNodes.value.some(({ revealed }) => revealed))
+        return { verdict: 'abandoned' };
       return !isSolo && elapsedMs >= durationMs && {};
     },
     View: createPhaseView(sentCount, durationMs),
