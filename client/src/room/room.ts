@@ -326,7 +326,9 @@ export class Room {
       mesh.links(),
       this.reachability,
     );
-    this.#signaling.updateConnection(isStopped, isWithHost);
+    // A group has one link to the teacher, and needs the server to replace it.
+    const areGroupsWorking = this.#components.document.workingGroups !== null;
+    this.#signaling.updateConnection(isStopped && !areGroupsWorking, isWithHost);
   }
 
   /** Runs periodically to detect and repair lost messages. */

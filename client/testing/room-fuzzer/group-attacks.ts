@@ -56,7 +56,14 @@ function listAttacks(
     key,
     { ...document, version, runs: stopRuns(document.runs) },
     (signed) => {
-      const message = { type: 'group', key, purpose: 'version', digest: 0, document: signed } as const;
+      const message = {
+        type: 'group',
+        key,
+        purpose: 'version',
+        digest: 0,
+        document: signed,
+        canReport: true,
+      } as const;
       messages.push(message, message);
     },
   );

@@ -92,6 +92,8 @@ const ControlMessageSchema = v.variant('type', [
     purpose: v.picklist(['open', 'digest', 'version']),
     digest: CounterSchema,
     document: v.nullable(SignedGroupDocumentSchema),
+    /** False if the sender has failed to link to a teacher, so that the next member must report. */
+    canReport: v.boolean(),
   }),
   v.object({
     type: v.literal('groupReport'),

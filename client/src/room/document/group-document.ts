@@ -96,7 +96,9 @@ export function signGroupDocument(
 
 /** Returns a positive number if `a` takes precedence over `b`, and 0 only if they are identical. */
 export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVersion): number {
+  // Progress in a lab comes first, because the members who made it may have reloaded and cannot reapply it.
   return (
+    (a.document.lab?.revision ?? 0) - (b.document.lab?.revision ?? 0) ||
     a.document.version - b.document.version ||
     compareIds(a.signer, b.signer) ||
     compareIds(a.digest, b.digest)

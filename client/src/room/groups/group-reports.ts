@@ -41,7 +41,7 @@ export type GroupReportsDependencies = {
   readonly controlPlane: Pick<ControlPlane, 'send'>;
   readonly links: Pick<RoomLinks, 'setReporting'>;
   readonly saver: RoomSaver;
-  readonly groupSync: Pick<GroupSync, 'reporter'>;
+  readonly groupSync: Pick<GroupSync, 'isReporter'>;
 };
 
 /**
@@ -152,7 +152,7 @@ export class GroupReports {
         : content.report;
     const received = {
       key,
-      report,
+      report: before === undefined ? report : keepLatestProgress(before.report, report),
       atMs: scheduler.now() - content.ageMs,
       source: content.kind === 'current' ? from : null,
     };
@@ -205,7 +205,7 @@ export class GroupReports {
 
   #report(): void {
     const { self, document, groupSync, links, reachability, scheduler, controlPlane } = this.#context;
-    const isReporter = groupSync.reporter === self;
+    const { isReporter } = groupSync;
     links.setReporting(isReporter);
     const built = this.buildReport();
     if (!isReporter || built === null || document.group === null) return this.#sent.clear();
@@ -226,8 +226,10 @@ export class GroupReports {
     }
   }
 
-  #isCurrent({ assignment }: GroupKey): boolean {
-    return assignment === this.#context.document.version?.document.groupWork?.assignment?.serial;
+  #isCurrent({ assignment, number }: GroupKey): boolean {
+    const work = this.#context.document.version?.document.groupWork;
+    // A new group may be given the number of one that has lost all of its members.
+    return assignment === work?.assignment?.serial && work.groups.some((group) => group.number === number);
   }
 
   get #teachers(): readonly NodeId[] {
@@ -241,4 +243,14 @@ export class GroupReports {
     if (!this.#teachers.includes(self)) return [];
     return [...reachability.peers].filter((peer) => roster.get(peer)?.watching === true);
   }
+}
+
+/**
+ * Returns `next` with the progress and answers of `previous` if those are newer. A member who returns after the
+ * others have left reports the progress from before their absence.
+ */
+function keepLatestProgress(previous: GroupReport, next: GroupReport): GroupReport {
+  const revisionOf = ({ lab, lesson }: GroupReport): number => (lab ?? lesson?.group)?.revision ?? 0;
+  const { lab, lesson, openQuestion, answers } = previous;
+  return revisionOf(next) < revisionOf(previous) ? { ...next, lab, lesson, openQuestion, answers } : next;
 }

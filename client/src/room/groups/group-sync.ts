@@ -6,7 +6,7 @@ import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import { isSameGroup } from '../document/group-document.js';
 import type { GroupDocumentReplica } from '../document/group-replica.js';
-import { getRoomRole, isController } from '../document/permissions.js';
+import { getRoomRole, isController, listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
@@ -46,6 +46,8 @@ export class GroupSync {
   #replica: GroupDocumentReplica | null = null;
   /** The linked tabs that follow the same document. The value is true once this tab has their version. */
   readonly #contacts = new Map<NodeId, boolean>();
+  /** The contacts that cannot link to a teacher. */
+  readonly #unableToReport = new Set<NodeId>();
   #sinceMs = 0;
   #isCaughtUp = false;
   #isResigning = false;
@@ -65,15 +67,18 @@ export class GroupSync {
       : { ...group, own: group.members.includes(self), coordinator: this.coordinator };
   }
 
-  /** The member that reports to the teacher. Null until this tab has caught up with the group. */
-  get reporter(): NodeId | null {
-    return this.#responding[0] ?? null;
+  /** True if this tab reports to the teacher, because no member before it both responds and can do so. */
+  get isReporter(): boolean {
+    return this.#responding.find((node) => !this.#unableToReport.has(node)) === this.#context.self;
   }
 
   /** See `CurrentGroup.coordinator`. */
   get coordinator(): NodeId | null {
     if (this.isCutOff) return null;
-    return this.#responding.find((node) => this.#context.roster.get(node)?.hidden === false) ?? this.reporter;
+    const responding = this.#responding;
+    return (
+      responding.find((node) => this.#context.roster.get(node)?.hidden === false) ?? responding[0] ?? null
+    );
   }
 
   /**
@@ -83,9 +88,11 @@ export class GroupSync {
   get isCutOff(): boolean {
     const { mesh, reachability } = this.#context;
     if (this.#replica === null) return false;
-    const states = [...mesh.links().values()].map(({ state }) => state);
+    const links = [...mesh.links()];
+    if (links.some(([, { state }]) => isWorkingLinkState(state))) return false;
     return (
-      !states.some(isWorkingLinkState) && (reachability.server !== 'online' || states.includes('silent'))
+      reachability.server !== 'online' ||
+      links.some(([node, { state }]) => state === 'silent' || reachability.hasFailedLink(node))
     );
   }
 
@@ -95,6 +102,7 @@ export class GroupSync {
     if (document.group !== this.#replica) {
       this.#replica = document.group;
       this.#contacts.clear();
+      this.#unableToReport.clear();
       reachability.visitors.clear();
       this.#sinceMs = scheduler.now();
       this.#isCaughtUp = false;
@@ -121,6 +129,7 @@ export class GroupSync {
 
   linkLost(peer: NodeId): void {
     this.#contacts.delete(peer);
+    this.#unableToReport.delete(peer);
     this.#context.reachability.visitors.delete(peer);
   }
 
@@ -133,10 +142,11 @@ export class GroupSync {
     this.#context.document.room.whenSettled(() => this.#receive(from, message));
   }
 
-  #receive(from: NodeId, { key, purpose, digest, document }: GroupMessage): void {
+  #receive(from: NodeId, { key, purpose, digest, document, canReport }: GroupMessage): void {
     const replica = this.#replica;
     if (replica === null || !isSameGroup(key, replica.key) || !this.#admit(from)) return;
     if (document !== null) replica.offer(from, document, false);
+    this.#unableToReport[canReport ? 'delete' : 'add'](from);
     const isNew = !this.#contacts.has(from);
     if (isNew) this.#contacts.set(from, false);
     const differs = digest !== this.#digest;
@@ -162,9 +172,11 @@ export class GroupSync {
 
   #send(peer: NodeId, purpose: GroupMessage['purpose'], hasDocument = false): void {
     if (this.#replica === null) return;
-    const { key, version } = this.#replica;
+    const { controlPlane, reachability } = this.#context;
+    const { key, version, room } = this.#replica;
     const document = hasDocument ? (version?.signed ?? null) : null;
-    this.#context.controlPlane.send(peer, { type: 'group', key, purpose, digest: this.#digest, document });
+    const canReport = !listSigners(room).some((teacher) => reachability.hasFailedLink(teacher));
+    controlPlane.send(peer, { type: 'group', key, purpose, digest: this.#digest, document, canReport });
   }
 
   #checkCaughtUp(): void {
@@ -205,13 +217,17 @@ export class GroupSync {
     return [...new Set([...this.#members, ...visitors.keys()])].filter((node) => peers.has(node));
   }
 
-  /** The members that follow the group and respond, in seating order. */
+  /** The members that follow the group and respond to this tab or to a linked member, in seating order. */
   get #responding(): readonly NodeId[] {
     if (!this.#isCaughtUp) return [];
-    const { self, mesh } = this.#context;
+    const { self, mesh, roster, reachability } = this.#context;
     const links = mesh.links();
-    return this.#members.filter(
-      (node) => node === self || (this.#contacts.has(node) && isWorkingLinkState(links.get(node)?.state)),
+    const linked = this.#members.filter(
+      (node) => this.#contacts.has(node) && isWorkingLinkState(links.get(node)?.state),
     );
+    // Two members without a link between them must still agree on the coordinator.
+    const isIndirect = (node: NodeId): boolean =>
+      reachability.hasFailedLink(node) && linked.some((member) => roster.linksOf(member).includes(node));
+    return this.#members.filter((node) => node === self || linked.includes(node) || isIndirect(node));
   }
 }

@@ -39,7 +39,14 @@ export type OwnRecordDependencies = {
   readonly roster: Roster;
   readonly reachability: Pick<
     Reachability,
-    'peers' | 'server' | 'tabCount' | 'isLargeRoom' | 'isPresent' | 'isConfirmed' | 'isInScope'
+    | 'peers'
+    | 'server'
+    | 'tabCount'
+    | 'isLargeRoom'
+    | 'isPresent'
+    | 'isConfirmed'
+    | 'isInScope'
+    | 'isIsolatedMember'
   >;
 };
 

@@ -36,6 +36,7 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
       isPresent: () => true,
       isConfirmed: () => true,
       isInScope: () => true,
+      isIsolatedMember: () => false,
     },
   });
   made.own.onPublish((own) => published.push(own));

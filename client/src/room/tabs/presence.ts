@@ -342,6 +342,8 @@ export class TabPresenceTracker {
     const isSelf = id === self;
     const chosenName = this.#nameOf(record);
     const name = displayName ?? chosenName;
+    // A group would otherwise wait for an isolated member throughout the attempts to reconnect.
+    const state = link && (reachability.isIsolatedMember(id) ? 'silent' : link.state);
     return {
       id,
       name,
@@ -350,7 +352,7 @@ export class TabPresenceTracker {
       host: role === 'host',
       coHost: role === 'co-host',
       watching,
-      link: isSelf ? 'self' : (link?.state ?? (reachability.isPresent(id) ? 'indirect' : 'closed')),
+      link: isSelf ? 'self' : (state ?? (reachability.isPresent(id) ? 'indirect' : 'closed')),
       presence: reachability.isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
       nodeState: this.#nodeStateOf(record),
       hidden,

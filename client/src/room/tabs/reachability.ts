@@ -126,6 +126,18 @@ export class Reachability {
       .map(({ name }) => name);
   }
 
+  /** Returns whether a tab is known to be open although the latest link to it, or attempt at one, has failed. */
+  hasFailedLink(node: NodeId): boolean {
+    if (this.peers.has(node) || !this.isConfirmed(node)) return false;
+    return unreachableProblems.has(this.#context.mesh.links().get(node)?.problem ?? null);
+  }
+
+  /** Returns whether a tab works in a group and is open, but cannot be reached directly or through other tabs. */
+  isIsolatedMember(node: NodeId): boolean {
+    const isMember = this.#context.document.groupOf(node) !== null && this.isInScope(node);
+    return isMember && !this.reachable.has(node) && this.hasFailedLink(node);
+  }
+
   /** The number of present tabs, including this one. */
   get tabCount(): number {
     // Reported links can be invented, and timers grow with this number.
