@@ -1,5 +1,5 @@
 import { type DeliveredBroadcast, truncateText } from '../../core/index.js';
-import { formatLogEntryText } from '../../store/index.js';
+import { decodeLogCommand, formatLogEntryText } from '../../store/index.js';
 import { maxCommandTextLength, maxRecentCommands } from '../../trace/index.js';
 import { formatPayloadPreview } from '../../wire/index.js';
 
@@ -34,16 +34,22 @@ export class RecentCommands {
     this.append([{ payload }]);
   }
 
-  /** Returns the text of the latest commands, newest last. */
+  /** Returns the text of the latest commands, newest last. A retried command appears once, as it is applied once. */
   texts(): readonly string[] {
     if (this.cache?.of === this.items) return this.cache.texts;
-    const texts: string[] = [];
+    const newestFirst = new Map<string | number, string>();
     // Start from the newest, because decoding a command costs as much as applying it.
-    for (let at = this.items.length - 1; at >= 0 && texts.length < maxRecentCommands; at -= 1) {
+    for (let at = this.items.length - 1; at >= 0; at -= 1) {
       const item = this.items[at];
       const read = item === undefined ? null : textOf(item);
-      if (read !== null) texts.unshift(truncateText(read, maxCommandTextLength));
+      if (item === undefined || read === null) continue;
+      const request = requestOf(item) ?? at;
+      // An earlier copy of a request replaces the later one.
+      newestFirst.delete(request);
+      if (newestFirst.size === maxRecentCommands) break;
+      newestFirst.set(request, truncateText(read, maxCommandTextLength));
     }
+    const texts = [...newestFirst.values()].reverse();
     this.cache = { of: this.items, texts };
     return texts;
   }
@@ -51,6 +57,12 @@ export class RecentCommands {
   private append(newest: readonly CommittedItem[]): void {
     this.items = [...this.items, ...newest].slice(-maxItems);
   }
+}
+
+/** Identifies the client request in a log entry. Returns null for any other item. */
+function requestOf(item: CommittedItem): string | null {
+  const command = 'command' in item && item.command !== null ? decodeLogCommand(item.command) : null;
+  return command?.kind === 'command' ? `${command.client}/${command.session}/${command.sequence}` : null;
 }
 
 function textOf(item: CommittedItem): string | null {

@@ -45,7 +45,7 @@ export function findSummary(stage: Stage, node: NodeId): NodeSummary | undefined
   return stage.isUp(node) ? stage.status.nodes[node] : undefined;
 }
 
-/** Returns the last few values that a node has committed or delivered, oldest first. */
+/** Returns the last three values that a node has committed or delivered, oldest first. */
 export function listDecided(stage: Stage, node: NodeId): readonly string[] {
   return stage.status.nodes[node]?.decided ?? [];
 }
@@ -66,12 +66,13 @@ export function getValuesKey(node: NodeId): string {
   return `at ${node}`;
 }
 
-/** Records which voters are down, and what each voter has committed or delivered apart from `omitted`. */
-export function takeSnapshot(stage: Stage, omitted?: string): Pick<Snapshot, 'down'> {
+/** Records which voters are down, and what each voter has committed or delivered. */
+export function takeSnapshot(
+  stage: Stage,
+  listValues = (node: NodeId) => listDecided(stage, node),
+): Pick<Snapshot, 'down'> {
   // A page that has just opened has no summary from a closed tab. That node keeps its row from an earlier snapshot.
   const { voters, nodes } = stage.status;
-  const rows = voters
-    .filter((node) => node in nodes)
-    .map((node) => [getValuesKey(node), listDecided(stage, node).filter((value) => value !== omitted)]);
+  const rows = voters.filter((node) => node in nodes).map((node) => [getValuesKey(node), listValues(node)]);
   return { ...Object.fromEntries(rows), down: listDown(stage) };
 }

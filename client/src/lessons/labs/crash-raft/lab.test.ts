@@ -18,6 +18,16 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (player
     expect(await play(1)).toMatchObject({ verdict: 'committed', logs: everywhere('pizza', 'tea') });
   });
 
+  it('shows the first command although every follower submits the second', async () => {
+    const { logs } = await play(1, async (group) => {
+      const [leader, , followers] = await findRoles(group, 'atLeader', 'leader');
+      await group.press(leader, 'submit');
+      await group.untilStep('atFollower');
+      for (const follower of followers) await group.press(follower, 'submit');
+    });
+    expect(logs).toEqual(everywhere('pizza', 'tea'));
+  });
+
   it('elects another leader, which keeps the committed command', async () => {
     const { verdict, facts } = await play(2);
     expect(verdict).toBe('elected');

@@ -67,12 +67,32 @@ function isOldLeaderInPlace({ stage, facts }: Context): boolean {
   return findLeader(stage, [facts.oldLeader])?.term === facts.oldTerm;
 }
 
-/** Ends a step with a snapshot once every running node has committed the commands. */
-function checkCommitted(stage: Stage, ...commands: readonly string[]) {
+function nameTry(command: string, number: number): string {
+  return number === 1 ? command : `${command} ${number}`;
+}
+
+/**
+ * Records each node's distinct committed commands, apart from `omitted`. A summary lists only the latest ones. By
+ * the Log Matching Property, those are preceded by the commands of the round's earlier steps.
+ */
+function snapshotLogs(stage: Stage, { pizza, tries }: RaftFacts, omitted?: string) {
+  // In the round with several tries, `tries` counts one that has not been committed.
+  const earlier = Array.from({ length: Math.max(1, tries - 1) }, (_, i) => nameTry(pizza, i + 1));
+  return takeSnapshot(stage, (node) => {
+    const latest = listDecided(stage, node);
+    const [oldest] = latest;
+    if (oldest === undefined) return [];
+    const before = earlier.includes(oldest) ? earlier.slice(0, earlier.indexOf(oldest)) : earlier;
+    return [...new Set([...before, ...latest])].filter((command) => command !== omitted);
+  });
+}
+
+/** Ends a step with a snapshot once every running node has committed the command. */
+function checkCommitted(stage: Stage, facts: RaftFacts, command: string) {
   const leader = findLeader(stage);
   return (
     leader !== undefined &&
-    haveAllDecided(stage, ...commands) && { facts: { ...takeSnapshot(stage), ...leader } }
+    haveAllDecided(stage, command) && { facts: { ...snapshotLogs(stage, facts), ...leader } }
   );
 }
 
@@ -84,12 +104,12 @@ const commit = defineRound<RaftFacts>({
     atLeader: {
       moves: ({ stage, facts }, player) =>
         findLeader(stage)?.leader === player ? [createSubmitMove(stage, player, facts.pizza)] : [],
-      check: ({ stage, facts }) => checkCommitted(stage, facts.pizza),
+      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.pizza),
     },
     atFollower: {
       moves: ({ stage, facts }, player) =>
         findLeader(stage)?.leader === player ? [] : [createSubmitMove(stage, player, facts.tea)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts.tea),
+      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.tea),
     },
   },
   verdicts: { committed: 'solved' },
@@ -119,7 +139,7 @@ const failover = defineRound<RaftFacts>({
     },
     submit: {
       moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.tea)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts.tea),
+      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.tea),
     },
   },
   verdicts: { elected: 'solved', followerClosed: 'lost' },
@@ -141,7 +161,7 @@ const tryCommand: LabStep<RaftFacts> = {
     if (!haveAllDecided(stage, command)) return false;
     return {
       next: down.length === tolerated ? 'oneMore' : 'tryMore',
-      facts: { ...takeSnapshot(stage), command: `${pizza} ${tries + 1}`, tries: tries + 1 },
+      facts: { ...snapshotLogs(stage, facts), command: nameTry(pizza, tries + 1), tries: tries + 1 },
     };
   },
 };
@@ -164,7 +184,7 @@ const majority = defineRound<RaftFacts>({
       mayLoseQuorum: true,
       // The request is lost if its client's tab closes, so the others can submit it too.
       moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.bulgogi)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts.bulgogi),
+      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.bulgogi),
     },
   },
   verdicts: { found: 'solved', tooMany: 'lost' },
@@ -217,7 +237,7 @@ const twoLeaders = defineRound<RaftFacts>({
       // The client's retry is a new entry, which only some nodes may have committed so far.
       check: ({ stage, facts }) =>
         stage.isUp(facts.oldLeader) &&
-        haveAllDecided(stage, facts.bulgogi) && { facts: takeSnapshot(stage, facts.tea) },
+        haveAllDecided(stage, facts.bulgogi) && { facts: snapshotLogs(stage, facts, facts.tea) },
     },
   },
   verdicts: { overwritten: 'solved', followerCut: 'lost', leaderCrashed: 'lost' },
@@ -248,11 +268,12 @@ const outage = defineRound<RaftFacts>({
     reopen: {
       enter: ({ stage }) => clearBreakpoints(stage),
       mayLoseQuorum: true,
-      check: ({ stage, facts }) => checkCommitted(stage, facts.pizza),
+      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.pizza),
     },
     stragglers: {
       check: ({ stage, facts, elapsedMs }) =>
-        (listDown(stage).length === 0 || elapsedMs >= stragglerMs) && checkCommitted(stage, facts.pizza),
+        (listDown(stage).length === 0 || elapsedMs >= stragglerMs) &&
+        checkCommitted(stage, facts, facts.pizza),
     },
   },
   verdicts: { survived: 'solved' },
