@@ -126,12 +126,16 @@ test('a group of three plays both colluders in a simulation @full', async ({ con
   for (const each of group.openPages) await expect(each.getByText('Round 4 of 5')).toBeVisible();
   await group.startRound();
   const page = group.pageOf();
+  await page.getByRole('button', { name: 'I am ready' }).click();
+  await expect(page.getByText('Show a hint')).toBeVisible();
+  await expect(page.getByText('both of you send pizza')).toBeHidden();
   for (const phase of ['PRE-PREPARE', 'PREPARE', 'COMMIT']) {
     await splitVotes(page, phase);
     await page.getByRole('button', { name: 'Send', exact: true }).click();
   }
   await expect(page.getByText('Committed and executed tea.')).toBeVisible();
-  await group.proceed(/Not from these messages/, /Continue/);
+  for (const name of ['Not from these messages', 'Continue'])
+    await page.getByRole('button', { name }).click();
   await expect(page.getByText('Your answer was right.')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Agreement violated' })).toBeVisible();
 });

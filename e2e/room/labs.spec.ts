@@ -14,12 +14,20 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   for (const page of group.openPages)
     await expect(page.getByRole('heading', { name: 'Force an election' })).toBeVisible();
   await group.startRound();
-  const [leader] = await findRoles(group, 'close', 'leader');
+  const [leader, follower] = await findRoles(group, 'close', 'leader');
   await expect(group.pageOf(leader).locator('.diagram')).toBeInViewport({ ratio: 1 });
   await expect(group.pageOf(leader).getByText('To come back')).toBeInViewport();
   await getSolution('crash-raft', 2)(group);
   expect(await group.untilResult()).toBe('A new leader took over');
   await expect(group.pageOf(leader).getByRole('row', { name: /old leader/ })).toContainText('pizza');
+
+  const next = group.pageOf(follower).getByRole('button', { name: 'Next round' });
+  await expect(next).toBeInViewport({ ratio: 1 });
+  await next.click();
+  await expect(group.pageOf(follower).getByText(/^Waiting for \w+, \w+\.$/)).toBeVisible();
+  await expect(group.pageOf(leader).locator('.lab-verdict')).toBeVisible();
+  await group.pageOf(follower).getByRole('button', { name: 'Continue without waiting' }).click();
+  await expect(group.pageOf(leader).getByText('This round starts a new cluster')).toBeVisible();
 });
 
 for (const id of ['crash-raft', 'get-the-message-through'])
@@ -44,7 +52,7 @@ test('two remaining members each play in a simulation, and move on together @ful
   for (const name of [/Nothing$/, 'Start without waiting', /^Broadcast/, /^Jun$/, 'Let my copy through'])
     await page.getByRole('button', { name }).click();
   await expect(page.getByText('Delivered: tea')).toBeVisible();
-  for (const name of [/^Kim$/, 'Close my tab', 'Next round'])
+  for (const name of [/^Kim$/, 'Close my tab', 'Next round', 'Continue without waiting'])
     await page.getByRole('button', { name }).click();
   for (const each of group.openPages)
     await expect(each.getByText('Previous round: Only some nodes delivered')).toBeVisible();

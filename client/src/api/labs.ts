@@ -14,7 +14,7 @@ export type LabProgress = {
   readonly attemptId: number;
   /** The `serial` of the teacher's latest move that the group has followed, or 0. */
   readonly move: number;
-  /** The members that were present when the attempt started. The order rotates with each round. */
+  /** The members that were present when the attempt started. The order rotates with each round and attempt. */
   readonly players: readonly string[];
   /** True if there are too few players, so that each page plays the round in its own simulation. */
   readonly isSimulated: boolean;
@@ -22,7 +22,7 @@ export type LabProgress = {
   readonly run: string | null;
   /** The current step while the phase is `play`. `isReady` is true once the step's effect has been applied. */
   readonly step: { readonly name: string; readonly isReady: boolean } | null;
-  /** The values that the set-up and the steps of this attempt have recorded. */
+  /** The values that the set-up and the steps of this attempt have recorded, and those kept from earlier attempts. */
   readonly facts: Facts;
   /** Null unless a member has paused the round. `resumesRun` is false if the run was paused already. */
   readonly pause: { readonly resumesRun: boolean } | null;

@@ -81,7 +81,8 @@ export class RoomPlayers extends VirtualPlayers {
       );
       assert(isSolved, `round ${round} ended with ${verdict}`);
       await this.gather();
-      await this.driverOf().open(round + 1);
+      await this.proceed();
+      await this.until(() => this.progress.phase !== 'result');
     }
     return this.progress.verdicts;
   }

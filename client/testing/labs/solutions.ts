@@ -13,7 +13,7 @@ export type LabPlayers = {
   untilDelivered(player: string): Promise<void>;
   /** Makes each Byzantine player send pizza to its first recipient and tea to the others, in the current phase. */
   equivocate(phase: ManualPhase): Promise<void>;
-  /** Ends the current step. On real tabs, one member does so by pressing these buttons, each the first of its name. */
+  /** Ends the current step. On real tabs, every member does so by pressing these buttons, each the first of its name. */
   proceed(...buttons: readonly RegExp[]): Promise<void>;
   close(...players: readonly string[]): Promise<void>;
   reopen(...players: readonly string[]): Promise<void>;
@@ -95,8 +95,15 @@ async function separateSenders(group: LabPlayers, firstStep: string): Promise<vo
   await group.press(sender, 'reconnect');
 }
 
+/** Makes every player ready for a secret round, and waits for its first phase. */
+export async function passBriefing(group: LabPlayers): Promise<LabProgress> {
+  await group.untilStep('briefing');
+  await group.proceed(/I am ready/);
+  return group.untilStep('prePrepare');
+}
+
 const equivocate: RoundScript = async (group) => {
-  await group.untilStep('prePrepare');
+  await passBriefing(group);
   await group.equivocate('PrePrepare');
   await group.untilStep('prepare');
   await group.equivocate('Prepare');
@@ -122,7 +129,7 @@ const breakPbft: readonly RoundScript[] = [
     await group.untilStep('choose');
     await group.proceed(/^Without/, /cannot get smaller/);
     await group.untilStep('explain');
-    await group.proceed(/would have to vote twice/, /Continue/);
+    await group.proceed(/would have to vote twice/, /^Continue$/);
   },
 ];
 

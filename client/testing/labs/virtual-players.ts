@@ -5,7 +5,7 @@ import { listKnownPlayers } from '../../src/features/byzantine/manual/ChoiceForm
 import { listOfferedChoices } from '../../src/features/byzantine/manual/slot-messages.js';
 import { listDecided } from '../../src/lessons/labs/common/cluster.js';
 import type { LabDriver, LabScheduler } from '../../src/lessons/labs/driver.js';
-import { findOutcome, getRound } from '../../src/lessons/labs/progress.js';
+import { findOutcome, getRound, type Intent } from '../../src/lessons/labs/progress.js';
 import type { LabPlayers, RoundScript } from './solutions.js';
 
 const thinkingMs = 1_000;
@@ -94,7 +94,13 @@ export abstract class VirtualPlayers implements LabPlayers {
   }
 
   proceed(): Promise<void> {
-    return this.driverOf().complete();
+    const driver = this.driverOf();
+    return driver.cluster.hasSharedClock ? driver.proceed() : this.markReady(this.progress.players);
+  }
+
+  async markReady(players: readonly string[], intent?: Intent): Promise<void> {
+    const { progress } = this;
+    for (const player of players) await this.driverOf(player).markReady(player, intent, progress);
   }
 
   /** Waits for the verdict, and returns it with its explanation and the facts. */

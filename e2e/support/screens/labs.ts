@@ -70,7 +70,8 @@ export class LabTabs implements LabPlayers {
   }
 
   async proceed(...buttons: readonly RegExp[]): Promise<void> {
-    for (const name of buttons) await this.pageOf().getByRole('button', { name }).first().click();
+    for (const page of await this.#listPlayerPages())
+      for (const name of buttons) await page.getByRole('button', { name }).first().click();
   }
 
   async close(...players: readonly string[]): Promise<void> {
@@ -114,15 +115,21 @@ export class LabTabs implements LabPlayers {
     await this.startRound();
     await script(this);
     const verdict = await this.untilResult();
-    const next = this.pageOf().getByRole('button', { name: /Next round|Finish the lab/ });
-    await expect(next, verdict).toBeVisible();
-    await next.click();
+    const name = /Next round|Finish the lab/;
+    await expect(this.pageOf().getByRole('button', { name }), verdict).toBeVisible();
+    await this.proceed(name);
     return verdict;
   }
 
   async chooseFromMenu(name: string): Promise<void> {
-    await this.pageOf().getByLabel('Round menu').click();
+    await this.pageOf().getByLabel('Round options').click();
     await this.pageOf().getByRole('button', { name, exact: true }).click();
+  }
+
+  /** Omits latecomers, because the group moves on without waiting for them. */
+  async #listPlayerPages(): Promise<readonly Page[]> {
+    const players = await this.pageOf().evaluate(() => window.quorate.room().group?.lab?.players ?? []);
+    return players.map((player) => this.pageOf(player));
   }
 }
 

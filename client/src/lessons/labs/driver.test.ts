@@ -37,6 +37,38 @@ describe('a lab in a group', () => {
       expect(group.driverOf(String(facts['oldLeader'])).progress).toMatchObject({ phase: 'result', facts });
     }));
 
+  it('stays at a result until every player is ready', () =>
+    withGroup(3, async (group) => {
+      const { players } = await group.playRound(solve(1));
+      await group.markReady(players.slice(1));
+      await group.sleep(10_000);
+      expect(group.progress.phase).toBe('result');
+      await group.markReady(players.slice(0, 1));
+      await group.until(() => group.progress.round === 2);
+    }));
+
+  it('can leave a result without a player who is absent', () =>
+    withGroup(3, async (group) => {
+      await group.driverOf().open(2);
+      await group.playRound(solve(2));
+      await group.driverOf().proceed();
+      expect(group.progress).toMatchObject({ round: 3, phase: 'predict' });
+    }));
+
+  it('repeats a solved round with rotated players if one member asks', () =>
+    withGroup(3, async (group) => {
+      const { players } = await group.playRound(solve(1));
+      await group.markReady(players.slice(0, 1), 'replay');
+      await group.markReady(players.slice(1));
+      await solve(1)(group);
+      await group.sleep(10_000);
+      expect(group.progress).toMatchObject({
+        phase: 'result',
+        attempt: 2,
+        players: [...players.slice(1), players[0]],
+      });
+    }));
+
   it('continues after every tab has been closed', () =>
     withGroup(3, async (group) => {
       await group.driverOf().open(5);

@@ -11,9 +11,14 @@ import type { Lab, LabMove, LabStep, RoundContext, StepResult } from './lab.js';
 import {
   addFacts,
   completeStep,
+  createReadyAnswer,
+  findOutcome,
   findStep,
   getPredictionKey,
+  getReadiness,
   getRound,
+  type Intent,
+  isAwaitingPlayers,
   openRound,
   startAttempt,
 } from './progress.js';
@@ -156,9 +161,17 @@ export class LabDriver {
 
   /** Starts the round again. If a player is absent, the group first decides whether to wait. */
   restart(seen = this.progress): Promise<void> {
-    return this.#isPlayerAbsent(seen)
-      ? this.#record(openRound(this.lab, seen, seen.round))
-      : this.start(seen);
+    return this.#record(this.#getRestarted(seen));
+  }
+
+  /** Records that a member has finished with a step or a result. The group proceeds once every player has. */
+  markReady(node: NodeId, intent: Intent = 'continue', seen = this.progress): Promise<void> {
+    return this.store.answer(createReadyAnswer(seen, node, intent));
+  }
+
+  /** Leaves a step or a result without waiting for the other players. */
+  proceed(seen = this.progress): Promise<void> {
+    return this.#record(this.#getSuccessor(seen));
   }
 
   complete(result: StepResult = {}, seen = this.progress): Promise<void> {
@@ -220,6 +233,7 @@ export class LabDriver {
   #findTask(progress: LabProgress): Task | false {
     const { phase, isSimulated, pause } = progress;
     const { run, paused } = this.cluster.readStatus();
+    if (this.#isEveryPlayerReady(progress)) return async () => this.#getSuccessor(progress);
     if (phase === 'predict' || phase === 'finished' || isSimulated)
       return run !== null && ((stage) => stage.stop().then(() => null));
     if (phase === 'setUp') return (stage) => this.#setUp(stage, progress);
@@ -253,9 +267,30 @@ export class LabDriver {
     return this.#hasLasted(condition, settleMs) && (async () => completeStep(this.lab, progress, result));
   }
 
+  #isEveryPlayerReady(progress: LabProgress): boolean {
+    if (progress.pause !== null || !isAwaitingPlayers(this.lab, progress)) return false;
+    const { ready, awaited } = getReadiness(progress, this.store.read().answers);
+    return ready.length > 0 && awaited.length === 0;
+  }
+
+  /** Returns what follows a step or a result. A round is repeated if it was lost or if any member has asked. */
+  #getSuccessor(progress: LabProgress): LabProgress {
+    if (progress.phase !== 'result') return completeStep(this.lab, progress, {});
+    const { replaying } = getReadiness(progress, this.store.read().answers);
+    return findOutcome(this.lab, progress)?.isSolved === true && replaying.length === 0
+      ? openRound(this.lab, progress, progress.round + 1)
+      : this.#getRestarted(progress);
+  }
+
+  #getRestarted(progress: LabProgress): LabProgress {
+    return this.#isPlayerAbsent(progress)
+      ? openRound(this.lab, progress, progress.round)
+      : startAttempt(this.lab, progress, this.listPresent());
+  }
+
   async #setUp(stage: Stage, progress: LabProgress): Promise<LabProgress> {
     await stage.stop();
-    const facts = (await getRound(this.lab, progress).setUp?.(stage, progress.players)) ?? {};
+    const facts = (await getRound(this.lab, progress).setUp?.(stage, progress.players, progress.facts)) ?? {};
     return completeStep(this.lab, { ...progress, run: stage.status.run }, { facts });
   }
 

@@ -8,6 +8,8 @@ import type { Stage } from '../stage/stage.js';
 export type LabStepText = Pick<StepText, 'body' | 'question' | 'choices'> & {
   /** Appears when the group has been at the step for a while. */
   readonly hint?: string;
+  /** Replaces the label of the Continue button. */
+  readonly continueLabel?: string;
 };
 
 /** The text of one round. Its functions receive the facts with names in place of node ids. */
@@ -32,7 +34,7 @@ export type RoundText<RoundFacts = never> = {
 /** The state of an attempt at a round. Every member's page can compute it. */
 export type RoundContext<RoundFacts = Facts> = {
   readonly stage: Stage;
-  /** The members that take part. The order rotates with each round, so assign roles by position. */
+  /** The members that take part. The order rotates with each attempt, so assign roles by position. */
   readonly players: readonly NodeId[];
   /** The facts recorded so far. Those of later steps are missing. */
   readonly facts: RoundFacts;
@@ -72,7 +74,7 @@ export type RoundViewProps<RoundFacts = Facts> = Omit<RoundContext<RoundFacts>, 
   onComplete(result?: StepResult<RoundFacts>): void;
 };
 
-/** One step of a round. A step with neither `check` nor `durationMs` ends when a member presses Continue. */
+/** One step of a round. A step with neither `check` nor `durationMs` ends when every player has pressed Continue. */
 export type LabStep<RoundFacts = Facts> = {
   /** The step's effect. It must be idempotent, because a new coordinator repeats it if it is unfinished. */
   enter?(context: RoundContext<RoundFacts>): Promise<Partial<RoundFacts>> | Promise<void>;
@@ -82,8 +84,10 @@ export type LabStep<RoundFacts = Facts> = {
   check?(context: RoundContext<RoundFacts>): StepResult<RoundFacts> | false;
   /** Real time for which `check` must keep returning a result. The default is 0, or 2 s for a lost round. */
   readonly settleMs?: number;
-  /** The correct choice for the step's question. A player sees the reply at once, and needs it to continue. */
+  /** The answer that a player needs to continue. It is a choice of the step's question, or comes from `View`. */
   readonly answer?: string;
+  /** True if the page must not name the players who have yet to press Continue. */
+  readonly isAnonymous?: boolean;
   /** Returns the buttons of a player whose node is up. */
   moves?(context: RoundContext<RoundFacts>, player: NodeId): readonly LabMove[];
   /** Returns whether to explain to a player how to close the tab and come back, and to offer a crash button. */
@@ -100,7 +104,7 @@ export type Round<RoundFacts = Facts> = {
   /** The correct prediction. */
   readonly answer: string;
   /** Starts a new run and returns the first facts. No run is active before. Omit it if the round needs none. */
-  setUp?(stage: Stage, players: readonly NodeId[]): Promise<Partial<RoundFacts>>;
+  setUp?(stage: Stage, players: readonly NodeId[], kept: Facts): Promise<Partial<RoundFacts>>;
   /** The steps in order. */
   readonly steps: { readonly [step: string]: LabStep<RoundFacts> };
   /** Whether each verdict completes the round or calls for another attempt. */
@@ -118,11 +122,18 @@ export type Round<RoundFacts = Facts> = {
 
 /** A group activity of a few rounds. The same definition runs on a group's tabs and in a simulation. */
 export type Lab = {
-  readonly text: ReadonlySignal<{ readonly title: string; readonly summary: string }>;
+  readonly text: ReadonlySignal<{
+    readonly title: string;
+    readonly summary: string;
+    /** What the lab has shown, for its last page. */
+    readonly conclusion: string;
+  }>;
   /** With fewer members present, each of them plays the round in a simulation. */
   readonly minPlayers: number;
   /** Number of players in a simulation. */
   readonly simulatedPlayers: number;
+  /** The names of the facts that later attempts and rounds inherit. */
+  readonly keptFacts?: readonly string[];
   readonly rounds: readonly Round[];
 };
 

@@ -69,9 +69,48 @@ export function listAwaitedMembers(
   return phase === 'predict' && attempt === 0 ? members.filter((node) => !(node in predictions)) : [];
 }
 
+/** Returns whether the group is at a result, or at a step that ends when every player has pressed Continue. */
+export function isAwaitingPlayers(lab: Lab, progress: LabProgress): boolean {
+  if (progress.phase === 'result') return true;
+  const step = progress.step?.isReady === true ? findStep(lab, progress) : undefined;
+  return step !== undefined && step.check === undefined && step.durationMs === undefined;
+}
+
+/** What a member wants to do after a step or a result. */
+export type Intent = 'continue' | 'replay';
+
+/** Returns the answer which records that a member has finished with the current step or result. */
+export function createReadyAnswer(
+  { attemptId, step }: LabProgress,
+  node: NodeId,
+  intent: Intent,
+): GroupAnswer {
+  return { node, question: 'ready', choice: `${attemptId}/${step?.name ?? ''}/${intent}` };
+}
+
+/** Returns the members who have finished with the current step or result, and the players who have not. */
+export function getReadiness(progress: LabProgress, answers: readonly GroupAnswer[]) {
+  const listWith = (intent: Intent): readonly NodeId[] =>
+    answers.flatMap(({ node, question, choice }) => {
+      const expected = createReadyAnswer(progress, node, intent);
+      return question === expected.question && choice === expected.choice ? node : [];
+    });
+  const replaying = listWith('replay');
+  const ready = [...listWith('continue'), ...replaying];
+  return { ready, replaying, awaited: progress.players.filter((node) => !ready.includes(node)) };
+}
+
+function clearAttempt({ keptFacts = [] }: Lab, progress: LabProgress): LabProgress {
+  const kept = Object.entries(progress.facts).filter(([name]) => keptFacts.includes(name));
+  return { ...progress, ...noAttempt, facts: Object.fromEntries(kept) };
+}
+
 /** Moves to the prediction of a round. If the lab has no such round, it finishes the lab. */
 export function openRound(lab: Lab, progress: LabProgress, round: number): LabProgress {
-  const cleared = { ...progress, ...noAttempt, attempt: round === progress.round ? progress.attempt : 0 };
+  const cleared = {
+    ...clearAttempt(lab, progress),
+    attempt: round === progress.round ? progress.attempt : 0,
+  };
   return round > lab.rounds.length
     ? { ...cleared, phase: 'finished' }
     : { ...cleared, phase: 'predict', round };
@@ -79,11 +118,10 @@ export function openRound(lab: Lab, progress: LabProgress, round: number): LabPr
 
 /** Starts an attempt at the current round with the members that are present. */
 export function startAttempt(lab: Lab, progress: LabProgress, present: readonly NodeId[]): LabProgress {
-  const first = (progress.round - 1) % present.length;
+  const first = (progress.round - 1 + progress.attempt) % present.length;
   const isSimulated = present.length < lab.minPlayers && getRound(lab, progress).setUp !== undefined;
   return {
-    ...progress,
-    ...noAttempt,
+    ...clearAttempt(lab, progress),
     phase: isSimulated ? 'play' : 'setUp',
     attempt: progress.attempt + 1,
     attemptId: progress.revision + 1,

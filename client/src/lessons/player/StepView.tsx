@@ -123,15 +123,17 @@ export function ChoiceReply(props: {
   readonly choices: NonNullable<StepText['choices']>;
   readonly chosen: string;
   readonly isCorrect: boolean;
+  /** Returns the line above the reply. The default calls the choice a prediction. */
+  readonly formatCaption?: (label: string) => string;
 }) {
-  const { choices, chosen, isCorrect } = props;
   const text = playerText.value;
+  const { choices, chosen, isCorrect, formatCaption = text.yourPrediction } = props;
   const choice = getOwn(choices, chosen);
   if (choice === undefined) return null;
   return (
     <div class={`prediction-feedback ${isCorrect ? 'correct' : ''}`}>
       <small>
-        <Sentence text={text.yourPrediction(choice.label)} />
+        <Sentence text={formatCaption(choice.label)} />
       </small>
       <p>
         <strong>{isCorrect ? text.correct : text.incorrect}</strong> <Sentence text={choice.reply} />

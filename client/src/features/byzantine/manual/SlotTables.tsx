@@ -55,7 +55,7 @@ export function ReceivedMessages(props: {
   return (
     <section class="slot-messages">
       <table>
-        <caption>{text.received(roster.nameOf(node), slot.sequence)}</caption>
+        <caption>{text.received(roster.nameOf(node))}</caption>
         <MessageRows history={history} phases={phases} receivers={[node]} players={[]} omitted={omitted} />
       </table>
       {omitted.length === 0 && phases.includes('Prepare') && (

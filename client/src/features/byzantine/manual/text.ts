@@ -16,10 +16,12 @@ export const manualText = defineText('manualPlay', {
   messageFrom: (phase: string, name: string) => `${phase} from ${name}`,
   to: (name: string) => `To ${name}`,
   earlier: (phase: string, request: string) => `your ${phase}: ${request}`,
-  received: (name: string, sequence: number) => `Messages at ${name}, sequence number ${sequence}`,
+  received: (name: string) => `Messages at ${name}`,
   noPrePrepare: 'No PRE-PREPARE, so this replica cannot vote.',
-  notPrepared: (count: number) => `Not prepared: ${count} of 2 matching PREPAREs.`,
-  prepared: (count: number) => `Prepared, with ${count} of 3 matching COMMITs.`,
+  notPrepared: (count: number) =>
+    `Not prepared: it needs 2 matching PREPAREs and has ${count}, counting any of its own.`,
+  prepared: (count: number) =>
+    `Prepared. To execute, it needs 3 matching COMMITs and has ${count}, counting its own.`,
   executedRequest: (request: string) => `Committed and executed ${request}.`,
   restarted: 'This node has restarted, so some earlier messages may not be listed.',
   byzantine: (names: string) => `Byzantine: ${names}`,

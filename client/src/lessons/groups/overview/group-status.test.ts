@@ -178,7 +178,7 @@ describe('a group in a lab', () => {
     const { sim, readAfter, ada, jun, kim } = await startGroup(lab);
     for (const { quorate } of [ada, jun, kim])
       await sim.waitFor(quorate.groups.answer('predict/1', 'itself'));
-    expect(readAfter(5_000)).toBe('working: Round 1: Find the leader | 3 of 4 answered');
+    expect(readAfter(5_000)).toBe('working: Round 1: Commit a command | 3 of 4 answered');
     expect(readAfter(45_000)).toMatch(/^stuck: Waiting for .* Lea has not answered$/);
   });
 

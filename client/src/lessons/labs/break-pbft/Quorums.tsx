@@ -7,25 +7,30 @@ import { OverlapFigure } from '../../pbft/why-3f-plus-1/OverlapFigure.js';
 import { overlapText } from '../../pbft/why-3f-plus-1/text.js';
 import { without } from '../../stage/nodes.js';
 import type { RoundViewProps } from '../lab.js';
+import { findPlayedRoles, type PlayerCount } from './roles.js';
 import { text } from './text.js';
 import './break-pbft.css';
 
-/** Returns four replicas and their names. A smaller group is filled up with numbered replicas. */
-function useReplicas(players: readonly string[]) {
+/** Returns the replicas of an attack, the Byzantine ones first. They are numbered if the group did not play it. */
+function useReplicas(facts: RoundViewProps['facts'], count: PlayerCount) {
   const roster = useRoster();
-  const at = (i: number): string => players[i] ?? text.value.figure.replica(i + 1);
-  const nameOf = (node: string): string => (players.includes(node) ? roster.nameOf(node) : node);
-  return { replicas: [at(0), at(1), at(2), at(3)] as const, nameOf };
+  const played = findPlayedRoles(facts, count);
+  const nameOf = (node: string): string => (played === undefined ? node : roster.nameOf(node));
+  return { replicas: played ?? (['R1', 'R2', 'R3', 'R4'] as const), nameOf, wasPlayed: played !== undefined };
 }
 
 /** Lets the user choose a quorum for each request, and draws their overlap. */
-export function QuorumPicker({ players, self, onComplete }: RoundViewProps) {
-  const { replicas, nameOf } = useReplicas(players);
+export function QuorumPicker({ facts, self, onAnswer }: RoundViewProps) {
+  const { replicas, nameOf } = useReplicas(facts, 2);
   const { figure } = text.value;
   const { requests } = manualText.value;
   // A spectator cannot choose, and sees the smallest overlap.
   const [omitted, setOmitted] = useState({ 0: replicas[3], 1: replicas[self === null ? 2 : 3] });
   const both = without(replicas, omitted[0], omitted[1]);
+  const omit = (next: typeof omitted): void => {
+    setOmitted(next);
+    onAnswer(next[0] === next[1] ? 'larger' : 'smallest');
+  };
   return (
     <div class="secret-round">
       <OverlapFigure
@@ -45,51 +50,45 @@ export function QuorumPicker({ players, self, onComplete }: RoundViewProps) {
                 key={node}
                 label={figure.without(nameOf(node))}
                 pressed={omitted[request] === node}
-                onClick={() => setOmitted({ ...omitted, [request]: node })}
+                onClick={() => omit({ ...omitted, [request]: node })}
               >
                 {nameOf(node)}
               </Button>
             ))}
           </fieldset>
         ))}
-      {self !== null && both.length === 2 && (
-        <Button kind="main" onClick={() => onComplete()}>
-          {figure.smallest}
-        </Button>
-      )}
     </div>
   );
 }
 
 /** Draws the best attack of one Byzantine replica beside that of two. */
-export function QuorumComparison({ players }: RoundViewProps) {
-  const {
-    replicas: [a, b, c, d],
-    nameOf,
-  } = useReplicas(players);
-  const { requests } = manualText.value;
-  const describe = (title: string, votes: number) => ({
-    title,
-    note: text.value.figure.votes(votes),
-    isQuorum: votes >= 3,
-  });
-  const attacks = [
-    { onlyA: [b, c], both: [a], onlyB: [d] },
-    { onlyA: [c], both: [a, b], onlyB: [d] },
-  ];
+export function QuorumComparison({ facts }: RoundViewProps) {
   return (
     <div class="quorum-comparison">
-      {attacks.map((sets) => (
-        <OverlapFigure
-          key={sets.both.length}
-          title={text.value.figure.suppose(sets.both.length)}
-          sets={sets}
-          a={describe(requests[0], sets.onlyA.length + sets.both.length)}
-          b={describe(requests[1], sets.onlyB.length + sets.both.length)}
-          bothTitle={overlapText.value.votedTwice}
-          labels={{ nameOf, isKnownByzantine: (node) => sets.both.includes(node) }}
-        />
-      ))}
+      <BestAttack facts={facts} count={1} />
+      <BestAttack facts={facts} count={2} />
     </div>
+  );
+}
+
+function BestAttack({ facts, count }: Pick<RoundViewProps, 'facts'> & { readonly count: PlayerCount }) {
+  const { replicas, nameOf, wasPlayed } = useReplicas(facts, count);
+  const { figure } = text.value;
+  const { requests } = manualText.value;
+  const sets = { both: replicas.slice(0, count), onlyA: replicas.slice(count, 3), onlyB: replicas.slice(3) };
+  const describe = (title: string, votes: number) => ({
+    title,
+    note: figure.votes(votes),
+    isQuorum: votes >= 3,
+  });
+  return (
+    <OverlapFigure
+      title={wasPlayed ? figure.bestAttack(count) : figure.suppose(count)}
+      sets={sets}
+      a={describe(requests[0], sets.onlyA.length + count)}
+      b={describe(requests[1], sets.onlyB.length + count)}
+      bothTitle={overlapText.value.votedTwice}
+      labels={{ nameOf, isKnownByzantine: (node) => sets.both.includes(node) }}
+    />
   );
 }

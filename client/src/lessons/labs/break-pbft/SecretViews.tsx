@@ -45,6 +45,38 @@ export function createPhaseView(sentCount: number, durationMs: number) {
   };
 }
 
+/**
+ * Shows a member's role before the clock starts. Every role has the same rules to read and the same layout, so
+ * that neither the reading time nor a glance at a screen identifies a Byzantine player.
+ */
+export function Briefing(props: Props) {
+  const { self, facts, isSolo } = props;
+  const { briefing } = text.value;
+  const players = listKnownPlayers(useCluster());
+  const node = facts.replicas.find((each) => (isSolo ? players.includes(each) : each === self));
+  return (
+    <div class="secret-round">
+      {node === undefined ? (
+        <Spectator {...props} />
+      ) : (
+        <details class="secret-details" open={isSolo}>
+          <summary>{isSolo ? briefing.role : briefing.hideScreen}</summary>
+          <h2>{describeRole(node === facts.primary, players.includes(node))}</h2>
+        </details>
+      )}
+      <p>{briefing.byzantine}</p>
+      {!isSolo && <p>{briefing.correct}</p>}
+      {!isSolo && <p>{briefing.clock}</p>}
+    </div>
+  );
+}
+
+function describeRole(isPrimary: boolean, isByzantine: boolean): string {
+  const { play } = text.value;
+  if (isByzantine) return isPrimary ? play.byzantinePrimary : play.byzantineBackup;
+  return isPrimary ? play.correctPrimary : play.correctBackup;
+}
+
 /** Keeps the cluster diagram off the screen until the reveal is complete. */
 export function EmptyView() {
   return null;
@@ -115,10 +147,16 @@ function Player({ facts, sentCount, nodes }: PhaseProps & { readonly nodes: read
     phase === undefined ? [] : listSenders(facts.replicas, phase).filter((node) => nodes.includes(node));
   return (
     <>
-      <h2>{own === facts.primary ? play.byzantinePrimary : play.byzantineBackup}</h2>
+      <h2>{describeRole(own === facts.primary, true)}</h2>
       <p>{partner === undefined ? play.aim : play.collude(roster.nameOf(partner), first, second)}</p>
       {phase !== undefined && senders.map((node) => <ChoiceForm key={node} player={node} phase={phase} />)}
       {senders.length === 0 && <p class="muted">{play.idle}</p>}
+      {partner !== undefined && phase !== undefined && (
+        <details class="secret-details">
+          <summary>{play.showHint}</summary>
+          <p>{play.hint(first, second)}</p>
+        </details>
+      )}
       {nodes.length === 1 && (
         <ReceivedMessages
           node={own}
@@ -135,26 +173,30 @@ function CorrectMember({ facts, sentCount, node, isSolo }: PhaseProps & { readon
   const roster = useRoster();
   const { run } = useCluster().status.value;
   const { play } = text.value;
-  const role = node === facts.primary ? play.correctPrimary : play.correctBackup;
+  const role = describeRole(node === facts.primary, false);
   return (
     <>
       <h2>{isSolo ? play.nowYouAre(roster.nameOf(node)) : role}</h2>
       {sentCount === 0 && <p>{play.ownMessagesOnly}</p>}
       <ReceivedMessages node={node} slot={getSlot(facts)} phases={manualPhases.slice(0, sentCount)} />
-      <fieldset class="secret-options">
-        <legend>{facts.playerCount === 1 ? play.who : play.whoColludes(roster.nameOf(facts.primary))}</legend>
-        {[...listCandidates(facts.replicas, node, facts.playerCount), null].map((suspect) => (
-          <Button
-            key={suspect ?? ''}
-            pressed={accusation.value?.run === run && accusation.value.suspect === suspect}
-            onClick={() => {
-              accusation.value = { run, suspect };
-            }}
-          >
-            {suspect === null ? play.cannotKnow : roster.nameOf(suspect)}
-          </Button>
-        ))}
-      </fieldset>
+      {sentCount > 0 && (
+        <fieldset class="secret-options">
+          <legend>
+            {facts.playerCount === 1 ? play.who : play.whoColludes(roster.nameOf(facts.primary))}
+          </legend>
+          {[...listCandidates(facts.replicas, node, facts.playerCount), null].map((suspect) => (
+            <Button
+              key={suspect ?? ''}
+              pressed={accusation.value?.run === run && accusation.value.suspect === suspect}
+              onClick={() => {
+                accusation.value = { run, suspect };
+              }}
+            >
+              {suspect === null ? play.cannotKnow : roster.nameOf(suspect)}
+            </Button>
+          ))}
+        </fieldset>
+      )}
     </>
   );
 }

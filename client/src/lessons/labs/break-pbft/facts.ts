@@ -5,6 +5,7 @@ import {
   requestIndexes,
   type SlotHistory,
 } from '../../../features/byzantine/manual/slot-messages.js';
+import type { PlayerCount } from './roles.js';
 
 /** A `SlotHistory` as facts. Each character of `messages` and `executed` is a request's index, or a dash. */
 export type HistoryFacts = {
@@ -17,7 +18,7 @@ export type HistoryFacts = {
 /** The facts of a round with secret roles. They are public, so the history is added only at the reveal. */
 export type SecretFacts = HistoryFacts & {
   readonly primary: NodeId;
-  readonly playerCount: number;
+  readonly playerCount: PlayerCount;
   readonly sequence: number;
   readonly digests: readonly [string, string];
 };

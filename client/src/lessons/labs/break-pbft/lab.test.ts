@@ -9,13 +9,19 @@ import {
   startRoomLab,
 } from '../../../../testing/labs/room-lab.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
-import { getSolution } from '../../../../testing/labs/solutions.js';
+import { getSolution, passBriefing } from '../../../../testing/labs/solutions.js';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import { breakPbft } from './lab.js';
+import { findPlayedRoles } from './roles.js';
 
 const solve = (round: number) => getSolution('break-pbft', round);
 /** Fixes the deal of the roles. Below 0.5, a single Byzantine replica is the primary. */
-const fixRoles = (sample: number) => vi.spyOn(Math, 'random').mockReturnValue(sample);
+function fixRoles(sample: number): void {
+  const fill = crypto.getRandomValues.bind(crypto);
+  vi.spyOn(crypto, 'getRandomValues').mockImplementation((array) =>
+    array instanceof Uint32Array && array.length === 1 ? array.fill(sample * 2 ** 32) : fill(array),
+  );
+}
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -49,8 +55,42 @@ describe('a round with secret roles', () => {
     await sim.waitFor(script(group), labTimeoutMs);
   }
 
+  it('starts its clock only when every player is ready', () =>
+    withRound(3, async (group) => {
+      const [slow = '', ...others] = (await group.untilStep('briefing')).players;
+      await group.markReady(others);
+      await group.sleep(60_000);
+      expect(group.progress.step?.name).toBe('briefing');
+      expect(group.listByzantine()).toHaveLength(1);
+      await group.markReady([slow]);
+      await group.untilStep('prePrepare');
+    }));
+
+  it('is not solved if the player sends nothing', () =>
+    withRound(3, async (group) => {
+      await passBriefing(group);
+      await group.untilStep('commit');
+      expect(await group.untilResult()).toMatchObject({ verdict: 'silent', isSolved: false });
+    }));
+
+  it('makes a victim the primary of a replay, and keeps the latest roles for the last round', () =>
+    withRound(4, async (group) => {
+      await solve(4)(group);
+      const first = await group.untilResult();
+      await group.markReady(first.players, 'replay');
+      await solve(4)(group);
+      const { facts } = await group.untilResult();
+      expect(first.facts['byzantine']).not.toContain(facts['primary']);
+      await group.driverOf().open(5);
+      await group.driverOf().start();
+      const last = await group.untilStep('choose');
+      expect(findPlayedRoles(last.facts, 2)?.slice(0, 2)).toEqual(facts['byzantine']);
+    }));
+
   it('ends if the colluders stall, and lets them try again', () =>
     withRound(4, async (group) => {
+      await passBriefing(group);
+      await group.equivocate('PrePrepare');
       await group.untilStep('commit');
       expect(group.progress.facts).not.toHaveProperty('byzantine');
       expect(await group.untilResult()).toMatchObject({ verdict: 'held', isSolved: false });
@@ -61,6 +101,7 @@ describe('a round with secret roles', () => {
 
   it('ends if the player leaves', () =>
     withRound(3, async (group) => {
+      await passBriefing(group);
       await group.untilStep('prepare');
       await group.close(...group.listByzantine());
       expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
@@ -68,7 +109,7 @@ describe('a round with secret roles', () => {
 
   it('can be won although every member reloads in turn', () =>
     withRound(4, async (group) => {
-      const { players } = await group.untilStep('prePrepare');
+      const { players } = await passBriefing(group);
       await group.equivocate('PrePrepare');
       await group.untilStep('prepare');
       await group.equivocate('Prepare');
@@ -93,7 +134,7 @@ describe('a round with secret roles', () => {
 
   it('ends if a member lifts the secrecy during a pause and then restores it', () =>
     withRound(3, async (group) => {
-      const { players } = await group.untilStep('prePrepare');
+      const { players } = await passBriefing(group);
       const { quorate } = group.tabOf(String(players[0]));
       await group.driverOf().pause();
       await group.until(() => quorate.status().paused);
@@ -107,7 +148,7 @@ describe('a round with secret roles', () => {
 
   it('ends for everyone if a member lifts the secrecy', () =>
     withRound(3, async (group) => {
-      const { players } = await group.untilStep('prePrepare');
+      const { players } = await passBriefing(group);
       const { breakpoints } = group.tabOf(String(players[0])).quorate;
       await breakpoints.remove(String(breakpoints.list().find(isSecrecyHold)?.id));
       expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });

@@ -9,6 +9,7 @@ import { defineRound, type Lab } from '../lab.js';
 import { encodeHistory, type SecretFacts } from './facts.js';
 import { Logs } from './Logs.js';
 import { QuorumComparison, QuorumPicker } from './Quorums.js';
+import { roleFacts } from './roles.js';
 import { Messages } from './SecretViews.js';
 import { createSecretRound } from './secret-round.js';
 import { type CommitFacts, text, type ViewChangeFacts } from './text.js';
@@ -85,22 +86,21 @@ const oneByzantine = defineRound<SecretFacts>({
   ...createSecretRound(1),
   text: () => text.value.oneByzantine,
   answer: 'never',
-  verdicts: { held: 'solved', violated: 'lost', abandoned: 'lost' },
+  verdicts: { held: 'solved', violated: 'lost', silent: 'lost', abandoned: 'lost' },
 });
 
 const collusion = defineRound<SecretFacts>({
   ...createSecretRound(2),
   text: () => text.value.collusion,
   answer: 'violate',
-  verdicts: { violated: 'solved', held: 'lost', abandoned: 'lost' },
+  verdicts: { violated: 'solved', held: 'lost', silent: 'lost', abandoned: 'lost' },
 });
 
 const quorums = defineRound({
   text: () => text.value.quorums,
   answer: 'two',
   steps: {
-    // The picker ends this step itself.
-    choose: { View: QuorumPicker, check: () => false },
+    choose: { View: QuorumPicker, answer: 'smallest' },
     explain: { View: QuorumComparison, answer: 'overlap' },
   },
   verdicts: { explained: 'solved' },
@@ -112,5 +112,6 @@ export const breakPbft: Lab = {
   text,
   minPlayers: 4,
   simulatedPlayers: 4,
+  keptFacts: Object.values(roleFacts),
   rounds: [commit, viewChange, oneByzantine, collusion, quorums],
 };

@@ -5,28 +5,28 @@ import { listKnownPlayers } from '../../../features/byzantine/manual/ChoiceForm.
 import { releasePhase } from '../../../features/byzantine/manual/phases.js';
 import { readSlotHistory, violatesAgreement } from '../../../features/byzantine/manual/slot-messages.js';
 import { startContestedSlot } from '../../pbft/contested-slot.js';
-import { takeNodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { labSpeed, listUp } from '../common/cluster.js';
 import type { LabStep, Round } from '../lab.js';
 import { encodeHistory, getSlot, type SecretFacts } from './facts.js';
-import { createPhaseView, EmptyView, Reveal } from './SecretViews.js';
+import { dealRoles, type PlayerCount, recordRoles } from './roles.js';
+import { Briefing, createPhaseView, EmptyView, Reveal } from './SecretViews.js';
 
 /** How long the reveal waits for the trace and the role of a tab that does not respond. */
 const revealTimeoutMs = 15_000;
 
 /** Returns the parts of a round in which one member plays a Byzantine replica, or two collude. */
 export function createSecretRound(
-  playerCount: 1 | 2,
+  playerCount: PlayerCount,
 ): Pick<Round<SecretFacts>, 'setUp' | 'steps' | 'Result' | 'drawnVerdicts'> {
   return {
-    async setUp(stage, members) {
-      const replicas = takeNodes(4, members);
-      const players = samplePlayers(replicas, playerCount);
+    async setUp(stage, members, kept) {
+      const { replicas, players } = dealRoles(members, playerCount, kept);
       const { sequence, digests } = await startContestedSlot(stage, replicas, players, { isSecret: true });
       return { replicas, primary: replicas[0], playerCount, sequence, digests };
     },
     steps: {
+      briefing: { View: Briefing, isAnonymous: true },
       prePrepare: createPhase(0, 30_000),
       prepare: createPhase(1, 20_000),
       commit: createPhase(2, 20_000),
@@ -34,14 +34,8 @@ export function createSecretRound(
       reveal,
     },
     Result: Reveal,
-    drawnVerdicts: ['held', 'violated'],
+    drawnVerdicts: ['held', 'violated', 'silent'],
   };
-}
-
-/** Chooses the Byzantine replicas. A single one is the primary half of the time, because it can do the most. */
-function samplePlayers([primary = '', ...backups]: readonly NodeId[], count: number): readonly NodeId[] {
-  const backup = backups[Math.floor(Math.random() * backups.length)] ?? '';
-  return count === 2 ? [primary, backup] : [Math.random() < 0.5 ? primary : backup];
 }
 
 /**
@@ -83,9 +77,11 @@ const reveal: LabStep<SecretFacts> = {
     if (!(arePlayersKnown && listUp(stage).every(hasReported)) && elapsedMs < revealTimeoutMs) return false;
     if (!arePlayersKnown) return { verdict: 'abandoned' };
     const history = readSlotHistory(events, facts.replicas, getSlot(facts));
+    const hasSent = history.messages.some(({ from, to }) => players.includes(from) && !players.includes(to));
+    if (!hasSent) return { verdict: 'silent', facts: encodeHistory(history, players) };
     return {
       verdict: violatesAgreement(history, players) ? 'violated' : 'held',
-      facts: encodeHistory(history, players),
+      facts: { ...encodeHistory(history, players), ...recordRoles(history, players, facts.playerCount) },
     };
   },
   View: EmptyView,

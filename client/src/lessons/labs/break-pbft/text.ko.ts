@@ -3,7 +3,15 @@ import type { text } from './text.js';
 
 type SecretRoundText = typeof text.value.collusion;
 
+/** Joins one or two names, and appends the subject particle. */
+function formatSubject([first = '', second]: readonly string[]): string {
+  return second === undefined
+    ? appendKoreanParticle(first, '이/가')
+    : `${appendKoreanParticle(first, '과/와')} ${appendKoreanParticle(second, '이/가')}`;
+}
+
 const secretSteps: SecretRoundText['steps'] = {
+  briefing: () => ({ body: '새 클러스터를 시작하고 역할을 나눴습니다.', continueLabel: '준비 완료' }),
   prePrepare: ({ primary }) => ({
     body: `피자와 녹차 요청이 들어왔습니다. 무엇을 먼저 실행할지 [프라이머리](primary)인 ${appendKoreanParticle(primary, '이/가')} 제안합니다.`,
   }),
@@ -16,8 +24,17 @@ const secretSteps: SecretRoundText['steps'] = {
 const violated: SecretRoundText['verdicts']['violated'] = {
   summary: '일치성 위반',
   explain: ({ byzantine }) =>
-    `${appendKoreanParticle(byzantine.join(', '), '이/가')} 두 요청 모두에 투표했습니다. 정상 레플리카는 저마다 [정족수](quorum) 3표를 확인하고 같은 [순번](sequenceNumber)에서 서로 다른 요청을 실행했습니다. [일치성](agreement)이 깨진 것입니다.`,
+    `${formatSubject(byzantine)} 두 요청 모두에 투표했습니다. 정상 레플리카는 저마다 [정족수](quorum) 3표를 확인하고 같은 [순번](sequenceNumber)에서 서로 다른 요청을 실행했습니다. [일치성](agreement)이 깨진 것입니다.`,
 };
+
+const silent: SecretRoundText['verdicts']['silent'] = {
+  summary: '공격이 없었음',
+  explain: ({ byzantine }) =>
+    `${formatSubject(byzantine)} [비잔틴](byzantine)이었지만 아무것도 보내지 않았습니다. 다운된 것과 다를 바 없어 [일치성](agreement)을 시험하지 못했습니다. 공격하려면 매 단계 받는 사람마다 피자나 녹차를 고르세요.`,
+};
+
+const conclusion =
+  '비잔틴이 하나면 두 [정족수](quorum)가 겹치는 곳에 정상 레플리카가 있고, 이 레플리카는 한 요청에만 투표합니다. 둘이면 겹치는 곳을 비잔틴만으로 채울 수 있습니다. 이것이 정족수 교차(quorum intersection)입니다. f + 1개가 겹치므로 3f + 1개로 f개를 견딥니다.';
 
 const abandoned = {
   summary: '시도가 중단됨',
@@ -29,6 +46,15 @@ export const breakPbftLab: typeof text.value = {
   title: 'PBFT 깨뜨리기',
   summary: '몰래 비잔틴 레플리카가 되어, 몇 명이면 일치성을 깰 수 있는지 알아봅니다.',
   primaryOf: (view) => `뷰 ${view}의 프라이머리`,
+  conclusion,
+  briefing: {
+    role: '역할 확인',
+    hideScreen: '화면을 가린 뒤 눌러서 역할 확인',
+    byzantine:
+      '비잔틴 레플리카의 목표는 정상 레플리카 둘이 서로 다른 요청을 실행하게 하는 것입니다. 매 단계 받는 사람마다 피자, 녹차, 없음 중 하나를 고릅니다.',
+    correct: '정상 레플리카는 자동으로 투표합니다. 받은 메시지를 보고 누가 비잔틴인지 추리하세요.',
+    clock: '모두 준비되면 시작합니다. 한 단계는 20~30초이고, 그 안에 고르지 않은 메시지는 전송되지 않습니다.',
+  },
   play: {
     sentIn: (phase, seconds) => `${seconds}초 뒤 ${phase} 전송`,
     revealIn: (seconds) => `${seconds}초 뒤 역할 공개`,
@@ -43,7 +69,10 @@ export const breakPbftLab: typeof text.value = {
     nowYouAre: (name) => `이번에는 정상 레플리카 ${name}의 입장입니다`,
     aim: '두 레플리카가 서로 다른 요청을 실행하게 만들어 보세요.',
     collude: (partner, first, second) =>
-      `공모자는 ${partner}입니다. 힌트: 각자의 표를 포함해 ${first}에게는 피자 3표, ${second}에게는 녹차 3표가 모여야 합니다.`,
+      `공모자는 ${partner}입니다. 함께 ${appendKoreanParticle(first, '은/는')} 피자를, ${appendKoreanParticle(second, '은/는')} 녹차를 실행하게 만드세요.`,
+    showHint: '힌트 보기',
+    hint: (first, second) =>
+      `본인의 투표를 포함해 3표씩 필요합니다. 매 단계 둘 다 ${first}에게는 피자를, ${second}에게는 녹차를 보내세요.`,
     idle: '이 단계에는 보낼 메시지가 없습니다.',
     ownMessagesOnly: '내 노드는 프로토콜을 따르며, 내 노드가 받은 메시지만 볼 수 있습니다.',
     who: '누가 비잔틴인지 알 수 있나요?',
@@ -51,23 +80,22 @@ export const breakPbftLab: typeof text.value = {
     cannotKnow: '이 메시지만으로는 알 수 없다',
   },
   deduction: {
-    right: '정답입니다.',
+    right: '추리가 맞았습니다.',
     lucky: '맞혔지만 증거는 없었습니다.',
-    wrong: '오답입니다.',
+    wrong: '추리가 틀렸습니다.',
     certain: (observer, names) =>
-      `${appendKoreanParticle(observer, '은/는')} 알 수 있었습니다. 그 열의 메시지는 ${appendKoreanParticle(names.join(), '이/가')} 비잔틴일 때만 나올 수 있습니다.`,
+      `${appendKoreanParticle(observer, '은/는')} 누가 비잔틴인지 알 수 있었습니다. 받은 메시지는 ${appendKoreanParticle(names.join(), '이/가')} 비잔틴일 때만 나올 수 있습니다.`,
     ambiguous: (observer, names) =>
-      `${appendKoreanParticle(observer, '은/는')} 알 수 없었습니다. 그 열만 보면 ${names.join(', ')} 중 누구든 가능합니다.`,
+      `${appendKoreanParticle(observer, '은/는')} 누가 비잔틴인지 알 수 없었습니다. 받은 메시지만 보면 ${names.join(', ')} 중 누구든 가능합니다.`,
     missing: '오지 않은 메시지는 늦는 것일 수도 있어 증거가 되지 않습니다.',
   },
   figure: {
-    replica: (number) => `레플리카 ${number}`,
     quorumFor: (request) => `${request} 정족수`,
-    smallest: '더는 줄일 수 없다',
     without: (name) => `${name} 제외`,
     votes: (count) => `${count >= 3 ? '✓' : '✗'} 3표 중 ${count}표`,
     inBoth: (count) => `양쪽 모두: ${count}개`,
-    leaveOut: (request) => `${request} 정족수에서 뺄 사람:`,
+    leaveOut: (request) => `${request} 정족수에서 뺄 레플리카:`,
+    bestAttack: (count) => (count === 1 ? '혼자일 때 최선의 공격' : '둘일 때 최선의 공격'),
     suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),
   },
   commit: {
@@ -76,7 +104,7 @@ export const breakPbftLab: typeof text.value = {
     question: '레플리카가 명령을 실행하려면 일치하는 COMMIT이 몇 개 필요할까요?',
     choices: {
       one: {
-        label: '프라이머리의 것 1개',
+        label: '프라이머리가 보낸 1개',
         reply: '프라이머리가 비잔틴일 수 있으므로 그것만 믿지는 않습니다.',
       },
       three: { label: '4개 중 3개', reply: '3f + 1개 중 2f + 1개가 정족수이고, 여기서는 f = 1입니다.' },
@@ -85,14 +113,14 @@ export const breakPbftLab: typeof text.value = {
     steps: {
       submit: ({ primary, pizza }) => ({
         body: `${appendKoreanParticle(primary, '이/가')} [프라이머리](primary)이고 다른 셋은 [백업](backup)입니다. 한 명이 ${appendKoreanParticle(pizza, '을/를')} 제출하고, 누가 누구에게 메시지를 보내는지 보세요.`,
-        hint: '레플리카 4개 중 3개는 실행 중이어야 합니다.',
+        hint: '제출은 누구나 할 수 있습니다. 닫힌 탭이 있으면 다시 여세요.',
       }),
     },
     verdicts: {
       committed: {
         summary: '세 단계를 거쳐 커밋됨',
         explain: () =>
-          '프라이머리가 PRE-PREPARE로 명령을 제안했습니다. 각 레플리카는 일치하는 PREPARE 2개로 [준비된](prepared) 뒤 COMMIT을 보냈고, COMMIT이 [정족수](quorum)인 3개 모이자 실행했습니다. 자기 표도 함께 셉니다.',
+          '프라이머리가 PRE-PREPARE로 명령을 제안했습니다. 각 레플리카는 일치하는 PREPARE 2개로 [준비된](prepared) 뒤 COMMIT을 보냈고, COMMIT이 [정족수](quorum)인 3개 모이자 실행했습니다. 자신이 보낸 것도 세며, 네 번째 COMMIT은 기다리지 않습니다.',
       },
     },
   },
@@ -103,10 +131,11 @@ export const breakPbftLab: typeof text.value = {
     choices: {
       heartbeat: {
         label: '하트비트가 끊겼을 때',
-        reply: '그것은 Raft입니다. 비잔틴 프라이머리는 하트비트만 보내고 일은 하지 않을 수 있습니다.',
+        reply:
+          'Raft의 방식입니다. PBFT의 주기적인 상태 메시지는 뒤처진 레플리카를 돕는 용도입니다. 비잔틴 프라이머리는 그것만 보내고 일은 하지 않을 수 있습니다.',
       },
       request: {
-        label: '요청이 너무 오래 기다렸을 때',
+        label: '요청이 오래 처리되지 않을 때',
         reply: '백업의 타이머는 대기 중인 요청이 있을 때만 돕니다.',
       },
       never: {
@@ -116,7 +145,7 @@ export const breakPbftLab: typeof text.value = {
     },
     steps: {
       close: ({ oldPrimary }) => ({
-        body: `[뷰](view) 0의 [프라이머리](primary)는 ${oldPrimary}입니다. 그 탭을 닫고 라운드가 끝날 때까지 열지 마세요.`,
+        body: `[뷰](view) 0의 [프라이머리](primary)는 ${oldPrimary}입니다. ${oldPrimary} 님은 탭을 닫고, 다른 화면에 결과가 나올 때까지 열지 마세요.`,
       }),
       submit: ({ oldPrimary, pizza }) => ({
         body: `${appendKoreanParticle(oldPrimary, '이/가')} 다운되었지만 요청이 없으면 백업은 아무것도 하지 않습니다. ${appendKoreanParticle(pizza, '을/를')} 제출하고 타이머를 보세요.`,
@@ -127,18 +156,18 @@ export const breakPbftLab: typeof text.value = {
       replaced: {
         summary: '뷰 변경으로 프라이머리 교체됨',
         explain: ({ primary, oldPrimary, view }) =>
-          `요청이 제때 실행되지 않자 백업들이 [뷰 변경](viewChange)을 시작했습니다. 프라이머리는 차례대로 맡으므로 뷰 ${view}에서는 ${primary}입니다. 다음 라운드를 위해 ${oldPrimary}의 탭을 다시 여세요.`,
+          `요청이 제때 실행되지 않자 백업들이 [뷰 변경](viewChange)을 시작했습니다. 프라이머리는 차례대로 맡으므로 뷰 ${view}에서는 ${primary}입니다. 다음 라운드에는 ${oldPrimary}의 노드도 필요합니다.`,
       },
       returned: {
         summary: '프라이머리가 제때 돌아옴',
         explain: ({ oldPrimary }) =>
-          `타임아웃이 나기 전에 ${appendKoreanParticle(oldPrimary, '이/가')} 돌아와 요청을 처리했습니다. 명령이 커밋될 때까지 탭을 닫아 두세요.`,
+          `타임아웃이 나기 전에 ${appendKoreanParticle(oldPrimary, '이/가')} 돌아와 요청을 처리했습니다. 명령이 커밋될 때까지 프라이머리의 탭을 닫아 두세요.`,
       },
     },
   },
   oneByzantine: {
     title: '비잔틴 레플리카 하나',
-    goal: '레플리카 하나가 몰래 비잔틴이 되어 일치성을 노립니다. 화면은 혼자만 보세요.',
+    goal: '레플리카 하나가 몰래 비잔틴이 되어 일치성을 깨려고 합니다. 화면은 혼자만 보세요.',
     question: '넷 중 하나가 비잔틴이면, 정상 레플리카 둘이 서로 다른 요청을 실행하게 만들 수 있을까요?',
     choices: {
       always: {
@@ -156,15 +185,16 @@ export const breakPbftLab: typeof text.value = {
       held: {
         summary: '일치성 유지됨',
         explain: ({ byzantine }) =>
-          `${appendKoreanParticle(byzantine.join(), '이/가')} [비잔틴](byzantine)이었지만 정상 레플리카끼리 다른 요청을 실행하지는 않았습니다. [모순된 메시지](equivocation)를 보내도 3표는 한 요청만 얻을 수 있습니다. 실행하지 못한 레플리카는 타이머가 다시 돌면 따라잡습니다.`,
+          `${appendKoreanParticle(byzantine.join(), '이/가')} [비잔틴](byzantine)이었지만 정상 레플리카끼리 다른 요청을 실행하지는 않았습니다. 혼자서는 설령 [모순된 메시지](equivocation)를 보내더라도 3표는 한 요청만 얻을 수 있습니다. 실행하지 못한 레플리카는 나중에 따라잡으면 되므로 안전합니다.`,
       },
       violated,
+      silent,
       abandoned,
     },
   },
   collusion: {
-    title: '둘의 공모',
-    goal: '프라이머리와 숨은 공모자가 함께 일치성을 노립니다.',
+    title: '둘이 공모하면',
+    goal: '프라이머리와 숨은 공모자가 함께 일치성을 깨려고 합니다.',
     question: '넷 중 둘이 비잔틴이면 최악의 경우 무엇을 할 수 있을까요?',
     choices: {
       stall: {
@@ -186,8 +216,9 @@ export const breakPbftLab: typeof text.value = {
       held: {
         summary: '이번에는 일치성 유지됨',
         explain: ({ byzantine }) =>
-          `${appendKoreanParticle(byzantine.join(', '), '이/가')} [공모](collusion)했지만 정족수 두 개를 채우지 못했습니다. 매 단계 둘 다 한 사람에게는 피자를, 다른 사람에게는 녹차를 보내야 하고, 탭 4개가 모두 열려 있어야 합니다.`,
+          `${formatSubject(byzantine)} [공모](collusion)했지만 정족수 두 개를 채우지 못했습니다. 어떤 메시지가 모자랐는지 찾아보세요. 다음 공모자는 힌트를 볼 수 있습니다. 탭 4개는 모두 열려 있어야 합니다.`,
       },
+      silent,
       abandoned,
     },
   },
@@ -202,11 +233,12 @@ export const breakPbftLab: typeof text.value = {
     },
     steps: {
       choose: () => ({
-        body: '일치성을 깨려면 피자와 녹차가 각각 [정족수](quorum) 3표를 얻어야 합니다. 양쪽에 속한 사람은 두 요청 모두에 투표해야 합니다. 겹치는 부분을 얼마나 줄일 수 있나요?',
+        body: '일치성을 깨려면 피자와 녹차가 각각 [정족수](quorum) 3표를 얻어야 합니다. 양쪽에 속한 레플리카는 두 요청 모두에 투표해야 합니다. 겹치는 부분을 얼마나 줄일 수 있나요?',
+        continueLabel: '더는 줄일 수 없다',
       }),
       explain: () => ({
         body: '녹차가 얻은 표를 세어 보고, 무엇이 다른지 서로 설명해 보세요.',
-        question: '비잔틴 하나로는 왜 실패할까요?',
+        question: '비잔틴 하나로는 왜 일치성을 깰 수 없을까요?',
         choices: {
           caught: {
             label: '나머지가 찾아내 제외하기 때문에',
@@ -225,9 +257,8 @@ export const breakPbftLab: typeof text.value = {
     },
     verdicts: {
       explained: {
-        summary: '두 정족수는 레플리카 둘이 겹침',
-        explain: () =>
-          '비잔틴이 하나면 두 [정족수](quorum)가 겹치는 곳에 정상 레플리카가 있고, 이 레플리카는 한 요청에만 투표합니다. 둘이면 겹치는 곳을 비잔틴만으로 채울 수 있습니다. 이것이 정족수 교차(quorum intersection)입니다. f + 1개가 겹치므로 3f + 1개로 f개를 견딥니다.',
+        summary: '두 정족수는 적어도 2개가 겹칩니다',
+        explain: () => conclusion,
       },
     },
   },

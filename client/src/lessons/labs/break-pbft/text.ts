@@ -8,6 +8,10 @@ export type ViewChangeFacts = NamedFacts<'primary' | 'oldPrimary' | 'pizza', 'vi
 };
 
 const secretSteps = {
+  briefing: () => ({
+    body: 'This is a new cluster, and the roles have been dealt.',
+    continueLabel: 'I am ready',
+  }),
   prePrepare: ({ primary }: SecretFacts) => ({
     body: `Clients have requested pizza and tea. The [primary](primary), ${primary}, proposes which comes first.`,
   }),
@@ -23,6 +27,15 @@ const violated = {
     `${byzantine.join(' and ')} voted for both requests. Each correct replica saw a [quorum](quorum) of three, so they executed different requests at one [sequence number](sequenceNumber). That violates [agreement](agreement).`,
 };
 
+const silent = {
+  summary: 'No attack was sent',
+  explain: ({ byzantine }: SecretFacts) =>
+    `${byzantine.join(' and ')} had the [Byzantine](byzantine) role, but sent nothing. That looks like a crash, and does not test [agreement](agreement). To attack, choose pizza or tea for each recipient in every phase.`,
+};
+
+const conclusion: string =
+  'If one replica is Byzantine, the overlap of two [quorums](quorum) includes a correct one, which never votes for both requests. Two Byzantine replicas fill the overlap by themselves. This is quorum intersection: 3f + 1 replicas tolerate f, because quorums share f + 1.';
+
 const abandoned = {
   summary: 'The attempt was abandoned',
   explain: (): string =>
@@ -33,6 +46,16 @@ export const text = defineText('breakPbftLab', {
   title: 'Break PBFT',
   summary: 'Secretly play a Byzantine replica, and find out how many it takes to violate agreement.',
   primaryOf: (view: number) => `primary of view ${view}`,
+  conclusion,
+  briefing: {
+    role: 'Your role',
+    hideScreen: 'Hide your screen, then open your role',
+    byzantine:
+      'A Byzantine replica tries to make two correct replicas execute different requests. In each phase, it chooses pizza, tea or nothing for each recipient.',
+    correct: 'A correct replica votes by itself. Read its messages, and try to tell who is Byzantine.',
+    clock:
+      'The clock starts when everyone is ready. A phase lasts 20 to 30 seconds, and a message that is not chosen in time is not sent.',
+  },
   play: {
     sentIn: (phase: string, seconds: number) => `${phase}s are sent in ${seconds} s`,
     revealIn: (seconds: number) => `The roles are revealed in ${seconds} s`,
@@ -48,7 +71,10 @@ export const text = defineText('breakPbftLab', {
     nowYouAre: (name: string) => `Now you are ${name}, a correct replica`,
     aim: 'Try to make two replicas execute different requests.',
     collude: (partner: string, first: string, second: string) =>
-      `You collude with ${partner}. Hint: ${first} needs three votes for pizza and ${second} three for tea, including their own.`,
+      `You collude with ${partner}. Your shared goal: ${first} executes pizza, and ${second} executes tea.`,
+    showHint: 'Show a hint',
+    hint: (first: string, second: string) =>
+      `Each needs three votes, including their own. In every phase, both of you send pizza to ${first} and tea to ${second}.`,
     idle: 'You send nothing in this phase.',
     ownMessagesOnly: 'Your node follows the protocol, and you see only the messages that it receives.',
     who: 'Can you tell who is Byzantine?',
@@ -60,19 +86,18 @@ export const text = defineText('breakPbftLab', {
     lucky: 'You guessed well, but had no proof.',
     wrong: 'Your answer was wrong.',
     certain: (observer: string, names: readonly string[]) =>
-      `${observer} could tell: the messages in that column are possible only if ${names.join()} is Byzantine.`,
+      `${observer} could tell who was Byzantine: the messages in ${observer}’s column are possible only if ${names.join()} is Byzantine.`,
     ambiguous: (observer: string, names: readonly string[]) =>
-      `${observer} could not know: from that column alone, it could be ${names.join(' or ')}.`,
+      `${observer} could not know who was Byzantine: from the messages in ${observer}’s column, it could be ${names.join(' or ')}.`,
     missing: 'A missing message proves nothing, because it may just be late.',
   },
   figure: {
-    replica: (number: number) => `Replica ${number}`,
     quorumFor: (request: string) => `Quorum for ${request}`,
-    smallest: 'It cannot get smaller',
     without: (name: string) => `Without ${name}`,
     votes: (count: number) => `${count >= 3 ? '✓' : '✗'} ${count} of 3 votes`,
     inBoth: (count: number) => `In both: ${count}`,
     leaveOut: (request: string) => `Leave out of the quorum for ${request}:`,
+    bestAttack: (count: number): string => (count === 1 ? 'Best attack alone' : 'Best attack together'),
     suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),
   },
   commit: {
@@ -93,14 +118,14 @@ export const text = defineText('breakPbftLab', {
     steps: {
       submit: ({ primary, pizza }: CommitFacts) => ({
         body: `${primary} is the [primary](primary), and three others are [backups](backup). Have one member submit ${pizza}, and watch who sends messages to whom.`,
-        hint: 'Three of the four replicas must be running.',
+        hint: 'Anyone can press Submit. If a tab is closed, reopen it.',
       }),
     },
     verdicts: {
       committed: {
         summary: 'Committed in three phases',
         explain: (): string =>
-          'The primary proposed the command in a PRE-PREPARE. With two matching PREPAREs, a replica was [prepared](prepared) and sent a COMMIT. With a [quorum](quorum) of three COMMITs, it executed the command. Its own votes count too.',
+          'The primary proposed the command in a PRE-PREPARE. With two matching PREPAREs, a replica was [prepared](prepared) and sent a COMMIT. With a [quorum](quorum) of three COMMITs, it executed the command. Its own votes count too, and it did not wait for a fourth COMMIT.',
       },
     },
   },
@@ -111,7 +136,8 @@ export const text = defineText('breakPbftLab', {
     choices: {
       heartbeat: {
         label: 'When its heartbeats stop',
-        reply: 'That is Raft. A Byzantine primary could send heartbeats and do nothing else.',
+        reply:
+          'Raft does that. PBFT’s periodic status messages only help replicas catch up, because a Byzantine primary could send them and do nothing else.',
       },
       request: {
         label: 'When a request has waited too long',
@@ -124,7 +150,7 @@ export const text = defineText('breakPbftLab', {
     },
     steps: {
       close: ({ oldPrimary }: ViewChangeFacts) => ({
-        body: `${oldPrimary} is the [primary](primary) of [view](view) 0. Close that tab, and leave it closed for this round.`,
+        body: `${oldPrimary} is the [primary](primary) of [view](view) 0. ${oldPrimary}, close your tab and leave it closed until the result appears on the other screens.`,
       }),
       submit: ({ oldPrimary, pizza }: ViewChangeFacts) => ({
         body: `${oldPrimary} is down, but the backups do nothing until a request is pending. Submit ${pizza}, and watch their timers.`,
@@ -135,12 +161,12 @@ export const text = defineText('breakPbftLab', {
       replaced: {
         summary: 'A view change replaced the primary',
         explain: ({ primary, oldPrimary, view }: ViewChangeFacts) =>
-          `The request was not executed in time, so the backups started a [view change](viewChange). Replicas take turns, which made ${primary} the primary of view ${view}. Reopen the tab of ${oldPrimary} for the next round.`,
+          `The request was not executed in time, so the backups started a [view change](viewChange). Replicas take turns, which made ${primary} the primary of view ${view}. ${oldPrimary} is needed again in the next round.`,
       },
       returned: {
         summary: 'The primary came back in time',
         explain: ({ oldPrimary }: ViewChangeFacts) =>
-          `${oldPrimary} returned and ordered the request before the backups timed out. Keep that tab closed until the command commits.`,
+          `${oldPrimary} returned and ordered the request before the backups timed out. Keep the primary’s tab closed until the command commits.`,
       },
     },
   },
@@ -167,14 +193,15 @@ export const text = defineText('breakPbftLab', {
       held: {
         summary: 'Agreement held',
         explain: ({ byzantine }: SecretFacts) =>
-          `${byzantine.join()} was [Byzantine](byzantine), but no two correct replicas executed different requests. Even with [equivocation](equivocation), only one request can get three votes. A replica that executed nothing catches up once the timers run.`,
+          `${byzantine.join()} was [Byzantine](byzantine), but no two correct replicas executed different requests. One replica can send conflicting votes, which is [equivocation](equivocation), but at most one request can get three. Executing nothing is safe, because a replica can catch up later.`,
       },
       violated,
+      silent,
       abandoned,
     },
   },
   collusion: {
-    title: 'Two collude',
+    title: 'Two replicas collude',
     goal: 'The primary and a secret partner try to violate agreement.',
     question: 'What is the worst that two Byzantine replicas of four can do?',
     choices: {
@@ -197,14 +224,15 @@ export const text = defineText('breakPbftLab', {
       held: {
         summary: 'Agreement held this time',
         explain: ({ byzantine }: SecretFacts) =>
-          `${byzantine.join(' and ')} [colluded](collusion), but did not complete two quorums. In every phase, both must send pizza to one correct replica and tea to the other, and all four tabs must stay open.`,
+          `${byzantine.join(' and ')} [colluded](collusion), but did not complete two quorums. Look in the table for the votes that were missing. The next colluders can ask for a hint, and all four tabs must stay open.`,
       },
+      silent,
       abandoned,
     },
   },
   quorums: {
     title: 'Count the quorums',
-    goal: 'Explain why two Byzantine replicas succeed where one fails.',
+    goal: 'Explain why two Byzantine replicas can violate agreement, and one cannot.',
     question: 'Two quorums each contain three of the four replicas. At least how many are in both?',
     choices: {
       none: { label: 'None', reply: 'Two separate quorums would need six replicas.' },
@@ -214,10 +242,11 @@ export const text = defineText('breakPbftLab', {
     steps: {
       choose: () => ({
         body: 'To violate agreement, pizza and tea each need a [quorum](quorum) of three. Anyone in both must vote for both requests. How small can you make the overlap?',
+        continueLabel: 'It cannot get smaller',
       }),
       explain: () => ({
         body: 'Count the votes for tea, and explain the difference to each other.',
-        question: 'Why does one Byzantine replica fail?',
+        question: 'Why can’t one Byzantine replica violate agreement?',
         choices: {
           caught: {
             label: 'The others detect and exclude it',
@@ -237,8 +266,7 @@ export const text = defineText('breakPbftLab', {
     verdicts: {
       explained: {
         summary: 'Two quorums share two replicas',
-        explain: (): string =>
-          'If one replica is Byzantine, the overlap of two [quorums](quorum) includes a correct one, which never votes for both requests. Two Byzantine replicas fill the overlap by themselves. This is quorum intersection: 3f + 1 replicas tolerate f, because quorums share f + 1.',
+        explain: () => conclusion,
       },
     },
   },

@@ -4,20 +4,22 @@ import type { text } from './text.js';
 export const crashRaftLab: typeof text.value = {
   title: 'Raft 다운시키기',
   summary: '탭을 닫고 링크를 끊으면서 Raft 클러스터가 어디까지 버티는지 알아봅니다.',
+  conclusion:
+    'Raft에서는 [과반수](majority)가 저장해야 명령이 커밋되고, 과반수의 표를 얻어야 리더가 됩니다. 두 과반수는 반드시 겹치므로 커밋된 명령은 다운, 파티션, 선거를 거쳐도 남습니다. 과반수가 없으면 Raft는 기다립니다.',
   leader: '리더',
   oldLeader: '이전 리더',
   commit: {
-    title: '리더 찾기',
-    goal: '리더를 찾아 명령을 커밋하세요.',
+    title: '명령 커밋하기',
+    goal: '리더와 팔로워에서 명령을 하나씩 제출하세요.',
     question: '팔로워의 탭에서 명령을 제출하면 어떻게 될까요?',
     choices: {
       itself: { label: '그 팔로워가 직접 복제한다', reply: '엔트리는 리더에서 팔로워로만 흐릅니다.' },
-      viaLeader: { label: '먼저 리더에게 간다', reply: '로그의 위치는 리더만 정합니다.' },
+      viaLeader: { label: '먼저 리더에게 간다', reply: '로그에서 명령의 위치는 리더만 정합니다.' },
       election: { label: '그 팔로워가 선거를 시작한다', reply: '선거는 타임아웃이 나야 시작됩니다.' },
     },
     steps: {
       atLeader: ({ pizza }) => ({
-        body: `노드들이 [리더](leader)를 선출했습니다. 누구의 노드인지 찾아 그 노드에서 ${appendKoreanParticle(pizza, '을/를')} 제출하세요.`,
+        body: `노드들이 [리더](leader)를 선출했습니다. 왕관이 표시된 사람의 화면에서 ${appendKoreanParticle(pizza, '을/를')} 제출하세요.`,
         hint: '리더는 다른 모든 노드에 하트비트를 보냅니다. 제출 버튼은 리더의 화면에만 있습니다.',
       }),
       atFollower: ({ pizza, tea, leader }) => ({
@@ -52,8 +54,8 @@ export const crashRaftLab: typeof text.value = {
       },
     },
     steps: {
-      close: ({ oldLeader }) => ({
-        body: '어느 노드가 다운되어야 선거가 열릴까요? 탭 하나를 정해서 닫으세요.',
+      close: ({ oldLeader, pizza }) => ({
+        body: `새 클러스터에 ${appendKoreanParticle(pizza, '을/를')} 커밋해 두었습니다. 어느 탭을 닫아야 선거가 열릴지 정해서 닫으세요.`,
         hint: `${oldLeader}의 하트비트가 끊기면 팔로워가 선거를 시작합니다.`,
       }),
       elect: ({ oldLeader, majority }) => ({
@@ -72,8 +74,8 @@ export const crashRaftLab: typeof text.value = {
       },
       followerClosed: {
         summary: '팔로워가 다운되어 선거가 없었음',
-        explain: ({ down, oldLeader }) =>
-          `${appendKoreanParticle(down.join(', '), '을/를')} 다운시켰지만 리더는 ${oldLeader}입니다. [하트비트](heartbeat)가 계속 오므로 어느 팔로워도 타임아웃이 나지 않습니다.`,
+        explain: ({ down }) =>
+          `${appendKoreanParticle(down.join(', '), '을/를')} 다운시켰지만 리더가 아니었습니다. 리더의 [하트비트](heartbeat)가 계속 와서 어느 팔로워도 타임아웃이 나지 않았습니다.`,
       },
     },
   },

@@ -10,11 +10,13 @@ export type RaftFacts = NamedFacts<
 export const text = defineText('crashRaftLab', {
   title: 'Crash Raft',
   summary: 'Close tabs and cut links to find out what your Raft cluster survives.',
+  conclusion:
+    'Raft commits a command once a [majority](majority) has stored it, and a leader needs a majority of the votes. Any two majorities share a node, so a committed command survives crashes, partitions and elections. Without a majority, Raft waits.',
   leader: 'leader',
   oldLeader: 'old leader',
   commit: {
-    title: 'Find the leader',
-    goal: 'Find the leader, and commit a command.',
+    title: 'Commit a command',
+    goal: 'Submit one command at the leader, and one at a follower.',
     question: 'What happens to a command that is submitted on a follower’s tab?',
     choices: {
       itself: {
@@ -29,7 +31,7 @@ export const text = defineText('crashRaftLab', {
     },
     steps: {
       atLeader: ({ pizza }: RaftFacts) => ({
-        body: `Your nodes have elected a [leader](leader). Find out whose node it is, and submit ${pizza} there.`,
+        body: `Your nodes have elected a [leader](leader). It has the crown. Submit ${pizza} on that member’s screen.`,
         hint: 'The leader sends heartbeats to all the others. Only its screen has a Submit button.',
       }),
       atFollower: ({ pizza, tea, leader }: RaftFacts) => ({
@@ -41,7 +43,7 @@ export const text = defineText('crashRaftLab', {
       committed: {
         summary: 'Both commands committed',
         explain: ({ leader, majority, count }: RaftFacts) =>
-          `Both commands went to ${leader}, which copied them to the followers. Each was committed once a [majority](majority), ${majority} of ${count} nodes, had stored it. This is log replication.`,
+          `Both commands went to ${leader}’s node, which copied them to the followers. Each was committed once a [majority](majority), ${majority} of ${count} nodes, had stored it. This is log replication.`,
       },
     },
   },
@@ -64,8 +66,8 @@ export const text = defineText('crashRaftLab', {
       },
     },
     steps: {
-      close: ({ oldLeader }: RaftFacts) => ({
-        body: 'Which single crash forces an election? Agree on one tab, and close it.',
+      close: ({ oldLeader, pizza }: RaftFacts) => ({
+        body: `This new cluster has committed ${pizza}. Agree on one tab whose crash forces an election, and close it.`,
         hint: `Followers start an election when the heartbeats from ${oldLeader} stop.`,
       }),
       elect: ({ oldLeader, majority }: RaftFacts) => ({
@@ -84,8 +86,8 @@ export const text = defineText('crashRaftLab', {
       },
       followerClosed: {
         summary: 'A follower crashed, so no election',
-        explain: ({ down, oldLeader }: RaftFacts) =>
-          `You crashed ${down.join(', ')}, but the leader is ${oldLeader}. Its [heartbeats](heartbeat) still arrive, so no follower times out.`,
+        explain: ({ down }: RaftFacts) =>
+          `You crashed ${down.join(', ')}, but not the leader. The leader’s [heartbeats](heartbeat) still arrived, so no follower timed out.`,
       },
     },
   },
@@ -208,7 +210,7 @@ export const text = defineText('crashRaftLab', {
     },
     steps: {
       closeAll: ({ pizza }: RaftFacts) => ({
-        body: `${pizza} is committed. Now everyone closes their tab, and reopens it. Messages are held until every node has crashed.`,
+        body: `This new cluster has committed ${pizza}. Now everyone closes their tab, and reopens it. Messages are held until every node has crashed.`,
         hint: 'Whoever still sees the crash button has not crashed yet.',
       }),
       reopen: ({ pizza, majority }: RaftFacts) => ({

@@ -17,13 +17,13 @@ const crashSteps = {
 const mistimed = {
   tooEarly: {
     summary: '송신자가 너무 일찍 다운됨',
-    explain: ({ tea, sender }: BroadcastFacts) =>
-      `동작 중인 노드 중 아무도 ${appendKoreanParticle(tea, '을/를')} 전달하지 않았으니 불일치가 없습니다. ${appendKoreanParticle(sender, '이/가')} 다운되기 전에 사본 하나를 통과시키세요.`,
+    explain: ({ tea }: BroadcastFacts) =>
+      `동작 중인 노드 중 아무도 ${appendKoreanParticle(tea, '을/를')} 전달하지 않았으니 불일치가 없습니다. 송신자가 다운되기 전에 사본 하나를 통과시키세요.`,
   },
   tooLate: {
     summary: '사본이 모두 도착해 버림',
-    explain: ({ tea, sender }: BroadcastFacts) =>
-      `동작 중인 노드가 모두 ${appendKoreanParticle(tea, '을/를')} 전달해서 이제는 다운되어도 달라질 것이 없습니다. 사본이 대기 중일 때 ${appendKoreanParticle(sender, '이/가')} 다운되어야 합니다.`,
+    explain: ({ tea }: BroadcastFacts) =>
+      `동작 중인 노드가 모두 ${appendKoreanParticle(tea, '을/를')} 전달해서 이제는 다운되어도 달라질 것이 없습니다. 사본이 대기 중일 때 송신자가 다운되어야 합니다.`,
   },
 };
 
@@ -35,6 +35,8 @@ const deliver = () => ({
 export const broadcastLab: typeof text.value = {
   title: '메시지를 끝까지 전하기',
   summary: '송신자를 다운시키고 링크를 끊으면서 브로드캐스트마다 무엇을 보장하는지 알아봅니다.',
+  conclusion:
+    '[최선 노력 브로드캐스트](bestEffortBroadcast)는 송신자가 살아 있어야 모두에게 전달됩니다. 송신자가 다운되어도 [신뢰성 브로드캐스트](reliableBroadcast)는 반드시, [가십](gossip)은 높은 확률로 한 노드가 전달한 메시지를 나머지도 전달합니다. 순서까지 같게 하는 것은 [원자적 브로드캐스트](atomicBroadcast)뿐이며 과반수가 필요합니다.',
   receive: '내 사본 통과시키기',
   sender: '송신자',
   reached: '다운 전에 수신',
@@ -91,7 +93,7 @@ export const broadcastLab: typeof text.value = {
       returned: {
         summary: '송신자가 너무 빨리 돌아옴',
         explain: ({ sender }) =>
-          `[장애 감지기](failureDetector)가 의심하기 전에 ${appendKoreanParticle(sender, '이/가')} 돌아왔습니다. 결과가 나올 때까지 탭을 닫아 두세요.`,
+          `[장애 감지기](failureDetector)가 의심하기 전에 ${appendKoreanParticle(sender, '이/가')} 돌아왔습니다. 결과가 나올 때까지 송신자의 탭을 닫아 두세요.`,
       },
     },
   },

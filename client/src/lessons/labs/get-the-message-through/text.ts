@@ -26,13 +26,13 @@ const crashSteps = {
 const mistimed = {
   tooEarly: {
     summary: 'The sender crashed too early',
-    explain: ({ tea, sender }: BroadcastFacts) =>
-      `No running node has delivered ${tea}, so they all agree. Let a copy through before ${sender} crashes.`,
+    explain: ({ tea }: BroadcastFacts) =>
+      `No running node has delivered ${tea}, so they all agree. Let a copy through before the sender crashes.`,
   },
   tooLate: {
     summary: 'Every copy got through',
-    explain: ({ tea, sender }: BroadcastFacts) =>
-      `Every running node has delivered ${tea}, so a crash changes nothing. ${sender} has to crash while a copy is still waiting.`,
+    explain: ({ tea }: BroadcastFacts) =>
+      `Every running node has delivered ${tea}, so a crash changes nothing. The sender has to crash while a copy is still waiting.`,
   },
 };
 
@@ -44,6 +44,8 @@ const deliver = () => ({
 export const text = defineText('broadcastLab', {
   title: 'Get the message through',
   summary: 'Crash the sender and cut links to find out what each kind of broadcast guarantees.',
+  conclusion:
+    '[Best-effort broadcast](bestEffortBroadcast) depends on the sender. [Reliable broadcast](reliableBroadcast) survives the sender’s crash, and [gossip](gossip) probably does. Only [atomic broadcast](atomicBroadcast) also gives every node the same order, and it needs a majority.',
   receive: 'Let my copy through',
   sender: 'sender',
   reached: 'before the crash',
@@ -106,7 +108,7 @@ export const text = defineText('broadcastLab', {
       returned: {
         summary: 'The sender came back too soon',
         explain: ({ sender }: BroadcastFacts) =>
-          `${sender} was back before any [failure detector](failureDetector) suspected it. Keep the tab closed until the result appears.`,
+          `${sender} was back before any [failure detector](failureDetector) suspected it. Keep the sender’s tab closed until the result appears.`,
       },
     },
   },

@@ -39,7 +39,13 @@ function AssignedLab({ lab, group }: { readonly lab: Lab; readonly group: Curren
   );
   return (
     <StoresProvider stores={simulation?.stores ?? stores}>
-      <LabPage key={simulation} driver={driver} simulation={simulation?.driver} group={group.number} />
+      <LabPage
+        key={simulation}
+        driver={driver}
+        simulation={simulation?.driver}
+        group={group.number}
+        groupRoster={stores.roster}
+      />
     </StoresProvider>
   );
 }

@@ -12,6 +12,7 @@ import { LabPicture } from './LabPicture.js';
 import { createLabView, type LabSource, type LabViewProps } from './lab-view.js';
 import { Play } from './Play.js';
 import { Prediction } from './Prediction.js';
+import { Proceed } from './Proceed.js';
 import { LabSummary, Result } from './Result.js';
 import './lab.css';
 
@@ -23,12 +24,11 @@ export function LabPage(source: LabSource) {
   const { active, progress } = view;
   const { phase, round, step, revision, isSimulated } = progress;
   const hasPicture = (phase === 'play' || phase === 'result') && !isSimulated;
-  const { View, answer } = findStep(active.lab, progress) ?? {};
-  const isTextFirst = View !== undefined && answer === undefined;
+  const isTextFirst = findStep(active.lab, progress)?.View !== undefined;
   const error = active.error.value;
   useLayoutEffect(() => {
     scrollTo({ top: 0 });
-  }, [round, phase]);
+  }, [round, phase, isTextFirst && step?.name]);
   return (
     <main
       class={`lab ${hasPicture ? 'with-picture' : ''} ${isTextFirst ? 'text-first' : ''}`}
@@ -47,6 +47,7 @@ export function LabPage(source: LabSource) {
           )}
         </div>
         {hasPicture && <LabPicture view={view} />}
+        <Proceed view={view} />
       </MalformedRoundBoundary>
     </main>
   );
@@ -64,7 +65,7 @@ function Task({ view }: LabViewProps) {
         <>
           <p class="lab-goal">{round.text().goal}</p>
           <p class="muted" role="status">
-            {text.settingUp}
+            {round.setUp !== undefined && text.settingUp}
           </p>
         </>
       );

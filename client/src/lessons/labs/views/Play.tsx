@@ -30,9 +30,6 @@ export function Play({ view }: LabViewProps) {
   const isTimed = step.durationMs !== undefined;
   const hint = stepText.hint ?? (step.check === undefined || isTimed || step.View ? null : text.defaultHint);
   const chosen = answers[self ?? ''];
-  const isAnswered = self === null || step.answer === undefined || chosen === step.answer;
-  const endsByButton =
-    isAnswered && step.check === undefined && !isTimed && active.playableStep !== undefined;
   return (
     <>
       <div aria-live="polite">
@@ -47,7 +44,12 @@ export function Play({ view }: LabViewProps) {
         onChoose={self === null ? null : (choice) => act(() => active.answer(self, choice, progress))}
       />
       {step.answer !== undefined && chosen !== undefined && (
-        <ChoiceReply choices={stepText.choices ?? {}} chosen={chosen} isCorrect={isAnswered} />
+        <ChoiceReply
+          choices={stepText.choices ?? {}}
+          chosen={chosen}
+          isCorrect={chosen === step.answer}
+          formatCaption={text.yourAnswer}
+        />
       )}
       {shared.progress.pause !== null && (
         <p class="lab-note" role="status">
@@ -62,11 +64,6 @@ export function Play({ view }: LabViewProps) {
             </Button>
           )}
           {self !== null && !view.isPaused && <Moves view={view} self={self} />}
-          {endsByButton && (
-            <Button kind="main" onClick={() => act(() => active.complete({}, progress))}>
-              {text.continue}
-            </Button>
-          )}
         </div>
       )}
       {hint !== null && elapsedMs >= hintAfterMs && (

@@ -20,6 +20,7 @@ export function Prediction({ view }: LabViewProps) {
   return (
     <>
       <p class="lab-goal">{round.text().goal}</p>
+      {round.setUp !== undefined && progress.attemptId > 0 && <p class="muted">{text.newCluster}</p>}
       <StepQuestion
         text={round.text()}
         chosen={chosen}
@@ -37,6 +38,7 @@ export function Prediction({ view }: LabViewProps) {
           </Button>
         </div>
       )}
+      {view.isAlone && progress.attemptId === 0 && <p class="hint">{text.alone}</p>}
       {previous !== undefined && <p class="hint">{text.previous(previous.summary)}</p>}
     </>
   );

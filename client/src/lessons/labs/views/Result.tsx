@@ -9,15 +9,13 @@ import './lab.css';
 /** Shows a round's verdict. The reply to the prediction waits until the round is solved. */
 export function Result({ view }: LabViewProps) {
   const text = labsText.value;
-  const { driver, active, shared, progress, round, act } = view;
+  const { driver, progress, round } = view;
   const outcome = findOutcome(driver.lab, progress);
   if (outcome === undefined) return <p role="alert">{text.unknown}</p>;
   const { isSolved } = outcome;
   const chosen = view.getPrediction();
   const absent = view.absent.filter((node) => progress.players.includes(node));
-  const nextLabel = progress.round < driver.lab.rounds.length ? text.next : text.finish;
-  const proceed = () =>
-    isSolved ? driver.open(progress.round + 1, shared.progress) : active.restart(progress);
+  const { question, choices } = round.text();
   return (
     <>
       <h2 data-verdict={outcome.verdict} class={`lab-verdict ${isSolved ? 'correct' : ''}`}>
@@ -25,39 +23,55 @@ export function Result({ view }: LabViewProps) {
       </h2>
       <StepBody text={{ body: outcome.explain(view.textFacts) }} />
       {isSolved && chosen !== undefined && (
-        <ChoiceReply choices={round.text().choices} chosen={chosen} isCorrect={chosen === round.answer} />
-      )}
-      <AbsentMembers view={view} nodes={absent} />
-      {view.hasControls && (
-        <div class="lab-buttons">
-          <Button kind={absent.length === 0 ? 'main' : 'plain'} onClick={() => act(proceed)}>
-            {isSolved ? nextLabel : text.tryAgain}
-          </Button>
+        <div class="lab-feedback">
+          <p>
+            {question}{' '}
+            {chosen !== round.answer && <strong>{text.answer(choices[round.answer]?.label ?? '')}</strong>}
+          </p>
+          <ChoiceReply choices={choices} chosen={chosen} isCorrect={chosen === round.answer} />
         </div>
       )}
+      {!isSolved && <p class="muted">{text.newClusterOnRetry}</p>}
+      <AbsentMembers view={view} nodes={absent} />
     </>
   );
 }
 
-/** Lists the outcome of every round of a finished lab. */
-export function LabSummary({ view: { driver, progress, hasControls, getPrediction, act } }: LabViewProps) {
+/** Shows a finished lab's conclusion, and the outcome, question and answer of every round that was played. */
+export function LabSummary({ view }: LabViewProps) {
   const text = labsText.value;
+  const { driver, progress, hasControls, getPrediction, act } = view;
   return (
-    <ol class="lab-summary">
-      {driver.lab.rounds.map((round, i) => (
-        <li key={i}>
-          <p>
-            <strong>{round.text().title}</strong>
-            {findOutcome(driver.lab, progress, i + 1)?.summary ?? text.skipped}
-            {getPrediction(i + 1) === round.answer && <small>{text.predictedCorrectly}</small>}
-          </p>
-          {hasControls && (
-            <Button kind="quiet" onClick={() => act(() => driver.open(i + 1, progress))}>
-              {text.playAgain}
-            </Button>
-          )}
-        </li>
-      ))}
-    </ol>
+    <>
+      <StepBody text={{ body: driver.lab.text.value.conclusion }} />
+      <ol class="lab-summary">
+        {driver.lab.rounds.map((round, i) => {
+          const { title, question, choices } = round.text();
+          const outcome = findOutcome(driver.lab, progress, i + 1);
+          const answer = choices[round.answer];
+          return (
+            <li key={i}>
+              <p>
+                <strong>{title}</strong>
+                {outcome?.summary ?? text.skipped}
+              </p>
+              {hasControls && (
+                <Button kind="quiet" onClick={() => act(() => driver.open(i + 1, progress))}>
+                  {text.playAgain}
+                </Button>
+              )}
+              {outcome !== undefined && answer !== undefined && (
+                <p class="lab-takeaway">
+                  <span class="muted">{question}</span>
+                  {text.answer(answer.label)} {answer.reply}
+                  {getPrediction(i + 1) === round.answer && <small>{text.predictedCorrectly}</small>}
+                </p>
+              )}
+            </li>
+          );
+        })}
+      </ol>
+      {!view.isAlone && view.member !== null && <p class="hint">{text.whatFollows}</p>}
+    </>
   );
 }

@@ -10,13 +10,17 @@ export type LabSource = {
   /** Plays the round on this page alone, if the group has too few members for it. */
   readonly simulation?: LabDriver | undefined;
   readonly group?: number;
+  readonly groupRoster?: Stores['roster'];
 };
 
 export type LabView = ReturnType<typeof createLabView>;
 export type LabViewProps = { readonly view: LabView };
 
 /** Collects what the parts of a lab's page display. `shared` is the group's state, and `progress` the round in play. */
-export function createLabView({ roster, navigation, commands }: Stores, { driver, simulation }: LabSource) {
+export function createLabView(
+  { roster, navigation, commands }: Stores,
+  { driver, simulation, groupRoster }: LabSource,
+) {
   const active = simulation ?? driver;
   const shared = driver.store.read();
   const { progress, cluster } = active;
@@ -47,7 +51,9 @@ export function createLabView({ roster, navigation, commands }: Stores, { driver
     /** The facts as the round's text takes them. The round's definition has checked their type. */
     textFacts: markUpFacts(progress.facts, (id) => roster.tab(id) && roster.nameOf(id)) as never,
     getPrediction: (round = progress.round) => getPredictions(shared.answers, round)[member ?? ''],
-    formatNames: (nodes: readonly NodeId[]) => nodes.map((node) => roster.nameOf(node)).join(', '),
+    /** Lists members of the group. During a simulation, `roster` has only the simulated nodes. */
+    formatNames: (nodes: readonly NodeId[]) =>
+      nodes.map((node) => (groupRoster ?? roster).nameOf(node)).join(', '),
     act: (action: () => Promise<unknown>) => commands.act(action),
   };
 }
