@@ -40,6 +40,7 @@ function listAttacks(
     { kind: 'answer', node: attacker.id, question: 'lunch', choice: 'tea' },
     { kind: 'join', node: attacker.id, group: key.number },
     { kind: 'join', node: victim.id, group: key.number + 1 },
+    { kind: 'requestLesson', request: 'next', revision: 0 },
     { kind: 'pauseGroups', paused: true },
     { kind: 'assign', start: null },
   ];
@@ -53,7 +54,7 @@ function listAttacks(
   const version = nextBoolean(random, 0.5) ? maxCounter : document.version + 1;
   signGroupDocument(
     attacker.signer,
-    key,
+    { ...key, progress: 0 },
     { ...document, version, runs: stopRuns(document.runs) },
     (signed) => {
       const message = {

@@ -21,6 +21,8 @@ export type GroupKey = v.InferOutput<typeof GroupKeySchema>;
 const GroupDocumentSchema = v.object({
   ...v.pick(RoomDocumentSchema, ['host', 'version', 'changes', 'speed', 'runs', 'poll', 'lesson']).entries,
   ...GroupKeySchema.entries,
+  /** The number of changes to `lab` or `lesson`. */
+  progress: CounterSchema,
   lab: v.nullable(LabProgressSchema),
   answers: GroupAnswersSchema,
 });
@@ -55,7 +57,7 @@ export function createGroupVersion({ host, speed }: RoomDocument, key: GroupKey)
     signed: null,
     signer: host,
     digest: '',
-    document: { ...key, ...activity, host, version: 0, changes: [] },
+    document: { ...key, ...activity, host, version: 0, progress: 0, changes: [] },
   };
 }
 
@@ -77,12 +79,18 @@ export function verifyGroupSignature(
 /** Signs the group's part of a combined document. Calls `done` with null if signing fails. */
 export function signGroupDocument(
   signer: Signer,
-  key: GroupKey,
+  header: GroupKey & Pick<GroupDocument, 'progress'>,
   { host, version, changes, speed, runs, poll, lesson, group }: RoomDocument,
   done: (signed: SignedGroupDocument | null) => void,
 ): void {
   const body = encodeValue({
-    ...{ ...key, host, version, changes, speed, poll, lesson },
+    ...header,
+    host,
+    version,
+    changes,
+    speed,
+    poll,
+    lesson,
     runs: runs
       .slice(-maxRunsInGroup)
       .map((run) => (run.protocol === 'custom' ? { ...run, options: {} } : run)),
@@ -96,9 +104,9 @@ export function signGroupDocument(
 
 /** Returns a positive number if `a` takes precedence over `b`, and 0 only if they are identical. */
 export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVersion): number {
-  // Progress in a lab comes first, because the members who made it may have reloaded and cannot reapply it.
+  // Progress comes first, because the members who made it may have reloaded and cannot reapply it.
   return (
-    (a.document.lab?.revision ?? 0) - (b.document.lab?.revision ?? 0) ||
+    a.document.progress - b.document.progress ||
     a.document.version - b.document.version ||
     compareIds(a.signer, b.signer) ||
     compareIds(a.digest, b.digest)

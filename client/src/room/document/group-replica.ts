@@ -52,8 +52,9 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const version = decodeGroupVersion(signed);
     if (!isSameGroup(version.document, this.key) || version.document.host !== this.room.document.host)
       throw new InvalidDocumentVersionError('it belongs to another group');
+    const { version: number, progress, lab } = version.document;
     // A member could otherwise use up the numbers. The clock is a limit that correct tabs never reach, and that rises.
-    if (Math.max(version.document.version, version.document.lab?.revision ?? 0) > this.#dateMs())
+    if (Math.max(number, progress, lab?.revision ?? 0) > this.#dateMs())
       throw new InvalidDocumentVersionError('its version number is too high');
     // This is no sign of forgery: the sender may know of a change in the seating that this tab has yet to receive.
     return isController(this.combine(version), version.signer) ? version : null;
@@ -61,11 +62,13 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
 
   protected override sign(
     signer: Signer,
-    _base: GroupDocumentVersion,
+    { document: before }: GroupDocumentVersion,
     { document }: AppliedChange,
     done: (version: GroupDocumentVersion | null) => void,
   ): void {
-    signGroupDocument(signer, this.key, document, (signed) => done(signed && decodeOrWarn(signed)));
+    const hasProgressed = document.lesson !== before.lesson || document.group?.lab !== before.lab;
+    const header = { ...this.key, progress: before.progress + Number(hasProgressed) };
+    signGroupDocument(signer, header, document, (signed) => done(signed && decodeOrWarn(signed)));
   }
 }
 

@@ -103,6 +103,25 @@ describe('a group', () => {
     expect(quorate.room().poll?.counts?.last).toEqual([2, 1]);
   });
 
+  test('keeps its place in a lesson when a member who missed it has made more changes alone', async () => {
+    const { sim, one } = await startTwoGroups({ kind: 'lesson', id: 'leader-election' });
+    const [outdated, others] = [at(one, 0), one.slice(1)];
+    outdated.close();
+    await sim.waitFor(at(one, 1).quorate.setLesson({ id: 'leader-election', status: 'waiting', scenes: [] }));
+    sim.advance(500);
+    for (const tab of others) tab.close();
+    outdated.open();
+    sim.advance(3_000);
+    for (const choice of ['a', 'b', 'c']) await sim.waitFor(outdated.quorate.groups.answer('lunch', choice));
+    for (const tab of others) tab.open();
+    sim.advance(3_000);
+    for (const { quorate } of one)
+      expect(quorate.room()).toMatchObject({
+        lesson: { status: 'waiting' },
+        group: { answers: [{ choice: 'c' }] },
+      });
+  });
+
   test('is coordinated by its first visible member that responds', async () => {
     const { sim, one } = await startTwoGroups(lab);
     const coordinator = () => at(one, 2).quorate.room().group?.coordinator;
