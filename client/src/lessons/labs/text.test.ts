@@ -9,7 +9,7 @@ const facts = new Proxy({}, { get: () => Object.assign(['Ada'], { replace: () =>
 
 afterAll(() => setLanguage('en'));
 
-describe.each(Object.entries(labs))('the lab %s', (_, { rounds }) => {
+describe.each(Object.entries(labs))('the lab %s', (_, { rounds, text }) => {
   it.each(languageCodes)(
     'has text in %s for every step and verdict, with valid glossary links',
     async (code) => {
@@ -18,6 +18,7 @@ describe.each(Object.entries(labs))('the lab %s', (_, { rounds }) => {
         const { choices, steps, verdicts } = round.text();
         expect(choices).toHaveProperty(round.answer);
         const bodies = [
+          text.value.conclusion,
           ...Object.keys(round.steps).map((name) => steps[name]?.(facts).body),
           ...Object.keys(round.verdicts).map((name) => verdicts[name]?.explain(facts)),
         ];

@@ -87,7 +87,7 @@ function BestAttack({ facts, count }: Pick<RoundViewProps, 'facts'> & { readonly
       sets={sets}
       a={describe(requests[0], sets.onlyA.length + count)}
       b={describe(requests[1], sets.onlyB.length + count)}
-      bothTitle={overlapText.value.votedTwice}
+      bothTitle={figure.votesTwice}
       labels={{ nameOf, isKnownByzantine: (node) => sets.both.includes(node) }}
     />
   );

@@ -96,6 +96,7 @@ export const breakPbftLab: typeof text.value = {
     inBoth: (count) => `양쪽 모두: ${count}개`,
     leaveOut: (request) => `${request} 정족수에서 뺄 레플리카:`,
     bestAttack: (count) => (count === 1 ? '혼자일 때 최선의 공격' : '둘일 때 최선의 공격'),
+    votesTwice: '양쪽에 모두 투표',
     suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),
   },
   commit: {

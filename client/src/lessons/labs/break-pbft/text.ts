@@ -98,6 +98,7 @@ export const text = defineText('breakPbftLab', {
     inBoth: (count: number) => `In both: ${count}`,
     leaveOut: (request: string) => `Leave out of the quorum for ${request}:`,
     bestAttack: (count: number): string => (count === 1 ? 'Best attack alone' : 'Best attack together'),
+    votesTwice: 'Votes for both',
     suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),
   },
   commit: {

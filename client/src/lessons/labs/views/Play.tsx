@@ -43,13 +43,15 @@ export function Play({ view }: LabViewProps) {
         chosen={chosen}
         onChoose={self === null ? null : (choice) => act(() => active.answer(self, choice, progress))}
       />
-      {step.answer !== undefined && chosen !== undefined && (
-        <ChoiceReply
-          choices={stepText.choices ?? {}}
-          chosen={chosen}
-          isCorrect={chosen === step.answer}
-          formatCaption={text.yourAnswer}
-        />
+      {step.answer !== undefined && stepText.choices !== undefined && chosen !== undefined && (
+        <div key={chosen} ref={scrollToReply} class="lab-reply">
+          <ChoiceReply
+            choices={stepText.choices}
+            chosen={chosen}
+            isCorrect={chosen === step.answer}
+            formatCaption={text.yourAnswer}
+          />
+        </div>
       )}
       {shared.progress.pause !== null && (
         <p class="lab-note" role="status">
@@ -74,6 +76,11 @@ export function Play({ view }: LabViewProps) {
       {self !== null && !view.isSolo && mayClose({ view, self }) && <HowToReturn view={view} self={self} />}
     </>
   );
+}
+
+/** Waits for the next frame, because the buttons below the reply have yet to be laid out. */
+function scrollToReply(element: HTMLElement | null): void {
+  requestAnimationFrame(() => element?.scrollIntoView({ block: 'nearest' }));
 }
 
 function mayClose({ view: { active }, self }: PlayerProps): boolean {

@@ -1,10 +1,14 @@
 import { getOwn } from '@quorate/shared/core';
+import { useEffect, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import type { LabDriver } from '../driver.js';
 import { findOutcome, findStep, getReadiness, type Intent, isAwaitingPlayers } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
 import './lab.css';
+
+/** Time before a member can skip the wait, so that a double tap does not skip it. */
+const skipAfterMs = 2_000;
 
 /** Shows the buttons that leave a result, or a step that waits for the players. */
 export function Proceed({ view }: LabViewProps) {
@@ -47,19 +51,14 @@ function ReadyButtons({ view, target, label, canReplay = false }: ReadyProps) {
   const isReplayed = replaying.length > 0;
   const isWaiting = member !== null && ready.includes(member);
   const replayLabel = view.isSolo ? text.playAgain : text.playWithNewRoles;
-  // The status takes the place of the main button, so that a double tap does not skip the wait.
   return (
     <div class="lab-proceed">
       {isReplayed && <p role="status">{text.replayRequested(view.formatNames(replaying))}</p>}
       {isWaiting ? (
-        <>
-          <Button kind="quiet" onClick={() => view.act(() => target.proceed(progress))}>
-            {text.continueAnyway}
-          </Button>
-          <p class="lab-waiting" role="status">
-            {isAnonymous ? text.waitingForAll : text.waitingFor(view.formatNames(awaited))}
-          </p>
-        </>
+        <Waiting
+          status={isAnonymous ? text.waitingForAll : text.waitingFor(view.formatNames(awaited))}
+          onSkip={() => view.act(() => target.proceed(progress))}
+        />
       ) : (
         <div class="lab-buttons">
           {canReplay && !isReplayed && <Button onClick={() => choose('replay')}>{replayLabel}</Button>}
@@ -67,6 +66,24 @@ function ReadyButtons({ view, target, label, canReplay = false }: ReadyProps) {
             {isReplayed ? replayLabel : label}
           </Button>
         </div>
+      )}
+    </div>
+  );
+}
+
+function Waiting({ status, onSkip }: { readonly status: string; readonly onSkip: () => void }) {
+  const [canSkip, setCanSkip] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setCanSkip(true), skipAfterMs);
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    <div class="lab-aside lab-waiting">
+      <p role="status">{status}</p>
+      {canSkip && (
+        <Button kind="quiet" onClick={onSkip}>
+          {labsText.value.continueAnyway}
+        </Button>
       )}
     </div>
   );
