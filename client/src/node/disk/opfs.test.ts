@@ -84,6 +84,13 @@ describe('the OPFS disk', () => {
     expect(await openLog((await openDisk('node')).disk)).toEqual([1]);
   });
 
+  it('looks up its directory while it is idle, so that a private window keeps it', async () => {
+    await openDisk('node');
+    const lookUp = vi.spyOn(await navigator.storage.getDirectory(), 'getDirectoryHandle');
+    await vi.advanceTimersByTimeAsync(5 * 60_000);
+    expect(lookUp).toHaveBeenCalled();
+  });
+
   it('fails a write of which only a part fits on the device', async () => {
     const { disk } = await openDisk('node');
     await openLog(disk);

@@ -16,6 +16,11 @@ const defaultHeldTimeoutMs = 2_000;
  * exists in OPFS is opened without a timeout, because there is nothing to fall back to.
  */
 const opfsTimeoutMs = 5_000;
+/**
+ * The interval at which an open disk looks up its directory. In a private window, Chromium discards the directory
+ * tree after ten minutes without a lookup, even if files are open. A reloaded tab would then be a new node.
+ */
+const keepAliveMs = 60_000;
 
 /** Returns whether this worker has the API for synchronous file access, which needs a secure context. */
 export function hasOpfsApi(): boolean {
@@ -41,7 +46,9 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
     throw error instanceof DiskError ? error : new DiskError('io', 'the disk could not be opened', error);
   });
   const files: WalFiles = [walFile(handles[0]), walFile(handles[1])];
+  const keepAlive = setInterval(lookUpDirectory, keepAliveMs);
   const release = (): void => {
+    clearInterval(keepAlive);
     for (const handle of handles) handle.close();
   };
   try {
@@ -72,6 +79,13 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
     release();
     throw error instanceof DiskError ? error : new DiskError('io', 'the disk could not be read', error);
   }
+}
+
+function lookUpDirectory(): void {
+  navigator.storage
+    .getDirectory()
+    .then((storage) => storage.getDirectoryHandle(opfsRootName))
+    .catch((cause: unknown) => console.warn('The directory of the disk could not be read:', cause));
 }
 
 type Handles = readonly [FileSystemSyncAccessHandle, FileSystemSyncAccessHandle];
