@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import type { RejectedRoomUpdate } from '../../api/types.js';
 import { useNavigation, useRoom, useRoster } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -19,7 +20,7 @@ const seenRejectionCount = signal(0);
 export function RejectedUpdatesBadge() {
   const navigation = useNavigation();
   const text = roomControlText.value;
-  const count = useRejectedRoomUpdates().reduce((sum, entry) => sum + entry.count, 0);
+  const count = countAlarms(useRejectedRoomUpdates());
   if (count === 0) return null;
   const hasUnseen = count > seenRejectionCount.value;
   return (
@@ -36,6 +37,11 @@ export function RejectedUpdatesBadge() {
   );
 }
 
+/** Counts the rejections that deserve attention. An outdated version does no harm, and any slow phone can send one. */
+function countAlarms(entries: readonly RejectedRoomUpdate[]): number {
+  return entries.reduce((sum, { kind, count }) => sum + (kind === 'older' ? 0 : count), 0);
+}
+
 /** Returns the rejected updates to the room's shared settings, oldest first. */
 function useRejectedRoomUpdates() {
   const room = useRoom();
@@ -47,7 +53,7 @@ export function RejectedUpdatesList() {
   const roster = useRoster();
   const text = rejectedUpdatesText.value;
   const entries = useRejectedRoomUpdates();
-  const count = entries.reduce((sum, entry) => sum + entry.count, 0);
+  const count = countAlarms(entries);
   useEffect(() => {
     seenRejectionCount.value = count;
   }, [roster, count]);
