@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -29,6 +29,8 @@ const gzip: Plugin = {
     );
     for (const name of readdirSync(dir, { recursive: true, encoding: 'utf8' })) {
       if (!/\.(?:js|css|html|wasm)$/.test(name)) continue;
+      // Several builds write to one folder. An asset's name includes its hash, so an existing copy is up to date.
+      if (path.dirname(name) === 'assets' && existsSync(path.join(dir, `${name}.gz`))) continue;
       const bytes = readFileSync(path.join(dir, name));
       const compressed = firstDownload.includes(name)
         ? await zopfli.gzipAsync(bytes, { numiterations: 5 })
