@@ -26,6 +26,8 @@ export type LabProgress = {
   readonly facts: Facts;
   /** Null unless a member has paused the round. `resumesRun` is false if the run was paused already. */
   readonly pause: { readonly resumesRun: boolean } | null;
-  /** The name of each round's latest verdict, or null if it has none. */
+  /** The name of the current attempt's verdict, or null until it has one. */
+  readonly verdict: string | null;
+  /** The name of each round's latest verdict, or null if it has none. A lost replay leaves a round solved. */
   readonly verdicts: readonly (string | null)[];
 };

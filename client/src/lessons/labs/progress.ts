@@ -5,7 +5,15 @@ import type { Lab, LabStep, Round, StepResult } from './lab.js';
 
 /* Pure queries and transitions of a `LabProgress`. The transitions leave its revision unchanged. */
 
-const noAttempt = { players: [], isSimulated: false, run: null, step: null, facts: {}, pause: null } as const;
+const noAttempt = {
+  players: [],
+  isSimulated: false,
+  run: null,
+  step: null,
+  facts: {},
+  pause: null,
+  verdict: null,
+} as const;
 
 /** The progress of a group that has recorded none. */
 export const initialProgress: LabProgress = {
@@ -30,10 +38,10 @@ export function findStep(lab: Lab, progress: LabProgress): LabStep | undefined {
   return progress.step === null ? undefined : getOwn(getRound(lab, progress).steps, progress.step.name);
 }
 
-/** Returns the latest verdict of a round, by default the current one, with its text in the current language. */
-export function findOutcome(lab: Lab, progress: LabProgress, round = progress.round) {
-  const definition = lab.rounds[round - 1];
-  const verdict = progress.verdicts[round - 1] ?? '';
+/** Returns the verdict of a round or, by default, of the current attempt, with its text in the current language. */
+export function findOutcome(lab: Lab, progress: LabProgress, round?: number) {
+  const definition = lab.rounds[(round ?? progress.round) - 1];
+  const verdict = (round === undefined ? progress.verdict : progress.verdicts[round - 1]) ?? '';
   const text = definition && getOwn(definition.text().verdicts, verdict);
   return text && { ...text, verdict, isSolved: definition?.verdicts[verdict] === 'solved' };
 }
@@ -138,11 +146,13 @@ export function completeStep(lab: Lab, progress: LabProgress, result: StepResult
   const updated = addFacts(progress, result.facts);
   if (result.verdict === undefined && name !== undefined)
     return { ...updated, phase: 'play', step: { name, isReady: round.steps[name]?.enter === undefined } };
-  const verdict = result.verdict ?? Object.keys(round.verdicts)[0];
+  const verdict = result.verdict ?? Object.keys(round.verdicts)[0] ?? '';
+  const isLostReplay =
+    round.verdicts[verdict] === 'lost' && findOutcome(lab, progress, progress.round)?.isSolved;
   const verdicts = lab.rounds.map(
-    (_, i) => (i + 1 === progress.round ? verdict : progress.verdicts[i]) ?? null,
+    (_, i) => (i + 1 === progress.round && !isLostReplay ? verdict : progress.verdicts[i]) ?? null,
   );
-  return { ...updated, phase: 'result', step: null, verdicts };
+  return { ...updated, phase: 'result', step: null, verdict, verdicts };
 }
 
 export function addFacts(progress: LabProgress, added: StepResult['facts'] = {}): LabProgress {

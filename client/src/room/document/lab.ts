@@ -21,5 +21,6 @@ export const LabProgressSchema = v.object({
   step: v.nullable(v.object({ name: NameSchema, isReady: v.boolean() })),
   facts: FactsSchema,
   pause: v.nullable(v.object({ resumesRun: v.boolean() })),
+  verdict: v.nullable(NameSchema),
   verdicts: v.pipe(v.array(v.nullable(NameSchema)), v.maxLength(maxRounds)),
 });
