@@ -45,7 +45,7 @@ test.describe('a page that has not joined a room', () => {
       await expect(page.getByRole('alert'), search).toContainText(message);
       expect(await new Tab(page).errorCodeOf('quorate.room()')).toBe('not-in-room');
       await page.getByRole('link', { name: 'Home page' }).click();
-      await expect(page.getByRole('heading', { name: 'Join a class' })).toBeVisible();
+      await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
     }
   });
 

@@ -103,6 +103,8 @@ test('students choose their table, and the projector follows the teacher to the 
   await expect(projector.locator('.group-row')).toContainText('Round 3');
   await press(teacher, 'Compare results');
   await expect(projector.locator('.class-prediction')).toHaveText([/0$/, /3$/, /0$/]);
+  await press(teacher, 'Reveal the answer');
+  await expect(projector.getByText('✓ correct')).toBeVisible();
   await press(teacher, 'Round 2');
   await expect(projector.getByText('Crash Raft · Round 2')).toBeVisible();
 

@@ -8,7 +8,7 @@ import { getCurrentGroup, getRoomInfo, isHost, isSpectator } from './room.js';
 export type ViewName = 'lobby' | 'cluster' | 'my-node';
 
 /** One group's screen, or the comparison of the groups' results for one question. Both are numbered from 1. */
-export type GroupPage = { readonly name: 'group' | 'results'; readonly number: number };
+export type GroupPage = { readonly name: 'group' | 'results' | 'answer'; readonly number: number };
 
 const panelKey = 'quorate.panel';
 /** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */

@@ -96,3 +96,9 @@ export function getPresets(room: OptionalRoom): SuggestedCommandValues {
 export function canTypeFreely(room: OptionalRoom): boolean {
   return room === null || getPresets(room).allowFreeText || canManageRoom(room);
 }
+
+/** Returns whether the room is a single group that includes the host, and so needs no group number. */
+export function isStudyGroup(room: RoomSignals | null): boolean {
+  const work = getRoomInfo(room)?.groupWork;
+  return work?.includesHost === true && work.groups.length <= 1;
+}

@@ -6,7 +6,8 @@ import { ActionButton } from '../../screens/actions/action.js';
 import { Legend } from '../../screens/cluster/diagram/Legend.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
 import { StoresProvider, useStores } from '../../stores/index.js';
-import { getRoomInfo, getRoomLesson, isTeacher } from '../../stores/room.js';
+import { getCurrentGroup, getRoomInfo, getRoomLesson, isStudyGroup, isTeacher } from '../../stores/room.js';
+import { groupText } from '../../stores/text.js';
 import type { Scene } from '../lesson.js';
 import { SceneView } from '../player/SceneView.js';
 import { LessonHeading, StepBody, useStepText } from '../player/StepView.js';
@@ -88,12 +89,14 @@ function UnknownLesson() {
 /** Shows the lesson on a laptop or phone, with controls for the teacher or the group, and poll choices for a student. */
 function TabLesson({ lesson }: Props) {
   const { room } = useStores();
+  const group = getCurrentGroup(room);
+  const groupName = group === null || isStudyGroup(room) ? undefined : groupText.value.name(group.number);
   const { entry, scenes, scene } = lesson;
   const isWatching = !isTeacher(room) && scene !== undefined && !isPollOpen(lesson) && !isLastStep(lesson);
   return (
     <main class="lesson">
       <div class="panel lesson-text">
-        <LessonHeading entry={entry} step={scenes.length} />
+        <LessonHeading entry={entry} step={scenes.length} groupName={groupName} />
         {lesson.isSimulated === true && <p class="muted">{classroomText.value.isSimulated}</p>}
         <LessonNotices lesson={lesson} />
         <TaskPrompt lesson={lesson} />

@@ -23,7 +23,7 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
   const isLed = lesson.group === undefined;
   return (
     <>
-      <Menu title="⋯" label={text.menu}>
+      <Menu title={isLed ? '⋯' : text.menuTitle} label={text.menu}>
         {isLed && <StepPanelSelect lesson={lesson} />}
         <ActionButton action={createRepeatAction(lesson)} />
         <ActionButton action={createSkipAction(lesson)} />

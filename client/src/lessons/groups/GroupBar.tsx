@@ -2,7 +2,7 @@ import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
-import { canManageRoom, getHostName, getRoomLesson } from '../../stores/room.js';
+import { canManageRoom, getHostName, getRoomLesson, isStudyGroup } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { endActivity, restartCluster, showOverview, toggleAllPaused } from './actions.js';
@@ -29,22 +29,23 @@ export function GroupBar({ group, assignment: { activity, paused } }: Props) {
         <nav class="group-bar" aria-label={groupText.value.name(group.number)}>
           {hasControls && <ActionButton action={showOverview} />}
           <p>
-            <strong>{groupText.value.name(group.number)}</strong>{' '}
+            {!isStudyGroup(room) && <strong>{groupText.value.name(group.number)}</strong>}{' '}
             <span class="muted">{formatMemberNames(room, group.members)}</span>
           </p>
           {isFree && isRunActive(cluster) && <ActionButton action={restartCluster} />}
         </nav>
       )}
       {paused && (
-        <div class="prompt" role="status">
+        <div class={group.own ? 'prompt group-paused' : 'prompt'} role="status">
           <strong>
             <PauseIcon /> {groupText.value.pausedBy(getHostName(room))}
           </strong>
+          {group.own && !canManageRoom(room) && <span>{text.lookUp}</span>}
           {hasControls && <ActionButton action={toggleAllPaused} />}
         </div>
       )}
       {offersNext && (
-        <div class="group-bar">
+        <div class="group-bar next-activity">
           <ActionButton action={{ ...endActivity, label: () => text.chooseNext, kind: () => 'main' }} />
         </div>
       )}

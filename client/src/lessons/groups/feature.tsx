@@ -66,7 +66,10 @@ function renderPage(stores: Stores): JSX.Element | false {
   if (group !== null) return assignment.activity.kind === 'protocol' && <StoppedCluster />;
   if (!isSupervising(stores)) return <GroupLobby work={work} />;
   const page = navigation.groupPage.value;
-  if (page?.name === 'results') return <ResultsPage activity={assignment.activity} shown={page.number} />;
+  if (page !== null && page.name !== 'group')
+    return (
+      <ResultsPage activity={assignment.activity} shown={page.number} isRevealed={page.name === 'answer'} />
+    );
   return <Overview assignment={assignment} />;
 }
 

@@ -21,7 +21,7 @@ export function followGroupPage(stores: PageStores): () => void {
   const findProjected = (): GroupPage | null => {
     const { name, data } = getRoomInfo(room)?.projectorPanel ?? {};
     const number = Number(data);
-    if (name === 'results') return { name, number };
+    if (name === 'results' || name === 'answer') return { name, number };
     return name === 'group' && getGroups(room).some((group) => group.number === number)
       ? { name, number }
       : null;

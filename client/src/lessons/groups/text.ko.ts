@@ -7,6 +7,7 @@ export const groups: typeof groupsText.value = {
   allGroups: '전체 그룹',
   pauseAll: '모두 일시정지',
   resumeAll: '모두 재개',
+  lookUp: '앞을 봐 주세요.',
   compare: '결과 비교',
   more: '더 보기',
   moveStudents: '학생 옮기기…',

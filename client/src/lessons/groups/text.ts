@@ -7,6 +7,7 @@ export const groupsText = defineText('groups', {
   allGroups: 'All groups',
   pauseAll: 'Pause all',
   resumeAll: 'Resume all',
+  lookUp: 'Please look up.',
   compare: 'Compare results',
   more: 'More',
   moveStudents: 'Move students…',

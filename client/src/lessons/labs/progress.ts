@@ -46,13 +46,6 @@ export function findOutcome(lab: Lab, progress: LabProgress, round?: number) {
   return text && { ...text, verdict, isSolved: definition?.verdicts[verdict] === 'solved' };
 }
 
-/** Returns whether the group is in trouble if its cluster has no quorum at this point. */
-export function isQuorumExpected(lab: Lab, progress: LabProgress): boolean {
-  return (
-    progress.phase === 'play' && progress.run !== null && findStep(lab, progress)?.mayLoseQuorum !== true
-  );
-}
-
 /** Returns the `question` under which a round's predictions are recorded. */
 export function getPredictionKey(round: number): string {
   return `predict/${round}`;

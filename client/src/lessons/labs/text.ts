@@ -18,6 +18,8 @@ export const labsText = defineText('labs', {
   alone: 'You play every member in a simulation. To play with friends, start a study group on the home page.',
   newCluster: 'This round starts a new cluster. Nothing carries over from the last one.',
   newClusterOnRetry: 'Trying again starts a new cluster, so check who has which role.',
+  reopened:
+    'The round has to start again. This happens when a member loses their connection, or the host moves the group.',
   settingUp: 'Starting a new cluster…',
   retrying: (error: string) => `${error} Retrying…`,
   latecomer:

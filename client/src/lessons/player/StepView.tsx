@@ -16,14 +16,23 @@ export function useStepText(lesson: Lesson): (scene: Scene) => StepText {
 }
 
 /** Shows a lesson's place in the course, its title and the current step's number. */
-export function LessonHeading({ entry, step }: { readonly entry: CourseEntry; readonly step: number }) {
+export function LessonHeading({
+  entry,
+  step,
+  groupName,
+}: {
+  readonly entry: CourseEntry;
+  readonly step: number;
+  readonly groupName?: string | undefined;
+}) {
   const text = playerText.value;
   const { lesson, unit, number } = entry;
   const stepNames = Object.keys(lesson.steps);
   return (
     <div class="lesson-heading">
       <p class="muted">
-        {text.place(unitsText.value[unit].title, number, Object.keys(units[unit].lessons).length)}
+        {groupName ??
+          text.place(unitsText.value[unit].title, number, Object.keys(units[unit].lessons).length)}
       </p>
       <h1>{lesson.text.value.title}</h1>
       <div class="lesson-progress" role="img" aria-label={text.step(step, stepNames.length)}>

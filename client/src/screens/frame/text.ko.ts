@@ -18,7 +18,7 @@ export const views: typeof viewsText.value = {
 };
 
 export const topBar: typeof topBarText.value = {
-  tagline: '탭 하나가 노드 하나입니다.',
+  tagline: '탭이 곧 노드',
   writeProtocol: '프로토콜 작성하기',
   allLessons: '레슨 목록',
   menu: '메뉴',

@@ -13,7 +13,7 @@ export const home: typeof homeText.value = {
   cancel: '취소',
   learnAlone: '혼자 공부하기',
   name: '이름',
-  joinTitle: '수업에 들어가기',
+  joinTitle: '방에 들어가기',
   code: '방 코드 또는 링크',
   codeHint: 'maple-otter-42',
   joinButton: '들어가기',

@@ -13,7 +13,7 @@ export const homeText = defineText('home', {
   cancel: 'Cancel',
   learnAlone: 'Learn on your own',
   name: 'Your name',
-  joinTitle: 'Join a class',
+  joinTitle: 'Join a room',
   code: 'Room code or link',
   codeHint: 'maple-otter-42',
   joinButton: 'Join',

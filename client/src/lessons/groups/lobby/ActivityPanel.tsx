@@ -32,6 +32,7 @@ export function ActivityPanel({ work }: Props) {
       {labActivities.map((activity) => (
         <LabOption key={getActivityKey(activity)} activity={activity} />
       ))}
+      <p class="hint">{text.duration}</p>
       <OtherActivitySelect />
       {chosen.kind === 'protocol' && <Slot name="startOptions" />}
       {!work.includesHost && <SeatingOptions work={work} />}

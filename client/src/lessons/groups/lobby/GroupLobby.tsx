@@ -5,7 +5,7 @@ import { InvitePanel } from '../../../screens/lobby/invite/InvitePanel.js';
 import { lobbyText } from '../../../screens/lobby/text.js';
 import { KeepScreenOnHint, LeaveButton } from '../../../screens/lobby/WaitingPanel.js';
 import { useRoom } from '../../../stores/index.js';
-import { canManageRoom, getHostName, getOwnGroup } from '../../../stores/room.js';
+import { canManageRoom, getHostName, getOwnGroup, isStudyGroup } from '../../../stores/room.js';
 import { groupText } from '../../../stores/text.js';
 import { formGroups, joinGroup } from '../actions.js';
 import { formatMemberNames } from '../names.js';
@@ -56,7 +56,7 @@ function StudentLobby({ work }: Props) {
         </>
       ) : (
         <>
-          <h1>{text.ownGroup(own.number)}</h1>
+          <h1>{isStudyGroup(room) ? text.studyGroup : text.ownGroup(own.number)}</h1>
           {!canChoose && <p class="own-group-members">{formatMemberNames(room, own.members)}</p>}
           <p class="muted">{lobbyText.value.willStart(getHostName(room))}</p>
         </>

@@ -5,7 +5,7 @@ import { openTabs } from '../../../screens/lobby/open-tabs.js';
 import { ParticipantDetails } from '../../../screens/lobby/participants/ParticipantDetails.js';
 import { ReadmitButtons, UnreachableNotice } from '../../../screens/lobby/participants/ParticipantsPanel.js';
 import { useRoom, useStores } from '../../../stores/index.js';
-import { getTabs, requireRoom } from '../../../stores/room.js';
+import { getTabs, isStudyGroup, requireRoom } from '../../../stores/room.js';
 import { groupText } from '../../../stores/text.js';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { Menu } from '../../../ui/Menu.js';
@@ -26,14 +26,14 @@ export function SeatingPanel({ work }: Props) {
   const missing = defaultGroupSize - students.length;
   return (
     <section class="panel seating" aria-label={text.groups}>
-      <h2>{text.counts(students.length, work.groups.length)}</h2>
+      <h2>{isStudyGroup(room) ? text.studyGroup : text.counts(students.length, work.groups.length)}</h2>
       <UnreachableNotice />
       <ul class="seating-groups">
         {work.groups.map(({ number, members }) => (
           <SeatingRow
             key={number}
             work={work}
-            title={groupText.value.name(number)}
+            title={isStudyGroup(room) ? text.members(members.length) : groupText.value.name(number)}
             tabs={getTabs(room).filter(({ id }) => members.includes(id))}
           />
         ))}

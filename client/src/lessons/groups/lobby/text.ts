@@ -22,6 +22,9 @@ export const groupLobbyText = defineText('groupLobby', {
     simulated: (min: number) => `A group of fewer than ${min} uses a simulated cluster.`,
     intolerant: (min: number) => `This protocol works best in groups of at least ${min}.`,
   },
+  duration: 'A lab takes about 15 minutes.',
+  studyGroup: 'Your study group',
+  members: (count: number) => formatCount(count, 'member'),
   groups: 'Groups',
   counts: (students: number, groups: number) =>
     `${formatCount(students, 'student')}, ${formatCount(groups, 'group')}`,

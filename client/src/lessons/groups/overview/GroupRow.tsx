@@ -42,7 +42,7 @@ export function GroupRow({ activity, group, status }: Props & { readonly status:
   );
 }
 
-/** One disc for each member: filled for a voter, outlined for a client, and dashed if the node is not up. */
+/** One disc for each member: filled for a voter, ringed for the leader, outlined for a client, and dashed if the node is not up. */
 function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>) {
   const room = useRoom();
   const run = report?.run ?? null;
@@ -55,6 +55,7 @@ function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>
   const getLook = (id: string): string => {
     if (!isUp(id)) return 'is-down';
     if (run?.byzantineNodes.includes(id)) return 'is-byzantine';
+    if (run?.leader === id) return 'is-leader';
     return run === null || run.voters.includes(id) ? '' : 'is-client';
   };
   return (

@@ -3,10 +3,11 @@ import { ActionButton } from '../../../screens/actions/action.js';
 import { toggleRoomCode } from '../../../screens/actions/page-actions.js';
 import { formatRoomCode, useInvite } from '../../../screens/lobby/invite/invite.js';
 import { useStores } from '../../../stores/index.js';
-import { getGroups, getRoomInfo } from '../../../stores/room.js';
+import { getGroups, getRoomInfo, getTabs } from '../../../stores/room.js';
 import { groupText } from '../../../stores/text.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Menu } from '../../../ui/Menu.js';
+import { QrCode } from '../../../ui/QrCode.js';
 import { chooseRound, compareResults, confirmEnd, openSeating, toggleAllPaused } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
@@ -22,16 +23,26 @@ import './overview.css';
 const maxFullRows = 6;
 /** Maximum number of groups that fit on the projector with two lines each. */
 const maxDenseRows = 14;
+/** Maximum number of groups that leave space for the QR code on the projector. */
+const maxRowsWithQrCode = 3;
 
 /** Shows one row for each group, and highlights the groups that need help. */
 export function Overview({ assignment }: { readonly assignment: GroupAssignment }) {
-  const { room } = useStores();
+  const {
+    room,
+    navigation: { isProjector },
+  } = useStores();
   usePeriodicRerender(500);
   const text = groupsText.value;
   const { activity } = assignment;
+  const viewer = {
+    isProjector,
+    nameOf: (id: string) => getMemberName(room, id),
+    isInRoom: (id: string) => getTabs(room).some((tab) => tab.id === id && tab.presence === 'here'),
+  };
   const rows = getGroups(room).map((group) => ({
     group,
-    status: describeGroup(assignment, group, room?.dateMs() ?? 0, (id) => getMemberName(room, id)),
+    status: describeGroup(assignment, group, room?.dateMs() ?? 0, viewer),
   }));
   const stuckCount = rows.filter(({ status }) => status.kind === 'stuck').length;
   const caption = [
@@ -49,7 +60,7 @@ export function Overview({ assignment }: { readonly assignment: GroupAssignment 
           <GroupRow key={row.group.number} activity={activity} {...row} />
         ))}
       </ul>
-      <Latecomers />
+      <Latecomers hasQrCode={isProjector && rows.length <= maxRowsWithQrCode} />
     </ClassPage>
   );
 }
@@ -71,7 +82,7 @@ function Controls() {
 }
 
 /** Shows how to join, and who has joined without choosing a group. */
-function Latecomers() {
+function Latecomers({ hasQrCode }: { readonly hasQrCode: boolean }) {
   const { room } = useStores();
   const invite = useInvite();
   const work = getRoomInfo(room)?.groupWork;
@@ -85,6 +96,7 @@ function Latecomers() {
         <strong>{formatRoomCode(invite.code)}</strong>
       </p>
       {names.length > 0 && <p>{groupStatusText.value.unseated(names.join(', '))}</p>}
+      {hasQrCode && <QrCode text={invite.link} label={invite.link} />}
     </footer>
   );
 }

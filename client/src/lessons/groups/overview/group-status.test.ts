@@ -14,12 +14,17 @@ async function startGroup(activity: GroupActivity = { kind: 'protocol', protocol
   const members = sim.tabs.slice(1);
   await startGroups(sim, [members], activity);
   /** Returns the group's row as a teacher's tab or a projector page shows it. */
-  const read = ({ quorate, room }: VirtualTab = sim.host): string => {
+  const read = ({ quorate, room }: VirtualTab = sim.host, isProjector = false): string => {
     const { groupWork, tabs } = quorate.room();
     const [group] = quorate.groups.list();
     if (!groupWork?.assignment || group === undefined) return '';
     const nameOf = (id: string): string => tabs.find((tab) => tab.id === id)?.name ?? id;
-    const status = describeGroup(groupWork.assignment, group, room.page.scheduler.dateMs(), nameOf);
+    const isInRoom = (id: string) => tabs.some((tab) => tab.id === id && tab.presence === 'here');
+    const status = describeGroup(groupWork.assignment, group, room.page.scheduler.dateMs(), {
+      nameOf,
+      isInRoom,
+      isProjector,
+    });
     return `${status.kind}: ${status.headline} | ${status.detail}`;
   };
   const readAfter = (ms: number): string => {
@@ -132,11 +137,11 @@ describe('a stuck group is highlighted within ten seconds', () => {
   test('if nobody reports, and the duration survives the teacher’s reload', async () => {
     const { sim, members, readAfter } = await startGroup();
     for (const tab of members) tab.close();
-    expect(readAfter(10_000)).toMatch(/^stuck: No contact for 1\d\ss/);
+    expect(readAfter(10_000)).toMatch(/^stuck: No report for 1\d\ss \| No member is connected/);
     sim.advance(30_000);
     sim.host.close();
     sim.host.open();
-    expect(readAfter(1_000)).toMatch(/^stuck: No contact for 4\d\ss/);
+    expect(readAfter(1_000)).toMatch(/^stuck: No report for 4\d\ss/);
   });
 });
 
@@ -175,26 +180,67 @@ describe('a group in a lab', () => {
   }
 
   test('is highlighted if it waits long for one member’s prediction', async () => {
-    const { sim, readAfter, ada, jun, kim } = await startGroup(lab);
+    const { sim, read, readAfter, ada, jun, kim } = await startGroup(lab);
     for (const { quorate } of [ada, jun, kim])
       await sim.waitFor(quorate.groups.answer('predict/1', 'itself'));
     expect(readAfter(5_000)).toBe('working: Round 1: Commit a command | 3 of 4 answered');
     expect(readAfter(45_000)).toMatch(/^stuck: Waiting for .* Lea has not answered$/);
+    expect(read(sim.host, true)).toMatch(/^stuck: .* \| 3 of 4 answered$/);
+  });
+
+  test('mentions an absence during the prediction, and is highlighted once too few remain', async () => {
+    const { readAfter, kim, lea } = await startGroup(lab);
+    lea.close();
+    expect(readAfter(10_000)).toMatch(/^working: .* Lea closed their tab/);
+    kim.close();
+    expect(readAfter(10_000)).toBe('stuck: Only 2 of 4 members present | Kim and Lea closed their tabs');
+  });
+
+  test('is highlighted if it does not retry a lost round, or has no quorum after it', async () => {
+    const { sim, readAfter, ada, kim, lea } = await startStep(2, 'close');
+    await sim.waitFor(
+      ada.quorate.groups.setLab({
+        ...initialProgress,
+        revision: 2,
+        round: 2,
+        phase: 'result',
+        verdicts: [null, 'followerClosed'],
+      }),
+    );
+    expect(readAfter(35_000)).toMatch(/^stuck: Lost round not retried/);
+    for (const tab of [kim, lea]) tab.close();
+    expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* Kim and Lea closed their tabs$/);
+  });
+
+  test('is highlighted with its instruction after an idle minute', async () => {
+    const { readAfter } = await startStep(4, 'cut');
+    expect(readAfter(62_000)).toMatch(/^stuck: No progress for 1 minute \| .*Keep every tab open/);
   });
 
   test.each([
     { round: 1, step: 'atLeader', closed: 2, atFirst: /^stuck: No quorum/ },
     { round: 3, step: 'oneMore', closed: 2, atFirst: /^working: Round 3/ },
-    { round: 5, step: 'closeAll', closed: 4, atFirst: /^working: No contact/ },
+    { round: 5, step: 'closeAll', closed: 4, atFirst: /^working: No report/ },
   ])(
     'that closes $closed tabs in round $round is $atFirst at first',
     async ({ round, step, closed, atFirst }) => {
       const { members, readAfter } = await startStep(round, step);
       for (const tab of members.slice(-closed)) tab.close();
       expect(readAfter(10_000)).toMatch(atFirst);
-      expect(readAfter(90_000)).toMatch(/^stuck: No (quorum|contact) for 1 minute/);
+      expect(readAfter(90_000)).toMatch(/^stuck: No (quorum|report) for 1 minute/);
     },
   );
+});
+
+test('a group in a lesson is highlighted within ten seconds if members leave unasked', async () => {
+  const { sim, members, readAfter, ada, kim, lea } = await startGroup({
+    kind: 'lesson',
+    id: 'leader-election',
+  });
+  await sim.waitFor(ada.quorate.start({ protocol: 'raft', voters: members.map(({ id }) => id) }));
+  expect(readAfter(2_000)).toMatch(/^working/);
+  for (const tab of [kim, lea]) tab.close();
+  expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* Kim and Lea closed their tabs$/);
 });
 
 describe('a Byzantine fault', () => {

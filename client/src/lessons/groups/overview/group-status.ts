@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type {
   GroupActivity,
@@ -8,13 +9,9 @@ import type {
 } from '../../../api/types.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import { redact } from '../../../ui/redaction/redact.js';
-import {
-  findOutcome,
-  findStep,
-  initialProgress,
-  isQuorumExpected,
-  listAwaitedMembers,
-} from '../../labs/progress.js';
+import { stripMarkup } from '../../../ui/text/sentence.js';
+import { findOutcome, findStep, getRound, initialProgress, listAwaitedMembers } from '../../labs/progress.js';
+import { markUpFacts } from '../../player/step-text.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { groupStatusText } from './text.js';
 
@@ -36,42 +33,67 @@ const limitsMs = {
   stall: 7_000,
   /** For a condition that a lab or a lesson brings about on purpose. */
   intended: 90_000,
-  answer: 45_000,
-  /** For work that needs nobody's input, such as setting up a round. */
-  script: 60_000,
+  /** For a prediction that the others wait for, or for retrying a lost round. */
+  answer: 30_000,
+  /** For one step of a lab or a lesson. */
+  step: 60_000,
+  /** For free experiments, which ask nothing of the group. */
   idle: 180_000,
 };
 const defaultSpeed = 1 / 20;
 
-type Context = {
+/** What the page that shows the overview knows without a report. */
+type Viewer = {
+  readonly nameOf: (id: string) => string;
+  /** Returns whether a tab is still in the room. */
+  readonly isInRoom: (id: string) => boolean;
+  /** The projector does not name students who are slow. */
+  readonly isProjector: boolean;
+};
+
+type Context = Viewer & {
   readonly activity: GroupActivity;
   readonly report: GroupReport;
   /** Time since the report arrived. */
   readonly ageMs: number;
-  readonly nameOf: (id: string) => string;
 };
 
 /** Returns a group's status in the current language. `nowMs` is on the same clock as `group.updatedAtMs`. */
 export function describeGroup(
   { activity, paused }: GroupAssignment,
-  { report, isReporting, updatedAtMs }: GroupInfo,
+  { members, report, isReporting, updatedAtMs }: GroupInfo,
   nowMs: number,
-  nameOf: Context['nameOf'],
+  viewer: Viewer,
 ): GroupStatus {
   const text = groupStatusText.value;
   const ageMs = Math.max(0, nowMs - updatedAtMs);
   if (report !== null && hasFinished(activity, report)) return working(text.finished);
   if (!isReporting && ageMs >= limitsMs.contact) {
     const isIntended = mayCloseTabs(activity, report) && ageMs < limitsMs.intended;
-    return (isIntended ? working : stuck)(text.noReport(ageMs), text.noReportWhy);
+    const inRoom = members.filter(viewer.isInRoom).map(viewer.nameOf);
+    return (isIntended ? working : stuck)(
+      text.noReport(ageMs),
+      inRoom.length === 0 ? text.noneInRoom : text.stillInRoom(inRoom),
+    );
   }
   if (report === null || !isReporting) return working(text.connecting);
-  const context = { activity, report, ageMs, nameOf };
-  if (paused) return findFault(context) ?? { ...describeProgress(context), detail: text.paused };
+  const context = { ...viewer, activity, report, ageMs };
+  const status = describeReport(context, paused);
+  return { ...status, detail: [describeAbsences(context), status.detail].filter(Boolean).join(' · ') };
+}
+
+function describeReport(context: Context, isPaused: boolean): GroupStatus {
   const fault = findFault(context);
+  if (isPaused) return fault ?? { ...describeProgress(context), detail: groupStatusText.value.paused };
   // Nothing repairs a violation, whereas a cluster may stall long after it has detected an equivocation.
-  if (fault !== null && report.run?.isAgreementViolated) return fault;
-  return findStall(context) ?? fault ?? findInactivity(context) ?? describeProgress(context);
+  if (fault !== null && context.report.run?.isAgreementViolated) return fault;
+  return (
+    findStall(context) ??
+    findShortage(context) ??
+    fault ??
+    findInactivity(context) ??
+    describeProgress(context)
+  );
 }
 
 /** Returns whether the group is at a step of a lab in which it may close any number of tabs. */
@@ -102,42 +124,102 @@ function findFault({ report: { run }, nameOf }: Context): GroupStatus | null {
 function findStall(context: Context): GroupStatus | null {
   const { activity, report, ageMs } = context;
   const { run, durationsMs } = report;
-  if (run === null || report.lab?.phase === 'result') return null;
+  if (run === null) return null;
   const text = groupStatusText.value;
-  const lab = findAssignedLab(activity);
   const isFree = activity.kind === 'protocol';
-  const needsQuorum = isFree || (lab !== undefined && isQuorumExpected(lab, report.lab ?? initialProgress));
+  const needsQuorum = !isOutageIntended(context);
   const stallMs = isFree ? limitsMs.stall * Math.max(1, defaultSpeed / run.speed) : limitsMs.intended;
-  const absences = describeAbsences(context, run.voters);
-  const cause = absences || (run.hasFaults ? text.faults : text.allUp);
+  const isAllUp = report.members.every(({ availability }) => availability === 'up');
+  const cause = run.hasFaults ? text.faults : isAllUp ? text.allUp : '';
   const check = (sinceMs: number | null, limitMs: number, describe: (ms: number) => string) =>
     sinceMs !== null && sinceMs + ageMs >= limitMs ? stuck(describe(sinceMs + ageMs), cause) : null;
   const leaderless = text.leaderless[run.protocol === 'pbft' ? 'primary' : 'leader'];
+  const noQuorum = check(
+    durationsMs.noQuorum,
+    needsQuorum ? limitsMs.absence : limitsMs.intended,
+    text.noQuorum,
+  );
+  if (noQuorum !== null || report.lab?.phase === 'result') return noQuorum;
   return (
-    check(durationsMs.noQuorum, needsQuorum ? limitsMs.absence : limitsMs.intended, text.noQuorum) ??
     check(durationsMs.noLeader, stallMs, run.isElecting ? leaderless.stalled : leaderless.missing) ??
     check(durationsMs.pendingRequest, stallMs, text.pending)
   );
 }
 
+/** Returns whether the activity itself accounts for the nodes that are down. */
+function isOutageIntended({ activity, report }: Context): boolean {
+  if (activity.kind !== 'lesson') return mayCloseTabs(activity, report);
+  const asked =
+    report.lesson?.scenes.flatMap(({ task }) => (task?.action === 'closeTab' ? task.nodes : [])) ?? [];
+  const present = listPresent(report);
+  return (report.run?.voters ?? report.members.map(({ id }) => id)).every(
+    (id) => present.includes(id) || asked.includes(id),
+  );
+}
+
+/** Reports that too many members have left a lab or a lesson, also while the group has no cluster. */
+function findShortage(context: Context): GroupStatus | null {
+  const { activity, report, ageMs, isInRoom } = context;
+  const { lab, lesson, run, members } = report;
+  if (activity.kind === 'protocol' || (lab ?? lesson)?.isSimulated || isOutageIntended(context)) return null;
+  // While a cluster has a quorum to lose, `findStall` reports the loss.
+  if (report.durationsMs.noQuorum !== null) return null;
+  const needsNewCluster = run === null || isRoundLost(context);
+  const needed = Math.min(members.length, needsNewCluster ? describeActivity(activity).minMembers : 2);
+  // Members take a moment to link to each other when the activity starts.
+  const isStarting = (lab ?? lesson) === null && report.durationsMs.noProgress + ageMs < limitsMs.absence;
+  const count = (isStarting ? members.filter(({ id }) => isInRoom(id)) : listPresent(report)).length;
+  return count < needed ? stuck(groupStatusText.value.tooFew(count, members.length), '') : null;
+}
+
+function isRoundLost({ activity, report }: Context): boolean {
+  const lab = findAssignedLab(activity);
+  return (
+    lab !== undefined && report.lab?.phase === 'result' && findOutcome(lab, report.lab)?.isSolved === false
+  );
+}
+
+/** Says what a lab or a lesson is asking the group to do. Returns an empty string if that is unknown. */
+function describeTask(context: Context): string {
+  const { activity, report, nameOf, isProjector } = context;
+  const { tasks } = groupStatusText.value;
+  if (listAwaited(context).length > 0) return tasks.answer;
+  const lab = findAssignedLab(activity);
+  if (lab === undefined) return report.lesson?.status === 'waiting' ? tasks.result : '';
+  const progress = report.lab ?? initialProgress;
+  const { phase, step, facts, players } = progress;
+  if (phase !== 'play') return phase === 'finished' ? '' : tasks[phase];
+  const { goal, steps } = getRound(lab, progress).text();
+  const render = getOwn(steps, step?.name ?? '');
+  // An instruction may name the member whose turn it is.
+  if (isProjector || render === undefined) return goal;
+  try {
+    const named = markUpFacts(facts, (id) => (players.includes(id) ? nameOf(id) : undefined));
+    return stripMarkup(render(named as never).body);
+  } catch (error) {
+    console.warn(`A group reported malformed facts for the step ${step?.name}:`, error);
+    return goal;
+  }
+}
+
 /** Returns why the members are not moving on, if they have not done so for too long. */
 function findInactivity(context: Context): GroupStatus | null {
-  const { activity, report, ageMs, nameOf } = context;
+  const { activity, report, ageMs, nameOf, isProjector } = context;
   const text = groupStatusText.value;
   const idleMs = report.durationsMs.noProgress + ageMs;
-  const absences = describeAbsences(context);
-  const detail = absences || describeProgress(context).headline;
+  const progress = describeProgress(context);
   if (idleMs >= limitsMs.absence) {
-    if (report.lesson?.status === 'interrupted') return stuck(text.interrupted(idleMs), detail);
+    if (report.lesson?.status === 'interrupted') return stuck(text.interrupted(idleMs), progress.headline);
     if (activity.kind === 'protocol' && report.run === null)
       return stuck(text.stopped(idleMs), text.stoppedWhy);
   }
   const awaited = listAwaited(context);
   if (awaited.length > 0 && awaited.length < listPresent(report).length && idleMs >= limitsMs.answer)
-    return stuck(text.waiting(idleMs), text.notAnswered(awaited.map(nameOf)));
-  const isScripted = report.lab?.phase === 'setUp' || report.lesson?.status === 'running';
-  return idleMs >= (isScripted ? limitsMs.script : limitsMs.idle)
-    ? stuck(text.noProgress(idleMs), detail)
+    return stuck(text.waiting(idleMs), isProjector ? progress.detail : text.notAnswered(awaited.map(nameOf)));
+  if (isRoundLost(context) && idleMs >= limitsMs.answer)
+    return stuck(text.notRetried(idleMs), progress.detail);
+  return idleMs >= (activity.kind === 'protocol' ? limitsMs.idle : limitsMs.step)
+    ? stuck(text.noProgress(idleMs), describeTask(context) || progress.headline)
     : null;
 }
 
@@ -159,9 +241,13 @@ function listAwaited({ activity, report }: Context): readonly string[] {
 }
 
 /** Says which members are not up, and why. Returns an empty string if all are up. */
-function describeAbsences({ report, nameOf }: Context, among?: readonly string[]): string {
-  const members = report.members.filter(({ id }) => among?.includes(id) ?? true);
-  return (['closed', 'silent', 'crashed'] as const)
+function describeAbsences({ report, nameOf, isInRoom }: Context): string {
+  // A group cannot distinguish a closed tab from one that has yet to link to it.
+  const members = report.members.map(({ id, availability }) => ({
+    id,
+    availability: availability === 'closed' && isInRoom(id) ? 'unlinked' : availability,
+  }));
+  return (['closed', 'unlinked', 'silent', 'crashed'] as const)
     .flatMap((reason) => {
       const names = members.flatMap(({ id, availability }) => (availability === reason ? nameOf(id) : []));
       return names.length === 0 ? [] : groupStatusText.value.absent[reason](names);
@@ -182,7 +268,7 @@ function describeProgress(context: Context): GroupStatus {
     return working(headline, findOutcome(lab, report.lab)?.summary);
   if (report.lab?.pause) return working(headline, text.paused);
   const isSimulated = (report.lab ?? report.lesson)?.isSimulated === true;
-  return working(headline, isSimulated ? text.simulated : describeAbsences(context));
+  return working(headline, isSimulated ? text.simulated : '');
 }
 
 function describeRun(

@@ -24,8 +24,17 @@ export const groupStatus: typeof groupStatusText.value = {
   violated: '일치성 위반',
   equivocation: '모순된 메시지 감지',
   byzantine: (names) => `비잔틴 노드: ${names.join(', ')}`,
-  noReport: (ms) => `${formatDuration(ms)} 연결 끊김`,
-  noReportWhy: '모든 탭이 닫혔거나 응답하지 않습니다',
+  noReport: (ms) => `${formatDuration(ms)} 보고 없음`,
+  noneInRoom: '방에 연결된 그룹원이 없습니다',
+  stillInRoom: (names) => `방에 남아 있는 학생: ${names.join(', ')}`,
+  tooFew: (count, all) => `${all}명 중 ${count}명만 접속 중`,
+  notRetried: (ms) => `실패 후 ${formatDuration(ms)} 재시도 없음`,
+  tasks: {
+    answer: '아무도 질문에 답하지 않았습니다',
+    predict: '아직 라운드를 시작하지 않았습니다',
+    setUp: '클러스터를 시작하는 중입니다',
+    result: '아직 다음으로 넘어가지 않았습니다',
+  },
   noQuorum: (ms) => `${formatDuration(ms)} 정족수 미달`,
   leaderless: {
     leader: {
@@ -48,6 +57,7 @@ export const groupStatus: typeof groupStatusText.value = {
   allUp: '노드는 모두 동작 중입니다',
   absent: {
     closed: (names) => `탭 닫힘: ${names.join(', ')}`,
+    unlinked: (names) => `그룹에 연결되지 않음: ${names.join(', ')}`,
     silent: (names) => `응답 없음: ${names.join(', ')}`,
     crashed: (names) => `다운: ${names.join(', ')}`,
   },

@@ -28,8 +28,18 @@ export const groupStatusText = defineText('groupStatus', {
   violated: 'Agreement violated',
   equivocation: 'Equivocation detected',
   byzantine: (names: Names) => `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} Byzantine`,
-  noReport: (ms: number) => `No contact for ${formatDuration(ms)}`,
-  noReportWhy: 'Every tab is closed, asleep or unreachable',
+  noReport: (ms: number) => `No report for ${formatDuration(ms)}`,
+  noneInRoom: 'No member is connected to the room',
+  stillInRoom: (names: Names) =>
+    `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} still in the room`,
+  tooFew: (count: number, all: number) => `Only ${count} of ${all} members present`,
+  notRetried: (ms: number) => `Lost round not retried for ${formatDuration(ms)}`,
+  tasks: {
+    answer: 'Nobody has answered the question',
+    predict: 'Nobody has started the round',
+    setUp: 'The cluster is still starting',
+    result: 'The group has yet to continue',
+  },
   noQuorum: (ms: number) => `No quorum for ${formatDuration(ms)}`,
   leaderless: {
     leader: {
@@ -52,6 +62,8 @@ export const groupStatusText = defineText('groupStatus', {
   allUp: 'Every node is up',
   absent: {
     closed: (names: Names) => `${joinNames(names)} closed their ${pluralize(names.length, 'tab')}`,
+    unlinked: (names: Names) =>
+      `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} not connected to the group`,
     silent: (names: Names) => `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} not responding`,
     crashed: (names: Names) => `${joinNames(names)} crashed`,
   },

@@ -3,6 +3,7 @@ import { ActionButton } from '../../../screens/actions/action.js';
 import { useStores } from '../../../stores/index.js';
 import { getGroups } from '../../../stores/room.js';
 import { groupText } from '../../../stores/text.js';
+import { Button } from '../../../ui/Button.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { showOverview } from '../actions.js';
 import { describeActivity } from '../activity.js';
@@ -10,7 +11,7 @@ import { ClassPage } from '../ClassPage.js';
 import { showGroupPage } from '../group-page.js';
 import { findTabName } from '../names.js';
 import { groupsText } from '../text.js';
-import { collectResults, type GroupResult, type QuestionResults } from './results.js';
+import { collectResults, type GroupResult, isQuestionClosed, type QuestionResults } from './results.js';
 import { saveResults } from './results-csv.js';
 import { groupResultsText } from './text.js';
 import './group-results.css';
@@ -22,15 +23,19 @@ const maxDetailedGroups = 8;
 export function ResultsPage({
   activity,
   shown,
+  isRevealed,
 }: {
   readonly activity: GroupActivity;
   readonly shown: number;
+  /** True if the teacher has revealed the answer. */
+  readonly isRevealed: boolean;
 }) {
   const stores = useStores();
   const { room, navigation } = stores;
   const text = groupResultsText.value;
   const questions = collectResults(activity, getGroups(room), (id) => findTabName(room, id));
   const results = questions[shown - 1];
+  const isHidden = results !== undefined && !isRevealed && !isQuestionClosed(results);
   const caption = [
     describeActivity(activity).title,
     results?.label,
@@ -44,6 +49,11 @@ export function ResultsPage({
         <>
           <ActionButton action={showOverview} />
           <ActionButton action={saveResults(activity)} />
+          {isHidden && (
+            <Button onClick={() => showGroupPage(stores, { name: 'answer', number: shown })}>
+              {text.reveal}
+            </Button>
+          )}
         </>
       }
     >
@@ -57,7 +67,7 @@ export function ResultsPage({
           />
         </div>
       )}
-      {results !== undefined && <Comparison results={results} />}
+      {results !== undefined && <Comparison results={results} isHidden={isHidden} />}
     </ClassPage>
   );
 }
@@ -66,16 +76,20 @@ function getLetter(choice: number): string {
   return String.fromCharCode('A'.charCodeAt(0) + choice);
 }
 
-function Comparison({ results: { choices, groups } }: { readonly results: QuestionResults }) {
+function Comparison({
+  results: { choices, groups },
+  isHidden,
+}: {
+  readonly results: QuestionResults;
+  readonly isHidden: boolean;
+}) {
   const text = groupResultsText.value;
   const totals = choices.map((_, i) => groups.reduce((sum, { counts }) => sum + (counts[i] ?? 0), 0));
   const answerCount = Math.max(
     1,
     totals.reduce((sum, count) => sum + count, 0),
   );
-  // The answer stays hidden until a group has found it out.
-  const isRevealed = groups.some(({ outcome }) => outcome?.isSolved);
-  const correct = isRevealed ? choices.findIndex(({ isCorrect }) => isCorrect) : null;
+  const correct = isHidden ? null : choices.findIndex(({ isCorrect }) => isCorrect);
   return (
     <>
       <ul class="class-predictions" aria-label={text.predictions}>
@@ -108,6 +122,8 @@ function Comparison({ results: { choices, groups } }: { readonly results: Questi
 function GroupCard({ group, correct }: { readonly group: GroupResult; readonly correct: number | null }) {
   const text = groupResultsText.value;
   const { number, counts, outcome } = group;
+  // An outcome's summary would disclose a hidden answer.
+  const summary = outcome && (correct === null ? text.hasOutcome : outcome.summary);
   const predictions = counts.flatMap((count, choice) => Array.from({ length: count }, () => choice));
   return (
     <li class="panel">
@@ -123,9 +139,7 @@ function GroupCard({ group, correct }: { readonly group: GroupResult; readonly c
           </span>
         ))}
       </p>
-      <p class={outcome === null ? 'group-outcome muted' : 'group-outcome'}>
-        {outcome?.summary ?? text.noOutcome}
-      </p>
+      <p class={outcome === null ? 'group-outcome muted' : 'group-outcome'}>{summary ?? text.noOutcome}</p>
     </li>
   );
 }

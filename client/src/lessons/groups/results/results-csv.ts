@@ -2,7 +2,7 @@ import type { GroupActivity, GroupInfo } from '../../../api/types.js';
 import { formatLocalDate, quoteCsvText, saveCsv } from '../../../features/polls/poll-results.js';
 import { pollsText } from '../../../features/polls/text.js';
 import type { Action } from '../../../screens/actions/action.js';
-import { getGroups } from '../../../stores/room.js';
+import { getGroups, getRoomInfo } from '../../../stores/room.js';
 import { describeActivity } from '../activity.js';
 import { collectResults } from './results.js';
 import { groupResultsText } from './text.js';
@@ -42,6 +42,9 @@ export function saveResults(activity: GroupActivity): Action {
     label: () => groupResultsText.value.save,
     isAvailable: () => activity.kind !== 'protocol',
     perform: ({ room }) =>
-      saveCsv('quorate-groups.csv', formatGroupResults(activity, getGroups(room), new Date())),
+      saveCsv(
+        `quorate-groups-${formatLocalDate(new Date())}-${getRoomInfo(room)?.code}.csv`,
+        formatGroupResults(activity, getGroups(room), new Date()),
+      ),
   };
 }

@@ -110,3 +110,8 @@ function countAnswers({ number, report }: GroupInfo, key: string, { choices = {}
     counts: Object.keys(choices).map((id) => given.filter(({ choice }) => choice === id).length),
   };
 }
+
+/** Returns whether every group has an outcome, so that showing the answer cannot affect a prediction. */
+export function isQuestionClosed({ groups }: QuestionResults): boolean {
+  return groups.every(({ outcome }) => outcome !== null);
+}

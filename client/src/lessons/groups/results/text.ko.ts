@@ -4,6 +4,8 @@ export const groupResults: typeof groupResultsText.value = {
   save: '결과를 CSV로 저장',
   predictions: '전체 예측',
   byGroup: '그룹별 결과',
+  reveal: '정답 공개',
+  hasOutcome: '결과 공개 전',
   correct: '정답',
   wordedFor: (group) => `그룹 ${group}의 질문 기준`,
   revealed: '정답 확인함',

@@ -4,6 +4,8 @@ export const groupResultsText = defineText('groupResults', {
   save: 'Save results as CSV',
   predictions: 'Predictions of the class',
   byGroup: 'Results by group',
+  reveal: 'Reveal the answer',
+  hasOutcome: 'Outcome hidden',
   correct: 'correct',
   wordedFor: (group: number) => `as asked in Group ${group}`,
   revealed: 'Has seen the answer',

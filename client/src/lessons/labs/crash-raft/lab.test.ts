@@ -18,6 +18,17 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (player
     expect(await play(1)).toMatchObject({ verdict: 'committed', logs: everywhere('pizza', 'tea') });
   });
 
+  it('does not attribute the first command to a leader that was elected later', async () => {
+    const { explanation } = await play(1, async (group) => {
+      const [leader, , followers] = await findRoles(group, 'atLeader', 'leader');
+      await group.press(leader, 'submit');
+      await group.untilStep('atFollower');
+      await group.close(leader);
+      for (const follower of followers) await group.press(follower, 'submit');
+    });
+    expect(explanation).toContain('the leader at that time');
+  });
+
   it('shows the first command although every follower submits the second', async () => {
     const { logs } = await play(1, async (group) => {
       const [leader, , followers] = await findRoles(group, 'atLeader', 'leader');

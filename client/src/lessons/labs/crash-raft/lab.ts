@@ -237,7 +237,9 @@ const twoLeaders = defineRound<RaftFacts>({
       // The client's retry is a new entry, which only some nodes may have committed so far.
       check: ({ stage, facts }) =>
         stage.isUp(facts.oldLeader) &&
-        haveAllDecided(stage, facts.bulgogi) && { facts: snapshotLogs(stage, facts, facts.tea) },
+        haveAllDecided(stage, facts.bulgogi) && {
+          facts: { ...snapshotLogs(stage, facts, facts.tea), ...findLeader(stage) },
+        },
     },
   },
   verdicts: { overwritten: 'solved', followerCut: 'lost', leaderCrashed: 'lost' },

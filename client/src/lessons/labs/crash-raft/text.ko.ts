@@ -30,8 +30,8 @@ export const crashRaftLab: typeof text.value = {
     verdicts: {
       committed: {
         summary: '두 명령 모두 커밋됨',
-        explain: ({ leader, count, majority }) =>
-          `두 명령 모두 리더인 ${appendKoreanParticle(leader, '을/를')} 거쳐 팔로워에 복사되었고, [과반수](majority)인 ${count}개 중 ${majority}개 노드에 저장되자 커밋되었습니다. 이것이 로그 복제(log replication)입니다.`,
+        explain: ({ count, majority }) =>
+          `어디서 제출했든 두 명령 모두 그 시점의 리더를 거쳐 팔로워에 복사되었고, [과반수](majority)인 ${count}개 중 ${majority}개 노드에 저장되자 커밋되었습니다. 이것이 로그 복제(log replication)입니다.`,
       },
     },
   },
@@ -70,7 +70,7 @@ export const crashRaftLab: typeof text.value = {
       elected: {
         summary: '새 리더가 이어받음',
         explain: ({ oldLeader, leader, pizza }) =>
-          `${appendKoreanParticle(oldLeader, '이/가')} 다운되자 ${appendKoreanParticle(leader, '이/가')} 타임아웃으로 [후보](candidate)가 되어 과반수의 표를 얻었습니다. 커밋된 ${appendKoreanParticle(pizza, '은/는')} 그대로 남았습니다. 이것이 리더 선출(leader election)입니다.`,
+          `${appendKoreanParticle(oldLeader, '이/가')} 다운되자 팔로워가 타임아웃으로 [후보](candidate)가 되어 과반수의 표를 얻었습니다. 라운드가 끝날 때의 리더는 ${leader}입니다. 커밋된 ${appendKoreanParticle(pizza, '은/는')} 그대로 남았습니다. 이것이 리더 선출(leader election)입니다.`,
       },
       followerClosed: {
         summary: '팔로워가 다운되어 선거가 없었음',
@@ -160,8 +160,8 @@ export const crashRaftLab: typeof text.value = {
     verdicts: {
       overwritten: {
         summary: '커밋되지 않은 엔트리가 덮어써짐',
-        explain: ({ oldLeader, tea, leader }) =>
-          `${appendKoreanParticle(oldLeader, '은/는')} 더 높은 [임기](term)를 받고 물러났습니다. 커밋되지 않은 ${tea} 엔트리는 ${leader}의 로그와 충돌해 덮어써졌습니다. 클라이언트는 ${appendKoreanParticle(tea, '을/를')} 새 엔트리로 재시도해야 합니다.`,
+        explain: ({ oldLeader, tea }) =>
+          `${appendKoreanParticle(oldLeader, '은/는')} 더 높은 [임기](term)를 받고 물러났습니다. 커밋되지 않은 ${tea} 엔트리는 새 리더의 로그와 충돌해 덮어써졌습니다. 클라이언트는 ${appendKoreanParticle(tea, '을/를')} 새 엔트리로 재시도해야 합니다.`,
       },
       followerCut: {
         summary: '고립된 팔로워는 당선될 수 없음',
@@ -207,7 +207,7 @@ export const crashRaftLab: typeof text.value = {
       survived: {
         summary: '커밋된 명령이 살아남음',
         explain: ({ leader, term, pizza }) =>
-          `각 노드는 자기 기기에서 [영속 상태](persistentState)를 읽고 팔로워로 재시작했습니다. ${appendKoreanParticle(leader, '이/가')} 임기 ${term}의 리더가 되자 노드들이 ${appendKoreanParticle(pizza, '을/를')} 다시 적용했습니다. 이것이 장애 복구(crash recovery)입니다.`,
+          `각 노드는 자기 기기에서 [영속 상태](persistentState)를 읽고 팔로워로 재시작했습니다. ${appendKoreanParticle(leader, '이/가')} 임기 ${term}의 리더가 되었고, 노드들은 ${appendKoreanParticle(pizza, '을/를')} 다시 적용했습니다. 이것이 장애 복구(crash recovery)입니다.`,
       },
     },
   },

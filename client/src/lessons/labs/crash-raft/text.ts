@@ -42,8 +42,8 @@ export const text = defineText('crashRaftLab', {
     verdicts: {
       committed: {
         summary: 'Both commands committed',
-        explain: ({ leader, majority, count }: RaftFacts) =>
-          `Both commands went to ${leader}’s node, which copied them to the followers. Each was committed once a [majority](majority), ${majority} of ${count} nodes, had stored it. This is log replication.`,
+        explain: ({ majority, count }: RaftFacts) =>
+          `Wherever it was submitted, each command went to the leader at that time, which copied it to the followers. Each was committed once a [majority](majority), ${majority} of ${count} nodes, had stored it. This is log replication.`,
       },
     },
   },
@@ -82,7 +82,7 @@ export const text = defineText('crashRaftLab', {
       elected: {
         summary: 'A new leader took over',
         explain: ({ oldLeader, leader, pizza }: RaftFacts) =>
-          `After ${oldLeader} crashed, ${leader} timed out, became a [candidate](candidate) and won a majority of the votes. The committed command ${pizza} was kept. This is leader election.`,
+          `After ${oldLeader} crashed, a follower timed out, became a [candidate](candidate) and won a majority of the votes. The round ended with ${leader} as the leader. The committed command ${pizza} was kept. This is leader election.`,
       },
       followerClosed: {
         summary: 'A follower crashed, so no election',
@@ -175,8 +175,8 @@ export const text = defineText('crashRaftLab', {
     verdicts: {
       overwritten: {
         summary: 'The uncommitted entry was overwritten',
-        explain: ({ oldLeader, tea, leader }: RaftFacts) =>
-          `${oldLeader} received a higher [term](term) and stepped down. Its uncommitted entry ${tea} conflicted with ${leader}’s log, and was overwritten. The client has to retry ${tea} as a new entry.`,
+        explain: ({ oldLeader, tea }: RaftFacts) =>
+          `${oldLeader} received a higher [term](term) and stepped down. Its uncommitted entry ${tea} conflicted with the new leader’s log, and was overwritten. The client has to retry ${tea} as a new entry.`,
       },
       followerCut: {
         summary: 'A lone follower cannot be elected',

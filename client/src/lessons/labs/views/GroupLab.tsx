@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { CurrentGroup } from '../../../api/groups.js';
 import { browserScheduler } from '../../../net/browser/ports.js';
 import { createStores, type Stores, StoresProvider, useStores } from '../../../stores/index.js';
-import { getGroupLabId, getRoomInfo, requireRoom } from '../../../stores/room.js';
+import { getGroupLabId, getRoomInfo, isStudyGroup, requireRoom } from '../../../stores/room.js';
 import { findLab } from '../all.js';
 import { LabDriver } from '../driver.js';
 import { createGroupStore, identifyGroupWork } from '../group-store.js';
@@ -43,7 +43,7 @@ function AssignedLab({ lab, group }: { readonly lab: Lab; readonly group: Curren
         key={simulation}
         driver={driver}
         simulation={simulation?.driver}
-        group={group.number}
+        group={isStudyGroup(stores.room) ? undefined : group.number}
         groupRoster={stores.roster}
       />
     </StoresProvider>

@@ -16,18 +16,23 @@ export function Prediction({ view }: LabViewProps) {
   const previous = view.isAlone ? undefined : findOutcome(driver.lab, progress, progress.round - 1);
   const isLocked = member === null || (chosen !== undefined && progress.attempt > 0);
   const mustPredict = member !== null && chosen === undefined;
+  // A teacher who has just opened the group has yet to receive its answers.
+  const namesAwaited = !view.isProjector && (member !== null || shared.answers.length > 0);
   const isEveryoneReady = awaited.length + absent.length === 0;
   return (
     <>
       <p class="lab-goal">{round.text().goal}</p>
       {round.setUp !== undefined && progress.attemptId > 0 && <p class="muted">{text.newCluster}</p>}
+      {!view.isAlone && progress.attempt > 0 && <p role="status">{text.reopened}</p>}
       <StepQuestion
         text={round.text()}
         chosen={chosen}
         onChoose={isLocked ? null : (choice) => act(() => driver.predict(member, choice, progress))}
       />
       <p class="muted" role="status">
-        {mustPredict ? text.predictAlone : awaited.length > 0 && text.awaited(view.formatNames(awaited))}{' '}
+        {mustPredict
+          ? text.predictAlone
+          : awaited.length > 0 && namesAwaited && text.awaited(view.formatNames(awaited))}{' '}
         {present.length < driver.lab.minPlayers && text.tooFew(driver.lab.minPlayers)}
       </p>
       <AbsentMembers view={view} nodes={absent} />

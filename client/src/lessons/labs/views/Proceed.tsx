@@ -56,7 +56,9 @@ function ReadyButtons({ view, target, label, canReplay = false }: ReadyProps) {
       {isReplayed && <p role="status">{text.replayRequested(view.formatNames(replaying))}</p>}
       {isWaiting ? (
         <Waiting
-          status={isAnonymous ? text.waitingForAll : text.waitingFor(view.formatNames(awaited))}
+          status={
+            isAnonymous || view.isProjector ? text.waitingForAll : text.waitingFor(view.formatNames(awaited))
+          }
           onSkip={() => view.act(() => target.proceed(progress))}
         />
       ) : (

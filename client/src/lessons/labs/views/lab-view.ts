@@ -9,7 +9,7 @@ export type LabSource = {
   readonly driver: LabDriver;
   /** Plays the round on this page alone, if the group has too few members for it. */
   readonly simulation?: LabDriver | undefined;
-  readonly group?: number;
+  readonly group?: number | undefined;
   readonly groupRoster?: Stores['roster'];
 };
 
@@ -39,6 +39,7 @@ export function createLabView(
     progress,
     round: getRound(driver.lab, progress),
     isAlone,
+    isProjector: navigation.isProjector,
     isSolo: cluster.hasSharedClock,
     isPaused: isPaused(shared),
     hasControls: !navigation.isProjector && !shared.isPausedByTeacher && present.length > 0,

@@ -119,7 +119,8 @@ function ServerStatusLine() {
   const room = useRoom();
   const info = getRoomInfo(room);
   const text = lobbyText.value;
-  if (canManageRoom(room) && usesRelay(info?.tabs ?? [])) return <p class="hint">{text.serverRelays}</p>;
+  if (canManageRoom(room) && !info?.groupWork?.includesHost && usesRelay(info?.tabs ?? []))
+    return <p class="hint">{text.serverRelays}</p>;
   if (info?.signalingEnabled === false) return <p class="hint">{signalingText.value.waits}</p>;
   if (info?.server === 'online') return null;
   return <p class="hint">{info?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
