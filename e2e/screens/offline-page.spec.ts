@@ -448,7 +448,7 @@ test('a lab can be played alone from the offline page @full', async ({ page }) =
   ])
     await page.getByRole('button', { name }).click();
   await expect(page.getByText('Delivered: tea')).toBeVisible();
-  for (const name of [/^Kim$/, 'Close my tab', 'Next round'])
+  for (const name of [/^Ada$/, 'Close my tab', 'Next round'])
     await page.getByRole('button', { name }).click();
   await expect(page).toHaveURL(/round=2/);
   await page.reload();

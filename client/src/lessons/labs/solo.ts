@@ -36,7 +36,11 @@ export function startSoloLab(lab: Lab, scheduler: LabScheduler, options: SoloOpt
       move: null,
     }),
     record: async (next) => {
-      if (next.revision === progress.peek().revision + 1) progress.value = next;
+      if (next.revision !== progress.peek().revision + 1) return;
+      // The roles rotate with every attempt, and the first player has the first move.
+      const [first] = next.players;
+      if (next.phase === 'setUp' && first !== undefined) cluster.control.setOwnNode?.(first);
+      progress.value = next;
     },
     answer: async (answer) => {
       const others = answers
