@@ -204,6 +204,7 @@ describe('a group in a lab', () => {
         revision: 2,
         round: 2,
         phase: 'result',
+        verdict: 'followerClosed',
         verdicts: [null, 'followerClosed'],
       }),
     );
