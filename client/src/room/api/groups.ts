@@ -21,6 +21,10 @@ import { changeRoomDocument, restartCrashedNodesForNewRun } from './async-comman
 import { buildAssignedRun } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
+/** How long the start waits for students who are still connecting, in real ms. */
+const arrivalTimeoutMs = 5_000;
+const arrivalPollMs = 100;
+
 /** Implements `window.quorate.groups`. */
 export class RoomGroupsApi implements GroupsApi {
   readonly #preconditions: RoomApiPreconditions;
@@ -59,6 +63,7 @@ export class RoomGroupsApi implements GroupsApi {
   }
 
   async start(given: GroupActivity): Promise<void> {
+    await waitForArrivals(this.#preconditions.requireControl().room);
     const { room, document } = this.#preconditions.requireControl();
     const work = requireGroupWork(document);
     const groups = completeSeating(work, listStudents(room, work));
@@ -126,6 +131,12 @@ export class RoomGroupsApi implements GroupsApi {
       throw new QuorateError('watching', 'An observer cannot join a group.');
     return this.#preconditions.requireTab(given);
   }
+}
+
+/** Waits for the students who are just joining. Without one of them, their group might be dissolved as too small. */
+async function waitForArrivals({ reachability, page }: Room): Promise<void> {
+  for (let ms = 0; ms < arrivalTimeoutMs && reachability.isAnyoneArriving; ms += arrivalPollMs)
+    await new Promise<void>((resolve) => void page.scheduler.after(arrivalPollMs, resolve));
 }
 
 function checkActivity(activity: GroupActivity): GroupActivity {

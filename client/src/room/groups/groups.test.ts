@@ -243,6 +243,18 @@ describe('seating', () => {
     expect(at(two, 0).room.run?.voters).toEqual([...two, late].map(({ id }) => id));
   });
 
+  test('counts a student who is still connecting when the teacher presses Start', async () => {
+    const sim = createSimulatedRoom(7, 1, { isFast: true });
+    const last = sim.tab(6);
+    last.close();
+    last.clearStorage();
+    sim.advance(1_000);
+    sim.relay.delayMs = () => 500;
+    last.open();
+    sim.advance(200);
+    expect((await startGroups(sim, 3, lab)).map(({ length }) => length)).toEqual([3, 3]);
+  });
+
   test('returns a student who has lost their storage to their own group', async () => {
     const { sim, two } = await startTwoGroups(lab);
     const student = at(two, 1);

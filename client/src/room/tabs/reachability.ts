@@ -60,6 +60,14 @@ export class Reachability {
     this.#members = [];
   }
 
+  /** True if the server lists a student whose record has not arrived yet. */
+  get isAnyoneArriving(): boolean {
+    const { roster } = this.#context;
+    return this.#members.some(
+      ({ nodeId, watch }) => !watch && this.#isTracked(nodeId) && roster.get(nodeId) === undefined,
+    );
+  }
+
   get hasMemberList(): boolean {
     return this.#members.length > 0;
   }
