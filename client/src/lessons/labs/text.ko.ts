@@ -62,6 +62,8 @@ export const labs: typeof labsText.value = {
   finished: '실습 완료',
   skipped: '건너뜀',
   predictedCorrectly: '예측 적중',
+  predictedOther: (label) => `내 예측: ${label}`,
+  predictionMissed: '예측이 빗나갔습니다. 아래에서 이유를 확인하세요.',
   playAgain: '다시 하기',
   unknown: '이 라운드를 표시할 수 없습니다. 옵션에서 다시 시작하세요.',
   unknownLab: '배정된 실습이 이 페이지에 없습니다. 탭을 새로고침하세요.',

@@ -64,6 +64,8 @@ export const labsText = defineText('labs', {
   finished: 'Lab finished',
   skipped: 'Skipped',
   predictedCorrectly: 'You predicted this',
+  predictedOther: (label: string) => `You predicted: ${label}`,
+  predictionMissed: 'Your prediction was wrong. See why below.',
   playAgain: 'Play again',
   unknown: 'This page cannot display the round. Restart it from Options.',
   unknownLab: 'This page does not have the lab that was assigned. Reload this tab.',

@@ -19,7 +19,7 @@ export const manualText = defineText('manualPlay', {
   received: (name: string) => `Messages at ${name}`,
   noPrePrepare: 'No PRE-PREPARE, so this replica cannot vote.',
   notPrepared: (count: number) =>
-    `Not prepared: it needs 2 matching PREPAREs and has ${count}, counting any of its own.`,
+    `Not prepared: it needs 2 PREPAREs that match its PRE-PREPARE, and has ${count}, counting any of its own.`,
   prepared: (count: number) =>
     `Prepared. To execute, it needs 3 matching COMMITs and has ${count}, counting its own.`,
   executedRequest: (request: string) => `Committed and executed ${request}.`,

@@ -34,7 +34,7 @@ const silent: SecretRoundText['verdicts']['silent'] = {
 };
 
 const conclusion =
-  '비잔틴이 하나면 두 [정족수](quorum)가 겹치는 곳에 정상 레플리카가 있고, 이 레플리카는 한 요청에만 투표합니다. 둘이면 겹치는 곳을 비잔틴만으로 채울 수 있습니다. 이것이 정족수 교차(quorum intersection)입니다. f + 1개가 겹치므로 3f + 1개로 f개를 견딥니다.';
+  '비잔틴이 하나면 두 [정족수](quorum)가 겹치는 곳에 정상 레플리카가 있고, 이 레플리카는 한 요청에만 투표합니다. 둘이면 겹치는 곳을 비잔틴만으로 채울 수 있습니다. 이것이 정족수 교차(quorum intersection)입니다. 비잔틴 f개를 견디려면 f + 1개가 겹쳐야 하므로 레플리카가 3f + 1개 필요합니다. f = 2면 7개입니다.';
 
 const abandoned = {
   summary: '시도가 중단됨',

@@ -34,7 +34,7 @@ const silent = {
 };
 
 const conclusion: string =
-  'If one replica is Byzantine, the overlap of two [quorums](quorum) includes a correct one, which never votes for both requests. Two Byzantine replicas fill the overlap by themselves. This is quorum intersection: 3f + 1 replicas tolerate f, because quorums share f + 1.';
+  'If one replica is Byzantine, the overlap of two [quorums](quorum) includes a correct one, which never votes for both requests. Two Byzantine replicas fill the overlap by themselves. This is quorum intersection. To tolerate f Byzantine replicas, quorums must share f + 1, which takes 3f + 1 replicas: seven for f = 2.';
 
 const abandoned = {
   summary: 'The attempt was abandoned',

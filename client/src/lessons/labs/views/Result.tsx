@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { Button } from '../../../ui/Button.js';
 import { ChoiceReply, StepBody } from '../../player/StepView.js';
 import { findOutcome } from '../progress.js';
@@ -21,6 +22,9 @@ export function Result({ view }: LabViewProps) {
       <h2 data-verdict={outcome.verdict} class={`lab-verdict ${isSolved ? 'correct' : ''}`}>
         {outcome.summary}
       </h2>
+      {isSolved && chosen !== undefined && chosen !== round.answer && (
+        <p class="muted">{text.predictionMissed}</p>
+      )}
       <StepBody text={{ body: outcome.explain(view.textFacts) }} />
       {isSolved && chosen !== undefined && (
         <div class="lab-feedback">
@@ -49,6 +53,7 @@ export function LabSummary({ view }: LabViewProps) {
           const { title, question, choices } = round.text();
           const outcome = findOutcome(driver.lab, progress, i + 1);
           const answer = choices[round.answer];
+          const predicted = getOwn(choices, getPrediction(i + 1) ?? '');
           return (
             <li key={i}>
               <p>
@@ -64,7 +69,12 @@ export function LabSummary({ view }: LabViewProps) {
                 <p class="lab-takeaway">
                   <span class="muted">{question}</span>
                   {text.answer(answer.label)} {answer.reply}
-                  {getPrediction(i + 1) === round.answer && <small>{text.predictedCorrectly}</small>}
+                  {predicted !== undefined &&
+                    (predicted === answer ? (
+                      <small>{text.predictedCorrectly}</small>
+                    ) : (
+                      <span class="muted">{text.predictedOther(predicted.label)}</span>
+                    ))}
                 </p>
               )}
             </li>
