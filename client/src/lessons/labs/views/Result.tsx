@@ -22,10 +22,10 @@ export function Result({ view }: LabViewProps) {
       <h2 data-verdict={outcome.verdict} class={`lab-verdict ${isSolved ? 'correct' : ''}`}>
         {outcome.summary}
       </h2>
-      {isSolved && chosen !== undefined && chosen !== round.answer && (
-        <p class="muted">{text.predictionMissed}</p>
-      )}
       <StepBody text={{ body: outcome.explain(view.textFacts) }} />
+      {isSolved && chosen !== undefined && chosen !== round.answer && (
+        <p class="lab-missed muted">{text.predictionMissed}</p>
+      )}
       {isSolved && chosen !== undefined && (
         <div class="lab-feedback">
           <p>
