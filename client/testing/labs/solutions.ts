@@ -130,6 +130,8 @@ const breakPbft: readonly RoundScript[] = [
     await group.proceed(/^Without/, /cannot get smaller/);
     await group.untilStep('explain');
     await group.proceed(/would have to vote twice/, /^Continue$/);
+    await group.untilStep('generalise');
+    await group.proceed(/Seven$/, /^Continue$/);
   },
 ];
 

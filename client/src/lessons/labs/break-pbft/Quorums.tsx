@@ -7,7 +7,7 @@ import { OverlapFigure } from '../../pbft/why-3f-plus-1/OverlapFigure.js';
 import { overlapText } from '../../pbft/why-3f-plus-1/text.js';
 import { without } from '../../stage/nodes.js';
 import type { RoundViewProps } from '../lab.js';
-import { findPlayedRoles, type PlayerCount } from './roles.js';
+import { findPlayedRoles, type PlayerCount, roleFacts } from './roles.js';
 import { text } from './text.js';
 import './break-pbft.css';
 
@@ -75,7 +75,13 @@ function BestAttack({ facts, count }: Pick<RoundViewProps, 'facts'> & { readonly
   const { replicas, nameOf, wasPlayed } = useReplicas(facts, count);
   const { figure } = text.value;
   const { requests } = manualText.value;
-  const sets = { both: replicas.slice(0, count), onlyA: replicas.slice(count, 3), onlyB: replicas.slice(3) };
+  // The figure follows the group's own attack if that split the correct replicas.
+  const split = count === 1 && facts[roleFacts.loneTeaVotes] === 2 ? 2 : 3;
+  const sets = {
+    both: replicas.slice(0, count),
+    onlyA: replicas.slice(count, split),
+    onlyB: replicas.slice(split),
+  };
   const describe = (title: string, votes: number) => ({
     title,
     note: figure.votes(votes),

@@ -12,6 +12,7 @@ import { labsText } from '../text.js';
 import { decodeHistory, getSlot, type HistoryFacts, type SecretFacts } from './facts.js';
 import { listCandidates, listSuspects } from './suspects.js';
 import { text } from './text.js';
+import { VotePrediction } from './VotePrediction.js';
 import './break-pbft.css';
 
 type Props = RoundViewProps<SecretFacts>;
@@ -62,6 +63,7 @@ export function Briefing(props: Props) {
         <details class="secret-details" open={isSolo}>
           <summary>{isSolo ? briefing.role : briefing.hideScreen}</summary>
           <h2>{describeRole(node === facts.primary, players.includes(node))}</h2>
+          <Aim facts={facts} node={node} />
         </details>
       )}
       <p>{briefing.byzantine}</p>
@@ -69,6 +71,17 @@ export function Briefing(props: Props) {
       {!isSolo && <p>{briefing.clock}</p>}
     </div>
   );
+}
+
+/** Says what the member who plays `node` has to do, and with whom. */
+function Aim({ facts, node }: { readonly facts: SecretFacts; readonly node: NodeId }) {
+  const roster = useRoster();
+  const { play } = text.value;
+  const players = listKnownPlayers(useCluster());
+  if (!players.includes(node)) return <p>{play.ownMessagesOnly}</p>;
+  const [partner] = without(players, node);
+  const [first = '', second = ''] = without(facts.replicas, ...players).map((each) => roster.nameOf(each));
+  return <p>{partner === undefined ? play.aim : play.collude(roster.nameOf(partner), first, second)}</p>;
 }
 
 function describeRole(isPrimary: boolean, isByzantine: boolean): string {
@@ -148,7 +161,7 @@ function Player({ facts, sentCount, nodes }: PhaseProps & { readonly nodes: read
   return (
     <>
       <h2>{describeRole(own === facts.primary, true)}</h2>
-      <p>{partner === undefined ? play.aim : play.collude(roster.nameOf(partner), first, second)}</p>
+      <Aim facts={facts} node={own} />
       {phase !== undefined && senders.map((node) => <ChoiceForm key={node} player={node} phase={phase} />)}
       {senders.length === 0 && <p class="muted">{play.idle}</p>}
       {partner !== undefined && phase !== undefined && (
@@ -169,7 +182,13 @@ function Player({ facts, sentCount, nodes }: PhaseProps & { readonly nodes: read
   );
 }
 
-function CorrectMember({ facts, sentCount, node, isSolo }: PhaseProps & { readonly node: NodeId }) {
+function CorrectMember({
+  facts,
+  sentCount,
+  node,
+  isSolo,
+  elapsedMs,
+}: PhaseProps & { readonly node: NodeId }) {
   const roster = useRoster();
   const { run } = useCluster().status.value;
   const { play } = text.value;
@@ -179,7 +198,8 @@ function CorrectMember({ facts, sentCount, node, isSolo }: PhaseProps & { readon
       <h2>{isSolo ? play.nowYouAre(roster.nameOf(node)) : role}</h2>
       {sentCount === 0 && <p>{play.ownMessagesOnly}</p>}
       <ReceivedMessages node={node} slot={getSlot(facts)} phases={manualPhases.slice(0, sentCount)} />
-      {sentCount > 0 && (
+      {!isSolo && <VotePrediction {...{ facts, node, sentCount, elapsedMs }} />}
+      {sentCount === manualPhases.length && (
         <fieldset class="secret-options">
           <legend>
             {facts.playerCount === 1 ? play.who : play.whoColludes(roster.nameOf(facts.primary))}

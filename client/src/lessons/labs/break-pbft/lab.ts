@@ -102,6 +102,7 @@ const quorums = defineRound({
   steps: {
     choose: { View: QuorumPicker, answer: 'smallest' },
     explain: { View: QuorumComparison, answer: 'overlap' },
+    generalise: { View: QuorumComparison, answer: 'seven' },
   },
   verdicts: { explained: 'solved' },
   Result: QuorumComparison,

@@ -1,22 +1,25 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { SlotHistory } from '../../../features/byzantine/manual/slot-messages.js';
+import { findRequest, type SlotHistory } from '../../../features/byzantine/manual/slot-messages.js';
 import type { Facts } from '../../lesson.js';
 import { type Nodes, takeNodes, without } from '../../stage/nodes.js';
 
 export type PlayerCount = 1 | 2;
 
-/** The names of the facts that keep the roles of the latest attack by one replica, and by two. */
-export const roleFacts = { 1: 'loneRoles', 2: 'collusionRoles' } as const;
+/**
+ * The names of the facts that keep the roles of the latest attack by one replica and by two, and the number of
+ * correct replicas that voted for tea in the former.
+ */
+export const roleFacts = { 1: 'loneRoles', 2: 'collusionRoles', loneTeaVotes: 'loneTeaVotes' } as const;
 
-/** Returns the fact that lists an attack's replicas: the Byzantine ones first, and any that executed tea last. */
-export function recordRoles(
-  { replicas, executed }: SlotHistory,
-  players: readonly NodeId[],
-  count: PlayerCount,
-) {
-  const correct = without(replicas, ...players);
-  const withTea = correct.filter((node) => executed[replicas.indexOf(node)] === 1);
-  return { [roleFacts[count]]: [...players, ...without(correct, ...withTea), ...withTea] };
+/** Returns the facts that list an attack's replicas: the Byzantine ones first, and any that voted for tea last. */
+export function recordRoles(history: SlotHistory, players: readonly NodeId[], count: PlayerCount) {
+  const [primary = ''] = history.replicas;
+  const correct = without(history.replicas, ...players);
+  const withTea = correct.filter((node) => findRequest(history, 'PrePrepare', primary, node) === 1);
+  return {
+    [roleFacts[count]]: [...players, ...without(correct, ...withTea), ...withTea],
+    ...(count === 1 && { [roleFacts.loneTeaVotes]: withTea.length }),
+  };
 }
 
 /** Returns the list that `recordRoles` made, or undefined if the group has not played that attack. */

@@ -52,7 +52,8 @@ export const breakPbftLab: typeof text.value = {
     hideScreen: '화면을 가린 뒤 눌러서 역할 확인',
     byzantine:
       '비잔틴 레플리카의 목표는 정상 레플리카 둘이 서로 다른 요청을 실행하게 하는 것입니다. 매 단계 받는 사람마다 피자, 녹차, 없음 중 하나를 고릅니다.',
-    correct: '정상 레플리카는 자동으로 투표합니다. 받은 메시지를 보고 누가 비잔틴인지 추리하세요.',
+    correct:
+      '정상 레플리카는 자동으로 투표합니다. 받은 메시지를 보고 그 투표를 예측하고, 누가 비잔틴인지 추리하세요.',
     clock: '모두 준비되면 시작합니다. 한 단계는 20~30초이고, 그 안에 고르지 않은 메시지는 전송되지 않습니다.',
   },
   play: {
@@ -75,6 +76,8 @@ export const breakPbftLab: typeof text.value = {
       `본인의 투표를 포함해 3표씩 필요합니다. 매 단계 둘 다 ${first}에게는 피자를, ${second}에게는 녹차를 보내세요.`,
     idle: '이 단계에는 보낼 메시지가 없습니다.',
     ownMessagesOnly: '내 노드는 프로토콜을 따르며, 내 노드가 받은 메시지만 볼 수 있습니다.',
+    predictVote: (phase) => `예측: 내 노드가 보낼 ${phase} 메시지는?`,
+    ownVote: (phase, predicted, sent) => `${phase} 예측: ${predicted}, 실제: ${sent}`,
     who: '누가 비잔틴인지 알 수 있나요?',
     whoColludes: (primary) => `${primary}의 공모자가 누구인지 알 수 있나요?`,
     cannotKnow: '이 메시지만으로는 알 수 없다',
@@ -238,7 +241,7 @@ export const breakPbftLab: typeof text.value = {
         continueLabel: '더는 줄일 수 없다',
       }),
       explain: () => ({
-        body: '녹차가 얻은 표를 세어 보고, 무엇이 다른지 서로 설명해 보세요.',
+        body: '두 공격의 표를 세어 보고, 무엇이 다른지 서로 설명해 보세요.',
         question: '비잔틴 하나로는 왜 일치성을 깰 수 없을까요?',
         choices: {
           caught: {
@@ -253,6 +256,15 @@ export const breakPbftLab: typeof text.value = {
             label: '서명 때문에 두 번 투표할 수 없어서',
             reply: '두 표 모두에 서명할 수 있습니다. 남의 서명을 못 할 뿐입니다.',
           },
+        },
+      }),
+      generalise: () => ({
+        body: '비잔틴 둘은 침묵할 수도 있으므로, 정족수는 그 둘 없이도 채울 수 있어야 합니다.',
+        question: '비잔틴 둘을 견디려면 레플리카가 몇 개 필요할까요?',
+        choices: {
+          five: { label: '5개', reply: '3개짜리 정족수 둘은 3 + 3 − 5 = 1개만 겹칩니다.' },
+          six: { label: '6개', reply: '4개짜리 정족수 둘은 2개가 겹치는데, 둘 다 비잔틴일 수 있습니다.' },
+          seven: { label: '7개', reply: '5개짜리 정족수 둘은 3개가 겹치므로 그중 하나는 정상입니다.' },
         },
       }),
     },

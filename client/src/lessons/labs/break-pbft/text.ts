@@ -52,7 +52,8 @@ export const text = defineText('breakPbftLab', {
     hideScreen: 'Hide your screen, then open your role',
     byzantine:
       'A Byzantine replica tries to make two correct replicas execute different requests. In each phase, it chooses pizza, tea or nothing for each recipient.',
-    correct: 'A correct replica votes by itself. Read its messages, and try to tell who is Byzantine.',
+    correct:
+      'A correct replica votes by itself. Predict its votes from the messages that it receives, and try to tell who is Byzantine.',
     clock:
       'The clock starts when everyone is ready. A phase lasts 20 to 30 seconds, and a message that is not chosen in time is not sent.',
   },
@@ -77,6 +78,9 @@ export const text = defineText('breakPbftLab', {
       `Each needs three votes, including their own. In every phase, both of you send pizza to ${first} and tea to ${second}.`,
     idle: 'You send nothing in this phase.',
     ownMessagesOnly: 'Your node follows the protocol, and you see only the messages that it receives.',
+    predictVote: (phase: string) => `Predict: what ${phase} will your node send?`,
+    ownVote: (phase: string, predicted: string, sent: string) =>
+      `${phase}: you predicted ${predicted}, and your node sent ${sent}.`,
     who: 'Can you tell who is Byzantine?',
     whoColludes: (primary: string) => `Can you tell who colludes with ${primary}?`,
     cannotKnow: 'Not from these messages',
@@ -246,7 +250,7 @@ export const text = defineText('breakPbftLab', {
         continueLabel: 'It cannot get smaller',
       }),
       explain: () => ({
-        body: 'Count the votes for tea, and explain the difference to each other.',
+        body: 'Count the votes in both attacks, and explain the difference to each other.',
         question: 'Why can’t one Byzantine replica violate agreement?',
         choices: {
           caught: {
@@ -260,6 +264,21 @@ export const text = defineText('breakPbftLab', {
           signed: {
             label: 'Signatures stop it from voting twice',
             reply: 'It can sign both votes. It only cannot sign for others.',
+          },
+        },
+      }),
+      generalise: () => ({
+        body: 'Two Byzantine replicas may also stay silent, so a quorum cannot need their votes.',
+        question: 'How many replicas does it take to tolerate two Byzantine ones?',
+        choices: {
+          five: { label: 'Five', reply: 'Two quorums of three share only 3 + 3 − 5 = 1 replica.' },
+          six: {
+            label: 'Six',
+            reply: 'Two quorums of four share two replicas, and both could be Byzantine.',
+          },
+          seven: {
+            label: 'Seven',
+            reply: 'Two quorums of five share three replicas, so one of those is correct.',
           },
         },
       }),

@@ -13,6 +13,9 @@ type Props = RoundViewProps<Snapshot> & {
   readonly overwritten?: { readonly node: string; readonly value: string };
 };
 
+/** The colour of pizza in the tables of PBFT's messages. A round's first value is pizza too. */
+const firstColour = 2;
+
 /** Draws what each node had committed or delivered when the round's snapshot was taken. */
 export function DecidedValues({ players, facts, kind, roles, overwritten }: Props) {
   const roster = useRoster();
@@ -21,7 +24,7 @@ export function DecidedValues({ players, facts, kind, roles, overwritten }: Prop
   const distinct = [...new Set(players.flatMap(listValues))];
   const drawValues = (node: string) => {
     const cells = listValues(node).map((value, i) => (
-      <span key={i} style={{ background: `var(--epoch-${distinct.indexOf(value)})` }}>
+      <span key={i} style={{ background: `var(--epoch-${(firstColour + distinct.indexOf(value)) % 12})` }}>
         {redact(value)}
       </span>
     ));

@@ -1,4 +1,6 @@
 import { getOwn } from '@quorate/shared/core';
+import { useRoom } from '../../../stores/index.js';
+import { canManageRoom } from '../../../stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { ChoiceReply, StepBody } from '../../player/StepView.js';
 import { findOutcome } from '../progress.js';
@@ -44,6 +46,7 @@ export function Result({ view }: LabViewProps) {
 /** Shows a finished lab's conclusion, and the outcome, question and answer of every round that was played. */
 export function LabSummary({ view }: LabViewProps) {
   const text = labsText.value;
+  const room = useRoom();
   const { driver, progress, hasControls, getPrediction, act } = view;
   return (
     <>
@@ -81,7 +84,9 @@ export function LabSummary({ view }: LabViewProps) {
           );
         })}
       </ol>
-      {!view.isAlone && view.member !== null && <p class="hint">{text.whatFollows}</p>}
+      {!view.isAlone && view.member !== null && !canManageRoom(room) && (
+        <p class="hint">{text.whatFollows}</p>
+      )}
     </>
   );
 }

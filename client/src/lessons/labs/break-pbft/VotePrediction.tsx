@@ -1,0 +1,71 @@
+import { signal } from '@preact/signals';
+import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
+import { formatRequest, useRunEvents } from '../../../features/byzantine/manual/SlotTables.js';
+import {
+  findRequest,
+  type RequestIndex,
+  readSlotHistory,
+  requestIndexes,
+} from '../../../features/byzantine/manual/slot-messages.js';
+import { phaseNames } from '../../../features/byzantine/manual/text.js';
+import { useCluster } from '../../../stores/index.js';
+import { Button } from '../../../ui/Button.js';
+import { getSlot, type SecretFacts } from './facts.js';
+import { text } from './text.js';
+import './break-pbft.css';
+
+type Votes = { readonly [Phase in ManualPhase]?: RequestIndex | null };
+
+/** The user's predictions in one run. They never leave this page, because only correct members are asked. */
+const predictions = signal<{ readonly run: string | null; readonly votes: Votes }>({ run: null, votes: {} });
+
+/** Real time that the messages of the previous phase may take to appear in the trace. */
+const settleMs = 1_500;
+
+/**
+ * Asks a correct member what their node will send next, and compares the previous prediction with what it sent.
+ * Every member therefore has something to tap, and tapping does not identify a Byzantine player.
+ */
+export function VotePrediction(props: {
+  readonly facts: SecretFacts;
+  readonly node: NodeId;
+  readonly sentCount: number;
+  readonly elapsedMs: number;
+}) {
+  const { facts, node, sentCount } = props;
+  const { play } = text.value;
+  const { run } = useCluster().status.value;
+  const history = readSlotHistory(useRunEvents(), facts.replicas, getSlot(facts));
+  const votes = predictions.value.run === run ? predictions.value.votes : {};
+  const [previous, next] = [manualPhases[sentCount - 1], manualPhases[sentCount]];
+  const predicted = previous && votes[previous];
+  return (
+    <>
+      {previous !== undefined && predicted !== undefined && (
+        <p class="muted" style={{ visibility: props.elapsedMs < settleMs ? 'hidden' : 'visible' }}>
+          {play.ownVote(
+            phaseNames[previous],
+            formatRequest(predicted),
+            formatRequest(findRequest(history, previous, node, node)),
+          )}
+        </p>
+      )}
+      {next !== undefined && (
+        <fieldset class="secret-options">
+          <legend>{play.predictVote(phaseNames[next])}</legend>
+          {[...requestIndexes, null].map((request) => (
+            <Button
+              key={String(request)}
+              pressed={votes[next] === request}
+              onClick={() => {
+                predictions.value = { run, votes: { ...votes, [next]: request } };
+              }}
+            >
+              {formatRequest(request)}
+            </Button>
+          ))}
+        </fieldset>
+      )}
+    </>
+  );
+}
