@@ -60,7 +60,7 @@ function createControl({ api, info }: RoomSignals): ClusterControl {
     submit: api.submitAt,
     broadcast: api.broadcastAt,
     propose: api.proposeAt,
-    clientOf: (node) => (node === api.nodeId() ? api : null),
+    clientOf: (node) => (node === api.nodeId() ? api.client : null),
     setOwnNode: null,
     start: api.start.bind(api),
     stop: api.stop.bind(api),

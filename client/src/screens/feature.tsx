@@ -102,6 +102,8 @@ export type Feature = {
    * ones. Otherwise returns null.
    */
   readonly replacementActions?: (stores: Stores) => readonly Action[] | null;
+  /** Returns an action that saves each piece of data that a teacher could lose by closing this page. */
+  readonly unsavedData?: (stores: Stores) => readonly Action[];
   /** Returns a headline that replaces the usual one, or null. */
   readonly headline?: (stores: Stores) => HeadlineText | null;
 };

@@ -1,8 +1,7 @@
-import { byzantineQuorumSize, majority } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
 import { findVoterSetWithoutMajority } from '../api/majorities.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
+import { getQuorumSize } from '../model/membership/wait-reason.js';
 import { idleView } from '../protocols/idle-view.js';
 import type { ProtocolText } from '../protocols/protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';
@@ -59,6 +58,5 @@ export function getQuorumConfig({ cluster, roster }: Stores<'cluster' | 'roster'
     findVoterSetWithoutMajority(cluster.status.value, (id) => roster.isRunning(id)) ??
     displayed?.voters ??
     [];
-  const isByzantine = findManifest(displayed?.protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;
-  return { voters, needed: (isByzantine ? byzantineQuorumSize : majority)(voters.length) };
+  return { voters, needed: getQuorumSize(displayed?.protocol ?? null, voters.length) };
 }

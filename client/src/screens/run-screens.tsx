@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useStores } from '../stores/index.js';
-import { canManageRoom, isSpectator } from '../stores/room.js';
+import { canManageRoom, isSpectator, isTeacher } from '../stores/room.js';
 import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
 import { builtInPanels } from './cluster/results/built-in-panels.js';
@@ -11,6 +11,7 @@ import { Lobby } from './lobby/Lobby.js';
 import { NetworkDialog, SettingsDialog } from './lobby/settings/SettingsDialog.js';
 import { RejectedUpdatesList } from './notices/RejectedUpdates.js';
 import { RoomNotices } from './notices/RoomNotices.js';
+import { UnloadGuard, UnsavedDataDialog } from './notices/UnsavedData.js';
 import { MyNodeScreen } from './phone/MyNodeScreen.js';
 import { NodeDetailsDialog } from './phone/NodeDetails.js';
 import { ProjectorPanelSender } from './projector/ProjectedPanel.js';
@@ -23,6 +24,7 @@ const dialogs: { readonly [name: string]: () => JSX.Element } = {
   'node-details': () => <NodeDetailsDialog />,
   refused: () => <RejectedUpdatesList />,
   settings: () => <SettingsDialog />,
+  unsaved: () => <UnsavedDataDialog />,
 };
 
 /**
@@ -41,6 +43,7 @@ export const runScreensFeature: Feature = {
     background: ({ room, navigation }) => (
       <>
         {navigation.isProjector && <ProjectorReplaySync />}
+        {isTeacher(room) && <UnloadGuard />}
         {canManageRoom(room) && !isSpectator(room) && <ProjectorPanelSender />}
       </>
     ),

@@ -1,8 +1,10 @@
 import { signal, useSignal } from '@preact/signals';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import * as v from 'valibot';
+import { loadPreference, savePreference } from '../../preferences.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
-import { useStores } from '../../stores/index.js';
+import { type Stores, useStores } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { CommandCost } from './command-cost.js';
@@ -24,19 +26,34 @@ import './costs.css';
 const MeasurementSchema = v.object({
   protocol: v.picklist<readonly string[]>(listProtocolNames()),
   nodes: v.number(),
+  /** The room in which it was measured, or null for the playground. */
+  roomCode: v.nullable(v.string()),
   isViaFollower: v.boolean(),
   cost: v.object({ messages: v.number(), bytes: v.number(), writes: v.number(), delays: v.number() }),
 });
 type CommandCostMeasurement = v.InferOutput<typeof MeasurementSchema>;
 
-/** The latest measurement for each configuration since the page was loaded. */
-const measurements = signal<readonly CommandCostMeasurement[]>([]);
+const storageKey = 'quorate.costs';
+const StoredMeasurementsSchema = v.fallback(
+  v.pipe(v.string(), v.parseJson(), v.array(MeasurementSchema)),
+  [],
+);
+
+/** The latest measurement for each configuration, in the room in which this browser measured last. */
+const measurements = signal<readonly CommandCostMeasurement[]>(
+  v.parse(StoredMeasurementsSchema, loadPreference(storageKey)),
+);
+
+function listMeasurements(roomCode: string | null): readonly CommandCostMeasurement[] {
+  return measurements.value.filter((each) => each.roomCode === roomCode);
+}
 
 /** Stores a measurement, replacing any earlier one for the same configuration. */
 function storeMeasurement(counted: CommandCostMeasurement): void {
   const isOther = ({ protocol, nodes, isViaFollower }: CommandCostMeasurement): boolean =>
     protocol !== counted.protocol || nodes !== counted.nodes || isViaFollower !== counted.isViaFollower;
-  measurements.value = [...measurements.value.filter(isOther), counted];
+  measurements.value = [...listMeasurements(counted.roomCode).filter(isOther), counted];
+  savePreference(storageKey, JSON.stringify(measurements.value));
 }
 
 /**
@@ -44,13 +61,14 @@ function storeMeasurement(counted: CommandCostMeasurement): void {
  * room's measurements together with the simulator's.
  */
 export function CostsPanel() {
-  const { cluster, roster, commands } = useStores();
+  const { cluster, room, roster, commands } = useStores();
   const done = useSignal<number | null>(null);
   const error = useSignal<MeasurementFailure | null>(null);
   const { status } = cluster;
   const { protocol, voters } = status.value;
   const text = costsText.value;
-  const rows = measurements.value;
+  const roomCode = getRoomInfo(room)?.code ?? null;
+  const rows = listMeasurements(roomCode);
   const count = async (): Promise<void> => {
     if (protocol === null) return;
     done.value = 0;
@@ -67,7 +85,7 @@ export function CostsPanel() {
         },
       );
       if (typeof cost === 'string') error.value = cost;
-      else storeMeasurement({ protocol, nodes: voters.length, isViaFollower, cost });
+      else storeMeasurement({ protocol, nodes: voters.length, roomCode, isViaFollower, cost });
     } finally {
       done.value = null;
     }
@@ -98,8 +116,8 @@ export function CostsPanel() {
 }
 
 /** Returns the latest measurements, as many as fit on the projector. */
-export function getProjectedMeasurements(): readonly CommandCostMeasurement[] {
-  return measurements.value.slice(-3);
+export function getProjectedMeasurements({ room }: Stores): readonly CommandCostMeasurement[] {
+  return listMeasurements(getRoomInfo(room)?.code ?? null).slice(-3);
 }
 
 /** The projector's version of the panel, which shows the teacher's measurements. */

@@ -1,12 +1,19 @@
 import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
-import { canManageRoom } from '../../stores/room.js';
+import { canManageRoom, getRoomInfo } from '../../stores/room.js';
+import { Button } from '../../ui/Button.js';
 import { NewPollForm, newPoll } from './NewPollForm.js';
 import { PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';
 import { PollRecorder } from './PollRecorder.js';
 import { describePoll } from './poll-headline.js';
-import { areResultsStored, savePollResults } from './poll-results.js';
+import {
+  areResultsStored,
+  downloadPollResults,
+  hasUnsavedResults,
+  isResultStorageNearlyFull,
+  savePollResults,
+} from './poll-results.js';
 import { getPoll, isPollFullScreen, isPollOwner } from './poll-state.js';
 import { pollsText } from './text.js';
 
@@ -15,13 +22,7 @@ export const polls: Feature = {
   slots: {
     page: (stores) => isPollFullScreen(stores) && <PollPage />,
     background: ({ room }) => canManageRoom(room) && <PollRecorder />,
-    notices: ({ navigation }) =>
-      !areResultsStored.value &&
-      !navigation.isProjector && (
-        <p class="error notice" role="alert">
-          {pollsText.value.notStored}
-        </p>
-      ),
+    notices: ({ room, navigation }) => canManageRoom(room) && !navigation.isProjector && <StorageNotice />,
     dialog: (_, { name }) => name === 'new-poll' && <NewPollForm />,
     aboveLobby: () => <PollBar />,
     menuItems: ({ room }) => room !== null && <ActionButton action={savePollResults} />,
@@ -31,8 +32,27 @@ export const polls: Feature = {
       return poll !== null && isPollOwner(room) && <PollControls question={poll} />;
     },
   },
+  unsavedData: ({ room }) => (hasUnsavedResults(getRoomInfo(room)?.code) ? [savePollResults] : []),
   headline: ({ room }) => {
     const poll = getPoll(room);
     return poll === null ? null : describePoll(poll);
   },
 };
+
+/** Warns that this browser cannot keep all poll results. */
+function StorageNotice() {
+  const text = pollsText.value;
+  if (!areResultsStored.value)
+    return (
+      <p class="error notice" role="alert">
+        {text.notStored}
+      </p>
+    );
+  if (!isResultStorageNearlyFull()) return null;
+  return (
+    <div class="prompt">
+      <p role="status">{text.nearlyFull}</p>
+      <Button onClick={() => downloadPollResults(undefined)}>{text.saveResults}</Button>
+    </div>
+  );
+}

@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 
+vi.mock('../../ui/platform/save.js');
+
 const poll = { serial: 1, phase: 'revealed' as const, counts: { first: [2], last: [3] }, correctChoice: 0 };
 const wording = { question: 'Which?', choices: ['pizza'] };
 
@@ -53,4 +55,16 @@ it('reports a full storage, and stores the result with the next one', () => {
   recordPollResult('other', poll, wording);
   expect(areResultsStored.value).toBe(true);
   expect(formatPollResults(undefined).slice(1)).toHaveLength(2);
+});
+
+it('warns before it evicts unsaved results, and evicts saved ones first', async () => {
+  const page = await loadPage();
+  page.recordPollResult('oldest', poll, wording);
+  for (let serial = 1; serial < 190; serial++) page.recordPollResult('room', { ...poll, serial }, wording);
+  expect(page.isResultStorageNearlyFull()).toBe(true);
+  page.downloadPollResults('room');
+  expect([page.isResultStorageNearlyFull(), page.hasUnsavedResults('room')]).toEqual([false, false]);
+  for (let serial = 1; serial < 20; serial++) page.recordPollResult('newest', { ...poll, serial }, wording);
+  expect(page.hasUnsavedResults('oldest')).toBe(true);
+  expect(page.formatPollResults(undefined).slice(1)).toHaveLength(200);
 });

@@ -28,6 +28,8 @@ const PollResultSchema = v.object({
   choices: v.array(v.string()),
   counts: v.nullable(v.object({ first: v.nullable(CountsSchema), last: CountsSchema })),
   correctChoice: v.nullable(v.number()),
+  /** Whether the result has been downloaded. */
+  isSaved: v.optional(v.boolean(), false),
 });
 const StoredResultsSchema = v.pipe(v.string(), v.parseJson(), v.array(PollResultSchema));
 type PollResult = v.InferOutput<typeof PollResultSchema>;
@@ -35,6 +37,8 @@ type PollResult = v.InferOutput<typeof PollResultSchema>;
 const storageKey = 'quorate.poll-results';
 /** Maximum number of results that a browser keeps, across all rooms. */
 const maxResults = 200;
+/** Number of unsaved results at which the teacher is asked to save them. */
+const nearlyFullCount = 180;
 
 /** The results of the polls that this browser has recorded as a host or co-host, oldest first. */
 const results = signal(loadResults());
@@ -80,8 +84,29 @@ export function recordPollResult(
   // Another tab may have stored results since this page was loaded.
   const others = loadResults().filter((other) => other.roomCode !== roomCode || other.serial !== serial);
   const result = { ...wording, roomCode, serial, counts, correctChoice, date: formatLocalDate(new Date()) };
-  areResultsStored.value = savePreference(storageKey, JSON.stringify([...others, result].slice(-maxResults)));
+  if (others.length >= maxResults)
+    others.splice(
+      Math.max(
+        0,
+        others.findIndex(({ isSaved }) => isSaved),
+      ),
+      1,
+    );
+  storeResults([...others, result]);
+}
+
+function storeResults(all: readonly object[]): void {
+  areResultsStored.value = savePreference(storageKey, JSON.stringify(all));
   results.value = loadResults();
+}
+
+export function hasUnsavedResults(roomCode: string | undefined): boolean {
+  return getRoomResults(roomCode).some(({ isSaved }) => !isSaved);
+}
+
+/** Returns whether further polls will soon evict results that have not been saved. */
+export function isResultStorageNearlyFull(): boolean {
+  return results.value.filter(({ isSaved }) => !isSaved).length >= nearlyFullCount;
 }
 
 /** Returns a room's results as the lines of a CSV file (RFC 4180), with one row for each choice. */
@@ -121,10 +146,20 @@ export function saveCsv(name: string, lines: readonly string[]): void {
   saveLines(name, [`\uFEFF${lines.join('\n')}`]);
 }
 
+/** Downloads the results of one room, or of all rooms if `roomCode` is undefined, and marks them as saved. */
+export function downloadPollResults(roomCode: string | undefined): void {
+  results.value = loadResults();
+  saveCsv('quorate-polls.csv', formatPollResults(roomCode));
+  const saved = getRoomResults(roomCode);
+  storeResults(
+    results.value.map((result) => (saved.includes(result) ? { ...result, isSaved: true } : result)),
+  );
+}
+
 /** Downloads the results of the current room or, outside a room, all results that this browser has. */
 export const savePollResults: Action = {
   label: () => pollsText.value.saveResults,
   title: () => pollsText.value.saveResultsTitle,
   isAvailable: ({ room }) => getRoomResults(getRoomInfo(room)?.code).length > 0,
-  perform: ({ room }) => saveCsv('quorate-polls.csv', formatPollResults(getRoomInfo(room)?.code)),
+  perform: ({ room }) => downloadPollResults(getRoomInfo(room)?.code),
 };

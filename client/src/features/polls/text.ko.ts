@@ -37,6 +37,7 @@ export const polls: typeof pollsText.value = {
   newPoll: '설문 만들기…',
   saveResults: '설문 결과 저장',
   saveResultsTitle: '선택지별 응답 수를 이름 없이 CSV로 저장합니다.',
+  nearlyFull: '보관 공간이 거의 차서 오래된 설문 결과부터 곧 지워집니다.',
   notStored:
     '이 브라우저에 설문 결과를 보관할 수 없습니다. 페이지를 새로고침하거나 닫기 전에 ⋯ 메뉴에서 저장하세요.',
   anonymousNode: (number) => `노드 ${number}`,

@@ -40,6 +40,7 @@ export const pollsText = defineText('polls', {
   newPoll: 'New poll…',
   saveResults: 'Save poll results',
   saveResultsTitle: 'Saves the number of answers for each choice as CSV, without names.',
+  nearlyFull: 'This browser will soon discard its oldest poll results to make space for new ones.',
   notStored:
     'This browser can’t store the poll results. Save them from the ⋯ menu before you reload or close this page.',
   anonymousNode: (number: number) => `Node ${number}`,

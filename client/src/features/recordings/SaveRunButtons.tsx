@@ -1,26 +1,13 @@
-import { quorateVersion } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
 import { isRunActive } from '../../cluster/cluster.js';
-import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
-import { type Action, ActionButton } from '../../screens/actions/action.js';
-import type { Stores } from '../../stores/index.js';
+import { toShiViz } from '../../cluster/recordings/index.js';
+import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
-import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/hooks/useTransientText.js';
 import { saveLines } from '../../ui/platform/save.js';
 import { recordingsText } from './text.js';
+import { buildRecording, saveRecording } from './unsaved-recordings.js';
 import './recorded.css';
-
-export const saveRecording: Action = {
-  label: () => recordingsText.value.saveRun,
-  title: () => recordingsText.value.saveRunTitle,
-  isAvailable: ({ cluster }) => isRunActive(cluster),
-  perform: (stores) => {
-    const run = buildRecording(stores);
-    saveLines(`quorate-${run.protocol}.jsonl`, serialiseRecording(run));
-  },
-};
 
 /** Buttons that download the displayed run as a recording or as a ShiViz log. */
 export function SaveRunButtons() {
@@ -49,35 +36,4 @@ export function SaveRunButtons() {
       )}
     </div>
   );
-}
-
-/** Builds a recording of the displayed run from its events and the metadata needed to view it elsewhere. */
-function buildRecording({
-  cluster,
-  room,
-  viewStore,
-  roster,
-}: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>): RecordedRun {
-  const { tabs } = roster;
-  const { safety } = viewStore;
-  const finished = viewStore.past.finished.peek();
-  if (finished !== null) return finished.source;
-  const { run, protocol, options, voters } = cluster.status.peek();
-  const manifest = findManifest(protocol ?? '');
-  return {
-    version: quorateVersion,
-    run: run ?? '',
-    protocol: protocol ?? '',
-    options: options ?? manifest?.parseOptions({}),
-    voters,
-    names: Object.fromEntries(tabs.map(({ id, name }) => [id, name])),
-    hiddenWords: getRoomInfo(room)?.hiddenWords ?? [],
-    byzantineNodes: safety.peek()?.excluded ?? [],
-    failure: null,
-    events: viewStore.past.receivedEvents.map(({ localMs: wallMs, what }) =>
-      'event' in what
-        ? { ...what.event, wallMs }
-        : { type: what.isGone ? 'gone' : 'back', node: what.node, wallMs },
-    ),
-  };
 }

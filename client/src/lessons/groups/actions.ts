@@ -4,7 +4,7 @@ import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { type Action, controlRoom } from '../../screens/actions/action.js';
 import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
 import type { Stores } from '../../stores/index.js';
-import { canManageRoom, getAssignment, getOwnGroup } from '../../stores/room.js';
+import { canManageRoom, getAssignment, getOwnGroup, isTeacher } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { describeActivity } from './activity.js';
 import { showGroupPage } from './group-page.js';
@@ -14,10 +14,6 @@ import { groupsText } from './text.js';
 
 /** The smallest size at which every lab runs on real tabs. */
 export const defaultGroupSize = 4;
-
-function isTeacher({ room }: Stores<'room'>): boolean {
-  return canManageRoom(room) && getOwnGroup(room) === undefined;
-}
 
 export const formGroups: Action = {
   label: () => groupLobbyText.value.formGroups,
@@ -62,7 +58,7 @@ export function startActivity(work: GroupWork, activity: GroupActivity): Action 
 export const toggleAllPaused: Action = {
   label: ({ room }) => groupsText.value[getAssignment(room)?.paused ? 'resumeAll' : 'pauseAll'],
   shortcut: { keys: [' '] },
-  isAvailable: isTeacher,
+  isAvailable: ({ room }) => isTeacher(room),
   perform: controlRoom(({ groups }, { room }) => groups.setPaused(getAssignment(room)?.paused !== true)),
 };
 
@@ -75,7 +71,7 @@ export const compareResults: Action = {
 
 export const showOverview: Action = {
   label: () => `← ${groupsText.value.allGroups}`,
-  isAvailable: isTeacher,
+  isAvailable: ({ room }) => isTeacher(room),
   perform: (stores) => showGroupPage(stores, null),
 };
 

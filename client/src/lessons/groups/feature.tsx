@@ -21,6 +21,7 @@ import { SeatingPanel } from './lobby/SeatingPanel.js';
 import { EndActivityDialog, MoveGroupsDialog } from './overview/dialogs.js';
 import { Overview } from './overview/Overview.js';
 import { ResultsPage } from './results/ResultsPage.js';
+import { listUnsavedResults } from './results/results-csv.js';
 
 /** The screens around group work: its lobby, the teacher's overview and the comparison of results. */
 export const groups: Feature = {
@@ -45,6 +46,7 @@ export const groups: Feature = {
       return name === 'end-activity' && <EndActivityDialog activity={activity} />;
     },
   },
+  unsavedData: listUnsavedResults,
   replacementActions: ({ room }) =>
     getAssignment(room) !== null && getCurrentGroup(room) === null
       ? [toggleAllPaused, toggleProjector, toggleRoomCode]

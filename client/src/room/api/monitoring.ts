@@ -1,5 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { SafetyReport } from '../../api/types.js';
+import { getCommandWaitReason } from '../../model/membership/wait-reason.js';
 import type { ObservedRuns } from '../../monitor/observed-runs.js';
 import { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
@@ -7,12 +8,19 @@ import type { Room } from '../room.js';
 import { announceViolations } from './announce-violations.js';
 import { GroupReportBuilder } from './group-report.js';
 import { maintainGroups } from './group-upkeep.js';
+import { QuorumWatchdog } from './quorum-watchdog.js';
+import { readClusterStatus } from './status.js';
+
+type Monitoring = {
+  readonly getVerdict: (run: RunEntry) => SafetyReport | null;
+  readonly watchdog: QuorumWatchdog;
+};
 
 /**
  * Starts a room's background work, which a tab does not need in order to join: checking invariants, beginning with
- * the stored trace, and maintaining and reporting on groups. Returns a function that gives a run's verdict.
+ * the stored trace, and maintaining and reporting on groups.
  */
-export function startMonitoring(room: Room, observed: ObservedRuns): (run: RunEntry) => SafetyReport | null {
+export function startMonitoring(room: Room, observed: ObservedRuns): Monitoring {
   const reports = new GroupReportBuilder(room, observed);
   room.groupReports.buildReport = () => reports.build();
   maintainGroups(room);
@@ -31,5 +39,8 @@ export function startMonitoring(room: Room, observed: ObservedRuns): (run: RunEn
     return safety.verdict(run, [...new Set([...proved, ...revealed])], removed);
   };
   announceViolations(room, getVerdict);
-  return getVerdict;
+  const watchdog = new QuorumWatchdog(room.page.scheduler, () =>
+    getCommandWaitReason(readClusterStatus(room, observed), room.info().tabs, room.run?.faults),
+  );
+  return { getVerdict, watchdog };
 }

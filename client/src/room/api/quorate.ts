@@ -8,6 +8,7 @@ import { toResultBytesOrError } from '../../api/request-errors.js';
 import type {
   BreakpointsApi,
   ByzantineApi,
+  ClientApi,
   ClusterStatus,
   EquivocationEvidence,
   FaultsApi,
@@ -94,22 +95,32 @@ export class Quorate implements QuorateApi {
       this.#change({ kind: 'readmit', node: this.#preconditions.requireRemovedTab(node) }),
   };
   readonly #requests = new RoomRequests(this.#preconditions);
-  readonly submit: QuorateApi['submit'] = this.#requests.submit.bind(this.#requests);
-  readonly openSession: QuorateApi['openSession'] = this.#requests.openSession.bind(this.#requests);
+  /** The client for the screens, which explain a missing quorum themselves and keep waiting for the result. */
+  readonly client: ClientApi = {
+    submit: this.#requests.submit.bind(this.#requests),
+    openSession: this.#requests.openSession.bind(this.#requests),
+    watch: this.#requests.watch.bind(this.#requests),
+    broadcast: this.#requests.broadcast.bind(this.#requests),
+    propose: this.#requests.propose.bind(this.#requests),
+    history: this.#requests.history.bind(this.#requests),
+    status: () => this.status(),
+  };
+  readonly submit: QuorateApi['submit'] = this.#watched(this.client.submit);
+  readonly openSession: QuorateApi['openSession'] = this.#watched(this.client.openSession);
   readonly submitAt: QuorateApi['submitAt'] = (node, command, run) =>
     this.#requests.sendAt(node, (kind) => encodeSubmission(kind, command), run);
   readonly broadcastAt: QuorateApi['broadcastAt'] = (node, value, run) =>
     this.#requests.sendAt(node, (kind) => encodeBroadcast(kind, node, value), run);
   readonly proposeAt: QuorateApi['proposeAt'] = (node, value, run) =>
     this.#requests.sendAt(node, (kind) => encodeProposal(kind, value), run);
-  readonly watch: QuorateApi['watch'] = this.#requests.watch.bind(this.#requests);
-  readonly broadcast: QuorateApi['broadcast'] = this.#requests.broadcast.bind(this.#requests);
-  readonly propose: QuorateApi['propose'] = this.#requests.propose.bind(this.#requests);
-  readonly history: QuorateApi['history'] = this.#requests.history.bind(this.#requests);
+  readonly watch: QuorateApi['watch'] = this.#watched(this.client.watch);
+  readonly broadcast: QuorateApi['broadcast'] = this.#watched(this.client.broadcast);
+  readonly propose: QuorateApi['propose'] = this.#watched(this.client.propose);
+  readonly history: QuorateApi['history'] = this.client.history;
   readonly offerCode: QuorateApi['offerCode'] = this.#requests.offerCode.bind(this.#requests);
   #observed: ObservedRuns | null = null;
   #startMonitoring: typeof startMonitoring | null = null;
-  #getVerdict: ReturnType<typeof startMonitoring> | undefined;
+  #monitoring: ReturnType<typeof startMonitoring> | undefined;
 
   /**
    * Starts the room's background work. Until then `safety` returns null. The function is passed in because it is
@@ -119,7 +130,7 @@ export class Quorate implements QuorateApi {
     if (this.#startMonitoring !== null) return;
     this.#startMonitoring = start;
     const { room } = this.#preconditions;
-    if (room !== null && this.#observed !== null) this.#getVerdict = start(room, this.#observed);
+    if (room !== null && this.#observed !== null) this.#monitoring = start(room, this.#observed);
   }
 
   /** Connects the API to a room. */
@@ -128,7 +139,7 @@ export class Quorate implements QuorateApi {
     this.#requests.clearHistory();
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
-    this.#getVerdict = this.#startMonitoring?.(room, observed);
+    this.#monitoring = this.#startMonitoring?.(room, observed);
     const { summaries } = room.trace;
     const observe = (events: readonly TraceEvent[]): void =>
       observed.addEvents(
@@ -142,6 +153,14 @@ export class Quorate implements QuorateApi {
       if (room.nodeHandle?.alive === false) observed.forgetOwn();
       observed.forget(room.document?.removed ?? []);
     });
+  }
+
+  /** Makes a client's method report a missing quorum in real time. */
+  #watched<Args extends unknown[], Result>(send: (...args: Args) => Promise<Result>) {
+    return (...args: Args): Promise<Result> => {
+      const result = send(...args);
+      return this.#monitoring?.watchdog.watch(result) ?? result;
+    };
   }
 
   nodeId(): string {
@@ -211,7 +230,7 @@ export class Quorate implements QuorateApi {
     const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
     if (room === null || run === null || run === undefined) return null;
     room.trace.followForScript();
-    return this.#getVerdict?.(run) ?? null;
+    return this.#monitoring?.getVerdict(run) ?? null;
   }
 
   trace(since?: number): readonly TraceEvent[] {

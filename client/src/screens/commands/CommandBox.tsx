@@ -85,7 +85,7 @@ function outcomeText(
 ): string {
   const text = commandText.value;
   if (outcome.type === 'waiting') {
-    const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
+    const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs, cluster.faults.value);
     return waitReason === 'no-leader'
       ? getRunProtocolText(cluster).wording.waitsForLeader
       : text.pending[waitReason];

@@ -166,10 +166,11 @@ function describeOutcome(stores: Stores): MessageStatus | null {
   const status = cluster.status.value;
   const message = markUpNodeName(redact(sent));
   switch (outcome.type) {
-    case 'waiting':
-      return getProtocolKind(cluster) === 'log'
-        ? { title: text.pending(message), why: waitsWhy(stores, sent), isDone: false }
-        : { title: propose.pending(redact(sent)), why: '', isDone: false };
+    case 'waiting': {
+      const title =
+        getProtocolKind(cluster) === 'log' ? text.pending(message) : propose.pending(redact(sent));
+      return { title, why: waitsWhy(stores, sent), isDone: false };
+    }
     case 'error':
       return { title: text.failed(message), why: outcome.message, isDone: false };
     case 'chosen':
@@ -197,7 +198,9 @@ function waitsWhy(stores: Stores<'cluster' | 'viewStore' | 'roster'>, sent: stri
     last?.kind === 'committed' && last.entry.author === roster.self?.id && last.entry.text === sent;
   if (isCommitted && cluster.status.value.stoppedAt === 'commit') return replyPending;
   const { voters, needed } = getQuorumConfig(stores);
-  const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
+  const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs, cluster.faults.value);
+  if (waitReason === 'partitioned') return submitText.value.partitioned;
+  if (waitReason === 'on-its-way' && getProtocolKind(cluster) !== 'log') return '';
   return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
 }
 

@@ -295,6 +295,8 @@ function paintLost(
   alpha: number,
   scene: Drawing,
 ): void {
+  // Nodes start one after another, so even a run without faults loses its first messages.
+  if (flight.reason === 'stale-run') return;
   const size = scene.ring.fontPx * crossEm;
   context.globalAlpha = Math.min(1, alpha * 1.5) * scene.opacity;
   context.strokeStyle = scene.colours.fault;

@@ -1,8 +1,10 @@
+import { signal } from '@preact/signals';
 import type { GroupActivity, GroupInfo } from '../../../api/types.js';
 import { formatLocalDate, quoteCsvText, saveCsv } from '../../../features/polls/poll-results.js';
 import { pollsText } from '../../../features/polls/text.js';
 import type { Action } from '../../../screens/actions/action.js';
-import { getGroups, getRoomInfo } from '../../../stores/room.js';
+import type { Stores } from '../../../stores/index.js';
+import { getAssignment, getGroups, getRoomInfo } from '../../../stores/room.js';
 import { describeActivity } from '../activity.js';
 import { collectResults } from './results.js';
 import { groupResultsText } from './text.js';
@@ -37,14 +39,31 @@ export function formatGroupResults(
   ];
 }
 
+/** The contents of the file that this page saved last. */
+const savedCsv = signal('');
+
 export function saveResults(activity: GroupActivity): Action {
   return {
     label: () => groupResultsText.value.save,
     isAvailable: () => activity.kind !== 'protocol',
-    perform: ({ room }) =>
-      saveCsv(
-        `quorate-groups-${formatLocalDate(new Date())}-${getRoomInfo(room)?.code}.csv`,
-        formatGroupResults(activity, getGroups(room), new Date()),
-      ),
+    perform: ({ room }) => {
+      const lines = formatGroupResults(activity, getGroups(room), new Date());
+      saveCsv(`quorate-groups-${formatLocalDate(new Date())}-${getRoomInfo(room)?.code}.csv`, lines);
+      savedCsv.value = lines.join();
+    },
   };
+}
+
+/** Returns the action that saves the groups' results, if they have changed since they were saved. */
+export function listUnsavedResults({ room }: Stores): readonly Action[] {
+  const [activity, groups] = [getAssignment(room)?.activity, getGroups(room)];
+  if (
+    activity === undefined ||
+    activity.kind === 'protocol' ||
+    !groups.some(({ report }) => report?.answers.length)
+  )
+    return [];
+  return formatGroupResults(activity, groups, new Date()).join() === savedCsv.value
+    ? []
+    : [saveResults(activity)];
 }

@@ -72,7 +72,7 @@ function useUsedMarkers(
   ]) {
     if (from === to || !drawn.has(from) || !drawn.has(to)) continue;
     used.set(getMarkerName(diagram, info), info);
-    // Nodes start one after another, so even a run without faults loses its first messages.
+    // The diagram draws no cross for a node that has yet to start.
     if (end === 'lost' && reason !== 'stale-run') used.set('lost', info);
     if (appliedFaults.includes('duplicate')) used.set('duplicated', info);
   }

@@ -9,6 +9,7 @@ import { Button } from '../../../ui/Button.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
 import { SpeedSlider } from '../../frame/SpeedSlider.js';
+import { UnsavedData } from '../../notices/UnsavedData.js';
 import { HostKey, toggleSignaling } from '../invite/InvitePanel.js';
 import { openTabs } from '../open-tabs.js';
 import { getLobbyProtocol, getLobbyText } from '../protocol-choice.js';
@@ -183,6 +184,7 @@ function EndRoom() {
   }
   return (
     <div class="end-room" role="alertdialog" aria-label={text.end}>
+      <UnsavedData />
       <p>{text.endWarning}</p>
       <div class="buttons">
         <ActionButton action={endRoom} />
