@@ -1,6 +1,6 @@
 import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
 import { markCheckpointStable } from './checkpoints.js';
-import { computeViewChangeDigest, nullRequestDigest } from './digests.js';
+import { computeBatchDigest, computeViewChangeDigest, nullRequestDigest } from './digests.js';
 import { rollBackTentativeExecution } from './execution.js';
 import type {
   Batch,
@@ -11,7 +11,7 @@ import type {
   SignedViewChange,
   StableCheckpoint,
 } from './messages.js';
-import { acceptPrePrepare, processEarlyPrePrepares } from './normal-case.js';
+import { acceptPrePrepare, maxBatchesPerSlot, processEarlyPrePrepares, storeBatch } from './normal-case.js';
 import { getPrimaryForView, type ReplicaGroup } from './replica-group.js';
 import { resubmitPendingRequests } from './requests.js';
 import {
@@ -54,23 +54,26 @@ export function computeNewViewContents(
   viewChanges: readonly SignedViewChange[],
 ): NewViewContents {
   let stable = initialCheckpoint;
-  const newest = new Map<number, PreparedCertificate>();
-  let last = 0;
-  for (const { body } of viewChanges) {
-    if (body.stable.sequence > stable.sequence) stable = body.stable;
-    for (const certificate of body.prepared) {
-      const { sequence, view: preparedIn } = certificate.prePrepare.body;
-      last = Math.max(last, sequence);
-      const known = newest.get(sequence)?.prePrepare.body.view ?? -1;
-      if (preparedIn > known) newest.set(sequence, certificate);
-    }
-  }
+  for (const { body } of viewChanges) if (body.stable.sequence > stable.sequence) stable = body.stable;
+  const newest = findNewestCertificates(viewChanges);
+  const last = Math.max(0, ...newest.keys());
   const proposals: ProposalBody[] = [];
   for (let sequence = stable.sequence + 1; sequence <= last; sequence++) {
     const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullRequestDigest;
     proposals.push({ view, sequence, digest });
   }
   return { stable, proposals };
+}
+
+/** Returns, for each sequence number, the certificate from the highest view. */
+function findNewestCertificates(viewChanges: readonly SignedViewChange[]): Map<number, PreparedCertificate> {
+  const newest = new Map<number, PreparedCertificate>();
+  for (const certificate of viewChanges.flatMap(({ body }) => body.prepared)) {
+    const { sequence, view: preparedIn } = certificate.prePrepare.body;
+    const known = newest.get(sequence)?.prePrepare.body.view ?? -1;
+    if (preparedIn > known) newest.set(sequence, certificate);
+  }
+  return newest;
 }
 
 /**
@@ -81,8 +84,7 @@ export function sendNewViewIfReady(step: PbftStepContext): void {
   const { state } = step;
   const { view, group, self } = state;
   if (state.isActive || !isPrimary(state)) return;
-  const others = group.replicas.filter((replica) => replica !== self);
-  const all = [self, ...others].flatMap((replica) => viewChangeFor(state, replica, view) ?? []);
+  const all = selectViewChanges(state).usable;
   if (all.length < group.quorum || all[0]?.signer !== self) return;
   const viewChanges = all.slice(0, group.quorum);
   const newView = createUnsignedStatement(state, 'new-view', {
@@ -98,6 +100,49 @@ export function sendNewViewIfReady(step: PbftStepContext): void {
   const after = state.durability.lastWrite;
   for (const viewChange of viewChanges) broadcast(step, { type: 'viewChange', viewChange }, after);
   broadcast(step, { type: 'newView', newView }, after);
+}
+
+/**
+ * Returns the VIEW-CHANGE messages from which the primary may start the pending view, and the proposals whose
+ * batches it must fetch before it may use the others.
+ *
+ * A Byzantine replica can withhold a certificate until every correct replica has evicted its batch, and a view
+ * that proposed that batch could never commit. The journal version's primary also waits for the batch.
+ */
+function selectViewChanges(state: PbftState): { usable: SignedViewChange[]; missing: ProposalBody[] } {
+  const { view, group, self } = state;
+  const others = group.replicas.filter((replica) => replica !== self);
+  let usable = [self, ...others].flatMap((replica) => viewChangeFor(state, replica, view) ?? []);
+  const missing: ProposalBody[] = [];
+  for (;;) {
+    const lost = [...findNewestCertificates(usable.slice(0, group.quorum)).values()].filter(({ prePrepare }) =>
+      mayBeEvicted(state, prePrepare.body),
+    );
+    if (lost.length === 0) return { usable, missing };
+    missing.push(...lost.map(({ prePrepare }) => prePrepare.body));
+    usable = usable.filter(({ body }) => !body.prepared.some((each) => lost.includes(each)));
+  }
+}
+
+/** Returns whether this replica lacks a batch that is old enough for the other replicas to have evicted it. */
+function mayBeEvicted(state: PbftState, { view, sequence, digest }: ProposalBody): boolean {
+  if (state.view - view < maxBatchesPerSlot || !isBetweenWatermarks(state, sequence)) return false;
+  const slot = state.slots[sequence];
+  return slot === undefined ? digest !== nullRequestDigest : findBatchInSlot(slot, digest) === null;
+}
+
+function getProposalsMissingForNewView(state: PbftState): readonly ProposalBody[] {
+  return state.isActive || !isPrimary(state) ? [] : selectViewChanges(state).missing;
+}
+
+/** Stores a fetched batch if the primary needs it to start the pending view. */
+export function onBatchForNewView(step: PbftStepContext, batch: Batch): void {
+  const missing = getProposalsMissingForNewView(step.state);
+  if (missing.length === 0) return;
+  const digest = computeBatchDigest(batch);
+  for (const { sequence } of missing.filter((each) => each.digest === digest).slice(0, maxSlotsFilledPerStep))
+    storeBatch(step, getOrCreateSlot(step.state, sequence), digest, batch);
+  sendNewViewIfReady(step);
 }
 
 /** Returns a replica's VIEW-CHANGE for exactly this view, or null if there is none. */
@@ -227,8 +272,9 @@ function acceptNewViewPrePrepares(step: PbftStepContext, { body }: SignedNewView
   return requests;
 }
 
-/** Returns the digests of the batches that this replica must fetch before it can send a PREPARE for them. */
+/** Returns the digests of the batches that this replica must fetch before it can send a PREPARE or NEW-VIEW. */
 export function getMissingBatchDigests(state: PbftState): readonly Digest[] {
+  if (!state.isActive) return getProposalsMissingForNewView(state).map(({ digest }) => digest);
   return getSortedSlots(state).flatMap(({ accepted, batch }) =>
     accepted !== null && batch === null && accepted.body.view === state.view ? [accepted.body.digest] : [],
   );

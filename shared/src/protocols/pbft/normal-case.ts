@@ -160,7 +160,7 @@ export const maxBatchesPerSlot = 5;
  * Writes a batch to disk for one sequence number, unless it is already stored. If too many are stored, an old
  * batch is evicted, but never the one that prepared.
  */
-function storeBatch(step: PbftStepContext, slot: SequenceSlot, digest: Digest, batch: Batch): void {
+export function storeBatch(step: PbftStepContext, slot: SequenceSlot, digest: Digest, batch: Batch): void {
   const { storedBatches, prepared, sequence } = slot;
   const known = storedBatches.find((each) => each.digest === digest);
   const others = storedBatches.filter((each) => each !== known);

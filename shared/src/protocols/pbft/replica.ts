@@ -19,6 +19,7 @@ import {
   startStateTransfer,
 } from './extensions/transfer.js';
 import type { PbftMessage } from './messages.js';
+import { onBatchForNewView } from './new-view.js';
 import {
   markPreparedIfQuorum,
   onBatch,
@@ -155,7 +156,8 @@ function onDeliver(
     case 'newView':
       return onNewView(step, from, message.newView);
     case 'batch':
-      return onBatch(step, message);
+      onBatch(step, message);
+      return onBatchForNewView(step, message.batch);
     case 'status':
       return onStatus(step, from, message);
     case 'fetch':

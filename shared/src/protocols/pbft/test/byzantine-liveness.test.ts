@@ -3,10 +3,12 @@ import { isolating } from '../../../../testing/index.js';
 import { computeBatchDigest } from '../digests.js';
 import { createStatusMessage } from '../extensions/status.js';
 import { getSignedStatements, type SignedViewChange } from '../messages.js';
+import { maxBatchesPerSlot } from '../normal-case.js';
 import {
   type InFlightPbftMessage,
   makeCertificate,
   makeNewView,
+  makePrePrepare,
   makeProposal,
   makeRequest,
   makeViewChange,
@@ -96,5 +98,44 @@ describe('a batch that a NEW-VIEW re-proposes', () => {
     group.settle(() => false);
     group.sendFrom('r2', status, 'r1');
     expect(group.inFlight.map(({ message }) => message.type)).toEqual(['batch']);
+  });
+});
+
+describe('a certificate that is older than the batches that a slot stores', () => {
+  /** Makes every backup time out until it is waiting for the NEW-VIEW of `view`. */
+  function leaveFor(group: PbftCluster, view: number): void {
+    group.sendRequest('client', ...backups);
+    for (const id of backups) {
+      group.state(id).view = view - 1;
+      group.fire(id, 'view');
+    }
+  }
+
+  it('does not block the new view when its Byzantine holder reveals it after the batch was evicted', () => {
+    const group = new PbftCluster();
+    group.markByzantine('r0');
+    // In each of its views, r0 proposes another batch, and only r0 receives the PREPAREs.
+    for (let turn = 0; turn <= maxBatchesPerSlot; turn++) {
+      for (const id of backups) group.state(id).view = 4 * turn;
+      group.sendFrom('r0', makePrePrepare('r0', 4 * turn, 1, [makeRequest('a', turn + 1)]), ...backups);
+      for (const id of backups) group.flush(id);
+      group.inFlight.length = 0;
+    }
+    const view = 4 * maxBatchesPerSlot + 1;
+    send(group, 'r0', makeViewChange('r0', view, [certificate]), 'r1');
+    leaveFor(group, view);
+    group.settle(isolating('r0'));
+    expect(group.executed().slice(1)).toEqual([1, 1, 1]);
+  });
+
+  it('is proposed again once the new primary has fetched its batch from a correct holder', () => {
+    const group = new PbftCluster();
+    group.sendRequest('a', 'r0');
+    group.settle((flight) => flight.to !== 'r1' && flight.message.type !== 'commit');
+    group.inFlight.length = 0;
+    group.crash('r0');
+    leaveFor(group, 9);
+    group.advanceTime(2_000);
+    expect(group.state('r1')).toMatchObject({ view: 9, executed: 2 });
   });
 });
