@@ -96,11 +96,9 @@ export class MessageRouter {
   }
 
   #tunnelChanged(peer: NodeId): void {
-    const { reachability, tunnels, links, dataPlane } = this.#components;
-    const record = tunnels.peers.get(peer);
-    if (record !== undefined && reachability.isKnown(peer)) dataPlane.addPublicKey(record);
+    const { tunnels, links, dataPlane } = this.#components;
     dataPlane.peers.updatePeer(peer);
-    if (record !== undefined) links.linkUp(peer);
+    if (tunnels.peers.has(peer)) links.linkUp(peer);
   }
 
   #receive(from: NodeId, message: ControlMessage): void {
@@ -188,6 +186,7 @@ export class MessageRouter {
       .filter((tab) => presence.receiveRecord(tab, from));
     for (const tab of updated) {
       if (presence.roster.get(tab.id) !== undefined) dataPlane.addPublicKey(tab);
+      this.#components.tunnels.followRecord(tab);
       dataPlane.peers.updatePeer(tab.id);
     }
     if (updated.length > 0) this.#recordsChanged.request();

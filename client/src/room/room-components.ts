@@ -72,7 +72,7 @@ export function createRoomComponents(options: RoomOptions) {
   const commands = new RemoteCommands({ ...base, tunnels, links, groupSync, dataPlane });
   const settings = dataPlane.nodeHandle?.settings ?? null;
   const byzantine = new ByzantineController({ ...base, settings, saver, commands });
-  const answers = new PollAnswers({ ...base, presence, saver, tunnels, commands });
+  const answers = new PollAnswers({ ...base, presence, saver, commands });
 
   document.room.onRejected((from, code, message) => {
     if (document.hasHostMismatch) presence.own.write({});

@@ -293,9 +293,8 @@ export class Room {
 
   #publishRecord(tab: TabRecord): void {
     if (this.#halted) return;
-    const { controlPlane, tunnels, saver } = this.#components;
+    const { controlPlane, saver } = this.#components;
     controlPlane.broadcast({ type: 'tab', tab });
-    tunnels.announce(tab);
     saver.save();
   }
 

@@ -4,7 +4,6 @@ import type { Poll } from '../../src/room/document/poll.js';
 import { emptyByzantineRecords } from '../../src/room/remote-commands/byzantine-records.js';
 import { PollAnswers, type PollAnswersDependencies } from '../../src/room/remote-commands/poll-answers.js';
 import { emptyStoredAnswers } from '../../src/room/remote-commands/stored-answers.js';
-import { Roster } from '../../src/room/tabs/roster.js';
 import { createSigner, createTabRecord, openTestRoom } from './fixtures.js';
 
 /** Creates a tab's `PollAnswers` in a small room that has this poll, and in which every tab is a participant. */
@@ -20,10 +19,9 @@ export function createPollAnswers(
     commands,
     changed: new Listeners(),
     document: { version: { ...first, document: { ...first.document, poll } }, isRemoved: () => false },
-    roster: new Roster(),
+    roster: { get: (node) => createTabRecord(node), list: () => [] },
     reachability: { isPresent: () => true, isLargeRoom: false },
-    presence: { isVerified: () => true, own: { write: () => undefined, writeLazily: () => undefined } },
-    tunnels: { recordOf: (node) => createTabRecord(node) },
+    presence: { own: { write: () => undefined, writeLazily: () => undefined } },
     saver: {
       get secrets() {
         return secrets;

@@ -11,7 +11,8 @@ import type { PacketTamperingKind } from '../types.js';
  *   packet := SIGNAL value
  *           | SEALED route[4] connection[8] number:u32 ciphertext tag[16]
  *
- * Signals are the same as for WebRTC, with a public key in place of the session description. `route` is a
+ * Signals are the same as for WebRTC, with a public key in place of the session description. In a tunnel,
+ * the value is itself a sealed packet (`signal-cipher.ts`). `route` is a
  * hash of the sender and receiver ids, and `connection` is a prefix of the receiver's key. Each direction has
  * its own ChaCha20-Poly1305 key (RFC 8439), which also authenticates the header. `number` is the nonce and
  * counts from 1.

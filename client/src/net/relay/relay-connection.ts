@@ -58,12 +58,13 @@ export class RelayConnection implements Connection {
   }
 
   /** Handles an encrypted packet that the server attributes to the peer. */
-  receive(packet: Uint8Array): void {
+  receive(packet: Uint8Array, onAuthentic?: () => void): void {
     if (this.#session === null) return;
     const { inbound, stream } = this.#session;
     const opened = inbound.open(packet);
     if (opened === null) return;
     if (typeof opened === 'string') return this.#events.onTampered?.(opened);
+    onAuthentic?.();
     this.#becomeReady();
     if (!this.#isDestroyed) stream.receive(opened, inbound.number);
   }

@@ -6,14 +6,22 @@ import type { ConnectionFactory } from '../mesh/connection.js';
 import { createMesh, type MeshOptions } from '../mesh/mesh.js';
 import type { SignalingTransport, SingleTransportMesh } from '../types.js';
 import { SIGNALING_PACKET_TYPE } from './packets.js';
-import type { EphemeralKeyPairFactory, RelayPacketTransport } from './ports.js';
+import type { EphemeralKeyPairFactory, RelayPacketTransport, SignalKeyDirectory } from './ports.js';
 import { RelayConnection } from './relay-connection.js';
+import { SignalCipher } from './signal-cipher.js';
 
 const SignalSchema = v.strictTuple([v.number(), v.unknown()]);
+
+const plaintextSignals: Pick<SignalCipher, 'seal' | 'open'> = {
+  seal: (_to, signal, done) => done(signal),
+  open: (_from, signal, done) => done(signal),
+};
 
 export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
   readonly packets: RelayPacketTransport;
   readonly newKeyShare: EphemeralKeyPairFactory;
+  /** The keys that authenticate signals. Omit it if the transport is trusted to name each packet's sender. */
+  readonly signalKeys?: SignalKeyDirectory;
 };
 
 /**
@@ -21,7 +29,7 @@ export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
  * fails to load, `done` is never called.
  */
 export type TunnelMeshFactory = (
-  options: Pick<RelayMeshOptions, 'packets' | 'timing'>,
+  options: Pick<RelayMeshOptions, 'packets' | 'timing' | 'signalKeys'>,
   done: (mesh: SingleTransportMesh) => void,
 ) => void;
 
@@ -30,7 +38,6 @@ export type TunnelMeshFactory = (
  * authenticates in the same way as the WebRTC mesh.
  */
 export function createRelayMesh(options: RelayMeshOptions): SingleTransportMesh {
-  const { packets } = options;
   /**
    * The newest connection to each peer. Incoming packets go only to it, because an older connection that is
    * still closing needs none.
@@ -44,39 +51,63 @@ export function createRelayMesh(options: RelayMeshOptions): SingleTransportMesh 
     connections.set(peer, connection);
     return connection;
   };
+  return createMesh({ ...options, signal: createSignalingTransport(options, connections), connect });
+}
+
+/** Sends and receives signals as packets, and passes all other packets to their connections. */
+function createSignalingTransport(
+  { packets, signalKeys, newKeyShare }: RelayMeshOptions,
+  connections: ReadonlyMap<string, RelayConnection>,
+): SignalingTransport {
   /**
-   * The last unanswered signaling packet sent to each peer. It is resent as soon as the server connection
-   * returns, because the next regular retry may be many seconds away.
+   * The last unanswered signal sent to each peer. It is resent as soon as the path returns, because the next
+   * regular retry may be many seconds away.
    */
-  const unanswered = new Map<string, Uint8Array<ArrayBuffer>>();
-  packets.onReconnect(() => {
-    for (const [to, packet] of unanswered) packets.send(to, packet);
-  });
-  const signal: SignalingTransport = {
+  const unanswered = new Map<string, Uint8Array>();
+  let cipher = signalKeys === undefined ? plaintextSignals : null;
+  const send = (to: string, signal: Uint8Array): void =>
+    cipher?.seal(to, signal, (sealed) =>
+      packets.send(to, concatBytes(Uint8Array.of(SIGNALING_PACKET_TYPE), sealed)),
+    );
+  const resend = (peer?: string): void => {
+    for (const [to, signal] of unanswered) if (to === (peer ?? to)) send(to, signal);
+  };
+  packets.onReconnect(resend);
+  if (signalKeys !== undefined)
+    newKeyShare((keyPair) => {
+      cipher = keyPair && new SignalCipher(packets.self, keyPair, signalKeys);
+      resend();
+    });
+  return {
     self: packets.self,
     send: (to, generation, data) => {
-      const packet = concatBytes(Uint8Array.of(SIGNALING_PACKET_TYPE), encodeValue([generation, data]));
-      unanswered.set(to, packet);
+      const signal = encodeValue([generation, data]);
+      unanswered.set(to, signal);
       evictOldest(unanswered, signalingLimits.maxMembers);
-      packets.send(to, packet);
+      send(to, signal);
     },
     onSignal: (handler) =>
-      packets.onPacket((from, packet) => {
-        if (packet[0] === SIGNALING_PACKET_TYPE) return handler(from, ...readSignal(packet));
-        unanswered.delete(from);
-        connections.get(from)?.receive(packet);
+      packets.onPacket((from, packet, onAuthentic) => {
+        if (packet[0] === SIGNALING_PACKET_TYPE)
+          return cipher?.open(from, packet.subarray(1), (signal) => {
+            onAuthentic?.();
+            handler(from, ...readSignal(signal));
+          });
+        connections.get(from)?.receive(packet, () => {
+          unanswered.delete(from);
+          onAuthentic?.();
+        });
       }),
   };
-  return createMesh({ ...options, signal, connect });
 }
 
 /**
- * Decodes a signal packet. An undecodable packet becomes an empty signal, which the mesh rejects like any
+ * Decodes a signal. An undecodable one becomes an empty signal, which the mesh rejects like any
  * other invalid one.
  */
-function readSignal(packet: Uint8Array): [generation: number, data: unknown] {
+function readSignal(signal: Uint8Array): [generation: number, data: unknown] {
   try {
-    const value = decodeValue(packet.subarray(1));
+    const value = decodeValue(signal);
     return v.is(SignalSchema, value) ? value : [0, null];
   } catch (error) {
     if (error instanceof WireError) return [0, null];

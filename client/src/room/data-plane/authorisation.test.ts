@@ -206,6 +206,23 @@ test('a non-voting tab cannot pause a run by falsely reporting that a breakpoint
   expect(host.room.run).toMatchObject({ paused: false, breakpoints: [{ id: breakpoint, hitBy: null }] });
 });
 
+test('a voter that keeps reporting a hit to only one tab does not leave that tab’s node paused', async () => {
+  const { sim, run } = await startWithOutsider('raft');
+  const [host, ada, eve] = [sim.host, sim.tab(1), sim.tab(2)];
+  host.room.change({ kind: 'pause', run, paused: false, until: 'commit', committed: 1_000 }, (error) =>
+    expect(error).toBeNull(),
+  );
+  sim.advance(500);
+  const breakpoint = host.room.run?.breakpoints[0]?.id ?? '';
+  const paused = Array.from({ length: 4 }, () => {
+    eve.mesh.send(ada.id, 'control', encodeControlMessage({ type: 'breakpointHit', run, breakpoint }));
+    sim.advance(2_000);
+    return ada.room.nodeHandle?.settings.isPaused;
+  });
+  expect(paused).toEqual([true, true, false, false]);
+  expect(host.room.run?.paused).toBe(false);
+});
+
 test('neither a student nor the host can make the room document too large for other tabs', async () => {
   const sim = createSimulatedRoom(2, 1, { isFast: true });
   await sim.waitFor(sim.host.quorate.setStudentPermissions('everything'));

@@ -1,6 +1,6 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { BreakpointHit } from '@quorate/shared/runtime';
-import type { Mesh } from '../../net/index.js';
+import type { Mesh, Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { NodeHandle, NodeListener } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
@@ -36,10 +36,13 @@ export const leftRoomCrashReason = 'left the room';
  * costly.
  */
 const maxTabsWithRequestedLinks = 32;
+/** How long a node stays paused for a reported hit that the document does not record, in real ms. */
+const provisionalPauseMs = 5_000;
 
 export type DataPlaneDependencies = {
   readonly self: NodeId;
   readonly mesh: Mesh;
+  readonly scheduler: Pick<Scheduler, 'after'>;
   /** Starts this tab's node worker. Null if the page only observes. */
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
   readonly document: RoomDocuments;
@@ -64,6 +67,9 @@ export class DataPlane {
   readonly #context: DataPlaneDependencies;
   /** The ids of the breakpoints that this tab's node has hit and that the document does not show as hit yet. */
   readonly #unrecordedHits = new Set<string>();
+  /** The reports that have paused this tab's node since the document last changed. */
+  readonly #followedReports = new Set<string>();
+  #cancelResume: (() => void) | null = null;
   #appliedVersion = Number.POSITIVE_INFINITY;
 
   constructor(context: DataPlaneDependencies) {
@@ -78,7 +84,7 @@ export class DataPlane {
       nodeHandle: () => this.nodeHandle ?? null,
       linked: reachability.peers,
       hasNoRunningNode: (peer) => {
-        const tab = tunnels.recordOf(peer);
+        const tab = context.presence.roster.get(peer);
         return tab?.watching === true || tab?.nodeState === 'crashed';
       },
       isRemoved: (peer) => document.isRemoved(peer),
@@ -116,6 +122,9 @@ export class DataPlane {
     if (this.nodeHandle === null) return;
     this.nodeHandle.settings.setAdministrators(listNodesWithControlPermission(version));
     for (const id of this.#context.document.replacedRuns) this.nodeHandle.settings.endRun(id);
+    this.#followedReports.clear();
+    this.#cancelResume?.();
+    this.#cancelResume = null;
     this.#configureNode();
     // A skipped version may have resumed the run. A lesson then waits for this node to report the new pause.
     if (run?.paused === true && document.version > this.#appliedVersion + 1)
@@ -154,7 +163,7 @@ export class DataPlane {
     const entry = run && findPendingBreakpoint(run, breakpoint, by);
     if (version === null || run === null || entry === null) return;
     if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
-      this.nodeHandle?.settings.setSpeed(run.speed, true);
+      this.#pauseProvisionally(`${by} ${breakpoint}`);
     // A group's member signs the hits of its own node, so that no other tab is needed.
     const signer =
       document.group === null ? listControllers(version).find((node) => reachability.isPresent(node)) : by;
@@ -165,6 +174,20 @@ export class DataPlane {
       // Another node may have hit the breakpoint first, or it may have been removed or its run stopped.
       if (error === null || error.code === 'not-pending' || error.code === 'not-running') return;
       console.warn(`The breakpoint's hit was not recorded: ${error.message}`);
+    });
+  }
+
+  /**
+   * Pauses this tab's node until the document records a reported hit. The report may never reach a signer, and
+   * the room would then not show the pause. The pause therefore expires, and a repeated report does not renew it.
+   */
+  #pauseProvisionally(report: string): void {
+    if (this.#followedReports.has(report)) return;
+    this.#followedReports.add(report);
+    this.nodeHandle?.settings.pause();
+    this.#cancelResume ??= this.#context.scheduler.after(provisionalPauseMs, () => {
+      this.#cancelResume = null;
+      this.#configureNode();
     });
   }
 

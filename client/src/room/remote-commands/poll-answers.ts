@@ -14,11 +14,9 @@ import {
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { OwnRecord } from '../tabs/own-record.js';
-import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
 import { createFailureLogger, type DoneCallback } from '../tools/done.js';
-import type { Tunnels } from '../tunnels/tunnels.js';
 import type { RemoteCommands } from './remote-commands.js';
 import { emptyStoredAnswers, type StoredPollAnswers } from './stored-answers.js';
 
@@ -32,13 +30,12 @@ export type PollAnswersDependencies = {
   readonly self: NodeId;
   readonly changed: Listeners<[]>;
   readonly document: Pick<RoomDocuments, 'version' | 'isRemoved'>;
-  readonly roster: Roster;
+  readonly roster: Pick<Roster, 'get' | 'list'>;
   readonly reachability: Pick<Reachability, 'isPresent' | 'isLargeRoom'>;
-  readonly presence: Pick<TabPresenceTracker, 'isVerified'> & {
+  readonly presence: {
     readonly own: Pick<OwnRecord, 'write' | 'writeLazily'>;
   };
   readonly saver: Pick<RoomSaver, 'secrets' | 'saveSecrets'>;
-  readonly tunnels: Pick<Tunnels, 'recordOf'>;
   readonly commands: Pick<RemoteCommands, 'change' | 'answer'>;
 };
 
@@ -200,7 +197,7 @@ export class PollAnswers {
     if (refusal !== null) return done(refusal);
     if (poll?.by !== this.#context.self || this.#group !== undefined)
       return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
-    if (this.#context.tunnels.recordOf(from)?.watching !== false)
+    if (this.#context.roster.get(from)?.watching !== false)
       return done(new QuorateError('watching', 'An observer cannot answer.'));
     const isRecorded = this.#put(from, answer.choice);
     done(isRecorded ? null : new QuorateError('room-full', `A poll accepts at most ${maxTabs} answers.`));
@@ -238,10 +235,8 @@ export class PollAnswers {
     const received = new Set(this.#current()?.choices.map(({ node }) => node));
     const hasAnswered = ({ id, answered }: TabRecord): boolean =>
       this.hasAllAnswers ? received.has(id) : answered === poll.serial;
-    const { document, roster, reachability, presence } = this.#context;
-    const tabs = roster
-      .list()
-      .filter(({ id }) => (reachability.isPresent(id) || presence.isVerified(id)) && !document.isRemoved(id));
+    const { document, roster, reachability } = this.#context;
+    const tabs = roster.list().filter(({ id }) => !document.isRemoved(id));
     const eligible = tabs.filter(
       (tab) => this.#group?.members.includes(tab.id) ?? (!tab.watching && tab.id !== poll.by),
     );

@@ -82,8 +82,8 @@ function openTab(
     document,
     changed: new Listeners(),
     groupSync: { isCutOff: false, sendDocument: () => undefined },
+    roster,
     tunnels: {
-      recordOf: (node) => roster.get(node),
       send: (to, message) => {
         sent.push(message);
         if (message.type === 'command' || message.type === 'commandReply')

@@ -32,7 +32,7 @@ import type { RoomDocuments } from '../document/room-documents.js';
 import type { GroupSync } from '../groups/group-sync.js';
 import type { RoomLinks } from '../links/room-links.js';
 import type { Reachability } from '../tabs/reachability.js';
-import { maxTabs } from '../tabs/roster.js';
+import { maxTabs, type Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
 import { PendingCommands } from './pending-commands.js';
@@ -51,7 +51,8 @@ export type RemoteCommandsDependencies = {
   readonly document: RoomDocuments;
   readonly changed: Listeners<[]>;
   readonly reachability: Pick<Reachability, 'isPresent'>;
-  readonly tunnels: Pick<Tunnels, 'send' | 'recordOf'>;
+  readonly roster: Pick<Roster, 'get'>;
+  readonly tunnels: Pick<Tunnels, 'send'>;
   readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
   readonly groupSync: Pick<GroupSync, 'sendDocument' | 'isCutOff'>;
   readonly dataPlane: Pick<DataPlane, 'nodeHandle' | 'restartNode'>;
@@ -119,11 +120,11 @@ export class RemoteCommands {
 
   /** Performs an action on a node, either this tab's or another's, if this tab is permitted to. */
   sendToNode(node: NodeId, action: NodeAction, done: DoneCallback): void {
-    const { self, reachability, tunnels } = this.#context;
+    const { self, reachability, roster } = this.#context;
     const refusal = this.#refusal(self, node, action);
     if (refusal !== null) return done(refusal);
     if (node === self) return this.#applyToNode(self, action, done);
-    if (tunnels.recordOf(node) === undefined)
+    if (roster.get(node) === undefined)
       return done(new QuorateError('unknown-node', `There is no tab ${node} in this room.`));
     if (!reachability.isPresent(node))
       return done(
@@ -154,8 +155,8 @@ export class RemoteCommands {
   }
 
   #receiveOffer(node: NodeId, submission: Submission, done: DoneCallback): void {
-    const { self, document, tunnels, changed } = this.#context;
-    if (getRoomRole(document.version, self) !== 'host' || tunnels.recordOf(node)?.watching !== false)
+    const { self, document, roster, changed } = this.#context;
+    if (getRoomRole(document.version, self) !== 'host' || roster.get(node)?.watching !== false)
       return done(new QuorateError('not-allowed', 'Only participants can offer code, and only to the host.'));
     this.#offers.set(node, { ...submission, node });
     evictOldest(this.#offers, maxTabs);

@@ -20,7 +20,7 @@ const recordBatchMsPerTab = 25;
 const newLinkDelayMs = 2 * unusedLinkLingerMs;
 
 export type RecordChange = Partial<
-  Pick<TabRecord, 'left' | 'nodeState' | 'answered' | 'answerCount' | ProjectorField>
+  Pick<TabRecord, 'left' | 'nodeState' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField>
 >;
 
 export type OwnRecordDependencies = {
@@ -60,6 +60,8 @@ export class OwnRecord {
   #deferred: RecordChange | null = null;
   /** The deadline for adding newly opened links to this tab's record. */
   #newLinksDueMs = 0;
+  /** Kept outside the record, because a stored record has the key of an earlier page. */
+  #tunnelKey: string | undefined;
   #isUnpublished = false;
   #cancelTimer: (() => void) | null = null;
 
@@ -76,6 +78,7 @@ export class OwnRecord {
     const before = this.#context.roster.get(self);
     const indirectLinks = this.#indirectLinks();
     const answerCount = change.answerCount ?? before?.answerCount;
+    this.#tunnelKey ??= change.tunnelKey;
     this.#context.roster.merge({
       id: self,
       publicKey,
@@ -90,6 +93,7 @@ export class OwnRecord {
       ...(this.#context.isExtra === true ? { extra: true } : {}),
       answered: change.answered ?? before?.answered ?? 0,
       ...(answerCount === undefined ? {} : { answerCount }),
+      ...(this.#tunnelKey === undefined ? {} : { tunnelKey: this.#tunnelKey }),
       ...pickProjectorFields({ ...before, ...change }),
       links: [...this.#links].sort(),
       ...(indirectLinks.length === 0 ? {} : { indirectLinks }),

@@ -75,6 +75,8 @@ export const TabRecordSchema = v.object({
   projectorOverlay: v.optional(v.nullable(v.picklist(['code', 'evidence'])), null),
   /** The panel that the tab has selected. It is ignored unless the tab is the host or a co-host. */
   projectorPanel: v.optional(v.nullable(ProjectorPanelSchema), null),
+  /** The X25519 key that authenticates the set-up of tunnels. Each page load in a large room has a new one. */
+  tunnelKey: v.exactOptional(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))),
   /** The ids of the tabs to which it has an open link. */
   links: v.pipe(v.array(NodeIdSchema), v.maxLength(maxTabs)),
   /**

@@ -1,5 +1,4 @@
 import { expect, test, vi } from 'vitest';
-import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { TunnelRouter } from './tunnel-router.js';
 
 const packet = new Uint8Array(16 * 1024);
@@ -14,11 +13,9 @@ function createRouter(isLargeRoom = true) {
     neighbours: () => new Set(['a', 'b']),
     document: { isRemoved: () => false },
     roster: {
-      get: (node) => createTabRecord(node),
       linksOf: (node) => (node === 'z' ? ['a', 'asleep', 'b'] : []),
     },
     reachability: { peers: new Set(), isPresent: () => true, isLargeRoom, isPartial: false },
-    presence: { isVerified: (node) => node !== 'invented' },
     onPacket,
   });
   const receive = (from: string, ...route: string[]) =>
@@ -67,9 +64,18 @@ test.each([
   expect(send).toHaveBeenCalledTimes(count);
 });
 
-test('packets from an unverified tab, which another tab may have invented, are ignored', () => {
-  const { receive, onPacket } = createRouter();
-  receive('a', 'invented', 'a', 'self');
-  receive('a', 'z', 'a', 'self');
-  expect(onPacket.mock.calls.map(([from]) => from)).toEqual(['z']);
+test('replies take the route of a packet only once the packet has proved to be authentic', () => {
+  const { router, receive, send, onPacket } = createRouter();
+  receive('b', 'z', 'b', 'self');
+  router.send('z', packet);
+  onPacket.mock.lastCall?.[2]();
+  router.send('z', packet);
+  expect(send.mock.calls.map(([to]) => to)).toEqual(['a', 'b']);
+});
+
+test('a flood from one neighbour leaves capacity to forward the packets of another', () => {
+  const { receive, send } = createRouter();
+  for (let i = 0; i < 500; i++) receive('eve', 'eve', 'self', 'b');
+  receive('a', 'a', 'self', 'b');
+  expect(send.mock.lastCall).toMatchObject(['b', { route: ['a', 'self', 'b'] }]);
 });

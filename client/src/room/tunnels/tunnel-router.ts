@@ -4,7 +4,6 @@ import type { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import { findRoute } from '../tabs/find-route.js';
-import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs, type Roster } from '../tabs/roster.js';
 
@@ -28,6 +27,13 @@ const forwardingLimits = {
   bytesBurst: 4 * 1024 * 1024,
   bytesPerSecond: 1024 * 1024,
 } as const;
+/** The share of `forwardingLimits` that the packets from one neighbour may use. */
+const forwardingShare = {
+  burst: 2_000,
+  perSecond: 1_000,
+  bytesBurst: 2 * 1024 * 1024,
+  bytesPerSecond: 512 * 1024,
+} as const;
 
 type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
 
@@ -35,14 +41,16 @@ export type TunnelRouterDependencies = {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now'>;
   readonly document: Pick<RoomDocuments, 'isRemoved'>;
-  readonly roster: Pick<Roster, 'get' | 'linksOf'>;
+  readonly roster: Pick<Roster, 'linksOf'>;
   readonly reachability: Pick<Reachability, 'peers' | 'isPresent' | 'isLargeRoom' | 'isPartial'>;
-  readonly presence: Pick<TabPresenceTracker, 'isVerified'>;
   readonly controlPlane: Pick<ControlPlane, 'send' | 'refuse'>;
   /** Returns the linked tabs that are responding. */
   readonly neighbours: () => ReadonlySet<NodeId>;
-  /** Called for a packet that is addressed to this tab. `from` is not authenticated. */
-  readonly onPacket: (from: NodeId, packet: Uint8Array) => void;
+  /**
+   * Called for a packet that is addressed to this tab. Any tab can claim to be `from`, so replies take the
+   * packet's route only after `onAuthentic` is called.
+   */
+  readonly onPacket: (from: NodeId, packet: Uint8Array, onAuthentic: () => void) => void;
 };
 
 /**
@@ -53,6 +61,7 @@ export class TunnelRouter {
   readonly #context: TunnelRouterDependencies;
   readonly #budgets = new KeyedTokenBuckets(packetLimits);
   readonly #forwardingBudgets = new KeyedTokenBuckets(forwardingLimits);
+  readonly #shares = new KeyedTokenBuckets(forwardingShare);
   /** The current route to each peer, which starts with this tab. */
   readonly #routes = new Map<NodeId, NodeId[]>();
   /**
@@ -88,7 +97,7 @@ export class TunnelRouter {
 
   /** Delivers or forwards a packet from a neighbour. */
   receive(from: NodeId, { route, packet }: RoutedPacket): void {
-    const { self, scheduler, controlPlane, roster, reachability, presence, onPacket } = this.#context;
+    const { self, scheduler, controlPlane, reachability, onPacket } = this.#context;
     const refuse = (code: string, message: string): void =>
       controlPlane.refuse(from, { plane: 'control', code, message });
     const [source, destination, at] = [route[0], route.at(-1), route.indexOf(self)];
@@ -97,10 +106,9 @@ export class TunnelRouter {
     if (!this.#budgets.tryConsume(from, scheduler.now(), packet.length))
       return refuse('too-often', 'too many tunnel packets from one tab');
     if (destination === self) {
-      const isVerified = roster.get(source) !== undefined && presence.isVerified(source);
-      if (!isVerified || !reachability.isPresent(source)) return;
-      this.#setRoute(source, route.toReversed());
-      return onPacket(source, packet);
+      if (reachability.isPresent(source))
+        onPacket(source, packet, () => this.#setRoute(source, route.toReversed()));
+      return;
     }
     // A room that was large until recently is still partly linked.
     if (!reachability.isLargeRoom && !reachability.isPartial) return;
@@ -110,6 +118,7 @@ export class TunnelRouter {
       : this.#extend(route.slice(0, at + 1), destination);
     const next = repaired?.[at + 1];
     if (repaired === null || next === undefined) return;
+    if (!this.#shares.tryConsume(`${from} ${next}`, scheduler.now(), packet.length)) return;
     if (this.#forwardingBudgets.tryConsume(next, scheduler.now(), packet.length))
       this.#forward(repaired, packet);
   }

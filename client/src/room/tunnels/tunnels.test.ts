@@ -1,5 +1,5 @@
+import { encodeValue } from '@quorate/shared/wire';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { ControlPlane } from '../control-plane/control-plane.js';
@@ -122,22 +122,13 @@ test('a poll answer arrives although no tab forwards packets', async () => {
   expect(host.quorate.room().poll?.counts?.last).toEqual([0, 1]);
 });
 
-test('a client treats a voter as down after a real crash, but not after a forged crash report', async () => {
+test('a client treats a voter as down after it crashes', async () => {
   const { sim, host, client } = await startRoom();
   await submit(sim, client);
   const setPeerUp = vi.spyOn(
     client.room.nodeHandle?.settings ?? expect.fail('there is no node'),
     'setPeerUp',
   );
-  const forged = createTabRecord(host.id, {
-    publicKey: null,
-    nodeState: 'crashed',
-    stamp: sim.clock.dateMs(),
-  });
-  const frame = encodeControlMessage({ type: 'sync', document: null, tabs: [forged], wantsReply: false });
-  sim.tabs.find((tab) => areLinked(tab, client))?.mesh.send(client.id, 'control', frame);
-  sim.advanceUntil(() => !client.room.isUp(host.id));
-  expect(setPeerUp).not.toHaveBeenCalledWith(host.id, false);
   await sim.waitFor(host.quorate.crash());
   sim.advanceUntil(() => setPeerUp.mock.calls.some(([peer, isUp]) => peer === host.id && !isUp));
 });
@@ -189,4 +180,33 @@ test('clients keep reaching the voters when the room shrinks below the size that
   sim.advance(2_000);
   const requests = sim.tabs.slice(0, 10).map(({ quorate }) => quorate.broadcast('tea'));
   expect(await sim.waitFor(Promise.all(requests), 3_000)).toHaveLength(10);
+});
+
+test.each(['forged', 'replayed'])('%s packets neither close a tunnel nor change its route', async (kind) => {
+  const { sim, host, client } = await startRoom();
+  const seen: RoutedPacket[] = [];
+  interfere((message) => {
+    seen.push(message);
+    return [message];
+  });
+  await submit(sim, client);
+  sim.advance(500);
+  const recorded = seen.splice(0).filter(({ route }) => route[0] === client.id);
+  const forwarders = recorded.at(-1)?.route ?? expect.fail();
+  const eve = sim.tabs.find((tab) => areLinked(tab, host) && !forwarders.includes(tab.id)) ?? expect.fail();
+  const forged = ['probe', 'request-offer'].map((kind) =>
+    Uint8Array.of(0, ...encodeValue([1, { kind, session: 'forged', initiatorSession: null }])),
+  );
+  const setPeerUp = vi.spyOn(host.room.nodeHandle?.settings ?? expect.fail(), 'setPeerUp');
+  const route = [client.id, eve.id, host.id];
+  const sent = vi.spyOn(ControlPlane.prototype, 'send').mock.calls;
+  const result = client.quorate.broadcast('pizza');
+  for (let ms = 0; ms < 500; ms += 5) {
+    for (const packet of kind === 'forged' ? forged : recorded.map(({ packet }) => packet))
+      eve.mesh.send(host.id, 'control', encodeControlMessage({ type: 'tunnel', route, packet }));
+    sim.advance(5);
+  }
+  await sim.waitFor(result, 1_000);
+  expect(setPeerUp).not.toHaveBeenCalledWith(client.id, false);
+  expect(sent.filter(([to, { type }]) => to === eve.id && type === 'tunnel')).toEqual([]);
 });

@@ -17,7 +17,8 @@ import {
 } from '../control-plane/messages.js';
 import { canUseTunnel } from '../control-plane/remote-command.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import { maxTabs, type TabRecord } from '../tabs/roster.js';
+import type { TabPresenceTracker } from '../tabs/presence.js';
+import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
 import { TunnelRouter, type TunnelRouterDependencies } from './tunnel-router.js';
 
@@ -50,6 +51,8 @@ export type TunnelsDependencies = Omit<TunnelRouterDependencies, 'neighbours' | 
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
   readonly createTunnelMesh: TunnelMeshFactory;
   readonly document: RoomDocuments;
+  readonly roster: Roster;
+  readonly presence: TabPresenceTracker;
   readonly trace: TraceExchange;
 };
 
@@ -64,14 +67,14 @@ export class Tunnels {
   readonly #tunnelChanged = new Listeners<[peer: NodeId]>();
   readonly onMessage = this.#messageReceived.add;
   readonly onDataFrame = this.#dataReceived.add;
-  /** Subscribes to possible changes of a peer's tunnel or record. */
+  /** Subscribes to possible changes of a peer's tunnel. */
   readonly onTunnelChange = this.#tunnelChanged.add;
   readonly router: TunnelRouter;
   readonly #context: TunnelsDependencies;
   /** The components that want a tunnel, by peer. */
   readonly #owners = new Map<NodeId, Set<string>>();
-  /** The status record that each peer has sent about itself through its open tunnel. */
-  readonly #records = new Map<NodeId, TabRecord>();
+  /** The peers with an open tunnel, and the `tunnelKey` of the page at the other end. */
+  readonly #open = new Map<NodeId, TabRecord['tunnelKey']>();
   readonly #failures = new Map<NodeId, { readonly count: number; readonly atMs: number }>();
   #state: 'unused' | 'started' | 'closed' = 'unused';
   /** The mesh whose links are the tunnels. Null until its code has loaded. */
@@ -79,17 +82,14 @@ export class Tunnels {
   #deliver: TunnelRouterDependencies['onPacket'] | null = null;
   /** A cache of the directly linked tabs that are responding. It is reset to null whenever a link changes. */
   #neighbours: ReadonlySet<NodeId> | null = null;
-  #announcedState = '';
+  #resendSignal: ((peer: NodeId) => void) | null = null;
 
   constructor(context: TunnelsDependencies) {
     this.#context = context;
     this.router = new TunnelRouter({
       ...context,
       neighbours: () => this.#listNeighbours(),
-      onPacket: (from, packet) => {
-        this.start();
-        this.#deliver?.(from, packet);
-      },
+      onPacket: (...received) => this.#deliver?.(...received),
     });
     context.mesh.on({
       onChange: () => {
@@ -102,20 +102,26 @@ export class Tunnels {
   start(): void {
     if (this.#state !== 'unused') return;
     this.#state = 'started';
-    const { self, createTunnelMesh } = this.#context;
+    const { self, roster, presence, createTunnelMesh } = this.#context;
     const packets: Parameters<TunnelMeshFactory>[0]['packets'] = {
       self,
       send: (to, packet) => this.router.send(to, packet),
       onPacket: (handler) => {
         this.#deliver = handler;
       },
-      onReconnect: () => undefined,
+      onReconnect: (handler) => {
+        this.#resendSignal = handler;
+      },
       reportTimeout: (peer, count) => {
         this.#recordFailure(peer);
         if (count >= maxTimeouts) this.#tunnelMesh?.drop(peer, 'lost');
       },
     };
-    createTunnelMesh({ packets, timing }, (mesh) => this.#attach(mesh));
+    const signalKeys = {
+      publish: (tunnelKey: string) => presence.own.write({ tunnelKey }),
+      keyOf: (peer: NodeId) => roster.get(peer)?.tunnelKey,
+    };
+    createTunnelMesh({ packets, timing, signalKeys }, (mesh) => this.#attach(mesh));
     this.#scheduleCheck();
   }
 
@@ -146,21 +152,14 @@ export class Tunnels {
     this.#tunnelMesh?.release(peer, tunnelOwner);
   }
 
-  /** The peers with an open tunnel, and their records. Unlike gossiped records, these cannot be forged. */
-  get peers(): ReadonlyMap<NodeId, TabRecord> {
-    return this.#records;
-  }
-
-  /** Returns a tab's record. Prefers the copy received from that tab itself, because gossip can be forged. */
-  recordOf(node: NodeId): TabRecord | undefined {
-    const { roster, reachability } = this.#context;
-    const tunnelled = reachability.peers.has(node) ? undefined : this.#records.get(node);
-    return tunnelled ?? roster.get(node);
+  /** The peers with an open tunnel. */
+  get peers(): Pick<ReadonlySet<NodeId>, 'has' | 'keys'> {
+    return this.#open;
   }
 
   /** Returns true if a tunnel to the peer is wanted and can be expected to open. */
   isOpening(peer: NodeId): boolean {
-    const isDown = this.#owners.has(peer) && !this.#records.has(peer);
+    const isDown = this.#owners.has(peer) && !this.#open.has(peer);
     return isDown && this.#context.reachability.isPresent(peer) && this.#countFailures(peer) < maxFailures;
   }
 
@@ -180,21 +179,24 @@ export class Tunnels {
     return this.#tunnelMesh?.send(to, lane, frame) ?? 'no-link';
   }
 
-  /** Sends this tab's record through all tunnels if its node has crashed or restarted since the last call. */
-  announce({ nodeState, watching }: TabRecord): void {
-    const state = `${nodeState === 'crashed'} ${watching}`;
-    if (state === this.#announcedState) return;
-    this.#announcedState = state;
-    for (const peer of this.#tunnelMesh?.links().keys() ?? []) this.#sendOwnRecord(peer);
+  /** Handles a tab's new record. A different key shows that the tab has reloaded, which ended its tunnels. */
+  followRecord({ id, tunnelKey }: TabRecord): void {
+    // Tabs can disagree on whether the room is large, and the other tab needs this one's key.
+    if (tunnelKey !== undefined) this.start();
+    if (this.#open.has(id) && this.#open.get(id) !== tunnelKey) this.#tunnelMesh?.drop(id, 'replaced');
+    else if (this.isOpening(id)) this.#resendSignal?.(id);
   }
 
   #attach(mesh: SingleTransportMesh): void {
     if (this.#state === 'closed') return mesh.close();
     this.#tunnelMesh = mesh;
     mesh.on({
-      onUp: (peer) => this.#sendOwnRecord(peer),
+      onUp: (peer) => {
+        this.#open.set(peer, this.#context.roster.get(peer)?.tunnelKey);
+        this.#tunnelChanged.emit(peer);
+      },
       onDown: (peer, reason) => {
-        this.#records.delete(peer);
+        this.#open.delete(peer);
         if (reason !== 'released') this.#recordFailure(peer);
         this.#tunnelChanged.emit(peer);
       },
@@ -206,13 +208,6 @@ export class Tunnels {
     for (const peer of this.#owners.keys()) mesh.want(peer, tunnelOwner);
   }
 
-  #sendOwnRecord(peer: NodeId): void {
-    const own = this.#context.roster.get(this.#context.self);
-    if (own === undefined) return;
-    const tab = { ...own, links: [], indirectLinks: [], projectorPanel: null };
-    this.sendFrame(peer, 'control', encodeControlMessage({ type: 'tab', tab }));
-  }
-
   #receive(from: NodeId, frame: Uint8Array): void {
     const reject = (reason: string): void =>
       void this.#tunnelMesh?.handleViolation(from, new PeerProtocolViolation('malformed', reason));
@@ -222,10 +217,8 @@ export class Tunnels {
     } catch (error) {
       return reject(String(error));
     }
-    if (isTunnelCommand(message)) return this.#messageReceived.emit(from, message);
-    if (message.type !== 'tab' || message.tab.id !== from) return reject('not allowed in a tunnel');
-    this.#records.set(from, message.tab);
-    this.#tunnelChanged.emit(from);
+    if (isTunnelCommand(message)) this.#messageReceived.emit(from, message);
+    else reject('not allowed in a tunnel');
   }
 
   #listNeighbours(): ReadonlySet<NodeId> {
@@ -252,20 +245,19 @@ export class Tunnels {
 
   /** Periodically closes the tunnels to absent tabs, and requests links in place of those that keep failing. */
   #scheduleCheck(): void {
-    const { scheduler, mesh, roster, reachability } = this.#context;
+    const { scheduler, mesh, reachability } = this.#context;
     scheduler.after(checkIntervalMs, () => {
       if (this.#state === 'closed') return;
-      for (const peer of [...this.#records.keys()])
+      for (const peer of [...this.#open.keys()])
         if (!reachability.isPresent(peer)) this.#tunnelMesh?.drop(peer, 'lost');
       for (const peer of [...this.#owners.keys()]) {
-        const record = this.#records.get(peer);
-        if (record === undefined) this.#recordFailure(peer);
-        // Nothing else is sent to a crashed node, so a tunnel that ended with a reload would go unnoticed.
-        else if (record.nodeState === 'crashed' && roster.get(peer)?.nodeState !== 'crashed')
-          this.#sendOwnRecord(peer);
+        if (!this.#open.has(peer)) {
+          this.#recordFailure(peer);
+          this.#resendSignal?.(peer);
+        }
         if (this.#countFailures(peer) >= maxFailures) mesh.want(peer, tunnelOwner);
         else mesh.release(peer, tunnelOwner);
-        if (!this.#records.has(peer)) this.#tunnelChanged.emit(peer);
+        if (!this.#open.has(peer)) this.#tunnelChanged.emit(peer);
       }
       this.#scheduleCheck();
     });

@@ -115,8 +115,8 @@ function selectViewChanges(state: PbftState): { usable: SignedViewChange[]; miss
   let usable = [self, ...others].flatMap((replica) => viewChangeFor(state, replica, view) ?? []);
   const missing: ProposalBody[] = [];
   for (;;) {
-    const lost = [...findNewestCertificates(usable.slice(0, group.quorum)).values()].filter(({ prePrepare }) =>
-      mayBeEvicted(state, prePrepare.body),
+    const lost = [...findNewestCertificates(usable.slice(0, group.quorum)).values()].filter(
+      ({ prePrepare }) => mayBeEvicted(state, prePrepare.body),
     );
     if (lost.length === 0) return { usable, missing };
     missing.push(...lost.map(({ prePrepare }) => prePrepare.body));
