@@ -1,7 +1,5 @@
-import { createHash } from 'node:crypto';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { signalingVersion } from '@quorate/shared/wire';
-import { io, type Socket } from 'socket.io-client';
+import { SimulatedTab } from '../bench/server-cluster/tab.js';
 import { recordDataChannels } from '../support/hostile.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { startServer } from '../support/server.js';
@@ -65,41 +63,22 @@ test.describe('a page that has not joined a room', () => {
   test('cannot join a full room @full', async ({ page }) => {
     const maxMembers = 3;
     const server = await startServer(0, '--members', String(maxMembers));
-    const members: Socket[] = [];
+    const host = new SimulatedTab(server.url);
+    const members = Array.from({ length: maxMembers - 1 }, () => new SimulatedTab(server.url));
     try {
-      let code = '';
-      for (let i = 0; i < maxMembers; i += 1) {
-        const socket = io(server.url, {
-          transports: ['websocket'],
-          forceNew: true,
-          auth: { version: signalingVersion },
-        });
-        members.push(socket);
-        const membership = { name: `m${i}`, nodeId: nodeIdLike(i) };
-        const answer: { readonly ok: boolean; readonly code?: string } = await (i === 0
-          ? socket.emitWithAck('open', membership)
-          : socket.emitWithAck('join', { ...membership, code }));
-        expect(answer).toMatchObject({ ok: true });
-        code = answer.code ?? code;
-      }
+      const code = await host.open();
+      for (const member of members) expect(await member.join(code)).toBe('ok');
       await page.goto(`${server.url}/?room=${code}&name=late`);
       await expect(page.getByRole('alert')).toContainText('The room is full.');
-      members.pop()?.disconnect();
+      members.pop()?.socket.disconnect();
       await page.reload();
       expect(await (await waitForJoin(page)).code()).toBe(code);
     } finally {
-      for (const socket of members) socket.disconnect();
+      for (const { socket } of [host, ...members]) socket.disconnect();
       await server.stop();
     }
   });
 });
-
-/** Returns a deterministic string in the format of a node ID. */
-function nodeIdLike(i: number): string {
-  const letters = 'abcdefghijklmnopqrstuvwxyz234567';
-  const hash = createHash('sha256').update(`member ${i}`).digest();
-  return Array.from({ length: 26 }, (_, at) => letters[(hash[at] ?? 0) % 32]).join('');
-}
 
 test.describe('invalid input in a room', () => {
   let context: BrowserContext;

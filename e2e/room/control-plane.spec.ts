@@ -194,16 +194,11 @@ test.describe('the invite link', () => {
     const qr = ada.page.getByRole('img', { name: /key=/ });
     await expect(qr).toHaveAttribute('aria-label', new RegExp(`key=${(await ada.room()).hostKey}$`));
 
-    const misled = await openTab(context, `${link.slice(0, -4)}aaaa&name=lea`);
-    await expect(misled.page.getByRole('heading', { name: 'Host key mismatch' })).toBeVisible();
-    await expect(misled.page.getByRole('alert')).toContainText('whose host differs');
-    expect(await misled.room()).toMatchObject({ version: 0, trust: null, hostMismatch: true });
-    expect(await rejectionKinds(misled)).toContain('other-host');
-    const misledId = await misled.id();
-    await expect.poll(async () => (await ada.tabInfo(misledId))?.watching).toBe(true);
-    await startRaft([...tabs, byLink]);
-    expect((await ada.status()).voters).not.toContain(misledId);
-    expect(await misled.status()).toMatchObject({ run: null });
+    const misled = await context.newPage();
+    await misled.goto(`${link.slice(0, -4)}aaaa&name=lea`);
+    await expect(misled.getByRole('heading', { name: 'Host key mismatch' })).toBeVisible();
+    await expect(misled.getByText('whose host differs')).toBeVisible();
+    expect(await ada.page.evaluate(() => window.quorate.members.list())).toHaveLength(3);
   });
 
   test("is rejected if the host's key in it has been truncated", async ({ context, server }) => {

@@ -20,7 +20,7 @@ export async function bundleForNode(entry: string, edits: readonly SourceEdit[] 
   const getId = ({ file }: SourceEdit): string => normalizePath(path.join(repositoryRoot, `${file}.ts`));
   const transform = {
     // The bundler applies the filter natively, which saves a call into JavaScript for every other module.
-    filter: { id: edits.map(({ file }) => `**/${file}.ts`) },
+    filter: { id: edits.map(({ file }) => `**/${path.posix.normalize(file)}.ts`) },
     handler(code: string, id: string): string {
       const own = edits.filter((edit) => getId(edit) === id);
       for (const edit of own) unapplied.delete(edit);

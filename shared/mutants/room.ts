@@ -1,5 +1,8 @@
 import type { BaseMutant } from './mutant.js';
 
+/** The file that orders the room document's versions, which the signaling server shares. */
+const admissionRules = '../../shared/src/wire/admission';
+
 /** The mutants of the room, the room document and the mesh, which the room fuzzer must detect. */
 export const roomMutants: readonly BaseMutant[] = [
   {
@@ -148,8 +151,8 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'All tabs choose the same one of two documents with equal version numbers.',
     edits: [
       {
-        file: 'room/document/signed',
-        find: 'compareIds(a.signer, b.signer) || a.document.changedAtMs - b.document.changedAtMs || compareIds(a.digest, b.digest)',
+        file: admissionRules,
+        find: '(a.key === b.key ? 0 : compareIds(deriveNodeIdFromHex(a.key), deriveNodeIdFromHex(b.key))) || a.changedAtMs - b.changedAtMs || compareIds(a.digest, b.digest)',
         replace: '0',
       },
     ],
@@ -351,8 +354,8 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A document that ends the room takes precedence over every other version.',
     edits: [
       {
-        file: 'room/document/signed',
-        find: 'Number(a.document.ended) - Number(b.document.ended) ||',
+        file: admissionRules,
+        find: 'Number(a.ended) - Number(b.ended) ||',
         replace: '',
       },
     ],
@@ -362,7 +365,7 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'dismissed-co-hosts-sign-on',
     description: 'A newer charter takes precedence over any document signed under an older one.',
-    edits: [{ file: 'room/document/signed', find: 'a.charter.version - b.charter.version ||', replace: '' }],
+    edits: [{ file: admissionRules, find: 'a.charter.version - b.charter.version ||', replace: '' }],
     maxSeeds: 3000,
     foundBy: ['one-document', 'rights', 'monotonic-version'],
   },

@@ -2,7 +2,7 @@ import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { Namespace } from 'socket.io';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
-  fetchIceServers,
+  openTab,
   openRoom,
   pauseReading,
   readMetric,
@@ -28,14 +28,14 @@ it('closes a connection that sends the socket.io handshake more than once', asyn
 });
 
 it('charges a repeated join one rate-limit point for each member that is notified', async () => {
-  const server = await startServer({ limits: { maxMessagePoints: 20, messageWindowMs: 600_000 } });
+  const server = await startServer({ limits: { maxMessagePoints: 50, messageWindowMs: 600_000 } });
   const { code, tabs } = await openRoom(server, 'eve', 'ann', 'ben', 'jun', 'lea');
   for (let i = 0; i < 4; i++) expect(await tabs[0].join(code)).toMatchObject({ ok: true });
   expect(await tabs[0].join(code)).toMatchObject({ error: { code: 'rate-limited' } });
 });
 
 it('charges more rate-limit points for a larger signaling message', async () => {
-  const server = await startServer({ limits: { maxMessagePoints: 15, messageWindowMs: 600_000 } });
+  const server = await startServer({ limits: { maxMessagePoints: 22, messageWindowMs: 600_000 } });
   const [eve, ann] = (await openRoom(server, 'eve', 'ann')).tabs;
   const signal = { to: ann.nodeId, generation: 1, data: 'x'.repeat(40_000) };
   expect(await eve.request('signal', signal)).toEqual({ ok: true });
@@ -70,6 +70,10 @@ it('still delivers signals to a slow member while a third member floods it with 
 
 it('issues different TURN usernames for the same node id in different rooms', async () => {
   const server = await startServer({ turn: { urls: ['turn:10.0.0.1'], secret: 's'.repeat(32) } });
-  const user = async () => (await fetchIceServers(server.url))[0]?.username?.split(':')[1];
-  expect(await user()).not.toBe(await user());
+  const user = async (host: string) => {
+    const { code } = await openRoom(server, host);
+    const joined = await (await openTab(server, 'eve')).join(code);
+    return joined.ok && joined.iceServers[0]?.username?.split(':')[1];
+  };
+  expect(await user('ann')).not.toBe(await user('ben'));
 });

@@ -1,7 +1,10 @@
+import { TestMember } from '@quorate/shared/testing/member';
 import { seedRandom } from '@quorate/shared/core';
 import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
 import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import {
+  ApplyRequestSchema,
+  RoomPolicySchema,
   JoinRequestSchema,
   OpenRequestSchema,
   SignalRequestSchema,
@@ -14,21 +17,31 @@ import { flushServerEvents, openRoom, openTab, retryUntilPasses, startServer } f
 
 const [seed = 1] = listSeeds([1], 1);
 const highLimits = { maxMessagePoints: 10_000_000, maxConnections: 10_000 };
-const nodeId = 'a'.repeat(26);
+const key = new TestMember('eve');
+const { nodeId } = key;
+const credentials = key.createRoom('maple-otter-42');
 const requests = {
-  open: { name: 'ann', nodeId },
-  join: { code: 'maple-otter-42', name: 'ann', nodeId, watch: true, known: false },
+  open: { host: nodeId },
+  apply: key.createApplication('maple-otter-42'),
+  join: { ...credentials, proof: key.prove() },
+  policy: credentials.policy,
   signal: { to: nodeId, generation: 1, data: { kind: 'offer', session: 's', sdp: 'v=0' } },
 } as const;
-const names = ['open', 'join', 'signal'] as const;
+const names = ['open', 'apply', 'join', 'policy', 'signal'] as const;
 
 test(`request schemas accept or reject fuzzed requests without throwing (seed ${seed})`, () => {
   const random = seedRandom(seed, 'requests');
-  const schemas = { open: OpenRequestSchema, join: JoinRequestSchema, signal: SignalRequestSchema };
+  const schemas = {
+    open: OpenRequestSchema,
+    apply: ApplyRequestSchema,
+    policy: RoomPolicySchema,
+    join: JoinRequestSchema,
+    signal: SignalRequestSchema,
+  };
   const count = isSweep ? 150_000 : 2_000;
   let passed = 0;
   for (let input = 0; input < count; input++) {
-    const name = names[input % 3] ?? 'open';
+    const name = names[input % names.length] ?? 'open';
     if (v.is(schemas[name], mutateValue(random, requests[name], requests))) passed += 1;
   }
   expect(passed).toBeGreaterThan(0);
@@ -43,8 +56,8 @@ test(`replies to every fuzzed event without an internal error, and other rooms a
   const count = isSweep ? 5_000 : 300;
   let refused = 0;
   for (let input = 0; input < count; input++) {
-    const name = [...names, 'leave', 'constructor'][input % 5] ?? 'open';
-    const request = mutateValue(random, Object.values(requests)[input % 3], requests);
+    const name = [...names, 'leave', 'constructor'][input % (names.length + 2)] ?? 'open';
+    const request = mutateValue(random, Object.values(requests)[input % names.length], requests);
     const answer = await eve.request(name, request);
     expect(answer).toMatchObject({ ok: expect.any(Boolean) });
     if ((answer as { ok: boolean }).ok) continue;
@@ -78,5 +91,5 @@ test(`keeps serving clients after other connections send garbage packets (seed $
     await sendRawWebSocketData(server.port, [hello, ...packets], randomBytes(random, 200));
   }
   const tiger = await openTab(server, 'tiger');
-  expect(await tiger.request('open', { name: 'Tiger', nodeId: tiger.nodeId })).toMatchObject({ ok: true });
+  expect(await tiger.open()).toMatchObject({ ok: true });
 });

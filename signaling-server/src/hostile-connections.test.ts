@@ -84,8 +84,12 @@ it('closes a connection that splits one message into a hundred fragments', async
 /** Joins a room as Eve by long polling, and returns the path of the session. */
 async function joinByPolling(server: SignalingServer, code: string): Promise<string> {
   const path = `${polling}&sid=${await pollingSessionId(server)}`;
-  const join = `42${JSON.stringify(['join', { code, name: 'eve', nodeId: testNodeId('eve') }])}`;
-  for (const body of [hello, join]) await fetch(server.url + path, { method: 'POST', body });
+  await fetch(server.url + path, { method: 'POST', body: hello });
+  const { sid } = JSON.parse((await (await fetch(server.url + path)).text()).slice('40'.length));
+  const applicant = await openTab(server, 'eve');
+  const join = { ...(await applicant.apply(code)), proof: applicant.key.prove(sid) };
+  applicant.socket.disconnect();
+  await fetch(server.url + path, { method: 'POST', body: `42${JSON.stringify(['join', join])}` });
   return path;
 }
 
@@ -137,9 +141,8 @@ it('does not queue pongs for a client that does not read', async () => {
 it('closes a connection that queues large signals while its join request is being delayed', async () => {
   const server = await startServer({ limits: { maxAttemptsPerAddress: 1, attemptDelayMs: 600_000 } });
   const eve = await openTab(server, 'eve');
-  const join = { code: 'maple-otter-42', name: 'eve', nodeId: eve.nodeId };
-  await eve.request('join', join);
-  eve.socket.emit('join', join, () => undefined);
+  await eve.apply('maple-otter-42');
+  eve.socket.emit('apply', eve.key.createApplication('maple-otter-42', eve.socket.id), () => undefined);
   const signal = { to: testNodeId('ann'), generation: 1, data: 'x'.repeat(40_000) };
   for (let i = 0; i < 4; i++) eve.socket.emit('signal', signal, () => undefined);
   await retryUntilPasses(() => expect(eve.socket.connected).toBe(false));

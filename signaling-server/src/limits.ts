@@ -16,8 +16,8 @@ export type ServerLimits = {
   readonly maxMessagePoints: number;
   readonly messageWindowMs: number;
   /**
-   * Maximum number of attempts by one connection per rate-limit window. Opening a room and trying a wrong
-   * room code each count as one attempt.
+   * Maximum number of attempts by one connection per rate-limit window. Asking for a room code, creating a
+   * room and trying a wrong code each count as one attempt.
    */
   readonly maxAttemptsPerConnection: number;
   readonly maxAttemptsPerAddress: number;
@@ -27,6 +27,8 @@ export type ServerLimits = {
    * must stay below the client's request timeout of 8 seconds.
    */
   readonly attemptDelayMs: number;
+  /** Maximum number of applications per room and `messageWindowMs` that this server forwards to the host's tab. */
+  readonly maxApplications: number;
   /** Maximum number of refusals per IP address and window that are logged as warnings. */
   readonly maxRefusalWarnings: number;
   readonly refusalWarningWindowMs: number;
@@ -72,6 +74,7 @@ export const defaultServerLimits: ServerLimits = {
   maxAttemptsPerAddress: 600,
   attemptsWindowMs: 60_000,
   attemptDelayMs: 3000,
+  maxApplications: 300,
   maxRefusalWarnings: 60,
   refusalWarningWindowMs: 60_000,
   maxRelayRatePerTab: 12 * mebibyte,
@@ -98,11 +101,14 @@ export const refusalPenaltyPoints = 10;
  */
 export const signalLengthPerPoint = 4096;
 
+/** Number of characters in a room policy that cost one extra point. A new policy goes to every server and member. */
+export const policyLengthPerPoint = 128;
+
 /** Maximum number of unanswered messages on a connection that has not joined a room. */
 export const maxPendingMessages = 32;
 
 /**
- * Maximum total length of the signal data in the unanswered messages of a connection that has not joined a
- * room.
+ * Maximum total length of the signals and policies in the unanswered messages of a connection that has not
+ * joined a room.
  */
-export const maxPendingSignalLength = 128 * 1024;
+export const maxPendingLength = 128 * 1024;

@@ -1,3 +1,4 @@
+import { TestMember } from '@quorate/shared/testing/member';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -83,7 +84,7 @@ if (isFull)
     child.kill('SIGTERM');
     await retryUntilPasses(async () => expect((await fetch(`${url}/readyz`)).status).toBe(503));
     expect((await fetch(`${url}/healthz`)).status).toBe(200);
-    expect(await socket.emitWithAck('open', { name: 'ann', nodeId: 'a'.repeat(26) })).toMatchObject({
+    expect(await socket.emitWithAck('open', { host: 'a'.repeat(26) })).toMatchObject({
       ok: true,
     });
     child.kill('SIGTERM');
@@ -160,9 +161,10 @@ it('logs refusal codes by default, without addresses, names, room codes or node 
   const { url, printed } = await start();
   const socket = createSocket(url);
   await waitForConnection(socket);
-  const nodeId = 'a'.repeat(26);
-  await socket.emitWithAck('join', { code: 'maple-otter-42', name: 'ada', nodeId });
-  await socket.emitWithAck('open', { name: '', nodeId });
+  const application = new TestMember('ada').createApplication('maple-otter-42', socket.id);
+  const { nodeId } = application;
+  await socket.emitWithAck('apply', application);
+  await socket.emitWithAck('apply', { ...application, name: '' });
   await expect(waitForConnection(createSocket(url, { version: 0 }))).rejects.toThrow();
   await retryUntilPasses(() => {
     for (const code of ['unknown-room', 'bad-name', 'version-mismatch'])

@@ -1,10 +1,15 @@
 import {
   type AckResponse,
+  ApplyRequestSchema,
+  type ApplyResponse,
   createValidationRefusal,
   JoinRequestSchema,
   LeaveRequestSchema,
   OpenRequestSchema,
+  type OpenResponse,
   PingRequestSchema,
+  type RoomPolicy,
+  RoomPolicySchema,
   type RoomResponse,
   SignalRequestSchema,
   signalingLimits,
@@ -16,8 +21,9 @@ import { RateLimiter } from './bounds/rate-limiter.js';
 import type { RefusalLog } from './bounds/refusal-log.js';
 import { RateMeter, relayPacketOverheadBytes } from './bounds/relay.js';
 import {
+  maxPendingLength,
   maxPendingMessages,
-  maxPendingSignalLength,
+  policyLengthPerPoint,
   rateLimitDisconnectFactor,
   refusalPenaltyPoints,
   type ServerLimits,
@@ -35,7 +41,7 @@ import type { RequestSource } from './request-source.js';
 import type { RoomService } from './room-service.js';
 import type { ConnectedClient, ServerSocket } from './rooms/state.js';
 
-type Reply = RoomResponse | AckResponse;
+type Reply = OpenResponse | ApplyResponse | RoomResponse | AckResponse;
 type Acknowledge = (answer: Reply) => void;
 
 /**
@@ -44,14 +50,24 @@ type Acknowledge = (answer: Reply) => void;
  */
 type Task = {
   readonly run: (client: ConnectedClient) => Reply | Promise<Reply>;
-  /** Length of the serialised signal data that the task holds, if any. */
-  readonly signalLength?: number;
+  /** Length of the serialised signal or policy that the task holds, if any. */
+  readonly length?: number;
+  /** The rate-limit points that the message costs beyond the first. */
+  readonly extraPoints?: number;
 };
 
 type Handler = (payload: unknown) => Task;
 
 function reply(answer: Reply): Task {
   return { run: () => answer };
+}
+
+function measure(json: string, lengthPerPoint: number): Omit<Task, 'run'> {
+  return { length: json.length, extraPoints: Math.floor(json.length / lengthPerPoint) };
+}
+
+function measurePolicy(policy: RoomPolicy): Omit<Task, 'run'> {
+  return measure(JSON.stringify(policy), policyLengthPerPoint);
 }
 
 function validatingHandler<Schema extends v.GenericSchema>(
@@ -86,10 +102,21 @@ function createHandlers(roomService: RoomService, router: MessageRouter): Readon
     })),
     validatingHandler('join', JoinRequestSchema, (request) => ({
       run: (client) => roomService.join(client, request),
+      ...measurePolicy(request.policy),
+    })),
+    validatingHandler('apply', ApplyRequestSchema, (request) => ({
+      run: (client) => roomService.apply(client, request),
+    })),
+    validatingHandler('policy', RoomPolicySchema, (policy) => ({
+      run: (client) => roomService.presentPolicy(client, policy),
+      ...measurePolicy(policy),
     })),
     validatingHandler('signal', SignalRequestSchema, ({ to, generation, data }) => {
       const json = JSON.stringify(data);
-      return { run: (client) => router.signal(client, to, generation, json), signalLength: json.length };
+      return {
+        run: (client) => router.signal(client, to, generation, json),
+        ...measure(json, signalLengthPerPoint),
+      };
     }),
     validatingHandler('leave', LeaveRequestSchema, () => ({ run: (client) => roomService.leave(client) })),
     validatingHandler('ping', PingRequestSchema, () => reply({ ok: true })),
@@ -131,7 +158,7 @@ export class MessageDispatcher {
     // handled after that join.
     let queue = Promise.resolve();
     let waiting = 0;
-    let waitingSignalsLength = 0;
+    let waitingLength = 0;
     let waitingLeaves = 0;
     const fail = (error: unknown) =>
       this.log.error({ err: error, socket: socket.id }, 'could not reply to a message');
@@ -141,17 +168,17 @@ export class MessageDispatcher {
       if (event === 'relay' && isPacket(args)) return this.#forward(client, ...args);
       const name = String(event);
       const task = this.#validate(name, args[0]);
-      const { signalLength = 0 } = task;
+      const { length = 0 } = task;
       const isLeave = name === 'leave';
       const last = args.at(-1);
       const acknowledge = typeof last === 'function' ? (last as Acknowledge) : undefined;
       waiting += 1;
-      waitingSignalsLength += signalLength;
+      waitingLength += length;
       // A join can be delayed, and the messages queued behind it are not rate-limited yet, so the queue is
       // bounded.
       if (
         (!client.membership || waitingLeaves > 0) &&
-        (waiting > maxPendingMessages || waitingSignalsLength > maxPendingSignalLength)
+        (waiting > maxPendingMessages || waitingLength > maxPendingLength)
       )
         return this.#disconnectFlooder(client);
       if (isLeave) waitingLeaves += 1;
@@ -161,7 +188,7 @@ export class MessageDispatcher {
         .finally(() => {
           waiting -= 1;
           if (isLeave) waitingLeaves -= 1;
-          waitingSignalsLength -= signalLength;
+          waitingLength -= length;
         });
     });
     socket.on('error', () =>
@@ -201,15 +228,12 @@ export class MessageDispatcher {
 
   async #serve(
     client: ConnectedClient,
-    { run, signalLength = 0 }: Task,
+    { run, extraPoints = 0 }: Task,
     acknowledge: Acknowledge | undefined,
   ): Promise<void> {
     const { socket } = client;
     if (!socket.connected) return;
-    const exceeded = await this.#messages.consume(
-      socket.id,
-      1 + Math.floor(signalLength / signalLengthPerPoint),
-    );
+    const exceeded = await this.#messages.consume(socket.id, 1 + extraPoints);
     const answer = exceeded ? createRateLimitRefusal(exceeded.retryAfterMs) : await this.#handle(client, run);
     if (!answer.ok) {
       const { code, message } = answer.error;

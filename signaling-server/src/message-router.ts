@@ -40,7 +40,7 @@ export class MessageRouter {
       );
     this.#send(location, {
       kind: 'signal',
-      code: membership.room.code,
+      host: membership.room.host,
       from: membership.nodeId,
       to,
       generation,
@@ -63,7 +63,7 @@ export class MessageRouter {
     if (this.#isBusy(location, membership.nodeId)) return 'member-busy';
     if (!this.relay.admit(client.relayRate, membership.room.relayRate, packet.length, nowMs))
       return 'over-rate';
-    this.#send(location, { kind: 'packet', code: membership.room.code, from: membership.nodeId, to, packet });
+    this.#send(location, { kind: 'packet', host: membership.room.host, from: membership.nodeId, to, packet });
     return undefined;
   }
 
@@ -72,7 +72,7 @@ export class MessageRouter {
    * moved to a different server, because it could arrive after the sender's newer messages.
    */
   receive(message: RoutedMessage, server: string): void {
-    const memberships = this.rooms.find(message.code)?.memberships;
+    const memberships = this.rooms.find(message.host)?.memberships;
     const location =
       memberships?.get(message.from)?.location === server ? memberships.get(message.to)?.location : undefined;
     const isLocal = typeof location === 'object';

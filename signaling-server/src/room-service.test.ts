@@ -1,11 +1,6 @@
-import { generateKeyPairSync, sign } from 'node:crypto';
+import { TestMember } from '@quorate/shared/testing/member';
 import { isFull } from '@quorate/shared/testing/suite';
-import {
-  deriveNodeId,
-  encodeMembershipChallenge,
-  signalingLimits,
-  signalingVersion,
-} from '@quorate/shared/wire';
+import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { describe, expect, it, vi } from 'vitest';
 import {
   createSocket,
@@ -15,7 +10,6 @@ import {
   readMetric,
   retryUntilPasses,
   startServer,
-  type TestTab,
   testNodeId,
   waitForConnection,
 } from './testing/tabs.js';
@@ -26,16 +20,16 @@ describe('rooms', () => {
   it('opens a room with a pronounceable code and makes the opener its first member', async () => {
     const server = await startServer({ iceServers: [{ urls: 'stun:10.0.0.1:3478' }] });
     const tiger = await openTab(server, 'tiger');
-    expect(await tiger.request('open', { name: '  Tiger ', nodeId: tiger.nodeId })).toEqual({
+    expect(await tiger.open()).toEqual({
       ok: true,
       code: expect.stringMatching(/^[a-z]+-[a-z]+-\d\d$/),
-      members: [{ nodeId: tiger.nodeId, name: 'Tiger', watch: false }],
+      members: [{ nodeId: tiger.nodeId, name: 'tiger', watch: false, admittedMs: expect.any(Number) }],
       iceServers: [{ urls: 'stun:10.0.0.1:3478' }],
       relay: true,
     });
   });
 
-  it('sends a new member the member list in join order, and notifies the existing members', async () => {
+  it('sends a new member the member list in order of admission, and notifies the existing members', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const eve = await openTab(server, 'eve');
@@ -46,7 +40,7 @@ describe('rooms', () => {
     });
     for (const tab of tabs) {
       await retryUntilPasses(() =>
-        expect(tab.joined.at(-1)).toEqual({ nodeId: eve.nodeId, name: 'eve', watch: true }),
+        expect(tab.joined.at(-1)).toMatchObject({ nodeId: eve.nodeId, name: 'eve', watch: true }),
       );
     }
   });
@@ -55,39 +49,9 @@ describe('rooms', () => {
     const iceServers = [{ urls: ['turn:10.0.0.1'], username: '1999:ü', credential: ' a+/= ' }];
     const { tabs } = await openRoom(await startServer({ iceServers }), 'ann');
     await tabs[0].request('leave', {});
-    expect(await tabs[0].request('open', { name: 'ann', nodeId: testNodeId('ann') })).toMatchObject({
+    expect(await tabs[0].open()).toMatchObject({
       iceServers,
     });
-  });
-
-  it('requires proof of key ownership to take over the id of a member that gave such proof', async () => {
-    const server = await startServer();
-    const { code } = await openRoom(server, 'ann');
-    const keys = generateKeyPairSync('ed25519');
-    const x = keys.publicKey.export({ format: 'jwk' }).x ?? '';
-    const publicKey = Buffer.from(x, 'base64url').toString('hex');
-    const nodeId = deriveNodeId(Buffer.from(x, 'base64url'));
-    const proofOf = ({ socket }: TestTab) => ({
-      publicKey,
-      signature: sign(null, encodeMembershipChallenge(socket.id ?? ''), keys.privateKey).toString('hex'),
-    });
-    const [ben, impostor, again] = [
-      await openTab(server, 'ben'),
-      await openTab(server, 'thief'),
-      await openTab(server, 'again'),
-    ];
-    const request = { code, name: 'ben', nodeId };
-    expect(await impostor.request('join', request)).toMatchObject({ ok: true });
-    expect(await ben.request('join', { ...request, proof: proofOf(ben) })).toMatchObject({ ok: true });
-    const other = await openTab(server, 'other');
-    const noPoint = { publicKey: 'ff'.repeat(32), signature: '00'.repeat(64) };
-    for (const proof of [undefined, proofOf(ben), noPoint])
-      expect(await other.request('join', { ...request, ...(proof && { proof }) })).toEqual(
-        refusal('membership-proof-required'),
-      );
-    expect(ben.socket.connected).toBe(true);
-    expect(await again.request('join', { ...request, proof: proofOf(again) })).toMatchObject({ ok: true });
-    await retryUntilPasses(() => expect(ben.socket.connected).toBe(false));
   });
 
   it('reports whether a member left or was disconnected', async () => {
@@ -102,12 +66,11 @@ describe('rooms', () => {
 
   it('replaces the older connection of a node id with the newer one, and keeps the member order', async () => {
     const server = await startServer();
-    const { code, tabs } = await openRoom(server, 'ann', 'ben');
-    const [ann, ben] = tabs;
+    const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
     const replaced = vi.fn();
     ann.socket.on('replaced', replaced);
     const again = await openTab(server, 'ann');
-    const answer = await again.join(code);
+    const answer = await again.joinWith(ann.credentials);
     expect(answer).toMatchObject({ members: [{ name: 'ann' }, { name: 'ben' }] });
     await retryUntilPasses(() => expect(ann.socket.connected).toBe(false));
     expect(replaced).toHaveBeenCalledOnce();
@@ -120,7 +83,7 @@ describe('rooms', () => {
     const { code, tabs } = await openRoom(await startServer(), 'ann');
     const [ann] = tabs;
     await ann.request('leave', {});
-    expect(await ann.join(code)).toMatchObject({ ok: true });
+    expect(await ann.apply(code)).toEqual(refusal('host-away'));
   });
 
   it('deletes an empty room after the grace period', async () => {
@@ -132,16 +95,16 @@ describe('rooms', () => {
       const metrics = await (await fetch(`${server.url}/metrics`)).text();
       expect(metrics).toContain('quorate_rooms 0\n');
     });
-    expect(await ann.join(code)).toEqual(refusal('unknown-room'));
+    expect(await ann.apply(code)).toEqual(refusal('unknown-room'));
   });
 
   it('rejects an unknown room code unless a returning member recreates the room', async () => {
     const server = await startServer();
     const ann = await openTab(server, 'ann');
     const ben = await openTab(server, 'ben');
-    const code = 'maple-otter-42';
+    const { code, tabs } = await openRoom(await startServer(), 'ann');
     expect(await ben.join(code)).toEqual(refusal('unknown-room'));
-    const known = await ann.join(code, { known: true });
+    const known = await ann.joinWith(tabs[0].credentials);
     expect(known).toMatchObject({ ok: true, code, members: [{ name: 'ann' }] });
     expect(await ben.join(code)).toMatchObject({ ok: true });
   });
@@ -150,12 +113,13 @@ describe('rooms', () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;
-    expect(await ann.request('open', { name: 'ann', nodeId: ann.nodeId })).toEqual(
-      refusal('already-in-room'),
-    );
-    expect(await ann.request('join', { code, name: 'ann', nodeId: testNodeId('other') })).toEqual(
-      refusal('already-in-room'),
-    );
+    expect(await ann.open()).toEqual(refusal('already-in-room'));
+    expect(
+      await ann.request('join', {
+        ...new TestMember('other').createRoom(code),
+        proof: ann.key.prove(ann.socket.id),
+      }),
+    ).toEqual(refusal('already-in-room'));
     expect(await ann.join(code)).toMatchObject({ ok: true });
   });
 });
@@ -184,9 +148,12 @@ describe('signals', () => {
 
   it('handles a signal sent immediately after a join, without waiting for the join reply', async () => {
     const server = await startServer();
-    const { code, tabs } = await openRoom(server, 'ann');
+    const { tabs } = await openRoom(server, 'ann', 'ben');
     const ben = await openTab(server, 'ben');
-    const answers = await Promise.all([ben.join(code), ben.signal(tabs[0].nodeId, 'at once')]);
+    const answers = await Promise.all([
+      ben.joinWith(tabs[1].credentials),
+      ben.signal(tabs[0].nodeId, 'at once'),
+    ]);
     expect(answers).toEqual([expect.objectContaining({ ok: true }), { ok: true }]);
   });
 
@@ -201,21 +168,25 @@ describe('signals', () => {
 
 describe('invalid requests', () => {
   const deep = (levels: number): unknown => (levels === 0 ? 'core' : [deep(levels - 1)]);
-  const join = (change: object) => ({
-    code: 'maple-otter-42',
-    name: 'eve',
-    nodeId: testNodeId('eve'),
+  const apply = (change: object) => ({
+    ...new TestMember('eve').createApplication('maple-otter-42'),
     ...change,
   });
   const signal = (change: object) => ({ to: testNodeId('ben'), generation: 1, data: {}, ...change });
 
   it.each([
-    ['an empty name', 'join', join({ name: '  ' }), 'bad-name', 'is empty'],
-    ['an overlong name', 'join', join({ name: 'x'.repeat(33) }), 'bad-name', 'too long'],
-    ['a name with control characters', 'join', join({ name: 'e\u202eve' }), 'bad-name', 'control characters'],
-    ['a missing name', 'open', { nodeId: testNodeId('eve') }, 'bad-name', 'name'],
-    ['a malformed room code', 'join', join({ code: 'maple' }), 'bad-code', 'maple-otter-42'],
-    ['a bad node id', 'join', join({ nodeId: 'Eve' }), 'bad-message', 'nodeId must be 16 to 64'],
+    ['an empty name', 'apply', apply({ name: '  ' }), 'bad-name', 'is empty'],
+    ['an overlong name', 'apply', apply({ name: 'x'.repeat(33) }), 'bad-name', 'too long'],
+    [
+      'a name with control characters',
+      'apply',
+      apply({ name: 'e\u202eve' }),
+      'bad-name',
+      'control characters',
+    ],
+    ['a missing name', 'apply', apply({ name: undefined }), 'bad-name', 'name'],
+    ['a malformed room code', 'apply', apply({ code: 'maple' }), 'bad-code', 'maple-otter-42'],
+    ['a bad node id', 'apply', apply({ nodeId: 'Eve' }), 'bad-message', 'nodeId must be 16 to 64'],
     ['a negative generation', 'signal', signal({ generation: -1 }), 'bad-message', 'generation'],
     ['a fractional generation', 'signal', signal({ generation: 1.5 }), 'bad-message', 'whole number'],
     ['a signal without data', 'signal', signal({ data: undefined }), 'bad-message', 'data'],
@@ -298,22 +269,13 @@ describe('limits', () => {
     expect(tabs[0].refused).toEqual([]);
   });
 
-  it('reserves a place in a full room for the member that opened it', async () => {
-    const server = await startServer({ limits: { maxMembers: 2 } });
-    const { code, tabs } = await openRoom(server, 'ann', 'ben');
-    await tabs[0].request('leave', {});
-    expect(await (await openTab(server, 'eve')).join(code)).toEqual(refusal('room-full'));
-    expect(await tabs[0].join(code)).toMatchObject({ ok: true });
-  });
-
   it('rejects new rooms at the room limit', async () => {
     const server = await startServer({ limits: { maxRooms: 1 } });
     await openRoom(server, 'ann');
     const ben = await openTab(server, 'ben');
-    const { nodeId } = ben;
-    expect(await ben.request('open', { name: 'ben', nodeId })).toEqual(refusal('too-many-rooms'));
-    const known = { code: 'maple-otter-42', name: 'ben', nodeId, known: true };
-    expect(await ben.request('join', known)).toEqual(refusal('too-many-rooms'));
+    expect(await ben.open()).toEqual(refusal('too-many-rooms'));
+    const { tabs } = await openRoom(await startServer(), 'ben');
+    expect(await ben.joinWith(tabs[0].credentials)).toEqual(refusal('too-many-rooms'));
   });
 
   it('rejects new connections at the connection limit', async () => {
@@ -328,7 +290,8 @@ describe('limits', () => {
     const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
     const sendSignal = () => ann.signal(ben.nodeId);
     const answers = await Promise.all(Array.from({ length: 20 }, sendSignal));
-    expect(answers.filter((answer) => (answer as { ok: boolean }).ok)).toHaveLength(19);
+    // Opening the room and joining it have cost 7 points.
+    expect(answers.filter((answer) => (answer as { ok: boolean }).ok)).toHaveLength(13);
     expect(answers.at(-1)).toMatchObject({
       ok: false,
       error: {

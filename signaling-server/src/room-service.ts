@@ -1,28 +1,51 @@
 import {
   type AckResponse,
+  type ApplyRequest,
+  type ApplyResponse,
+  comparePolicies,
+  findAdmissionRefusal,
+  haveSameRules,
+  isHostOrCoHost,
+  isTicketRevoked,
   type JoinRequest,
-  type Member,
   type MemberLeftEvent,
-  type MembershipProof,
   type OpenRequest,
+  type OpenResponse,
+  type RoomPolicy,
   type RoomResponse,
   signalingLimits,
+  type Ticket,
 } from '@quorate/shared/wire';
 import type { Logger } from 'pino';
+import { ApplicationRouter } from './application-router.js';
 import { JoinAttemptLimiter } from './bounds/attempt-limiter.js';
+import { RateLimiter } from './bounds/rate-limiter.js';
 import type { IceServerProvider } from './ice/ice.js';
 import type { ServerLimits } from './limits.js';
 import { createRefusal, notInRoomRefusal } from './refuse.js';
-import { verifyMembershipProof } from './rooms/membership-proof.js';
+import { deriveRoomCode } from './rooms/codes.js';
 import { listMembers, type RoomRegistry } from './rooms/rooms.js';
-import type { ConnectedClient } from './rooms/state.js';
+import { verifyMembershipProof, verifyPolicy, verifyTicket } from './rooms/signatures.js';
+import type { ConnectedClient, Room } from './rooms/state.js';
 import type { ServerCluster } from './server-cluster/cluster-messages.js';
 
-const alreadyInRoom = createRefusal('already-in-room', 'You are already in a room. Leave it first.');
-const unknownRoom = createRefusal(
-  'unknown-room',
-  'There is no room with this code. Check the code and try again.',
-);
+const refusalMessages = {
+  'already-in-room': 'You are already in a room. Leave it first.',
+  'unknown-room': 'There is no room with this code. Check the code and try again.',
+  'other-host': 'The room with this code has another host.',
+  'ambiguous-code': 'Two rooms have this code. Use the invitation link or the QR code.',
+  'code-taken': 'Another room has the code of this key. Try again with a new key.',
+  'bad-proof': 'This connection has not proved that it holds the key of its node.',
+  'bad-ticket': 'The ticket or the policy is not signed for this room.',
+  'ticket-revoked': 'This ticket is no longer valid.',
+  'room-full': 'The room is full.',
+  'room-locked': 'The room is locked.',
+  'host-away': 'Neither the host nor a co-host is there to admit you.',
+  'member-busy': 'Too many tabs are applying to this room. Try again in a moment.',
+  removed: 'The host removed this tab from the room. Ask to be readmitted, then try again.',
+  ended: 'The host has ended this room.',
+} as const;
+const refuse = (code: keyof typeof refusalMessages) => createRefusal(code, refusalMessages[code]);
 const clusterUnreachable = createRefusal(
   'internal',
   'The servers cannot reach each other. Try again in a moment.',
@@ -34,9 +57,11 @@ const tooManyRooms = createRefusal(
   60_000,
 );
 
-/** Handles requests to open, join and leave rooms, and announces membership changes to the other servers. */
+/** Handles requests to open, apply to, join and leave rooms, and announces the changes to the other servers. */
 export class RoomService {
   readonly attempts: JoinAttemptLimiter;
+  readonly applications: ApplicationRouter;
+  readonly #applicationLimiter: RateLimiter;
 
   constructor(
     private readonly rooms: RoomRegistry,
@@ -47,30 +72,71 @@ export class RoomService {
     private readonly log: Logger,
   ) {
     this.attempts = new JoinAttemptLimiter(limits);
+    this.applications = new ApplicationRouter(rooms, cluster);
+    this.#applicationLimiter = new RateLimiter(limits.maxApplications, limits.messageWindowMs);
   }
 
-  async open(client: ConnectedClient, { name, nodeId, proof }: OpenRequest): Promise<RoomResponse> {
-    if (client.membership) return alreadyInRoom;
+  async open(client: ConnectedClient, { host }: OpenRequest): Promise<OpenResponse> {
+    if (client.membership) return refuse('already-in-room');
     const refused = await this.attempts.admit(client, false);
-    return refused ?? this.#addMember(client, this.rooms.unusedCode(), { nodeId, name, watch: false }, proof);
+    if (refused) return refused;
+    if (this.rooms.isFull) return tooManyRooms;
+    const code = deriveRoomCode(host);
+    return this.rooms.findByCode(code).some((room) => room.host !== host)
+      ? refuse('code-taken')
+      : { ok: true, code };
   }
 
-  async join(client: ConnectedClient, request: JoinRequest): Promise<RoomResponse> {
-    const { code, nodeId, name, watch = false, known = false } = request;
-    const { membership } = client;
-    if (membership && (membership.room.code !== code || membership.nodeId !== nodeId)) return alreadyInRoom;
-    const room = this.rooms.find(code);
-    // A client that knows both the room code and a member's node id is not guessing codes.
-    const refused = room?.memberships.has(nodeId)
-      ? undefined
-      : await this.attempts.admit(client, room !== undefined);
+  /** Obtains a ticket for an applicant. An applicant occupies no place, and can neither see nor reach the members. */
+  async apply(
+    client: ConnectedClient,
+    { code, hostKey, proof, ...applicant }: ApplyRequest,
+  ): Promise<ApplyResponse> {
+    if (client.membership) return refuse('already-in-room');
+    if (!verifyMembershipProof(applicant.nodeId, proof, client.socket.id)) return refuse('bad-proof');
+    const exists = this.rooms.findByCode(code).length > 0;
+    const refused = await this.attempts.admit(client, exists);
     if (refused) return refused;
-    if (!known && !this.rooms.find(code)) {
-      // Another server may have just opened the room.
-      const isSynced = await this.cluster.sync();
-      if (!this.rooms.find(code)) return isSynced ? unknownRoom : clusterUnreachable;
-    }
-    return this.#addMember(client, code, { nodeId, name, watch }, request.proof);
+    // Another server may have just opened the room.
+    const isSynced = exists || (await this.cluster.sync());
+    const rooms = this.rooms.findByCode(code);
+    if (rooms.length === 0) return isSynced ? refuse('unknown-room') : clusterUnreachable;
+    const [room, rival] = rooms.filter(({ host }) => host.startsWith(hostKey ?? ''));
+    if (room === undefined) return refuse('other-host');
+    if (rival !== undefined) return refuse('ambiguous-code');
+    const refusal = findAdmissionRefusal(room.policy, applicant.nodeId);
+    if (refusal !== null) return refuse(refusal);
+    if (!this.#hasPlaceFor(room, applicant.nodeId)) return refuse('room-full');
+    if (await this.#applicationLimiter.consume(room.host, 1)) return refuse('member-busy');
+    const decision = await this.applications.ask(room, applicant);
+    return typeof decision === 'string'
+      ? refuse(decision)
+      : { ok: true, ticket: decision, policy: room.policy };
+  }
+
+  async join(client: ConnectedClient, { ticket, policy, proof }: JoinRequest): Promise<RoomResponse> {
+    const { membership, socket } = client;
+    const { host } = policy;
+    if (membership && (membership.room.host !== host || membership.nodeId !== ticket.nodeId))
+      return refuse('already-in-room');
+    if (!verifyMembershipProof(ticket.nodeId, proof, socket.id)) return refuse('bad-proof');
+    const refused = this.rooms.find(host) ? undefined : await this.attempts.admit(client, false);
+    if (refused) return refused;
+    // If the connection closed while the request was delayed, its membership would never be removed.
+    if (!socket.connected) return notInRoomRefusal;
+    if (!this.rooms.find(host)?.memberships.size && this.rooms.isFull) return tooManyRooms;
+    const room = this.#applyPolicy(policy);
+    if (room === null || !verifyTicket(room.policy, ticket)) return refuse('bad-ticket');
+    if (!haveSameRules(policy, room.policy)) socket.emit('policy', room.policy);
+    if (isTicketRevoked(room.policy, ticket)) return refuse('ticket-revoked');
+    if (!this.#hasPlaceFor(room, ticket.nodeId) && !this.#displaceLatest(room, ticket))
+      return refuse('room-full');
+    return this.#addMember(client, room, ticket);
+  }
+
+  presentPolicy(client: ConnectedClient, policy: RoomPolicy): AckResponse {
+    if (client.membership?.room.host !== policy.host) return notInRoomRefusal;
+    return this.#applyPolicy(policy) === null ? refuse('bad-ticket') : { ok: true };
   }
 
   leave(client: ConnectedClient): AckResponse {
@@ -81,34 +147,47 @@ export class RoomService {
     this.#removeMember(client, 'disconnected');
   }
 
-  #addMember(
-    client: ConnectedClient,
-    code: string,
-    member: Member,
-    proof: MembershipProof | undefined,
-  ): RoomResponse {
-    // If the connection closed while the request was delayed, its membership would never be removed.
-    if (!client.socket.connected) return notInRoomRefusal;
-    const memberships = this.rooms.find(code)?.memberships;
-    const existing = memberships?.get(member.nodeId);
-    if (!memberships?.size && this.rooms.isFull) return tooManyRooms;
-    if (!this.rooms.hasCapacityFor(code, member.nodeId))
-      return createRefusal('room-full', `The room is full (${this.limits.maxMembers} members).`);
-    const isProven = verifyMembershipProof(member.nodeId, proof, client.socket.id);
-    if (existing?.claim.isProven && !isProven && existing.location !== client)
-      return createRefusal(
-        'membership-proof-required',
-        'Another tab has already joined as this node and has proved its identity.',
-      );
+  /** Adopts and replicates a client's policy if it is the newest. Returns its room, or null if it is forged. */
+  #applyPolicy(policy: RoomPolicy): Room | null {
+    const room = this.rooms.find(policy.host);
+    if (room !== undefined && comparePolicies(policy, room.policy) <= 0) return room;
+    if (!verifyPolicy(policy)) return null;
+    this.cluster.broadcast({ kind: 'policy', policy });
+    return this.rooms.applyPolicy(policy);
+  }
 
-    const claim = this.rooms.createClaim(code, member, isProven);
-    const room = this.rooms.applyClaim(claim, client);
+  #hasPlaceFor({ memberships }: Room, nodeId: string): boolean {
+    return memberships.has(nodeId) || memberships.size < this.limits.maxMembers;
+  }
+
+  /**
+   * Evicts the most recently admitted student from a full room if `ticket` is older or a teacher's, so that newcomers
+   * cannot take the place of a member who reloads. Returns whether a place has become free.
+   */
+  #displaceLatest(room: Room, ticket: Ticket): boolean {
+    const { host, policy } = room;
+    const latest = listMembers(room).findLast(({ nodeId }) => !isHostOrCoHost(policy, nodeId));
+    if (latest === undefined) return false;
+    if (latest.admittedMs <= ticket.admittedMs && !isHostOrCoHost(policy, ticket.nodeId)) return false;
+    this.rooms.evict(host, latest.nodeId);
+    this.cluster.broadcast({ kind: 'displaced', host, nodeId: latest.nodeId });
+    return true;
+  }
+
+  #addMember(client: ConnectedClient, room: Room, ticket: Ticket): RoomResponse {
+    // Sending the policy can close an overloaded connection.
+    if (!client.socket.connected) return notInRoomRefusal;
+    const { code, policy } = room;
+    // Another server may have deleted the room, or have started after its members left.
+    if (this.rooms.localClaims(room).length === 0) this.cluster.broadcast({ kind: 'policy', policy });
+    const claim = this.rooms.createClaim(room, ticket);
+    this.rooms.applyClaim(claim, client);
     this.cluster.broadcast({ kind: 'joined', claim });
     this.log.info({ socket: client.socket.id, members: room.memberships.size }, 'member joined');
     // Two servers can admit the last member concurrently, and clients reject a member list that exceeds the
     // protocol's limit.
     const members = listMembers(room).slice(-signalingLimits.maxMembers);
-    const iceServers = this.ice.serversFor(client, code, member.nodeId);
+    const iceServers = this.ice.serversFor(client, code, ticket.nodeId);
     return { ok: true, code, members, iceServers, relay: this.hasRelay };
   }
 
@@ -117,8 +196,8 @@ export class RoomService {
     if (!membership) return false;
     client.membership = undefined;
     const { room, nodeId } = membership;
-    if (!this.rooms.removeMember(room.code, { nodeId, reason }, client)) return false;
-    this.cluster.broadcast({ kind: 'left', code: room.code, nodeId, reason });
+    if (!this.rooms.removeMember(room.host, { nodeId, reason }, client)) return false;
+    this.cluster.broadcast({ kind: 'left', host: room.host, nodeId, reason });
     this.log.info({ socket: client.socket.id, reason, members: room.memberships.size }, 'member left');
     return true;
   }

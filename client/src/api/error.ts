@@ -38,6 +38,8 @@ export const quorateErrorCodes = [
   'unknown-node',
   'unknown-protocol',
   'unknown-room',
+  'ambiguous-code',
+  'outdated-room',
   'room-full',
   'bad-name',
   'name-taken',

@@ -144,8 +144,8 @@ export type RoomInfo = {
    * first use. Null if the key is unknown.
    */
   readonly trust: 'own' | 'link' | 'first-use' | null;
-  /** True if the invite link named one host but the server connected this tab to another host's room. */
-  readonly hostMismatch: boolean;
+  /** True if the room admits nobody new. */
+  readonly locked: boolean;
   /** The version number of the room's shared settings, or 0 until this tab has received them. */
   readonly version: number;
   readonly rejectedUpdates: readonly RejectedRoomUpdate[];

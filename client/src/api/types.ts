@@ -166,8 +166,23 @@ export interface ByzantineApi {
   choose(node: string, choice: ManualChoice, run?: string): Promise<void>;
 }
 
+/** A holder of a valid ticket. It may never have linked to another tab, and is then missing from `room().tabs`. */
+export type MemberInfo = {
+  readonly id: string;
+  readonly name: string;
+  readonly watching: boolean;
+  /** The time of admission in ms since the Unix epoch, or null if this tab does not know it. */
+  readonly admittedMs: number | null;
+  readonly connected: boolean;
+};
+
 /** Manages the room's members. Only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */
 export interface MembersApi {
+  /** Returns everyone who occupies a place, in order of admission. Throws `not-host` in a student's tab. */
+  list(): readonly MemberInfo[];
+  /** Restricts the room to the members in `list()`. Newcomers wait until it is unlocked. */
+  lock(): Promise<void>;
+  unlock(): Promise<void>;
   /**
    * Makes a tab a co-host. A co-host has the host's permissions, except appointing co-hosts and ending the
    * room.
@@ -175,8 +190,8 @@ export interface MembersApi {
   appoint(node: string): Promise<void>;
   dismiss(node: string): Promise<void>;
   rename(node: string, name: string): Promise<void>;
-  /** Removes a tab from the room. It cannot rejoin with the same key unless it is readmitted. */
-  remove(node: string): Promise<void>;
+  /** Revokes the tickets of one or more members, disconnects them and frees their places. */
+  remove(nodes: string | readonly string[]): Promise<void>;
   /** Allows a removed tab to join again. */
   readmit(node: string): Promise<void>;
 }

@@ -11,8 +11,8 @@ import { PreferenceButtons } from '../screens/frame/PreferenceButtons.js';
 import { topBarText } from '../screens/frame/text.js';
 import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
-import { useConnection, useRoom, useStores } from '../stores/index.js';
-import { getGroupLabId, getRoomInfo, getRoomLesson, isSpectator } from '../stores/room.js';
+import { useConnection, useStores } from '../stores/index.js';
+import { getGroupLabId, getRoomLesson, isSpectator } from '../stores/room.js';
 import { errorsText, noticesText } from '../stores/text.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
@@ -34,11 +34,10 @@ type RootProps = {
 export function Root({ getActions, customPage, home }: RootProps) {
   const { room, navigation } = useStores();
   const page = usePage();
-  const isWrongHost = getRoomInfo(room)?.hostMismatch ?? false;
-  const isRoom = page === 'room' && !isWrongHost;
+  const isRoom = page === 'room';
   const view =
     getRoomLesson(room) === null && getGroupLabId(room) === null ? navigation.view.value : 'lesson';
-  const shown = customPage?.name ?? (isRoom ? view : isWrongHost ? 'error' : page);
+  const shown = customPage?.name ?? (isRoom ? view : page);
   useEffect(() => {
     document.documentElement.dataset['screen'] = shown;
   }, [shown]);
@@ -72,7 +71,7 @@ export function Root({ getActions, customPage, home }: RootProps) {
       <NoticeLine />
       {isRoom && <Slot name="notices" />}
       {isRoom && <NodeFailureNotice />}
-      {isWrongHost && page === 'room' ? <WrongHostPage /> : <Page {...{ customPage, home }} />}
+      <Page {...{ customPage, home }} />
       {isRoom && <Slot name="background" />}
       <Overlay actions={getActions()} />
     </>
@@ -146,35 +145,15 @@ function LoadingPage() {
   );
 }
 
-/**
- * The error page for when the server connects this tab to a room whose host differs from the one in the
- * invitation link.
- */
-function WrongHostPage() {
-  const room = useRoom();
-  const text = errorPageText.value;
-  return (
-    <main class="home">
-      <h1>{text.hostMismatch}</h1>
-      <p class="intro" role="alert">
-        {text.hostMismatchText(getRoomInfo(room)?.code ?? '')}
-      </p>
-      <p class="muted">{text.hostMismatchAdvice}</p>
-      <div>
-        <ActionButton action={{ ...leaveRoom, kind: () => 'main' }} />
-      </div>
-    </main>
-  );
-}
-
 function Joining() {
-  const connection = useConnection();
+  const { obstacle, progress } = requireConnection(useConnection());
   const text = joiningText.value;
+  const waiting = obstacle.value && text.obstacles[obstacle.value];
   return (
     <main class="home">
-      <h1>{text.title}</h1>
+      <h1>{waiting?.title ?? text.title}</h1>
       <p class="intro" role="status">
-        {requireConnection(connection).progress.value ?? homeText.value.working}
+        {waiting?.text ?? progress.value ?? homeText.value.working}
       </p>
       <div>
         <ActionButton action={leaveRoom}>{text.leave}</ActionButton>

@@ -31,7 +31,7 @@ export function loadRunScreens(room: RoomSignals | null): void {
 
 /** Preloads the chunks that a tab may first need after the server has gone offline. */
 function preloadRemainingChunks(): void {
-  Promise.all([loadTranslations(), import('../ui/qr-drawing.js')]).catch((cause: unknown) =>
-    console.warn('Some parts of the page could not be loaded:', cause),
+  Promise.all([loadTranslations(), import('../ui/qr-drawing.js'), import('./connection/hosting.js')]).catch(
+    (cause: unknown) => console.warn('Some parts of the page could not be loaded:', cause),
   );
 }

@@ -1,19 +1,23 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import { normaliseRoomCode } from '@quorate/shared/wire';
+import { normaliseRoomCode, type RoomPolicy } from '@quorate/shared/wire';
 import {
   type NetworkCheckAddresses,
   resolveNetworkCheckAddresses,
 } from '../features/network-check/addresses.js';
 import type { NetworkCheckResults } from '../features/network-check/findings.js';
 import { HostNetworkCheck } from '../features/network-check/host-check.js';
+import { networkCheckMemberNames } from '../features/network-check/members.js';
 import { PhoneNetworkCheck } from '../features/network-check/phone-check.js';
 import type { NetworkCheckPage } from '../features/network-check/views/mount.js';
 import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
-import { createNodeIdOwnershipProver } from '../room/browser/signatures.js';
+import { signTicket } from '../room/admission/issue-ticket.js';
+import { createNodeIdOwnershipProver, createSigner } from '../room/browser/signatures.js';
+import { createRoomDocument } from '../room/document/document.js';
 import { canKeepScreenOn, keepScreenAwake } from '../ui/platform/keep-awake.js';
 import { describeBrowser } from './connection/browser-name.js';
+import { createHost, signNewRoom } from './connection/hosting.js';
 import { ServerLocator } from './connection/server/server-locator.js';
 
 const deviceKey = 'quorate.check-device';
@@ -26,12 +30,15 @@ export async function openNetworkCheck(search: string): Promise<NetworkCheckPage
   const params = new URLSearchParams(search);
   const code = params.get('room');
   if (code === null && params.get('host') !== '1') return { page: 'start' };
-  const visitor = await createObserverIdentity();
   const signaling = new SignalingClient();
-  signaling.setProver(createNodeIdOwnershipProver(visitor));
   const screen = keepScreenOn();
   if (code === null)
-    return { page: 'host', check: new HostNetworkCheck(signaling, visitor.nodeId, findAddresses(signaling)) };
+    return {
+      page: 'host',
+      check: new HostNetworkCheck(signaling, () => openCheckRoom(signaling), findAddresses(signaling)),
+    };
+  const visitor = await createObserverIdentity();
+  signaling.setProver(createNodeIdOwnershipProver(visitor));
   const device = loadPreference(deviceKey) ?? (await createObserverIdentity()).nodeId;
   savePreference(deviceKey, device);
   const phone = { nodeId: visitor.nodeId, device, browser: describeBrowser(navigator.userAgent), screen };
@@ -39,6 +46,19 @@ export async function openNetworkCheck(search: string): Promise<NetworkCheckPage
     page: 'phone',
     check: new PhoneNetworkCheck(signaling, normaliseRoomCode(code), phone, findAddresses(signaling)),
   };
+}
+
+async function openCheckRoom(signaling: SignalingClient): Promise<RoomPolicy> {
+  const { identity, code } = await createHost(signaling, createObserverIdentity);
+  const document = createRoomDocument(code, identity.nodeId, Date.now());
+  const { ticket, version } = await signNewRoom(identity, networkCheckMemberNames.host, document);
+  const { policy } = version;
+  signaling.issuer = (applicant, done) =>
+    signTicket(createSigner(identity), policy, { ...applicant, admittedMs: Date.now() }, (issued) =>
+      done(issued ?? 'host-away'),
+    );
+  await signaling.join({ ticket, policy });
+  return policy;
 }
 
 /** Requests a wake lock to keep the screen on, and returns a reactive signal with the result. */

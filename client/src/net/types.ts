@@ -77,12 +77,15 @@ export type SignalRoute = { readonly by: 'server' } | { readonly by: 'tab'; read
 
 /**
  * Why the last connection attempt or link failed. `proof-timeout` means that the channels opened but no
- * identity proof arrived. `other-version` means that the peer runs an incompatible version.
+ * identity proof arrived. `other-version` means that the peer runs an incompatible version. `not-admitted` means
+ * that it has no valid ticket. `no-answer` means that it ignored the offer, so the network was never tried.
  */
 export type LinkFailureReason =
   | AuthFailureReason
   | 'proof-timeout'
   | 'other-version'
+  | 'not-admitted'
+  | 'no-answer'
   | 'set-up-timeout'
   | 'ice-failed'
   | 'too-many-connections'

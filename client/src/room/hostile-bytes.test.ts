@@ -1,3 +1,4 @@
+import { createFakeTicket } from '../../testing/net/virtual-identity.js';
 import { constants, deflateRawSync } from 'node:zlib';
 import { seedRandom } from '@quorate/shared/core';
 import { generateMalformedBytes, mutateBytes, mutateValue } from '@quorate/shared/fuzz';
@@ -94,7 +95,7 @@ describe(`malicious input from another tab (seed ${seed})`, () => {
     const random = seedRandom(seed, 'link');
     const key = new Uint8Array(32);
     const valid = [
-      encodeLinkMessage({ type: 'identity', publicKey: key, nonce: key }),
+      encodeLinkMessage({ type: 'identity', publicKey: key, nonce: key, ticket: createFakeTicket('eve') }),
       encodeLinkMessage({ type: 'proof', signature: new Uint8Array(64), statement: new Uint8Array(300) }),
       encodeLinkMessage({ type: 'ping', token: 7 }),
       encodeLinkMessage({ type: 'hello', wanted: true }),

@@ -1,3 +1,5 @@
+export { Admission, verifyPolicy } from './admission/admission.js';
+export { StoredHoldersSchema } from './admission/ticket-holders.js';
 export { checkDisplayName } from './api/checks.js';
 export { Quorate } from './api/quorate.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';

@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { Listeners } from '../net/index.js';
+import { TicketHolders } from './admission/ticket-holders.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
 import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
@@ -28,7 +29,7 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
  * link changes, and `Room` to new versions of the document and of this tab's record.
  */
 export function createRoomComponents(options: RoomOptions) {
-  const { self, code, signer, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
+  const { self, code, signer, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
   const { scheduler, random, verify, isHidden } = options.page;
   /** Emits when anything in `Room.info()` or the document may have changed. */
   const changed = new Listeners<[]>();
@@ -39,6 +40,7 @@ export function createRoomComponents(options: RoomOptions) {
     ...options,
     verify,
     changed,
+    host: admission.policy.host,
     stored: options.version,
     dateMs: () => scheduler.dateMs(),
   };
@@ -46,7 +48,7 @@ export function createRoomComponents(options: RoomOptions) {
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   /** The dependencies of most of the remaining components. */
-  const base = { self, scheduler, mesh, changed, document, roster, reachability };
+  const base = { self, scheduler, mesh, changed, admission, document, roster, reachability };
   const presence = new TabPresenceTracker({
     ...base,
     isHidden,
@@ -55,7 +57,8 @@ export function createRoomComponents(options: RoomOptions) {
     isExtra: options.isExtra === true,
     publicKey: signer?.publicKey ?? null,
   });
-  const saver = new RoomSaver({ ...options, document, presence });
+  const holders = new TicketHolders(base, options.holders);
+  const saver = new RoomSaver({ ...options, document, holders, presence });
 
   // Communication with other tabs.
   const controlPlane = new ControlPlane({ ...base, ...createGossipOverlayEnvironment(scheduler, random) });
@@ -74,10 +77,9 @@ export function createRoomComponents(options: RoomOptions) {
   const byzantine = new ByzantineController({ ...base, settings, saver, commands });
   const answers = new PollAnswers({ ...base, presence, saver, commands });
 
-  document.room.onRejected((from, code, message) => {
-    if (document.hasHostMismatch) presence.own.write({});
-    controlPlane.refuse(from, { plane: 'document', code, message });
-  });
+  document.room.onRejected((from, code, message) =>
+    controlPlane.refuse(from, { plane: 'document', code, message }),
+  );
   roster.onForget((node) => trace.forget(node));
   roster.onForget((node) => settings?.forgetPublicKey(node));
   presence.onForgedRecord((tab) => antiEntropy.sendRecord(tab));
@@ -93,6 +95,7 @@ export function createRoomComponents(options: RoomOptions) {
     ...base,
     flashed,
     presence,
+    holders,
     saver,
     controlPlane,
     antiEntropy,

@@ -1,6 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh, Scheduler, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
+import type { Admission } from './admission/admission.js';
+import type { StoredHolders } from './admission/ticket-holders.js';
 import type { StoredGroups } from './document/group-report.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
@@ -37,7 +39,10 @@ export type PersistedRoomState = {
   /** The poll answers that this tab knows about. */
   readonly answers: StoredPollAnswers;
   readonly groups: StoredGroups;
+  readonly holders: StoredHolders;
 };
+
+export type RoomEndReason = 'ended' | 'removed' | 'expired';
 
 /** The dependencies and initial state of a `Room`. */
 export type RoomOptions = {
@@ -50,14 +55,14 @@ export type RoomOptions = {
   /** Whether another tab opened this one only to add a node. */
   readonly isExtra?: boolean;
   readonly page: PageEnvironment;
+  readonly admission: Admission;
+  readonly holders: StoredHolders;
   readonly mesh: Mesh;
   readonly createTunnelMesh: TunnelMeshFactory;
   /** The verified document version that this tab loaded from disk, if any. */
   readonly version: RoomDocumentVersion | null;
   readonly tabs: readonly TabRecord[];
-  /**
-   * A prefix of the host's id, from the invite link or from storage. If null, the first host seen is trusted.
-   */
+  /** A prefix of the host's id from the invite link, or null if this tab joined with the code alone. */
   readonly hostKey: string | null;
   /** Starts this tab's node worker. Null if the page only observes. */
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
@@ -70,8 +75,8 @@ export type RoomOptions = {
   /** The largest room in which this tab links to every other tab. Defaults to 12. */
   readonly maxFullMeshSize: number | undefined;
   /**
-   * Called when the host ends the room or this tab is removed. `changedAtMs` is the time of the change on the
-   * signer's clock.
+   * Called when the host ends the room, this tab is removed, or its ticket expires and it must apply again.
+   * `changedAtMs` is the time of the change on the signer's clock.
    */
-  readonly onOver: (reason: 'ended' | 'removed', changedAtMs: number) => void;
+  readonly onOver: (reason: RoomEndReason, changedAtMs: number) => void;
 };

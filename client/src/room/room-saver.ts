@@ -1,3 +1,4 @@
+import type { TicketHolders } from './admission/ticket-holders.js';
 import type { StoredGroups } from './document/group-report.js';
 import type { RoomDocuments } from './document/room-documents.js';
 import type { PersistedRoomState, RoomOptions } from './room-options.js';
@@ -9,6 +10,7 @@ type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;
 
 export type RoomSaverDependencies = Pick<RoomOptions, 'save' | 'self' | 'groups' | keyof RoomSecrets> & {
   readonly document: RoomDocuments;
+  readonly holders: TicketHolders;
   readonly presence: TabPresenceTracker;
 };
 
@@ -30,12 +32,12 @@ export class RoomSaver {
   }
 
   save(done = createFailureLogger('The room could not be saved to disk')): void {
-    const { self, document, presence, save } = this.#context;
+    const { self, document, presence, holders, save } = this.#context;
     const { version } = document.room;
     if (version === null || this.#isStopped) return done(null);
     const ownGroup = document.groupOf(self) === null ? null : document.group;
     const groups = { document: ownGroup?.version?.signed ?? null, reports: this.#reports };
-    save({ version, groups, tabs: presence.recordsToStore(), ...this.#secrets }, done);
+    save({ version, groups, holders: holders.seen, tabs: presence.recordsToStore(), ...this.#secrets }, done);
   }
 
   /** The latest report of each group, which keeps its results if its members close their tabs. */

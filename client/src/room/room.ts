@@ -4,6 +4,8 @@ import type { Member } from '@quorate/shared/wire';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import type { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
+import type { Admission } from './admission/admission.js';
+import type { TicketHolders } from './admission/ticket-holders.js';
 import type { NodeAction } from './control-plane/remote-command.js';
 import { leftRoomCrashReason } from './data-plane/data-plane.js';
 import type { DocumentChange } from './document/changes.js';
@@ -18,7 +20,7 @@ import { MessageRouter } from './message-router.js';
 import type { ByzantineController } from './remote-commands/byzantine-controller.js';
 import type { PollAnswers } from './remote-commands/poll-answers.js';
 import { createRoomComponents, type RoomComponents } from './room-components.js';
-import type { PageEnvironment, RoomOptions } from './room-options.js';
+import type { PageEnvironment, RoomEndReason, RoomOptions } from './room-options.js';
 import { logAuthFailures } from './tabs/auth-failures.js';
 import type { TabPresenceTracker } from './tabs/presence.js';
 import type { Reachability } from './tabs/reachability.js';
@@ -38,6 +40,8 @@ const repairIntervalMs = 5_000;
 export class Room {
   readonly self: NodeId;
   readonly page: PageEnvironment;
+  readonly admission: Admission;
+  readonly holders: TicketHolders;
   readonly reachability: Reachability;
   readonly links: RoomLinks;
   readonly trace: TraceExchange;
@@ -67,6 +71,8 @@ export class Room {
     this.#authFailures = logAuthFailures(mesh, () => page.scheduler.dateMs());
     const components = createRoomComponents(options);
     this.#components = components;
+    this.admission = components.admission;
+    this.holders = components.holders;
     this.reachability = components.reachability;
     this.links = components.links;
     this.trace = components.trace;
@@ -81,6 +87,8 @@ export class Room {
       if (mustBroadcast) this.#spread(version);
     });
     components.document.onVersion((version) => this.#adopt(version));
+    this.admission.onChange(() => this.#followOwnTicket());
+    this.admission.onChange(() => components.changed.emit());
     components.presence.own.onPublish((tab) => this.#publishRecord(tab));
     this.#signaling = new SignalingPolicy(setSignalingEnabled, () => page.scheduler.now());
     this.#begin();
@@ -96,6 +104,7 @@ export class Room {
     const noProjector = { projectorReplay: null, projectorOverlay: null };
     presence.own.write({ left: false, nodeState: 'idle', answered, ...noProjector });
     this.#followDocument();
+    this.#followOwnTicket();
     mesh.on({ onChange: () => this.#components.changed.emit(), onPath: () => presence.own.refresh() });
     page.onVisibility(() => {
       presence.own.write({});
@@ -175,7 +184,7 @@ export class Room {
       coHost: getRoomRole(version, this.self) === 'co-host',
       canControl: this.canControl,
       ...describeHostVerification(version?.document.host ?? null, this.self, this.#options.hostKey),
-      hostMismatch: document.hasHostMismatch,
+      locked: this.admission.policy.admission.locked,
       rejectedUpdates: document.room.rejectedUpdates,
       authFailures: this.#authFailures.entries,
       server: this.reachability.server,
@@ -202,8 +211,16 @@ export class Room {
   /** Applies the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
     this.reachability.setMembers(members);
+    this.addHolders(members);
     this.links.update();
     if (this.reachability.isLargeRoom) this.#components.tunnels.start();
+    this.#components.changed.emit();
+  }
+
+  /** Records members that hold a ticket, if this tab is the host or a co-host. */
+  addHolders(members: readonly Member[]): void {
+    if (!this.isSigner || !this.holders.add(members)) return;
+    this.#components.saver.save();
     this.#components.changed.emit();
   }
 
@@ -272,6 +289,9 @@ export class Room {
   #adopt(version: RoomDocumentVersion): void {
     const { controlPlane, presence } = this.#components;
     this.#components.saver.save();
+    // A tab that has just been appointed co-host has not recorded the members yet.
+    if (this.holders.seen.length === 0) this.addHolders(this.reachability.members);
+    this.admission.adopt(version.policy);
     controlPlane.followScope();
     for (const peer of version.document.removed) controlPlane.overlay.peer(peer, false);
     this.links.update();
@@ -311,11 +331,20 @@ export class Room {
     this.byzantine.follow(document);
     this.answers.sendPending();
     this.#components.dataPlane.applyVersion(version);
-    if (!document.ended) this.answers.correctResult();
-    const isGone = this.#components.document.isRemoved(this.self);
-    if (this.#isOver || !(isGone || document.ended)) return;
+    if (document.ended) this.#end('ended');
+    else this.answers.correctResult();
+  }
+
+  #followOwnTicket(): void {
+    const { ticket, policy } = this.admission;
+    if (this.admission.isRevoked(ticket))
+      this.#end(policy.removed.includes(this.self) ? 'removed' : 'expired');
+  }
+
+  #end(reason: RoomEndReason): void {
+    if (this.#isOver) return;
     this.#isOver = true;
-    this.#options.onOver(isGone ? 'removed' : 'ended', document.changedAtMs);
+    this.#options.onOver(reason, this.admission.policy.changedAtMs);
   }
 
   #updateSignaling(): void {

@@ -49,6 +49,8 @@ export interface RoomConnection {
   readonly nodeFailure?: ReadonlySignal<NodeFailure | null>;
   /** A description of what this tab is waiting for while it joins a room, or null if it is not waiting. */
   readonly progress: ReadonlySignal<string | null>;
+  /** Why this tab cannot join yet. It joins automatically once that changes. */
+  readonly obstacle: ReadonlySignal<JoinObstacle | null>;
   /**
    * The room named in the page's URL, with the host's key if the link includes it. Null if the URL names no
    * room.
@@ -90,3 +92,5 @@ export function requireConnection(connection: RoomConnection | null): RoomConnec
   if (connection === null) throw new QuorateError('no-server', 'This page cannot join a room.');
   return connection;
 }
+
+export type JoinObstacle = 'unreachable' | 'room-locked' | 'host-away' | 'other-host';

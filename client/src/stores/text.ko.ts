@@ -44,6 +44,8 @@ export const errors: typeof errorsText.value = {
   'unknown-node': '그런 노드가 없습니다.',
   'unknown-protocol': '그런 프로토콜이 없습니다.',
   'unknown-room': '이 코드에 해당하는 방이 없습니다.',
+  'ambiguous-code': '코드가 같은 방이 두 개 있습니다. 초대 링크나 QR 코드로 들어오세요.',
+  'outdated-room': '이전 버전의 Quorate에서 저장한 방입니다. 호스트가 방을 새로 열어야 합니다.',
   'room-full': '방이 가득 찼습니다.',
   'bad-name': '사용할 수 없는 이름입니다. 눈에 보이는 문자로 1~32자를 입력하세요.',
   'name-taken': '다른 노드가 이미 쓰고 있는 이름입니다. 다른 이름을 입력하세요.',

@@ -46,6 +46,8 @@ export const errorsText = defineText('errors', {
   'unknown-node': 'There is no such node.',
   'unknown-protocol': 'There is no such protocol.',
   'unknown-room': 'There is no room with this code.',
+  'ambiguous-code': 'Two rooms have this code. Use the invitation link or the QR code.',
+  'outdated-room': 'An older version of Quorate saved this room. The host must open a new one.',
   'room-full': 'The room is full.',
   'bad-name': 'That name can’t be used: type 1 to 32 visible characters.',
   'name-taken': 'Another node already has that name. Choose a different one.',

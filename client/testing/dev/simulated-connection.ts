@@ -56,6 +56,7 @@ export class SimulatedConnection implements RoomConnection {
   readonly cluster = new VirtualTimeCluster(this.room);
   readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
   readonly problem: Signal<RoomError | null> = signal(null);
+  readonly obstacle = signal(null);
   readonly progress: Signal<string | null> = signal(null);
   readonly notice = signal(null);
   readonly addresses = signal(['http://192.168.1.20:3000']);

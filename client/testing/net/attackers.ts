@@ -14,7 +14,7 @@ import {
 } from '../../src/net/signaling/forwarding-messages.js';
 import { type ConnectionSignal, parseSignal } from '../../src/net/signaling/signals.js';
 import type { SignalingTransport } from '../../src/net/types.js';
-import { createFakePublicKey, createFakeSignature } from './virtual-identity.js';
+import { createFakeTicket, createFakePublicKey, createFakeSignature } from './virtual-identity.js';
 import type { RelayedSignal, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /* Malicious peers and servers for the mesh tests. */
@@ -241,7 +241,12 @@ export class ScriptedPeer {
   }
 
   sendIdentity(key = createFakePublicKey(this.id)): void {
-    this.sendLinkMessages({ type: 'identity', publicKey: key, nonce: this.nonce });
+    this.sendLinkMessages({
+      type: 'identity',
+      publicKey: key,
+      nonce: this.nonce,
+      ticket: createFakeTicket('eve'),
+    });
   }
 
   /**

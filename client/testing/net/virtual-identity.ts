@@ -1,5 +1,6 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { nextInt, seedRandom } from '@quorate/shared/core';
+import type { Ticket } from '@quorate/shared/wire';
 import type { MeshIdentityProvider } from '../../src/net/mesh/identity.js';
 
 const KEY_BYTES = 32;
@@ -19,6 +20,17 @@ export function createFakeSignature(key: Uint8Array, bytes: Uint8Array): Uint8Ar
   return sha512.create().update(key).update(bytes).digest();
 }
 
+/** Creates a well-formed ticket that nobody has signed. */
+export function createFakeTicket(nodeId: string, overrides: Partial<Ticket> = {}): Ticket {
+  const unsigned = { issuer: '0'.repeat(64), signature: '0'.repeat(128) };
+  return { nodeId, name: 'ada', watch: false, admittedMs: 1, epoch: 0, ...unsigned, ...overrides };
+}
+
+/** Creates admission checks that accept every ticket. */
+export function createFakeAdmission(nodeId: string): MeshIdentityProvider['admission'] {
+  return { ticket: createFakeTicket(nodeId), verify: (_, done) => done(true), isRevoked: () => false };
+}
+
 let identities = 0;
 
 /** Creates a fake `MeshIdentityProvider` whose callbacks run asynchronously through `soon`. */
@@ -32,6 +44,7 @@ export function createFakeIdentityProvider(
   const random = seedRandom(identities, 'identity');
   return {
     room,
+    admission: createFakeAdmission(id),
     publicKey,
     nodeIdOf: (key) => new TextDecoder().decode(key.subarray(0, key.indexOf(0))),
     randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(random, 0, 255)),

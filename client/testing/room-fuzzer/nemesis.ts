@@ -103,7 +103,7 @@ export class RoomNemesis {
     const { tabs } = this.#sim;
     // Removed tabs forward nothing, even if they have not learnt of their removal yet.
     const removed = tabs.flatMap(({ version }) => version?.document.removed ?? []);
-    const [first, ...rest] = tabs.map(({ id }) => id).filter((id) => !removed.includes(id));
+    const [first, ...rest] = this.#sim.openTabs.map(({ id }) => id).filter((id) => !removed.includes(id));
     const reached = new Set(first === undefined ? [] : [first]);
     for (const one of reached)
       for (const other of rest) if (!this.#cuts.has(pairOf(one, other))) reached.add(other);
@@ -214,7 +214,12 @@ export class RoomNemesis {
 
   /** Makes the server list a fake member and omit a real one. */
   #falsifyMemberList(): void {
-    const ghost = { nodeId: deriveNodeId(createFakeKeyPair('ghost').publicKey), name: 'ghost', watch: false };
+    const ghost = {
+      nodeId: deriveNodeId(createFakeKeyPair('ghost').publicKey),
+      name: 'ghost',
+      watch: false,
+      admittedMs: 1,
+    };
     const hidden = pickRandom(this.#random, this.#sim.tabs).id;
     this.#sim.server.setMemberListMutator((members) => [
       ghost,

@@ -76,6 +76,7 @@ export class RoomFuzzer {
     const maxFullMeshTabs = pickRandom(this.#random, [12, 12, 2, 3]);
     this.sim = new SimulatedRoom(tabs, seed, {
       maxFullMeshTabs,
+      onExpired: (tab) => this.actionHistory.onPageClosed(tab),
       onVersion: (tab, version) => {
         this.#checker.onVersionAdopted(tab, version);
         this.#digests.push(`${this.#nowMs} ${tab.name} ${version.digest}`);
@@ -245,7 +246,10 @@ export class RoomFuzzer {
     this.#nemesis.healCuts();
     this.#logEvent('all faults are repaired');
     const violation = await this.#waitForConvergence();
-    if (violation !== null || nextBoolean(this.#random, 0.5)) return violation ?? this.#checkDurability();
+    // Nobody can be admitted once the host has lost its key, so the room may be empty.
+    const isEmpty = this.sim.openTabs.every(({ endReason }) => endReason === 'removed');
+    if (violation !== null || isEmpty || nextBoolean(this.#random, 0.5))
+      return violation ?? this.#checkDurability();
     if (this.#isFullMesh && nextBoolean(this.#random, 0.5)) {
       this.#nemesis.loseServer();
       this.#logEvent('the server stops permanently');
@@ -260,7 +264,7 @@ export class RoomFuzzer {
   async #runDirectedTest(): Promise<RoomViolation | null> {
     const { host, openTabs } = this.sim;
     const others = openTabs.filter((tab) => tab !== host && tab.endReason === null);
-    if (!host.room.isHost || host.endReason !== null || others.length === 0) return null;
+    if (!host.isOpen || !host.room.isHost || host.endReason !== null || others.length === 0) return null;
     const other = pickRandom(this.#random, others);
     // A partial mesh may lack any particular link, and may need the server to replace a lost neighbour.
     const fullMeshTests = this.#isFullMesh ? (['lose signals', 'kill without a server'] as const) : [];

@@ -1,5 +1,10 @@
 import { type NodeId, nextFloat, nextInt, type RandomState } from '@quorate/shared/core';
-import { deriveNodeId, encodeTraceEvents, encodeTraceEventsUncompressed } from '@quorate/shared/wire';
+import {
+  type Credentials,
+  deriveNodeId,
+  encodeTraceEvents,
+  encodeTraceEventsUncompressed,
+} from '@quorate/shared/wire';
 import {
   type ConnectionEvents,
   createMesh,
@@ -11,7 +16,7 @@ import { MultipathMesh } from '../../src/net/paths/multipath-mesh.js';
 import { createRelayMesh, type RelayMeshOptions } from '../../src/net/relay/relay-mesh.js';
 import { NodeHandle, type NodeListener } from '../../src/node/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
-import type { PageEnvironment, Signer } from '../../src/room/index.js';
+import { Admission, type PageEnvironment, type Signer } from '../../src/room/index.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type {
   VirtualClock,
@@ -51,6 +56,7 @@ export type SimulatedInfrastructure = {
 /** Creates the simulated counterparts of what a browser provides to a `Room`, for one page of a tab. */
 export class VirtualPagePorts {
   readonly scheduler: SimulatedPageScheduler;
+  readonly admission: Admission;
   readonly #infrastructure: SimulatedInfrastructure;
   readonly #keys: StoredKeys;
   readonly #id: NodeId;
@@ -61,7 +67,9 @@ export class VirtualPagePorts {
     scheduler: SimulatedPageScheduler,
     keys: StoredKeys,
     rng: RandomState,
+    credentials: Credentials,
   ) {
+    this.admission = new Admission(credentials, createFakeSignatureScheme(scheduler).verify);
     this.scheduler = scheduler;
     this.#infrastructure = infrastructure;
     this.#keys = keys;
@@ -105,6 +113,7 @@ export class VirtualPagePorts {
     return {
       room: this.#infrastructure.code,
       publicKey: this.#keys.publicKey,
+      admission: this.admission,
       nodeIdOf: deriveNodeId,
       randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#rng, 0, 255)),
       sign: (bytes, done) => signatures.sign(this.#keys, bytes, done),

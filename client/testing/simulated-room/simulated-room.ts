@@ -19,7 +19,10 @@ const stepMs = 10;
 const sliceMs = 20;
 const microtasksPerSlice = 8;
 
-export type SimulatedRoomOptions = Pick<SimulationEnvironment, 'maxFullMeshTabs' | 'isFast' | 'onVersion'> & {
+export type SimulatedRoomOptions = Pick<
+  SimulationEnvironment,
+  'maxFullMeshTabs' | 'isFast' | 'onVersion' | 'onExpired'
+> & {
   /** Unique names for the first tabs. The remaining tabs get default names. */
   readonly names?: readonly string[];
   /** Whether the network blocks WebRTC, so that the server relays every link. */

@@ -1,5 +1,16 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Member } from '@quorate/shared/wire';
+import {
+  type AdmissionDecision,
+  type Applicant,
+  type Credentials,
+  comparePolicies,
+  findAdmissionRefusal,
+  haveSameRules,
+  isHostOrCoHost,
+  isTicketRevoked,
+  type Member,
+  type RoomPolicy,
+} from '@quorate/shared/wire';
 import type { RoomInfo } from '../../src/api/types.js';
 import type { Scheduler } from '../../src/net/index.js';
 
@@ -16,6 +27,10 @@ type MemberListMutator = (actual: readonly Member[]) => readonly Member[];
 /** A page's connection to the server. */
 export type VirtualServerConnection = {
   readonly member: Member;
+  readonly credentials: Credentials;
+  /** Decides on an application synchronously. Returns `host-away` if the page cannot receive it. */
+  readonly decide: (applicant: Applicant) => AdmissionDecision;
+  readonly onPolicy: (policy: RoomPolicy) => void;
   /** Whether the page is still open. */
   readonly isOpen: () => boolean;
   readonly onMembers: (members: readonly Member[]) => void;
@@ -23,7 +38,7 @@ export type VirtualServerConnection = {
 };
 
 /**
- * Simulates the signaling server's member list and outages. It does not relay WebRTC offers and answers;
+ * Simulates the signaling server's admission, member list and outages. It does not relay WebRTC offers and answers;
  * `VirtualSignalingServer` does that.
  */
 export class SimulatedSignalingServer {
@@ -35,6 +50,9 @@ export class SimulatedSignalingServer {
   /** Members that have not yet reconnected since the server restarted. */
   #returning = new Map<NodeId, VirtualServerConnection>();
   #mutator: MemberListMutator | null = null;
+  #policy: RoomPolicy | null = null;
+  /** The latest page of each node. It can issue tickets while it is still joining, so that tabs can open together. */
+  readonly #pages = new Map<NodeId, VirtualServerConnection>();
 
   /** Creates the simulated server. `random` returns a number between 0 and 1. */
   constructor(clock: Scheduler, random: () => number) {
@@ -46,8 +64,54 @@ export class SimulatedSignalingServer {
     return this.#isUp;
   }
 
+  /** The newest policy that a member has presented, or null while the server is down. */
+  get policy(): RoomPolicy | null {
+    return this.#policy;
+  }
+
+  get members(): readonly Member[] {
+    return [...this.#connections.values()].map(({ member }) => member);
+  }
+
+  /** Registers a page that is about to join. */
+  connect(connection: VirtualServerConnection): void {
+    this.#pages.set(connection.member.nodeId, connection);
+    this.presentPolicy(connection.credentials.policy);
+  }
+
+  /** Asks the host and co-hosts for a ticket. */
+  apply(applicant: Applicant): AdmissionDecision {
+    const policy = this.#policy;
+    if (policy === null) return 'host-away';
+    const refusal = findAdmissionRefusal(policy, applicant.nodeId);
+    if (refusal !== null) return refusal;
+    for (const [node, page] of this.#pages) {
+      const decision = isHostOrCoHost(policy, node) ? page.decide(applicant) : 'host-away';
+      if (decision !== 'host-away') return decision;
+    }
+    return 'host-away';
+  }
+
+  /** Adopts a newer policy, passes it on, and disconnects the members whose tickets it revokes. */
+  presentPolicy(policy: RoomPolicy): void {
+    const before = this.#policy;
+    if (!this.#isUp || (before !== null && comparePolicies(policy, before) <= 0)) return;
+    this.#policy = policy;
+    if (before !== null && haveSameRules(policy, before)) return;
+    for (const connection of this.#connections.values()) {
+      this.#deliver(() => connection.onPolicy(policy));
+      if (isTicketRevoked(policy, connection.credentials.ticket)) this.leave(connection, false);
+    }
+  }
+
   /** Adds a page as a member. An earlier connection with the same node id receives no further events. */
   join(connection: VirtualServerConnection): void {
+    const { credentials } = connection;
+    this.presentPolicy(credentials.policy);
+    const policy = this.#policy;
+    if (policy !== null && !haveSameRules(policy, credentials.policy))
+      this.#deliver(() => connection.onPolicy(policy));
+    if (policy !== null && isTicketRevoked(policy, credentials.ticket)) return this.leave(connection, false);
     this.#connections.set(connection.member.nodeId, connection);
     this.#returning.delete(connection.member.nodeId);
     this.#deliver(() => connection.onState(this.#isUp ? 'online' : 'offline'));
@@ -84,6 +148,7 @@ export class SimulatedSignalingServer {
 
   stop(): void {
     this.#isUp = false;
+    this.#policy = null;
     for (const connection of this.#connections.values()) this.#deliver(() => connection.onState('offline'));
   }
 
@@ -102,8 +167,7 @@ export class SimulatedSignalingServer {
 
   #broadcastMembers(): void {
     if (!this.#isUp) return;
-    const actual = [...this.#connections.values()].map(({ member }) => member);
-    const members = this.#mutator?.(actual) ?? actual;
+    const members = this.#mutator?.(this.members) ?? this.members;
     for (const { onMembers } of this.#connections.values()) this.#deliver(() => onMembers(members));
   }
 

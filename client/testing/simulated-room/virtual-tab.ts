@@ -1,7 +1,16 @@
 import { type NodeId, nextFloat, type RandomState, seedRandom } from '@quorate/shared/core';
-import { deriveNodeId } from '@quorate/shared/wire';
+import {
+  type AdmissionDecision,
+  type Applicant,
+  type Credentials,
+  comparePolicies,
+  deriveNodeId,
+  isTicketRevoked,
+  type Ticket,
+} from '@quorate/shared/wire';
 import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
+import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';
 import { startMonitoring } from '../../src/room/api/monitoring.js';
 import {
   compareDocumentVersions,
@@ -29,7 +38,10 @@ const noSecrets = {
   byzantine: emptyByzantineRecords,
   answers: emptyStoredAnswers,
   groups: emptyStoredGroups,
+  holders: [],
 };
+/** Interval at which a tab that has not been admitted applies again. */
+const applicationRetryMs = 1_000;
 /**
  * Maximum time that a page takes, after it is unfrozen, to notice that another page has taken over its node.
  * A page checks this whenever it renews its lease on the node's identity.
@@ -42,6 +54,8 @@ const shutdownGraceMs = 5_000;
 export type SimulationEnvironment = SimulatedInfrastructure & {
   /** Called when a tab adopts a new version of the room document. */
   readonly onVersion?: ((tab: VirtualTab, version: RoomDocumentVersion) => void) | undefined;
+  /** Called before a page reloads itself because its ticket has expired. */
+  readonly onExpired?: ((tab: VirtualTab) => void) | undefined;
 };
 
 /** The objects that exist only while a tab's page is open. */
@@ -72,6 +86,8 @@ export class VirtualTab {
   isExtra = false;
   /** Why the tab's participation has ended, or null if it has not. */
   endReason: 'ended' | 'removed' | null = null;
+  /** Why the tab was last refused a ticket, or null if it was admitted. */
+  refusal: Exclude<AdmissionDecision, Ticket> | null = null;
   isHidden = false;
   /** The nodes whose traces this tab subscribes to. */
   tracedNodes: Parameters<Room['trace']['setScope']>[0] = 'nothing';
@@ -86,7 +102,9 @@ export class VirtualTab {
   #version: RoomDocumentVersion | null = null;
   #activeVersion: RoomDocumentVersion | null = null;
   #tabs: readonly TabRecord[] = [];
-  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups'> = noSecrets;
+  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups' | 'holders'> = noSecrets;
+  #credentials: Credentials | null = null;
+  #cancelApplication = (): void => undefined;
   #generation = 0;
   #profiles = 1;
   #clockOffsetMs = 0;
@@ -151,28 +169,74 @@ export class VirtualTab {
   createRoomDocument(): void {
     const { code, clock } = this.#environment;
     signFirstDocumentVersion(this.signer, createRoomDocument(code, this.id, clock.dateMs()), (version) => {
+      if (version === null) throw new Error('the first document is invalid');
+      const { policy } = version;
       this.#version = version;
+      signTicket(this.signer, policy, { ...this.#applicant, admittedMs: clock.dateMs() }, (ticket) => {
+        this.#credentials = ticket && { ticket, policy };
+      });
     });
+  }
+
+  get #applicant(): Applicant {
+    return { nodeId: this.id, name: this.name, watch: this.isWatching };
+  }
+
+  /** Returns the stored credentials if they are valid, and otherwise applies for a ticket. Returns null if refused. */
+  #obtainCredentials(): Credentials | null {
+    const { server, clock } = this.#environment;
+    const stored = this.#credentials;
+    const known = [stored?.policy, this.#version?.policy, server.policy].flatMap((policy) => policy ?? []);
+    const policy = known.sort(comparePolicies).at(-1);
+    if (policy !== undefined) server.presentPolicy(policy);
+    // A malicious tab presents the policy under which it was admitted.
+    if (stored !== null && this.ignoresRemoval && policy?.removed.includes(this.id)) return stored;
+    const isValid = stored && policy && !isTicketRevoked(policy, stored.ticket);
+    const ticket = isValid ? stored.ticket : server.apply(this.#applicant);
+    if (typeof ticket !== 'string' && policy && !isTicketRevoked(policy, ticket)) return { ticket, policy };
+    this.refusal = typeof ticket === 'string' ? ticket : 'host-away';
+    if (ticket === 'removed' || ticket === 'ended') this.endReason = ticket;
+    else this.#cancelApplication = clock.after(applicationRetryMs, () => this.open());
+    return null;
+  }
+
+  #decide(applicant: Applicant): AdmissionDecision {
+    let decision: AdmissionDecision = 'host-away';
+    if (this.isOpen && !this.isFrozen && !this.#environment.relay.disconnected.has(this.id))
+      issueTicket(this.room, this.signer, applicant, (made) => {
+        decision = made;
+      });
+    return decision;
   }
 
   /**
    * Opens or reopens the tab. A reopened tab is the same node with its stored state, unless its disk has been
-   * lost.
+   * lost. A tab that cannot be admitted yet stays closed, and opens once it is.
    */
   open(): void {
     if (this.#page !== null) return;
-    if (this.#generation > 0 && !this.#environment.disks.has(this.id)) this.clearStorage();
-    this.#generation += 1;
+    if (this.#generation > 0 && !this.isWatching && !this.#environment.disks.has(this.id))
+      this.clearStorage();
+    this.#cancelApplication();
     this.endReason = null;
+    this.refusal = null;
+    const credentials = this.#obtainCredentials();
+    if (credentials === null) return;
+    this.#credentials = credentials;
+    this.#generation += 1;
     const { clock, relay, server } = this.#environment;
     const scheduler = new SimulatedPageScheduler(clock);
     scheduler.clockOffsetMs = this.#clockOffsetMs;
     const events = new EventTarget();
     const connections: VirtualConnection[] = [];
-    const ports = new VirtualPagePorts(this.#environment, scheduler, this.#keys, this.#rng);
+    const ports = new VirtualPagePorts(this.#environment, scheduler, this.#keys, this.#rng, credentials);
+    const { admission } = ports;
     const mesh = ports.createMesh(events, connections);
     const serverConnection: VirtualServerConnection = {
-      member: { nodeId: this.id, name: this.name, watch: this.isWatching },
+      member: { ...this.#applicant, admittedMs: admission.ticket.admittedMs },
+      credentials: admission,
+      decide: (applicant) => this.#decide(applicant),
+      onPolicy: scheduler.guard((policy) => admission.offer(policy)),
       isOpen: () => this.#page?.serverConnection === serverConnection,
       onMembers: scheduler.guard((members) => room.setMembers(members)),
       onState: scheduler.guard((state) => room.setServer(state)),
@@ -190,6 +254,10 @@ export class VirtualTab {
     this.#page = { scheduler, events, connections, mesh, room, quorate, serverConnection };
     room.trace.setScope(this.tracedNodes);
     relay.disconnected.delete(this.id);
+    server.connect(serverConnection);
+    admission.onChange(() => {
+      if (!relay.disconnected.has(this.id)) server.presentPolicy(admission.policy);
+    });
     // Join only after the node's disk is open, so that a tab that others have seen can always rejoin as the
     // same node.
     const enter = scheduler.guard(() => {
@@ -262,6 +330,15 @@ export class VirtualTab {
     return room.nodeHandle?.alive === true || connections.some(({ isLive }) => isLive);
   }
 
+  #reloadExpiredPage(scheduler: SimulatedPageScheduler): void {
+    const page = this.#page;
+    if (page?.scheduler !== scheduler) return;
+    this.#environment.onExpired?.(this);
+    this.#end(page, false);
+    for (const connection of page.connections) connection.destroy();
+    this.open();
+  }
+
   #isSuperseded(scheduler: SimulatedPageScheduler): boolean {
     return this.#previousPage?.scheduler === scheduler;
   }
@@ -283,6 +360,7 @@ export class VirtualTab {
     this.#keys = createFakeKeyPair(`${this.name}, profile ${this.#profiles}`);
     this.#id = deriveNodeId(this.#keys.publicKey);
     this.#version = null;
+    this.#credentials = null;
     this.#tabs = [];
     this.#secrets = noSecrets;
     this.#generation = 0;
@@ -328,6 +406,7 @@ export class VirtualTab {
       browser: 'Chrome/laptop',
       isExtra: this.isExtra,
       page,
+      admission: ports.admission,
       mesh,
       createTunnelMesh: (options, done) => scheduler.soon(() => done(ports.createRelayMesh(events, options))),
       version: this.#version,
@@ -337,7 +416,7 @@ export class VirtualTab {
         ? null
         : (listener) => ports.createNodeHandle(this.#generation, listener, this.loadProgram),
       setSignalingEnabled,
-      save: ({ version, tabs, byzantine, answers, groups }, done) => {
+      save: ({ version, tabs, ...secrets }, done) => {
         if (!this.#isSuperseded(scheduler) && version !== this.#activeVersion) {
           this.#activeVersion = version;
           this.#environment.onVersion?.(this, version);
@@ -348,12 +427,13 @@ export class VirtualTab {
           return scheduler.soon(() => done(null));
         this.#version = version;
         this.#tabs = tabs;
-        this.#secrets = { byzantine, answers, groups };
+        this.#secrets = secrets;
         scheduler.soon(() => done(null));
       },
       ...this.#secrets,
       maxFullMeshSize: maxFullMeshTabs,
       onOver: (why) => {
+        if (why === 'expired') return scheduler.soon(() => this.#reloadExpiredPage(scheduler));
         this.endReason = why;
         // Only a removed tab leaves, as in production. After the room ends, tabs stay connected to inform
         // tabs that return later.

@@ -1,6 +1,7 @@
+import { TestMember } from '@quorate/shared/testing/member';
 import { nextBoolean, nextInt, nextUint32, pickRandom, type RandomState } from '@quorate/shared/core';
 import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
-import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
+import { type Credentials, signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { type AttackContext, type FuzzAttack, generateOneOf, generateSeveral } from './attack.js';
 import { generateUnusualHeaders, sendRawHttpRequest } from './http-attacks.js';
 import {
@@ -47,13 +48,15 @@ const reservedNames = [
 /** A socket.io client that has completed the handshake. */
 class Client {
   #nextId = 1;
-  readonly nodeId: string;
+  readonly key: TestMember;
+  /** The id that the server has assigned to the connection. */
+  connection: string | undefined;
 
   constructor(
     readonly session: EngineIoSession,
     private readonly context: AttackContext,
   ) {
-    this.nodeId = String(nextUint32(context.random)).padStart(26, 'f');
+    this.key = new TestMember('eve', String(nextUint32(context.random)));
   }
 
   static async connect(context: AttackContext, transport: Transport): Promise<Client | undefined> {
@@ -61,7 +64,8 @@ class Client {
     if (session === undefined) return undefined;
     const client = new Client(session, context);
     await session.send(hello);
-    return (await client.#receive('40{')) === undefined ? undefined : client;
+    client.connection = /"sid":"([^"]+)"/.exec((await client.#receive('40{')) ?? '')?.[1];
+    return client.connection === undefined ? undefined : client;
   }
 
   /**
@@ -75,6 +79,10 @@ class Client {
     if (answer !== undefined)
       this.context.count(`answer ${/"error":\{"code":"([^"]+)"/.exec(answer)?.[1] ?? 'ok'}`);
     return answer;
+  }
+
+  join(credentials: Credentials): Promise<string | undefined> {
+    return this.request('join', JSON.stringify({ ...credentials, proof: this.key.prove(this.connection) }));
   }
 
   /** Sends packets without waiting for answers. Resolves to whether the session survived them. */
@@ -92,13 +100,14 @@ class Client {
   }
 }
 
-type Room = { readonly code: string; readonly peer: string };
+type Room = Credentials & { readonly peer: string };
 
-function validRequests({ nodeId }: Client, { code, peer }: Room) {
-  const proof = { publicKey: '0'.repeat(64), signature: 'f'.repeat(128) };
+function validRequests({ key, connection }: Client, { ticket, policy, peer }: Room) {
   return {
-    open: { name: 'eve', nodeId, proof },
-    join: { code, name: 'eve', nodeId, watch: false, known: true, proof },
+    open: { host: key.nodeId },
+    apply: key.createApplication('fuzz-room-10', connection),
+    join: { ticket, policy, proof: key.prove(connection) },
+    policy: key.signPolicy(policy),
     signal: { to: peer, generation: 1, data: { kind: 'offer', sdp: 'v=0', list: [1, null] } },
     leave: {},
     ping: {},
@@ -187,11 +196,14 @@ const steps: Readonly<Record<string, Step>> = {
 /** Opens a room with a second client, and lets `client` join it. */
 async function enterRoom(context: AttackContext, client: Client): Promise<Room | undefined> {
   const peer = await Client.connect(context, 'websocket');
-  const opened = await peer?.request('open', JSON.stringify({ name: 'ann', nodeId: peer.nodeId }));
+  const opened = await peer?.request('open', JSON.stringify({ host: peer.key.nodeId }));
   const code = /"ok":true,"code":"([^"]+)"/.exec(opened ?? '')?.[1];
   if (peer === undefined || code === undefined) return undefined;
-  await client.request('join', JSON.stringify({ code, name: 'eve', nodeId: client.nodeId }));
-  return { code, peer: peer.nodeId };
+  const hosted = peer.key.createRoom(code);
+  const credentials = peer.key.admit(hosted.policy, client.key.applicant);
+  await peer.join(hosted);
+  await client.join(credentials);
+  return { ...credentials, peer: peer.key.nodeId };
 }
 
 function eventAttack(transport: Transport, step: Step): FuzzAttack {
@@ -200,7 +212,7 @@ function eventAttack(transport: Transport, step: Step): FuzzAttack {
     const client = await Client.connect(context, transport);
     if (client === undefined) return;
     const entered = nextBoolean(random, 0.6) ? await enterRoom(context, client) : undefined;
-    const room = entered ?? { code: 'fuzz-room-10', peer: 'a'.repeat(26) };
+    const room = entered ?? { ...client.key.createRoom('fuzz-room-10'), peer: 'a'.repeat(26) };
     for (let i = 0; i < 8; i++) {
       count(`${transport} events ${entered ? 'in a room' : 'outside a room'}`);
       if (!(await step(random, client, room))) return;

@@ -12,7 +12,11 @@ const http = createServer((_request, response) => {
   );
 });
 new Server(http).on('connection', (socket) => {
-  socket.onAny((_event, { nodeId, code = socket.id }: { nodeId: string; code?: string }, answer) => {
+  socket.on('open', (_request, answer) => answer({ ok: true, code: socket.id }));
+  socket.on('apply', ({ code, nodeId }, answer) =>
+    answer({ ok: true, ticket: { nodeId }, policy: { code } }),
+  );
+  socket.on('join', ({ ticket: { nodeId }, policy: { code } }, answer) => {
     void socket.join(code);
     socket.to(code).emit('memberJoined', { nodeId });
     answer({ ok: true, code, members: [] });

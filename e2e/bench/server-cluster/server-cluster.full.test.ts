@@ -12,7 +12,7 @@ import {
   type TestDeployment,
   waitUntil,
 } from './deployment.js';
-import { createRingDeliveryCheck, hasConsistentMembers, SimulatedTab, type TabKeyPair } from './tab.js';
+import { createRingDeliveryCheck, hasConsistentMembers, SimulatedTab } from './tab.js';
 
 let site: TestDeployment;
 let one: ManagedProcess;
@@ -31,7 +31,7 @@ afterEach(() => site.stop());
 function tabAt(
   { url }: ManagedProcess,
   transport?: 'websocket' | 'polling',
-  keys?: TabKeyPair,
+  keys?: SimulatedTab['keys'],
 ): SimulatedTab {
   const tab = new SimulatedTab(url, transport, keys);
   onTestFinished(() => void tab.socket.disconnect());
@@ -66,7 +66,9 @@ async function openRoomViaBalancer(): Promise<{ room: SimulatedTab[]; code: stri
 
 async function admit(room: SimulatedTab[], code: string, at: ManagedProcess): Promise<void> {
   const newcomer = tabAt(at);
-  expect(await newcomer.join(code)).toBe('ok');
+  // Like the page, apply again while the host is reconnecting.
+  await expect.poll(() => newcomer.join(code), { timeout: 30_000, interval: 1000 }).not.toBe('host-away');
+  expect(newcomer.isJoined).toBe(true);
   room.push(newcomer);
   await expectRoomWorks(room);
 }
@@ -110,13 +112,67 @@ it('a new room code works on the other server immediately, and a wrong code is r
 it('a connection to another server can take over a node ID only by proving ownership of its key', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   const code = await fillRoom(ann, ben);
-  const answer = await tabAt(two).socket.emitWithAck('join', { code, name: 'eve', nodeId: ann.nodeId });
-  expect(answer).toMatchObject({ error: { code: 'membership-proof-required' } });
+  const answer = await tabAt(two).joinWith(ann.keys.createRoom(code));
+  expect(answer).toMatchObject({ error: { code: 'bad-proof' } });
   const again = tabAt(two, 'websocket', ann.keys);
   expect(await again.join(code)).toBe('ok');
   await waitUntil('the older connection is replaced', () => ann.isReplaced && !ann.socket.connected);
   await waitUntil('the member lists are consistent', () => hasConsistentMembers([again, ben]));
   expect(await one.metric('quorate_members')).toBe(0);
+});
+
+/** Locks the host's room for everyone but `kept`, and removes `removed`. */
+async function lockAndRemove(
+  host: SimulatedTab,
+  code: string,
+  kept: SimulatedTab,
+  removed: SimulatedTab,
+): Promise<void> {
+  const admission = { locked: true, epoch: 1, listed: [kept.nodeId], formerCoHosts: [] };
+  const policy = host.keys.signPolicy(host.keys.createRoom(code).policy, {
+    admission,
+    removed: [removed.nodeId],
+  });
+  expect(await host.socket.emitWithAck('policy', policy)).toEqual({ ok: true });
+}
+
+it('a lock and a removal apply on every server, also after all are killed while the host is away', async () => {
+  const [kim, ada, eve] = [tabAt(one), tabAt(two), tabAt(two)];
+  const code = await fillRoom(kim, ada, eve);
+  const hoarded = eve.credentials ?? expect.unreachable();
+  await lockAndRemove(kim, code, ada, eve);
+  await waitUntil('eve is disconnected', () => !eve.socket.connected);
+  await expectRoomWorks([kim, ada]);
+  expect(await tabAt(two).join(code)).toBe('room-locked');
+
+  for (const { socket } of [kim, ada]) socket.disconnect();
+  for (const server of [one, two, site.redis]) await server.stop('SIGKILL');
+  for (const server of [site.redis, one, two]) await server.start();
+  const eveAgain = tabAt(one, 'websocket', eve.keys);
+  expect(await eveAgain.joinWith(hoarded)).toMatchObject({ ok: true });
+  ada.socket.connect();
+  await waitUntil('eve is evicted', () => !eveAgain.socket.connected && hasConsistentMembers([ada]));
+
+  await one.stop('SIGKILL');
+  await one.start();
+  expect(await tabAt(one).join(code)).toBe('room-locked');
+  expect(await tabAt(one, 'websocket', eve.keys).joinWith(hoarded)).toMatchObject({
+    error: { code: 'ticket-revoked' },
+  });
+});
+
+it('a removal during an outage of Redis reaches the other server afterwards', async () => {
+  const [kim, ada, eve] = [tabAt(one), tabAt(one), tabAt(two)];
+  const code = await fillRoom(kim, ada, eve);
+  await site.redis.stop('SIGKILL');
+  await waitUntil(
+    'the server is not ready',
+    async () => (await fetchHttpStatus(`${one.url}/readyz`)) === 503,
+  );
+  await lockAndRemove(kim, code, ada, eve);
+  await site.redis.start();
+  await waitUntil('eve is disconnected', () => !eve.socket.connected);
+  await expectRoomWorks([kim, ada]);
 });
 
 it('the load balancer keeps a long-polling client on its server even while that server reports not ready', async () => {

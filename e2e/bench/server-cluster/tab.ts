@@ -1,20 +1,13 @@
-import { generateKeyPairSync, sign } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
+import { TestMember } from '@quorate/shared/testing/member';
 import {
   type ClientToServerEvents,
-  deriveNodeId,
-  encodeMembershipChallenge,
+  type Credentials,
   type RoomResponse,
   type ServerToClientEvents,
   signalingVersion,
 } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
-
-export type TabKeyPair = ReturnType<typeof makeKeys>;
-
-function makeKeys() {
-  const { publicKey, privateKey } = generateKeyPairSync('ed25519');
-  return { publicKey: publicKey.export({ format: 'der', type: 'spki' }).subarray(-32), privateKey };
-}
 
 const name = 'Annabelle';
 const responseTimeoutMs = 8000;
@@ -28,7 +21,7 @@ export class SimulatedTab {
   readonly nodeId: string;
   /** The members of the room, including this tab, as reported by the servers. */
   readonly members = new Set<string>();
-  code: string | undefined;
+  credentials: Credentials | undefined;
   isJoined = false;
   isReplaced = false;
   connections = 0;
@@ -40,9 +33,9 @@ export class SimulatedTab {
   constructor(
     url: string,
     transport: 'websocket' | 'polling' = 'websocket',
-    readonly keys: TabKeyPair = makeKeys(),
+    readonly keys = new TestMember(name, randomUUID()),
   ) {
-    this.nodeId = deriveNodeId(keys.publicKey);
+    this.nodeId = keys.nodeId;
     this.socket = io(url, {
       transports: [transport],
       forceNew: true,
@@ -61,6 +54,12 @@ export class SimulatedTab {
     this.socket.on('replaced', () => {
       this.isReplaced = true;
     });
+    this.socket.on('applicant', (applicant, answer) =>
+      answer(this.credentials ? keys.admit(this.credentials.policy, applicant).ticket : 'host-away'),
+    );
+    this.socket.on('policy', (policy) => {
+      this.credentials &&= { ...this.credentials, policy };
+    });
     this.socket.on('memberJoined', ({ nodeId }) => this.members.add(nodeId));
     this.socket.on('memberLeft', ({ nodeId }) => this.members.delete(nodeId));
     this.socket.on('relay', (from, packet) => {
@@ -73,14 +72,19 @@ export class SimulatedTab {
 
   /** Opens a room and returns its code. */
   async open(): Promise<string> {
-    const answer = await this.#requestMembership();
+    const opened = await (await this.#connect()).emitWithAck('open', { host: this.nodeId });
+    const answer = opened.ok ? await this.joinWith(this.keys.createRoom(opened.code)) : opened;
     if (!answer.ok) throw new Error(answer.error.message);
     return answer.code;
   }
 
-  /** Joins a room. Returns `ok` or the server's error code. */
+  /** Applies to a room and joins it. Returns `ok` or the server's error code. */
   async join(code: string): Promise<string> {
-    const answer = await this.#requestMembership(code);
+    const applied = await (await this.#connect()).emitWithAck(
+      'apply',
+      this.keys.createApplication(code, this.socket.id),
+    );
+    const answer = applied.ok ? await this.joinWith(applied) : applied;
     return answer.ok ? 'ok' : answer.error.code;
   }
 
@@ -92,40 +96,33 @@ export class SimulatedTab {
     this.socket.emit('relay', to.nodeId, packet);
   }
 
-  async #requestMembership(code?: string): Promise<RoomResponse> {
+  async #connect() {
     if (!this.socket.connected) await new Promise<void>((resolve) => this.socket.once('connect', resolve));
-    const signature = sign(
-      null,
-      encodeMembershipChallenge(this.socket.id ?? ''),
-      this.keys.privateKey,
-    ).toString('hex');
-    const request = {
-      name,
-      nodeId: this.nodeId,
-      proof: { publicKey: this.keys.publicKey.toString('hex'), signature },
-    };
+    return this.socket.timeout(responseTimeoutMs);
+  }
+
+  async joinWith({ ticket, policy }: Credentials): Promise<RoomResponse> {
+    const socket = await this.#connect();
+    this.credentials = { ticket, policy };
     return new Promise((resolve, reject) => {
       // Use a callback instead of a promise, so that the member list is set before any event that directly
       // follows the response.
       const onResponse = (error: Error | null, answer: RoomResponse) => {
         if (error) return reject(error);
         if (answer.ok) {
-          this.code = answer.code;
           this.isJoined = true;
           this.members.clear();
           for (const { nodeId } of answer.members) this.members.add(nodeId);
         }
         resolve(answer);
       };
-      const socket = this.socket.timeout(responseTimeoutMs);
-      if (code === undefined) socket.emit('open', request, onResponse);
-      else socket.emit('join', { ...request, code, known: code === this.code }, onResponse);
+      socket.emit('join', { ticket, policy, proof: this.keys.prove(this.socket.id) }, onResponse);
     });
   }
 
   async #rejoin(): Promise<void> {
-    if (this.code === undefined || this.isJoined || !this.socket.connected) return;
-    if ((await this.join(this.code).catch(() => 'unreachable')) !== 'ok')
+    if (this.credentials === undefined || this.isJoined || !this.socket.connected) return;
+    if (!(await this.joinWith(this.credentials).catch(() => null))?.ok)
       setTimeout(() => void this.#rejoin(), 2000);
   }
 }

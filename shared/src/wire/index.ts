@@ -1,3 +1,4 @@
+export * from './admission.js';
 export { deflate, inflate, readInflatedLength } from './deflate.js';
 export {
   decodeTraceEvents,

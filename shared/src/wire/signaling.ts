@@ -12,7 +12,7 @@ import { maxCounter } from '../core/index.js';
  * The signaling protocol version, sent in the handshake as `auth: { version }`. A server with another version
  * refuses the connection.
  */
-export const signalingVersion = 2;
+export const signalingVersion = 3;
 
 /**
  * Limits shared by tabs and the signaling server. Sizes are in UTF-8 bytes, and name lengths are in code
@@ -35,6 +35,8 @@ export const signalingLimits = {
   maxRelayPacketBytes: 17 * 1024,
   maxNameCodePoints: 32,
   maxMembers: 256,
+  maxCoHosts: 8,
+  maxFormerCoHosts: 32,
   maxIceServers: 16,
 } as const;
 
@@ -56,6 +58,14 @@ const SerialisedSignalSchema = v.pipe(v.string(), v.maxBytes(signalingLimits.max
 // logs.
 const text = () => v.string('must be text');
 const flag = () => v.boolean('must be true or false');
+const hex = (bytes: number) =>
+  v.pipe(text(), v.regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`), `must be ${bytes} bytes in hexadecimal`));
+const counter = v.pipe(
+  v.number('must be a number'),
+  v.safeInteger('must be a whole number'),
+  v.minValue(0, 'must not be negative'),
+  v.maxValue(maxCounter, 'is too large'),
+);
 const fields = <const Entries extends v.ObjectEntries>(entries: Entries) =>
   v.object(entries, `must have the fields ${Object.keys(entries).join(', ')}`);
 
@@ -102,11 +112,65 @@ export function normaliseRoomCode(typed: string): string {
     .replace(/[\s_\-\u2010-\u2015]+/g, '-');
 }
 
+const nodeIds = (max: number) =>
+  v.pipe(v.array(NodeIdSchema, 'must be a list'), v.maxLength(max, 'is too long'));
+
+/** A tab that asks to be admitted to a room. `watch` marks a page that runs no node. */
+export const ApplicantSchema = fields({ nodeId: NodeIdSchema, name: DisplayNameSchema, watch: flag() });
+
 export const MemberSchema = fields({
-  nodeId: NodeIdSchema,
+  ...ApplicantSchema.entries,
   // The server's Unicode tables may be older than the browser's. One name must not invalidate the whole list.
   name: v.fallback(DisplayNameSchema, '?'),
-  watch: flag(),
+  /** The time of admission on the issuer's clock, in ms since the Unix epoch. It orders the members. */
+  admittedMs: counter,
+});
+
+/** The host's or a co-host's signed statement that a key is admitted to a room. The node id is that key's hash. */
+export const TicketSchema = fields({
+  ...ApplicantSchema.entries,
+  admittedMs: counter,
+  epoch: counter,
+  /** The issuer's public key. */
+  issuer: hex(32),
+  /** The signature over `encodeTicket`. */
+  signature: hex(64),
+});
+
+/** The rules that `isTicketRevoked` applies. */
+export const AdmissionRulesSchema = fields({
+  locked: flag(),
+  /** Tickets of earlier epochs have expired, except those of the `listed` members. */
+  epoch: counter,
+  listed: nodeIds(signalingLimits.maxMembers),
+  /** The tickets that these tabs have issued remain valid for `listed` members. */
+  formerCoHosts: nodeIds(signalingLimits.maxFormerCoHosts),
+});
+
+/**
+ * The part of a version of the room document that decides who is a member. The version's signature covers the
+ * policy, which contains the digest of the rest. The server can therefore verify it without seeing the document.
+ */
+export const RoomPolicySchema = fields({
+  code: RoomCodeSchema,
+  host: NodeIdSchema,
+  /** The host's public key, and its signature on the list of co-hosts. */
+  charter: fields({
+    version: counter,
+    key: hex(32),
+    coHosts: nodeIds(signalingLimits.maxCoHosts),
+    signature: hex(64),
+  }),
+  version: counter,
+  changedAtMs: counter,
+  ended: flag(),
+  admission: AdmissionRulesSchema,
+  /** The most recently removed members, oldest first. */
+  removed: nodeIds(signalingLimits.maxMembers),
+  digest: hex(32),
+  /** The public key of the host or co-host that signed `encodePolicy`. */
+  key: hex(32),
+  signature: hex(64),
 });
 
 const iceUrl = v.pipe(
@@ -150,13 +214,22 @@ export const refusalCodes = [
   'bad-code',
   'unknown-room',
   'room-full',
+  'room-locked',
+  'host-away',
+  'other-host',
+  'ambiguous-code',
+  'code-taken',
+  'removed',
+  'ended',
   'too-many-rooms',
   'too-many-connections',
   'already-in-room',
   'not-in-room',
   'unknown-member',
   'member-busy',
-  'membership-proof-required',
+  'bad-proof',
+  'bad-ticket',
+  'ticket-revoked',
   'rate-limited',
   'version-mismatch',
   'internal',
@@ -177,9 +250,9 @@ const refused = v.object({ ok: v.literal(false), error: RefusalSchema });
  */
 export const MembershipProofSchema = fields({
   /** The Ed25519 public key in hexadecimal, from which the node id is derived. */
-  publicKey: v.pipe(text(), v.regex(/^[0-9a-f]{64}$/, 'must be 32 bytes in hexadecimal')),
+  publicKey: hex(32),
   /** The signature over `encodeMembershipChallenge`. */
-  signature: v.pipe(text(), v.regex(/^[0-9a-f]{128}$/, 'must be 64 bytes in hexadecimal')),
+  signature: hex(64),
 });
 export type MembershipProof = v.InferOutput<typeof MembershipProofSchema>;
 
@@ -191,32 +264,37 @@ export function encodeMembershipChallenge(connection: string): Uint8Array {
   return utf8ToBytes(`quorate seat ${connection}`);
 }
 
-/** The `open` request, which creates a room with the sender as its first member. */
-export const OpenRequestSchema = fields({
-  name: DisplayNameSchema,
-  nodeId: NodeIdSchema,
-  proof: v.exactOptional(MembershipProofSchema),
-});
+/** The `open` request, which asks for the code of a host's room. The room exists once its host joins it. */
+export const OpenRequestSchema = fields({ host: NodeIdSchema });
+export const OpenResponseSchema = v.variant('ok', [
+  v.object({ ok: v.literal(true), code: RoomCodeSchema }),
+  refused,
+]);
 
-/**
- * The `join` request, which makes the sender a member of a room. `watch` marks a spectator. `known` marks a
- * returning member, for whom the server recreates the room if it no longer exists.
- */
-export const JoinRequestSchema = fields({
+/** The `apply` request, which asks the room's host for a ticket. */
+export const ApplyRequestSchema = fields({
   code: RoomCodeSchema,
-  name: DisplayNameSchema,
-  nodeId: NodeIdSchema,
-  watch: v.exactOptional(flag()),
-  known: v.exactOptional(flag()),
-  proof: v.exactOptional(MembershipProofSchema),
+  /** A prefix of the host's id, or null if the applicant knows only the code. */
+  hostKey: v.nullable(NodeIdSchema),
+  ...ApplicantSchema.entries,
+  proof: MembershipProofSchema,
 });
 
-const generation = v.pipe(
-  v.number('must be a number'),
-  v.safeInteger('must be a whole number'),
-  v.minValue(0, 'must not be negative'),
-  v.maxValue(maxCounter, 'is too large'),
-);
+/** What a tab presents in order to join: its ticket, and the newest policy that it knows. */
+export const CredentialsSchema = fields({ ticket: TicketSchema, policy: RoomPolicySchema });
+export const ApplyResponseSchema = v.variant('ok', [
+  v.object({ ok: v.literal(true), ...CredentialsSchema.entries }),
+  refused,
+]);
+
+/** An issuer's response to the `applicant` event: a ticket, or the reason why there is none. */
+export const AdmissionDecisionSchema = v.union([
+  TicketSchema,
+  v.picklist(['room-locked', 'room-full', 'host-away', 'removed', 'ended']),
+]);
+
+/** The `join` request. The server creates the room from the policy if it does not know the room. */
+export const JoinRequestSchema = fields({ ...CredentialsSchema.entries, proof: MembershipProofSchema });
 
 const signalData = v.pipe(
   v.custom<Json>((value) => isJson(value, signalingLimits.maxSignalDepth), 'must be plain JSON'),
@@ -229,7 +307,7 @@ const signalData = v.pipe(
 /**
  * The `signal` request, which forwards a session description or ICE candidate to another member of the room.
  */
-export const SignalRequestSchema = fields({ to: NodeIdSchema, generation, data: signalData });
+export const SignalRequestSchema = fields({ to: NodeIdSchema, generation: counter, data: signalData });
 
 /** The `leave` request, which ends the sender's membership. */
 export const LeaveRequestSchema = v.object({}, 'must be an object');
@@ -240,7 +318,7 @@ export const PingRequestSchema = LeaveRequestSchema;
 /** Whether the server forwards `relay` packets. Servers that predate the relay omit the field. */
 const hasRelay = v.optional(v.boolean(), false);
 
-/** The response to `open` and `join`. Lists all members in join order, including the requester. */
+/** The response to `join`. Lists all members in order of admission, including the requester. */
 export const RoomResponseSchema = v.variant('ok', [
   v.object({
     ok: v.literal(true),
@@ -252,11 +330,11 @@ export const RoomResponseSchema = v.variant('ok', [
   refused,
 ]);
 
-/** The response to `signal`, `leave` and `ping`. */
+/** The response to `signal`, `policy`, `leave` and `ping`. */
 export const AckResponseSchema = v.variant('ok', [v.object({ ok: v.literal(true) }), refused]);
 
 /** A signal that the server forwards from another member. The server sets `from`. */
-export const SignalEventSchema = fields({ from: NodeIdSchema, generation, data: signalData });
+export const SignalEventSchema = fields({ from: NodeIdSchema, generation: counter, data: signalData });
 
 /** Sent by the server when a member joins, or reconnects under the same node id. */
 export const MemberJoinedSchema = MemberSchema;
@@ -284,6 +362,15 @@ export const ServerConfigSchema = v.object({
 
 export type IceServer = v.InferOutput<typeof IceServerSchema>;
 export type Member = v.InferOutput<typeof MemberSchema>;
+export type Applicant = v.InferOutput<typeof ApplicantSchema>;
+export type Ticket = v.InferOutput<typeof TicketSchema>;
+export type AdmissionRules = v.InferOutput<typeof AdmissionRulesSchema>;
+export type AdmissionDecision = v.InferOutput<typeof AdmissionDecisionSchema>;
+export type RoomPolicy = v.InferOutput<typeof RoomPolicySchema>;
+export type Credentials = v.InferOutput<typeof CredentialsSchema>;
+export type OpenResponse = v.InferOutput<typeof OpenResponseSchema>;
+export type ApplyRequest = v.InferOutput<typeof ApplyRequestSchema>;
+export type ApplyResponse = v.InferOutput<typeof ApplyResponseSchema>;
 export type RefusalCode = (typeof refusalCodes)[number];
 export type Refusal = v.InferOutput<typeof RefusalSchema>;
 export type RefusedResponse = v.InferOutput<typeof refused>;
@@ -299,7 +386,10 @@ export type ServerConfig = v.InferOutput<typeof ServerConfigSchema>;
 
 /** The socket.io event map for events that a tab sends to the signaling server. */
 export type ClientToServerEvents = {
-  open: (request: OpenRequest, answer: (answer: RoomResponse) => void) => void;
+  open: (request: OpenRequest, answer: (answer: OpenResponse) => void) => void;
+  apply: (request: ApplyRequest, answer: (answer: ApplyResponse) => void) => void;
+  /** Presents a policy of the sender's room. The server keeps the newest one. */
+  policy: (policy: RoomPolicy, answer: (answer: AckResponse) => void) => void;
   join: (request: JoinRequest, answer: (answer: RoomResponse) => void) => void;
   signal: (request: SignalRequest, answer: (answer: AckResponse) => void) => void;
   leave: (request: LeaveRequest, answer: (answer: AckResponse) => void) => void;
@@ -320,6 +410,10 @@ export type ServerToClientEvents = {
    * in Node.
    */
   relay: (from: string, packet: Uint8Array | ArrayBuffer) => void;
+  /** Asks the host or a co-host for a ticket. */
+  applicant: (applicant: Applicant, answer: (decision: AdmissionDecision) => void) => void;
+  /** Sent when the room's rules change, and before the response to a `join` with outdated rules. */
+  policy: (policy: RoomPolicy) => void;
   memberJoined: (member: Member) => void;
   memberLeft: (event: MemberLeftEvent) => void;
   /** Replaces the ICE servers received on joining, before their TURN credentials expire. */

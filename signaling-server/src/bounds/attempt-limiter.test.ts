@@ -21,16 +21,16 @@ describe('guessing room codes', () => {
   });
 
   it('delays but does not refuse an IP address that guesses codes over many connections', async () => {
-    const server = await startServer({ limits: { maxAttemptsPerAddress: 2, attemptDelayMs: 20 } });
-    const { code } = await openRoom(server, 'ann');
+    const server = await startServer({ limits: { maxAttemptsPerAddress: 3, attemptDelayMs: 20 } });
+    const { code, tabs } = await openRoom(server, 'ann');
     for (const number of [11, 12, 13]) await (await openTab(server, 'eve')).join(`wrong-guess-${number}`);
     expect(await readMetric(server, delayed)).toBe(2);
     expect(await (await openTab(server, 'ben')).join(code)).toMatchObject({ ok: true });
     await openRoom(server, 'teacher');
-    expect(await readMetric(server, delayed)).toBe(4);
+    expect(await readMetric(server, delayed)).toBe(5);
     // A returning member is not delayed.
-    expect(await (await openTab(server, 'ann')).join(code)).toMatchObject({ ok: true });
-    expect(await readMetric(server, delayed)).toBe(4);
+    expect(await (await openTab(server, 'ann')).joinWith(tabs[0].credentials)).toMatchObject({ ok: true });
+    expect(await readMetric(server, delayed)).toBe(5);
   });
 
   it('disconnects a client that queues many messages while its join attempt is being delayed', async () => {
@@ -42,7 +42,7 @@ describe('guessing room codes', () => {
 });
 
 it('does not delay clients that join an existing room from one IP address', async () => {
-  const server = await startServer({ limits: { maxAttemptsPerAddress: 1 } });
+  const server = await startServer({ limits: { maxAttemptsPerAddress: 2 } });
   await openRoom(server, 's0', 's1', 's2', 's3');
   expect(await readMetric(server, delayed)).toBe(0);
 });

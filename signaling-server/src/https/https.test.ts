@@ -48,7 +48,7 @@ it.each(['websocket', 'polling'])('opens a room over HTTPS with the %s transport
     socket.disconnect();
   });
   await new Promise<void>((resolve, reject) => socket.once('connect', resolve).once('connect_error', reject));
-  const answer: unknown = await socket.emitWithAck('open', { name: 'ann', nodeId: 'a'.repeat(26) });
+  const answer: unknown = await socket.emitWithAck('open', { host: 'a'.repeat(26) });
   expect(answer).toMatchObject({ ok: true });
 });
 

@@ -1,7 +1,7 @@
 import { normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import { generateRoomCode, generateUnusedRoomCode } from './codes.js';
+import { deriveRoomCode } from './codes.js';
 import { roomCodeFirstWords, roomCodeSecondWords } from './words.js';
 
 /** Whether two words differ by at most one changed, added or removed letter. */
@@ -14,16 +14,14 @@ function areNeighbours(a: string, b: string): boolean {
 }
 
 describe('room codes', () => {
-  it('generates codes that match the schema and rarely repeat', () => {
-    const codes = Array.from({ length: 200 }, generateRoomCode);
+  it('derives codes that match the schema and rarely repeat', () => {
+    const codes = Array.from({ length: 200 }, (_, i) => deriveRoomCode(`host${i}`));
     for (const code of codes) expect(v.is(RoomCodeSchema, code)).toBe(true);
     expect(new Set(codes).size).toBeGreaterThan(195);
   });
 
-  it('never returns a code that is in use', () => {
-    const generated = ['maple-otter-42', 'maple-otter-42', 'cedar-panda-10'];
-    const generate = () => generated.shift() ?? 'none-left-99';
-    expect(generateUnusedRoomCode((code) => code === 'maple-otter-42', generate)).toBe('cedar-panda-10');
+  it('derives the same code in every release, because stored rooms depend on it', () => {
+    expect(deriveRoomCode('a'.repeat(26))).toMatchInlineSnapshot(`"yogurt-cottage-56"`);
   });
 
   it.each([

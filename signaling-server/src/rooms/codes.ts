@@ -1,28 +1,13 @@
-import { randomInt } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { roomCodeFirstWords, roomCodeSecondWords } from './words.js';
 
-function pick(words: readonly string[]): string {
-  const word = words[randomInt(words.length)];
-  if (word === undefined) throw new Error('The word list is empty.');
-  return word;
-}
-
 /**
- * Returns one of about eight million room codes, such as `maple-otter-42`, using cryptographic randomness.
+ * Returns the code of a host's room: one of about eight million, such as `maple-otter-42`. It is a hash of the host's
+ * id, so even a server that has just restarted can tell that another host has no right to it.
  */
-export function generateRoomCode(): string {
-  return `${pick(roomCodeFirstWords)}-${pick(roomCodeSecondWords)}-${randomInt(10, 100)}`;
-}
-
-/**
- * Generates room codes until `isTaken` returns false. This terminates quickly, because the room limit is far
- * below the number of codes.
- */
-export function generateUnusedRoomCode(
-  isTaken: (code: string) => boolean,
-  generate: () => string = generateRoomCode,
-): string {
-  let code = generate();
-  while (isTaken(code)) code = generate();
-  return code;
+export function deriveRoomCode(host: string): string {
+  const hash = createHash('sha256').update(`quorate room code ${host}`).digest();
+  const first = roomCodeFirstWords[hash.readUInt32BE(0) % roomCodeFirstWords.length];
+  const second = roomCodeSecondWords[hash.readUInt32BE(4) % roomCodeSecondWords.length];
+  return `${first}-${second}-${10 + (hash.readUInt32BE(8) % 90)}`;
 }

@@ -1,16 +1,24 @@
-import type { Member, MemberLeftEvent } from '@quorate/shared/wire';
+import {
+  comparePolicies,
+  haveSameRules,
+  isTicketRevoked,
+  type Member,
+  type MemberLeftEvent,
+  type RoomPolicy,
+  type Ticket,
+} from '@quorate/shared/wire';
 import { RateMeter } from '../bounds/relay.js';
 import type { ServerLimits } from '../limits.js';
-import { generateUnusedRoomCode } from './codes.js';
 import type { ConnectedClient, Membership, ReplicatedJoinRecord, Room } from './state.js';
 
-/**
- * Whether the join record `claim` replaces the existing record for the same member. A join with proof of the
- * node's key beats one without, and otherwise the newer join wins. All servers reach the same result
- * regardless of arrival order.
- */
-function outranks(claim: ReplicatedJoinRecord, existing: ReplicatedJoinRecord): boolean {
-  return claim.isProven === existing.isProven ? claim.takenAt > existing.takenAt : claim.isProven;
+function toMember({ nodeId, name, watch, admittedMs }: Ticket): Member {
+  return { nodeId, name, watch, admittedMs };
+}
+
+/** Closes a local connection whose membership has already been removed or replaced. */
+function disconnect(client: ConnectedClient): void {
+  client.membership = undefined;
+  client.socket.disconnect(true);
 }
 
 function* localClients(room: Room): Generator<ConnectedClient> {
@@ -23,7 +31,7 @@ function* localClients(room: Room): Generator<ConnectedClient> {
  */
 export class RoomRegistry {
   readonly #rooms = new Map<string, Room>();
-  /** The deletion timers of empty rooms, by room code, oldest first. */
+  /** The deletion timers of empty rooms, by host, oldest first. */
   readonly #empty = new Map<string, NodeJS.Timeout>();
 
   constructor(private readonly limits: ServerLimits) {}
@@ -37,47 +45,60 @@ export class RoomRegistry {
     return this.#rooms.size - this.#empty.size >= this.limits.maxRooms;
   }
 
-  find(code: string): Room | undefined {
-    return this.#rooms.get(code);
+  find(host: string): Room | undefined {
+    return this.#rooms.get(host);
   }
 
-  /** Returns whether a room can admit a node. The first member's place is reserved, so that the host can reload. */
-  hasCapacityFor(code: string, nodeId: string): boolean {
-    const room = this.#rooms.get(code);
-    if (room === undefined || room.memberships.has(nodeId)) return true;
-    const reserved = nodeId === room.firstMember || room.memberships.has(room.firstMember) ? 0 : 1;
-    return room.memberships.size + reserved < this.limits.maxMembers;
+  findByCode(code: string): Room[] {
+    return [...this.#rooms.values()].filter((room) => room.code === code);
   }
 
-  unusedCode(): string {
-    return generateUnusedRoomCode((code) => this.#rooms.has(code));
+  /**
+   * Applies a verified policy unless the room has a newer one, and creates the room if necessary. Members whose
+   * tickets it revokes receive the policy and are disconnected.
+   */
+  applyPolicy(policy: RoomPolicy): Room {
+    const room = this.#rooms.get(policy.host) ?? this.#create(policy);
+    const before = room.policy;
+    if (comparePolicies(policy, before) <= 0) return room;
+    room.policy = policy;
+    if (haveSameRules(policy, before)) return room;
+    for (const { socket } of localClients(room)) socket.emit('policy', policy);
+    for (const { claim } of room.memberships.values())
+      if (isTicketRevoked(policy, claim.ticket)) this.evict(room.host, claim.ticket.nodeId);
+    return room;
   }
 
-  /** Returns the join records of the clients connected to this server. */
-  localClaims(): ReplicatedJoinRecord[] {
-    return this.#allMemberships().flatMap(({ claim, location }) =>
-      typeof location === 'string' ? [] : [claim],
-    );
+  /** Frees a member's place, and closes its connection if that is to this server. */
+  evict(host: string, nodeId: string): void {
+    const location = this.#rooms.get(host)?.memberships.get(nodeId)?.location;
+    if (location === undefined) return;
+    this.removeMember(host, { nodeId, reason: 'disconnected' }, location);
+    if (typeof location !== 'string') disconnect(location);
+  }
+
+  /** Returns the join records of the clients connected to this server, in one room or in all. */
+  localClaims(room?: Room): ReplicatedJoinRecord[] {
+    const memberships = room ? [...room.memberships.values()] : this.#allMemberships();
+    return memberships.flatMap(({ claim, location }) => (typeof location === 'string' ? [] : [claim]));
   }
 
   /**
    * Creates a join record whose timestamp is later than that of every known join in the room. A random
    * fraction in the timestamp breaks ties between servers.
    */
-  createClaim(code: string, member: Member, isProven: boolean): ReplicatedJoinRecord {
-    const room = this.#rooms.get(code);
-    const takenAt = Math.max(Date.now(), Math.floor(room?.latestClaimTime ?? 0) + 1) + Math.random();
-    const firstTakenAt = room?.memberships.get(member.nodeId)?.claim.firstTakenAt ?? takenAt;
-    return { code, member, isProven, takenAt, firstTakenAt };
+  createClaim({ host, latestClaimTime }: Room, ticket: Ticket): ReplicatedJoinRecord {
+    return { host, ticket, takenAt: Math.max(Date.now(), Math.floor(latestClaimTime) + 1) + Math.random() };
   }
 
   /**
-   * Records that a member joined, unless an existing record for that member takes precedence. Disconnects any
-   * local client that the join replaces, and creates the room if necessary.
+   * Records that a member joined, unless its ticket is revoked or a newer record for it exists. Disconnects any
+   * local client that the join replaces. The record is ignored if the room's policy has not arrived.
    */
-  applyClaim(claim: ReplicatedJoinRecord, location: Membership['location']): Room {
-    const room = this.#rooms.get(claim.code) ?? this.#create(claim.code, claim.member.nodeId);
-    const { nodeId } = claim.member;
+  applyClaim(claim: ReplicatedJoinRecord, location: Membership['location']): void {
+    const room = this.#rooms.get(claim.host);
+    if (room === undefined || isTicketRevoked(room.policy, claim.ticket)) return;
+    const { nodeId } = claim.ticket;
     const existing = room.memberships.get(nodeId);
     room.latestClaimTime = Math.max(room.latestClaimTime, claim.takenAt);
     // A claim from the same location always replaces the previous one, because each server is the authority
@@ -86,35 +107,32 @@ export class RoomRegistry {
       existing &&
       (existing.location === location
         ? existing.claim.takenAt === claim.takenAt
-        : !outranks(claim, existing.claim))
+        : claim.takenAt <= existing.claim.takenAt)
     )
-      return room;
-    clearTimeout(this.#empty.get(room.code));
-    this.#empty.delete(room.code);
+      return;
+    clearTimeout(this.#empty.get(room.host));
+    this.#empty.delete(room.host);
     room.memberships.set(nodeId, { claim, location });
     if (typeof location !== 'string') location.membership = { room, nodeId };
     if (existing && existing.location !== location && typeof existing.location !== 'string') {
-      existing.location.membership = undefined;
       existing.location.socket.emit('replaced', {});
-      existing.location.socket.disconnect(true);
+      disconnect(existing.location);
     }
     for (const client of localClients(room))
-      if (client !== location) client.socket.emit('memberJoined', claim.member);
-    return room;
+      if (client !== location) client.socket.emit('memberJoined', toMember(claim.ticket));
   }
 
   /**
    * Removes a member unless it has since reconnected through another connection or server. Returns whether
    * the member was removed.
    */
-  removeMember(code: string, left: MemberLeftEvent, location: Membership['location']): boolean {
-    const room = this.#rooms.get(code);
+  removeMember(host: string, left: MemberLeftEvent, location: Membership['location']): boolean {
+    const room = this.#rooms.get(host);
     if (room?.memberships.get(left.nodeId)?.location !== location) return false;
     room.memberships.delete(left.nodeId);
     for (const { socket } of localClients(room)) socket.emit('memberLeft', left);
     // Emitting can close an overloaded connection, in which case a nested call has already started the timer.
-    if (room.memberships.size === 0 && !this.#empty.has(code))
-      this.#empty.set(code, setTimeout(() => this.#deleteRoom(code), this.limits.emptyRoomGraceMs).unref());
+    if (room.memberships.size === 0 && !this.#empty.has(host)) this.#scheduleDeletion(host);
     return true;
   }
 
@@ -122,48 +140,56 @@ export class RoomRegistry {
    * Replaces the list of members known to be connected to another server with the join records in `claims`.
    */
   replaceServerMemberships(server: string, claims: readonly ReplicatedJoinRecord[]): void {
-    const keyOf = ({ code, member }: ReplicatedJoinRecord) => `${code} ${member.nodeId}`;
+    const keyOf = ({ host, ticket }: ReplicatedJoinRecord) => `${host} ${ticket.nodeId}`;
     const current = new Set(claims.map(keyOf));
     for (const { claim, location } of this.#allMemberships()) {
       if (location === server && !current.has(keyOf(claim)))
-        this.removeMember(claim.code, { nodeId: claim.member.nodeId, reason: 'disconnected' }, server);
+        this.removeMember(claim.host, { nodeId: claim.ticket.nodeId, reason: 'disconnected' }, server);
     }
     for (const claim of claims) this.applyClaim(claim, server);
   }
 
   /** Deletes all rooms without notifying clients. Later disconnections therefore emit no events. */
   clear(): void {
-    for (const code of this.#rooms.keys()) this.#deleteRoom(code);
+    for (const host of this.#rooms.keys()) this.#deleteRoom(host);
   }
 
   #allMemberships(): Membership[] {
     return [...this.#rooms.values()].flatMap(({ memberships }) => [...memberships.values()]);
   }
 
-  #create(code: string, firstMember: string): Room {
+  #create(policy: RoomPolicy): Room {
+    const { code, host } = policy;
     const [longestEmpty] = this.#empty.keys();
     if (longestEmpty !== undefined && this.#rooms.size >= this.limits.maxRooms)
       this.#deleteRoom(longestEmpty);
     const room: Room = {
       code,
-      firstMember,
+      host,
+      policy,
       memberships: new Map(),
       relayRate: new RateMeter(),
       latestClaimTime: 0,
     };
-    this.#rooms.set(code, room);
+    this.#rooms.set(host, room);
+    this.#scheduleDeletion(host);
     return room;
   }
 
-  #deleteRoom(code: string): void {
-    clearTimeout(this.#empty.get(code));
-    this.#empty.delete(code);
-    this.#rooms.delete(code);
+  #scheduleDeletion(host: string): void {
+    this.#empty.set(host, setTimeout(() => this.#deleteRoom(host), this.limits.emptyRoomGraceMs).unref());
+  }
+
+  #deleteRoom(host: string): void {
+    clearTimeout(this.#empty.get(host));
+    this.#empty.delete(host);
+    this.#rooms.delete(host);
   }
 }
 
-/** Returns a room's members in the order in which they joined. */
+/** Returns a room's members in order of admission. */
 export function listMembers({ memberships }: Room): Member[] {
-  const claims = [...memberships.values()].map(({ claim }) => claim);
-  return claims.sort((a, b) => a.firstTakenAt - b.firstTakenAt).map(({ member }) => member);
+  return [...memberships.values()]
+    .map(({ claim }) => toMember(claim.ticket))
+    .sort((a, b) => a.admittedMs - b.admittedMs);
 }

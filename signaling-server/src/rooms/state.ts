@@ -1,4 +1,4 @@
-import type { ClientToServerEvents, Member, ServerToClientEvents } from '@quorate/shared/wire';
+import type { ClientToServerEvents, RoomPolicy, ServerToClientEvents, Ticket } from '@quorate/shared/wire';
 import type { DefaultEventsMap, Socket } from 'socket.io';
 import type { SendQueue } from '../bounds/backlog.js';
 import type { RateMeter } from '../bounds/relay.js';
@@ -18,23 +18,13 @@ export type ConnectedClient = RequestSource & {
 
 /** A record that a member has joined a room, in the form that servers replicate to each other. */
 export type ReplicatedJoinRecord = {
-  readonly code: string;
-  readonly member: Member;
-  /**
-   * Whether the client proved that it holds the node's private key. A join without this proof never replaces
-   * one with it.
-   */
-  readonly isProven: boolean;
+  readonly host: string;
+  readonly ticket: Ticket;
   /**
    * When this connection joined, as a hybrid logical timestamp. It is the wall-clock time, raised if
    * necessary above that of every earlier join known for the room.
    */
   readonly takenAt: number;
-  /**
-   * When the member first joined. It is preserved across reconnections, so that the member keeps its position
-   * in the member list.
-   */
-  readonly firstTakenAt: number;
 };
 
 /**
@@ -48,8 +38,10 @@ export type Membership = {
 
 export type Room = {
   readonly code: string;
-  /** The node id of the first member that this server saw, which is normally the host. */
-  readonly firstMember: string;
+  /** The host's node id, which identifies the room. Two hosts can have the same code. */
+  readonly host: string;
+  /** The newest policy that any server has verified. */
+  policy: RoomPolicy;
   readonly memberships: Map<string, Membership>;
   readonly relayRate: RateMeter;
   /** The latest timestamp of any join that this server has seen for this room. */

@@ -1,7 +1,7 @@
 /*
  * Word lists for room codes. The words are short, familiar, inoffensive and easy to distinguish when read
  * aloud. There are no homophones (bear and bare), no two words in a list differ by one letter, and no word is
- * in both lists.
+ * in both lists. Changing a list invalidates the code of every stored room.
  */
 
 /** Choices for the first word of a room code: plants, food, weather, minerals and moods. */

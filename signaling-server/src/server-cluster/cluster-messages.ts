@@ -1,7 +1,7 @@
-import type { MemberLeftEvent } from '@quorate/shared/wire';
+import type { AdmissionDecision, Applicant, MemberLeftEvent, RoomPolicy } from '@quorate/shared/wire';
 import type { ReplicatedJoinRecord } from '../rooms/state.js';
 
-type Route = { readonly code: string; readonly from: string; readonly to: string };
+type Route = { readonly host: string; readonly from: string; readonly to: string };
 
 /**
  * A signal or relay packet from one room member to another. Signal data is carried as JSON text, because
@@ -11,14 +11,30 @@ export type RoutedMessage =
   | (Route & { readonly kind: 'signal'; readonly generation: number; readonly json: string })
   | (Route & { readonly kind: 'packet'; readonly packet: Uint8Array });
 
+/** An application for an issuer that is connected to another server, or that issuer's decision. */
+export type ApplicationMessage =
+  | {
+      readonly kind: 'application';
+      readonly id: string;
+      readonly host: string;
+      readonly issuer: string;
+      readonly applicant: Applicant;
+    }
+  | { readonly kind: 'decision'; readonly id: string; readonly decision: AdmissionDecision };
+
 /**
  * A message that a server broadcasts to the other servers. Different releases run side by side during an
  * upgrade, so add new kinds and fields but never change existing ones.
  */
 export type ClusterMessage =
   | { readonly kind: 'routed'; readonly server: string; readonly routed: RoutedMessage }
+  | ApplicationMessage
+  /** A verified policy. It precedes the room's first `joined`. */
+  | { readonly kind: 'policy'; readonly policy: RoomPolicy }
+  /** A member of a full room has lost its place to one that was admitted earlier. */
+  | { readonly kind: 'displaced'; readonly host: string; readonly nodeId: string }
   | { readonly kind: 'joined'; readonly claim: ReplicatedJoinRecord }
-  | ({ readonly kind: 'left'; readonly code: string } & MemberLeftEvent)
+  | ({ readonly kind: 'left'; readonly host: string } & MemberLeftEvent)
   /** The full list of memberships on the sending server. */
   | { readonly kind: 'memberships'; readonly claims: readonly ReplicatedJoinRecord[] };
 

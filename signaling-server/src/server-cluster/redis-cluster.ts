@@ -3,7 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { DefaultEventsMap, Server } from 'socket.io';
 import type { RoomRegistry } from '../rooms/rooms.js';
-import type { ClusterMessage, RoutedMessage, ServerCluster } from './cluster-messages.js';
+import type { Room } from '../rooms/state.js';
+import type { ApplicationMessage, ClusterMessage, RoutedMessage, ServerCluster } from './cluster-messages.js';
 import type { RedisLink } from './redis.js';
 
 export type InterServerEvents = {
@@ -35,8 +36,17 @@ const syncTimeoutMs = 2000;
  */
 const maxQueuedBytes = 4 * 1024 * 1024;
 const batchBytes = 256 * 1024;
+/** Maximum size of the policies that are resent at once. Redis disconnects a subscriber that is 32 MiB behind. */
+const maxResentBytes = 4 * 1024 * 1024;
+
+/** The handlers of the messages that do not change a room's membership. */
+type Receivers = {
+  readonly routed: (routed: RoutedMessage, server: string) => void;
+  readonly application: (message: ApplicationMessage) => void;
+};
 
 function sizeOf(message: ClusterMessage): number {
+  if (message.kind === 'policy') return JSON.stringify(message.policy).length;
   if (message.kind !== 'routed') return 200;
   return 200 + (message.routed.kind === 'packet' ? message.routed.packet.length : message.routed.json.length);
 }
@@ -50,6 +60,8 @@ export class RedisServerCluster implements ServerCluster {
   readonly #id = randomUUID();
   readonly #peers = new Map<string, PeerServer>();
   readonly #heartbeatTimer = setInterval(() => this.#heartbeat(), heartbeatIntervalMs);
+  /** The hosts of the rooms whose policies another server is still waiting for. */
+  readonly #unsentRooms = new Set<string>();
   #batch: ClusterMessage[] = [];
   #batchBytes = 0;
   #sequence = 0;
@@ -60,7 +72,7 @@ export class RedisServerCluster implements ServerCluster {
     private readonly io: Server<DefaultEventsMap, DefaultEventsMap, InterServerEvents>,
     private readonly redis: RedisLink,
     private readonly rooms: RoomRegistry,
-    private readonly receive: (routed: RoutedMessage, server: string) => void,
+    private readonly receive: Receivers,
     private readonly log: Logger,
   ) {
     io.on('batch', (server, sequence, messages) => {
@@ -72,7 +84,7 @@ export class RedisServerCluster implements ServerCluster {
       }
     });
     io.on('syncRequest', (synced, answer) => {
-      if (!synced.includes(this.#id)) this.broadcast({ kind: 'memberships', claims: rooms.localClaims() });
+      if (!synced.includes(this.#id)) this.#resendState();
       this.#flush();
       answer(true);
     });
@@ -110,6 +122,30 @@ export class RedisServerCluster implements ServerCluster {
     this.redis.close();
   }
 
+  #resendState(): void {
+    const claims = this.rooms.localClaims();
+    for (const { host } of claims) this.#unsentRooms.add(host);
+    this.#resendPolicies();
+    this.broadcast({ kind: 'memberships', claims });
+  }
+
+  /** Sends the next portion of the awaited policies, and returns their rooms. */
+  #resendPolicies(): Room[] {
+    const sent: Room[] = [];
+    let bytes = 0;
+    for (const host of this.#unsentRooms) {
+      if (bytes > maxResentBytes) break;
+      this.#unsentRooms.delete(host);
+      const room = this.rooms.find(host);
+      if (room === undefined) continue;
+      const message = { kind: 'policy', policy: room.policy } as const;
+      bytes += sizeOf(message);
+      this.broadcast(message);
+      sent.push(room);
+    }
+    return sent;
+  }
+
   #flush(): void {
     // A batch that cannot be sent still uses up a sequence number, so that the other servers detect the gap.
     this.#sequence += 1;
@@ -136,10 +172,13 @@ export class RedisServerCluster implements ServerCluster {
   }
 
   #apply(server: string, message: ClusterMessage): void {
-    if (message.kind === 'routed' && message.server === this.#id) this.receive(message.routed, server);
+    if (message.kind === 'routed' && message.server === this.#id) this.receive.routed(message.routed, server);
+    else if (message.kind === 'application' || message.kind === 'decision') this.receive.application(message);
+    else if (message.kind === 'policy') this.rooms.applyPolicy(message.policy);
+    else if (message.kind === 'displaced') this.rooms.evict(message.host, message.nodeId);
     else if (message.kind === 'joined') this.rooms.applyClaim(message.claim, server);
     else if (message.kind === 'left')
-      this.rooms.removeMember(message.code, { nodeId: message.nodeId, reason: message.reason }, server);
+      this.rooms.removeMember(message.host, { nodeId: message.nodeId, reason: message.reason }, server);
     else if (message.kind === 'memberships') this.rooms.replaceServerMemberships(server, message.claims);
   }
 
@@ -148,6 +187,9 @@ export class RedisServerCluster implements ServerCluster {
    * elapsed time, so that a stall of this process does not make its peers look dead.
    */
   #heartbeat(): void {
+    // A server that lacked one of these policies has ignored the room's members.
+    for (const room of this.#resendPolicies())
+      for (const claim of this.rooms.localClaims(room)) this.broadcast({ kind: 'joined', claim });
     this.#flush();
     for (const [server, peer] of this.#peers) {
       peer.missedHeartbeats += 1;

@@ -1,5 +1,11 @@
+import { TestMember } from '@quorate/shared/testing/member';
 import {
   type ClientToServerEvents,
+  type Applicant,
+  type ApplyResponse,
+  type Credentials,
+  type RoomPolicy,
+  type RoomResponse,
   type IceServer,
   type Member,
   type MemberLeftEvent,
@@ -18,7 +24,12 @@ type TabSocket = Socket<ServerToClientEvents, ClientToServerEvents>;
 /** A minimal signaling client for tests that records the events it receives. */
 export type TestTab = {
   readonly nodeId: string;
+  readonly key: TestMember;
+  /** The credentials with which the tab last joined, and the latest policy that it has received. */
+  readonly credentials: Credentials;
   readonly socket: TabSocket;
+  /** The applicants that the server has forwarded to this tab, all of which it admits. */
+  readonly applicants: Applicant[];
   readonly signals: SignalEvent[];
   readonly packets: { readonly from: string; readonly packet: Uint8Array | ArrayBuffer }[];
   readonly joined: Member[];
@@ -26,8 +37,14 @@ export type TestTab = {
   readonly refused: Refusal[];
   /** Sends an arbitrary event without validation and resolves to the server's acknowledgement. */
   readonly request: (event: string, ...payload: unknown[]) => Promise<unknown>;
-  /** Requests to join a room under this tab's name and node id, with any other `fields`. */
-  readonly join: (code: string, fields?: object) => Promise<unknown>;
+  /** Opens this tab's own room and joins it. */
+  readonly open: () => Promise<RoomResponse>;
+  readonly apply: (code: string, fields?: object) => Promise<ApplyResponse>;
+  /** Joins a room. A tab without a ticket applies first, with any other `fields`. */
+  readonly join: (code: string, fields?: object) => Promise<RoomResponse>;
+  readonly joinWith: (credentials: Credentials) => Promise<RoomResponse>;
+  /** Signs and presents the next policy. */
+  readonly changePolicy: (change: Partial<RoomPolicy>) => Promise<unknown>;
   readonly signal: (to: string, data?: unknown) => Promise<unknown>;
 };
 
@@ -37,8 +54,12 @@ export async function startServer(options: SignalingServerOptions = {}): Promise
   return server;
 }
 
+const nodeIds = new Map<string, string>();
+
 export function testNodeId(name: string): string {
-  return name.toLowerCase().padEnd(26, '0');
+  const nodeId = nodeIds.get(name) ?? new TestMember(name).nodeId;
+  nodeIds.set(name, nodeId);
+  return nodeId;
 }
 
 export function createSocket(
@@ -75,8 +96,16 @@ export async function openTab(
   options?: SocketOptions,
 ): Promise<TestTab> {
   const socket = createSocket(server.url, undefined, undefined, options);
+  const key = new TestMember(name);
+  let credentials: Credentials | undefined;
   const tab: TestTab = {
-    nodeId: testNodeId(name),
+    nodeId: key.nodeId,
+    key,
+    get credentials() {
+      if (credentials === undefined) throw new Error(`${name} has no ticket`);
+      return credentials;
+    },
+    applicants: [],
     socket,
     signals: [],
     packets: [],
@@ -86,9 +115,31 @@ export async function openTab(
     // The cast lets tests send messages that the event types forbid.
     request: (event, ...payload) =>
       (socket as Socket).timeout(5000).emitWithAck(event, ...payload) as Promise<unknown>,
-    join: (code, fields) => tab.request('join', { code, name, nodeId: tab.nodeId, ...fields }),
+    open: async () => {
+      const opened = await socket.emitWithAck('open', { host: key.nodeId });
+      return opened.ok ? tab.joinWith(key.createRoom(opened.code)) : opened;
+    },
+    apply: (code, fields) =>
+      socket.emitWithAck('apply', { ...key.createApplication(code, socket.id), ...fields }),
+    join: async (code, fields) => {
+      if (credentials?.policy.code === code) return tab.joinWith(credentials);
+      const applied = await tab.apply(code, fields);
+      return applied.ok ? tab.joinWith(applied) : applied;
+    },
+    joinWith: ({ ticket, policy }) => {
+      credentials = { ticket, policy };
+      return socket.emitWithAck('join', { ticket, policy, proof: key.prove(socket.id) });
+    },
+    changePolicy: (change) => tab.request('policy', key.signPolicy(tab.credentials.policy, change)),
     signal: (to, data = {}) => tab.request('signal', { to, generation: 1, data }),
   };
+  socket.on('applicant', (applicant, answer) => {
+    tab.applicants.push(applicant);
+    answer(key.admit(tab.credentials.policy, applicant).ticket);
+  });
+  socket.on('policy', (policy) => {
+    credentials = { ...tab.credentials, policy };
+  });
   socket.on('signal', (event) => tab.signals.push(event));
   socket.on('relay', (from, packet) => tab.packets.push({ from, packet }));
   socket.on('memberJoined', (member) => tab.joined.push(member));
@@ -108,12 +159,12 @@ export async function openRoom<Names extends readonly string[]>(
   readonly tabs: readonly [TestTab, ...{ [Index in keyof Names]: TestTab }];
 }> {
   const opener = await openTab(server, first);
-  const answer = await opener.socket.emitWithAck('open', { name: first, nodeId: opener.nodeId });
+  const answer = await opener.open();
   if (!answer.ok) throw new Error(answer.error.message);
   const tabs: TestTab[] = [];
   for (const name of others) {
     const tab = await openTab(server, name);
-    const joined = await tab.socket.emitWithAck('join', { code: answer.code, name, nodeId: tab.nodeId });
+    const joined = await tab.join(answer.code);
     if (!joined.ok) throw new Error(joined.error.message);
     tabs.push(tab);
   }
@@ -123,7 +174,7 @@ export async function openRoom<Names extends readonly string[]>(
 
 /** Opens a room on the server at `url` and returns the ICE servers in the reply. */
 export async function fetchIceServers(url: string): Promise<readonly IceServer[]> {
-  const answer = await createSocket(url).emitWithAck('open', { name: 'ann', nodeId: testNodeId('ann') });
+  const answer = await (await openTab({ url }, 'ann')).open();
   if (!answer.ok) throw new Error(answer.error.message);
   return answer.iceServers;
 }

@@ -3,30 +3,40 @@ import { QuorateError } from '../../api/error.js';
 import { withTimeout } from '../../browser/index.js';
 import { isNetworkCheckRoom } from '../../features/network-check/members.js';
 import { reloadIfOutdated } from '../../net/browser/outdated.js';
-import { SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
+import { SignalingClient, SignalingError } from '../../net/index.js';
 import {
   claimIdentity,
   createIdentity,
-  createObserverIdentity,
   forgetIdentity,
   type IdentityClaim,
   listStoredIdentities,
   type NodeFailure,
   type UnclaimedIdentity,
 } from '../../node/index.js';
-import { createNodeIdOwnershipProver } from '../../room/browser/signatures.js';
-import { checkDisplayName, getHostFingerprint, Quorate, type Room } from '../../room/index.js';
+import { createSigner } from '../../room/browser/signatures.js';
+import {
+  type Admission,
+  checkDisplayName,
+  createRoomDocument,
+  getHostFingerprint,
+  Quorate,
+  type Room,
+} from '../../room/index.js';
+import type { RoomEndReason } from '../../room/room-options.js';
 import { RoomSignals } from '../../room/room-signals.js';
 import { joiningText } from '../../screens/home/text.js';
-import type { RoomConnection, RoomError, StoredIdentity } from '../../stores/connection.js';
+import type { JoinObstacle, RoomConnection, RoomError, StoredIdentity } from '../../stores/connection.js';
 import { errorsText } from '../../stores/text.js';
-import { createBrowserRoom, createFirstVersion, type LocalMember, memberFromClaim } from './browser-room.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { createBrowserRoom, type LocalMember, memberFromClaim } from './browser-room.js';
+import { joinServer, openOwnPagesChannel } from './join-server.js';
 import { ConnectionNotices } from './notices.js';
 import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './page-route.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
 import { ServerLocator } from './server/server-locator.js';
 import { cacheWorkerScripts, hasWorkerDownloadFailed } from './start-worker.js';
 import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
+import { openWatcherSession } from './watcher-session.js';
 
 /** The member name of a watch-only page, as the server and other tabs see it. */
 const watcherName = 'Watching';
@@ -34,6 +44,12 @@ const watcherName = 'Watching';
 const slowStartMs = 5_000;
 
 const serverRetryMs = 1_000;
+
+function loadHosting() {
+  return import('./hosting.js').catch((cause: unknown) => {
+    throw new QuorateError('load-failed', String(cause));
+  });
+}
 
 /** Connects this tab to a real room, with WebRTC links and a node running in a Web Worker. */
 export class BrowserConnection implements RoomConnection {
@@ -46,6 +62,7 @@ export class BrowserConnection implements RoomConnection {
   readonly progress = computed(
     () => this.#waitingFor.value ?? (this.#isSlow.value ? joiningText.value.slow : null),
   );
+  readonly obstacle: Signal<JoinObstacle | null> = signal(null);
   readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
   readonly invitedTo = readInvitation();
   readonly reopened: Signal<number | null> = signal(null);
@@ -78,16 +95,17 @@ export class BrowserConnection implements RoomConnection {
   host(typed: string): Promise<void> {
     return this.#enter(async () => {
       const name = checkDisplayName(typed);
-      const fresh = await createIdentity();
-      this.#signaling.setProver(createNodeIdOwnershipProver(fresh));
-      const { code } = await this.#untilServerResponds(() => this.#signaling.open(name, fresh.nodeId));
-      const claim = await this.#claim(code, name, fresh);
-      const member = memberFromClaim(claim, code);
-      const version = await createFirstVersion(claim, code);
+      const { createHost, signNewRoom } = await loadHosting();
+      const { identity, code } = await this.#untilServerResponds(() =>
+        createHost(this.#signaling, createIdentity),
+      );
+      const member = memberFromClaim(await this.#claim(code, name, identity), code);
+      const document = createRoomDocument(code, member.nodeId, Date.now(), commonText.value.defaultPresets);
+      const stored = { ...emptyStoredRoom, ...(await signNewRoom(identity, name, document)), byLink: true };
       // Save immediately. If the host closed the tab before the next save, the room would be left without a
       // host.
-      await this.#storage.save({ ...emptyStoredRoom, node: member.nodeId, version, byLink: true });
-      await this.#enterRoom(member, { ...emptyStoredRoom, version, byLink: true }, true);
+      await this.#storage.save({ ...stored, node: member.nodeId });
+      await this.#enterRoom(member, stored, await this.#joinServer(member, null, stored));
     });
   }
 
@@ -98,10 +116,7 @@ export class BrowserConnection implements RoomConnection {
       const claim = await this.#claim(room, checkDisplayName(name));
       const member = memberFromClaim(claim, room);
       const stored = await this.#load(member, hostKey);
-      // A removed tab may have been readmitted. It joins as a newcomer, so that it needs other members to be
-      // present.
-      const isMember = stored.version?.document.removed.includes(member.nodeId) === false;
-      await this.#enterRoom(member, stored, await this.#joinServer(member, isMember), hostKey);
+      await this.#enterRoom(member, stored, await this.#joinServer(member, hostKey, stored), hostKey);
     });
   }
 
@@ -109,9 +124,16 @@ export class BrowserConnection implements RoomConnection {
     return this.#enter(async () => {
       const room = parseRoomCode(code);
       const hostKey = validateHostKey(key);
-      const fresh = await createObserverIdentity();
-      const member = { nodeId: fresh.nodeId, identity: fresh, code: room, name: watcherName, claim: null };
-      await this.#enterRoom(member, emptyStoredRoom, await this.#joinServer(member, false), hostKey);
+      const { identity, stored, keep } = await openWatcherSession(room, hostKey);
+      const member = { nodeId: identity.nodeId, identity, code: room, name: watcherName, claim: null };
+      const admission = await this.#joinServer(
+        member,
+        hostKey,
+        { ...emptyStoredRoom, ticket: stored?.ticket ?? null },
+        stored?.policy,
+      );
+      keep(admission);
+      await this.#enterRoom(member, emptyStoredRoom, admission, hostKey);
     });
   }
 
@@ -179,6 +201,7 @@ export class BrowserConnection implements RoomConnection {
       clearTimeout(slowTimer);
       this.#isSlow.value = false;
       this.#waitingFor.value = null;
+      this.obstacle.value = null;
     }
   }
 
@@ -190,12 +213,12 @@ export class BrowserConnection implements RoomConnection {
     for (;;) {
       try {
         const response = await request();
-        this.#waitingFor.value = null;
+        this.obstacle.value = null;
         return response;
       } catch (error) {
         if (!(error instanceof SignalingError && error.code === 'unreachable')) throw error;
       }
-      this.#waitingFor.value = joiningText.value.noServer;
+      this.obstacle.value = 'unreachable';
       await new Promise((resolve) => setTimeout(resolve, serverRetryMs));
       this.#signaling.extendTimeouts();
     }
@@ -253,39 +276,58 @@ export class BrowserConnection implements RoomConnection {
    * Handles the end of the room or this tab's removal from it. If the room ended, the tab stays connected to
    * tell members that return later.
    */
-  async #onRoomOver(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
+  async #onRoomOver(why: RoomEndReason, changedAtMs: number): Promise<void> {
     // Wait for the save first. Otherwise a user who reloads immediately would find the room still running.
     await withTimeout(this.#storage.settled()).catch((cause: unknown) =>
       console.warn('The room has not been saved yet:', cause),
     );
+    // The address names the room, so the reloaded page applies for a new ticket.
+    if (why === 'expired') return window.location.reload();
     this.problem.value = { code: why, message: '', atMs: why === 'ended' ? changedAtMs : null };
     this.page.value = 'error';
     if (why === 'removed') await this.#leaveRoom();
   }
 
-  /**
-   * Joins the room on the signaling server and resolves to whether that succeeded. A tab that has been in the
-   * room before may continue without the server, and connects to its peers later.
-   */
-  async #joinServer({ nodeId, code, name, claim, identity }: LocalMember, known: boolean): Promise<boolean> {
-    this.#signaling.setProver(createNodeIdOwnershipProver(identity));
-    try {
-      const request = { code, name, nodeId, watch: claim === null, known };
-      const join = () => this.#signaling.join(request);
-      const { members } = await (known ? join() : this.#untilServerResponds(join));
-      if (known || !isNetworkCheckRoom(members, nodeId)) return true;
-      await this.#signaling.leave();
-      throw new QuorateError('network-check-room', errorsText.value['network-check-room']);
-    } catch (error) {
-      if (known && error instanceof SignalingError && transientErrorCodes.has(error.code)) return false;
-      throw error;
-    }
+  async #joinServer(
+    member: LocalMember,
+    hostKey: string | null,
+    { ticket, version, wasDiscarded }: StoredRoom,
+    policy = version?.policy ?? null,
+  ): Promise<Admission> {
+    const signaling = this.#signaling;
+    const onWaiting = (obstacle: JoinObstacle): void => {
+      this.obstacle.value = obstacle;
+    };
+    const admission = await joinServer({ signaling, member, hostKey, ticket, policy, onWaiting }).catch(
+      (cause: unknown) => {
+        const isLost = wasDiscarded && cause instanceof SignalingError && cause.code === 'unknown-room';
+        throw isLost ? new QuorateError('outdated-room', errorsText.value['outdated-room']) : cause;
+      },
+    );
+    this.obstacle.value = null;
+    if (ticket !== null || !isNetworkCheckRoom(signaling.members, member.nodeId)) return admission;
+    await signaling.leave();
+    throw new QuorateError('network-check-room', errorsText.value['network-check-room']);
+  }
+
+  /** Admits newcomers whenever this tab is the host or a co-host. */
+  #serveApplicants(room: Room, { identity, code }: LocalMember): void {
+    const warn = (cause: unknown): void => console.warn('This tab cannot admit anyone:', cause);
+    this.#signaling.issuer = (applicant, done) => {
+      loadHosting().then(
+        ({ issueTicket }) => issueTicket(room, createSigner(identity), applicant, done),
+        warn,
+      );
+    };
+    openOwnPagesChannel(code)?.addEventListener('message', ({ data }) => {
+      if (room.isSigner) loadHosting().then(({ admitOwnPage }) => admitOwnPage(room, data), warn);
+    });
   }
 
   async #enterRoom(
     member: LocalMember,
     stored: StoredRoom,
-    hasJoinedServer: boolean,
+    admission: Admission,
     linkKey: string | null = null,
   ): Promise<void> {
     const { nodeId: self, code, name, claim } = member;
@@ -295,11 +337,17 @@ export class BrowserConnection implements RoomConnection {
     const hostKey = linkKey ?? storedKey;
     const maxFullMeshSize = parseFullMeshLimit(window.location.search);
     const room = createBrowserRoom(member, stored, this.#signaling, {
+      admission,
       hostKey,
       maxFullMeshSize,
       save: (state, done) => {
         if (watching) return done(null);
-        const saving = this.#storage.save({ ...state, node: self, byLink: hostKey !== null });
+        const saving = this.#storage.save({
+          ...state,
+          node: self,
+          ticket: admission.ticket,
+          byLink: hostKey !== null,
+        });
         this.#notices.trackSave(saving, done);
       },
       onOver: (why, changedAtMs) => {
@@ -309,13 +357,14 @@ export class BrowserConnection implements RoomConnection {
       },
     });
     this.#room = room;
+    this.#serveApplicants(room, member);
     await this.#waitForDisk(room, claim?.origin === 'returning');
     this.room.api.attach(room);
     this.#connect(room);
     // Members may have joined or left while the disk was being opened.
     const { members } = this.#signaling;
     room.setMembers(members);
-    const isAlone = hasJoinedServer && members.every((member) => member.nodeId === self);
+    const isAlone = members.length === 1;
     if (stored.savedAtMs !== null && stored.version !== null && isAlone)
       this.reopened.value = stored.savedAtMs;
     const search = formatRoomQuery(

@@ -1,5 +1,4 @@
 import type { NodeId } from '@quorate/shared/core';
-import { QuorateError } from '../../api/error.js';
 import {
   createBrowserMeshDependencies,
   createWebRtcMeshWithRelayFallback,
@@ -14,15 +13,9 @@ import {
 } from '../../node/index.js';
 import { browserPageEnvironment } from '../../room/browser/page.js';
 import { createMeshIdentityProvider, createSigner } from '../../room/browser/signatures.js';
-import {
-  createRoomDocument,
-  Room,
-  type RoomDocumentVersion,
-  signFirstDocumentVersion,
-} from '../../room/index.js';
+import { Room } from '../../room/index.js';
 import type { RoomOptions } from '../../room/room-options.js';
 import { isExtraTab } from '../../ui/platform/extra-tabs.js';
-import { commonText } from '../../ui/text/common.text.js';
 import { describeBrowser } from './browser-name.js';
 import type { StoredRoom } from './room-storage.js';
 import { startWorker } from './start-worker.js';
@@ -45,18 +38,6 @@ export function memberFromClaim(claim: IdentityClaim, code: string): LocalMember
   return { nodeId, identity: claim.identity, code, name, claim };
 }
 
-/** Creates the first version of a new room's shared settings, signed by its host. */
-export function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomDocumentVersion> {
-  const document = createRoomDocument(code, identity.nodeId, Date.now(), commonText.value.defaultPresets);
-  return new Promise((resolve, reject) =>
-    signFirstDocumentVersion(createSigner(identity), document, (version) => {
-      if (version === null)
-        reject(new QuorateError('internal', 'The browser could not create a signature. Reload this tab.'));
-      else resolve(version);
-    }),
-  );
-}
-
 function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeListener): NodeHandle {
   const { nodeId, room, keys, generation } = identity;
   return new NodeHandle({
@@ -74,13 +55,13 @@ function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeLis
 /** Creates a `Room` that uses the browser's WebRTC, cryptography and Web Workers, starting from stored state. */
 export function createBrowserRoom(
   { nodeId: self, identity, code, name, claim }: LocalMember,
-  { version, tabs, byzantine, answers, groups }: StoredRoom,
+  { version, tabs, byzantine, answers, groups, holders }: StoredRoom,
   signaling: SignalingClient,
-  options: Pick<RoomOptions, 'hostKey' | 'maxFullMeshSize' | 'save' | 'onOver'>,
+  options: Pick<RoomOptions, 'admission' | 'hostKey' | 'maxFullMeshSize' | 'save' | 'onOver'>,
 ): Room {
   const signer = createSigner(identity);
   const ports = createBrowserMeshDependencies(() => signaling.iceServers);
-  const meshIdentity = createMeshIdentityProvider(code, signer);
+  const meshIdentity = createMeshIdentityProvider(code, signer, options.admission);
   return new Room({
     ...options,
     self,
@@ -96,6 +77,7 @@ export function createBrowserRoom(
     byzantine,
     answers,
     groups,
+    holders,
     signer: claim === null ? null : signer,
     createNode: claim === null ? null : (listener) => createNodeHandle(claim, listener),
     setSignalingEnabled: (wanted) => (wanted ? signaling.resume() : signaling.pause()),

@@ -3,7 +3,6 @@ import { encodeValue } from '@quorate/shared/wire';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
 import { createSigner, openTestRoom, testRoomCode } from '../../../testing/room/fixtures.js';
-import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { emptyStoredRoom, RoomStorage } from './room-storage.js';
 
 /** Replaces IndexedDB with a single record. */
@@ -70,18 +69,6 @@ beforeEach(() => {
 test('discards a room stored in an older format, so that the tab joins as a newcomer', async () => {
   const loaded = await new RoomStorage().load(testRoomCode, host.node);
   expect(loaded).toEqual({ ...emptyStoredRoom, byLink: true, savedAtMs: 1_000, wasDiscarded: true });
-});
-
-test('loads a room that Quorate 1.0 stored, and keeps its speeds', async () => {
-  const run = createRunEntry('first', [host.node]);
-  const withOldName = ({ speed: _, ...rest }: { speed: number }, pace: number) => ({ ...rest, pace });
-  stored.record = createRecord({ ...withOldName(current.document, 0.5), runs: [withOldName(run, 0.05)] });
-  const loaded = await new RoomStorage().load(testRoomCode, host.node);
-  expect(loaded.version?.document).toEqual({
-    ...current.document,
-    speed: 0.5,
-    runs: [{ ...run, speed: 0.05 }],
-  });
 });
 
 test('overwrites a room stored in an older format, even if its version number is higher', async () => {

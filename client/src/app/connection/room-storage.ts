@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
+import { type Ticket, TicketSchema } from '@quorate/shared/wire';
 import type { DBSchema, IDBPObjectStore } from 'idb';
 import * as v from 'valibot';
 import { Database } from '../../browser/index.js';
@@ -15,6 +16,7 @@ import {
   type RoomDocumentVersion,
   SignedDocumentSchema,
   StoredGroupsSchema,
+  StoredHoldersSchema,
   StoredPollAnswersSchema,
   TabRecordSchema,
   verifyDocumentSignatures,
@@ -28,6 +30,8 @@ type StoredRecord = {
   readonly byzantine: unknown;
   readonly answers: unknown;
   readonly groups: unknown;
+  readonly holders: unknown;
+  readonly ticket: unknown;
   /**
    * Whether this tab learned the host's key from an invitation link, as opposed to trusting it on first use.
    */
@@ -43,6 +47,7 @@ interface Schema extends DBSchema {
 export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
   /** The room's stored settings, or null if there are none or their signature is invalid. */
   readonly version: RoomDocumentVersion | null;
+  readonly ticket: Ticket | null;
   readonly byLink: boolean;
   readonly savedAtMs: number | null;
   /** Whether settings were stored but could not be decoded, as when an older version of Quorate wrote them. */
@@ -51,6 +56,8 @@ export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
 
 export const emptyStoredRoom: StoredRoom = {
   version: null,
+  ticket: null,
+  holders: [],
   tabs: [],
   byzantine: emptyByzantineRecords,
   answers: emptyStoredAnswers,
@@ -60,7 +67,8 @@ export const emptyStoredRoom: StoredRoom = {
   wasDiscarded: false,
 };
 
-export type RoomToStore = PersistedRoomState & Pick<StoredRoom, 'byLink'> & { readonly node: NodeId };
+export type RoomToStore = PersistedRoomState &
+  Pick<StoredRoom, 'byLink' | 'ticket'> & { readonly node: NodeId };
 
 /**
  * Stores a room's settings and member list in IndexedDB, so that the room survives all of its tabs being
@@ -87,6 +95,7 @@ export class RoomStorage {
     const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
     const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
     const groups = v.safeParse(StoredGroupsSchema, stored.groups);
+    const holders = v.safeParse(StoredHoldersSchema, stored.holders);
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
       tabs: tabs.success ? tabs.output : [],
@@ -95,6 +104,8 @@ export class RoomStorage {
       byzantine: byzantine.success ? byzantine.output : emptyByzantineRecords,
       answers: answers.success ? answers.output : emptyStoredAnswers,
       groups: groups.success ? groups.output : emptyStoredGroups,
+      holders: holders.success ? holders.output : [],
+      ticket: v.is(TicketSchema, stored.ticket) ? stored.ticket : null,
       byLink: stored.byLink,
       savedAtMs: stored.savedAtMs,
       wasDiscarded: version === null,

@@ -25,6 +25,9 @@ export function validateHostKey(given: string | null): string | null {
 const knownCodes: { readonly [code: string]: QuorateErrorCode } = {
   'unknown-room': 'unknown-room',
   'room-full': 'room-full',
+  'ambiguous-code': 'ambiguous-code',
+  removed: 'removed',
+  ended: 'ended',
   'bad-name': 'bad-name',
   'bad-code': 'unknown-room',
   'rate-limited': 'busy',

@@ -7,6 +7,10 @@ export type NetworkCheckError = 'no-server' | 'bad-copy' | 'busy' | 'out-of-date
 const errorsByCode: { readonly [code in SignalingErrorCode]?: NetworkCheckError } = {
   'bad-code': 'no-check',
   'unknown-room': 'no-check',
+  'room-locked': 'no-check',
+  ended: 'no-check',
+  'host-away': 'no-host',
+  'member-busy': 'busy',
   'room-full': 'busy',
   'rate-limited': 'busy',
   'too-many-rooms': 'busy',

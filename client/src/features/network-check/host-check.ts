@@ -1,10 +1,9 @@
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
-import type { IceServer } from '@quorate/shared/wire';
+import type { IceServer, RoomPolicy } from '@quorate/shared/wire';
 import type { SignalingClient } from '../../net/index.js';
 import type { NetworkCheckAddresses } from './addresses.js';
 import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';
 import { LinkProber } from './link-probes.js';
-import { networkCheckMemberNames } from './members.js';
 import { NetworkCheckChannel } from './messages.js';
 import { PhoneList } from './phone-list.js';
 import { echoRelayPackets } from './relay-probe.js';
@@ -29,16 +28,15 @@ export class HostNetworkCheck {
 
   /**
    * Creates the host's side of the network check. `found` must resolve once the signaling server's URL has
-   * been configured.
+   * been configured. `openRoom` then opens a room that admits everyone.
    */
   constructor(
     signaling: SignalingClient,
-    nodeId: string,
+    openRoom: () => Promise<RoomPolicy>,
     found: Promise<ReadonlySignal<NetworkCheckAddresses>>,
   ) {
     const messages = new NetworkCheckChannel(signaling);
     new LinkProber(messages, () => signaling.iceServers);
-    echoRelayPackets(signaling.packets(nodeId));
     messages.on((from, asked, message) => {
       if (message.kind !== 'report') return;
       const number = this.#list.recordReport(from, message);
@@ -46,18 +44,19 @@ export class HostNetworkCheck {
       messages.send(from, asked, { kind: 'ack', nowMs: Date.now(), number, neighbour });
     });
     signaling.onMembers((members) => this.#list.setMembers(members.map((member) => member.nodeId)));
-    this.#open(signaling, nodeId, found).catch((cause: unknown) => {
+    this.#open(signaling, openRoom, found).catch((cause: unknown) => {
       this.error.value = toNetworkCheckError(cause);
     });
   }
 
   async #open(
     signaling: SignalingClient,
-    nodeId: string,
+    openRoom: () => Promise<RoomPolicy>,
     found: Promise<ReadonlySignal<NetworkCheckAddresses>>,
   ): Promise<void> {
     const addresses = await found;
-    const { code } = await signaling.open(networkCheckMemberNames.host, nodeId);
+    const { code, host } = await openRoom();
+    echoRelayPackets(signaling.packets(host));
     const follow = (): void => {
       this.error.value = signaling.state === 'online' ? null : 'no-server';
       // A restarted server may have different options.

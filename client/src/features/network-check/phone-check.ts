@@ -63,12 +63,14 @@ export class PhoneNetworkCheck {
 
   async #join(code: string): Promise<void> {
     const { signaling } = this;
-    const { members } = await signaling.join({
+    const credentials = await signaling.apply({
       code,
+      hostKey: null,
       name: networkCheckMemberNames.phone,
       nodeId: this.phone.nodeId,
       watch: true,
     });
+    const { members } = await signaling.join(credentials);
     const host = members.find(({ name }) => name === networkCheckMemberNames.host)?.nodeId;
     if (host === undefined) {
       // The code may belong to a normal room, where this page would appear as a tab that never connects.

@@ -1,4 +1,10 @@
-import { AckResponseSchema, type IceServer, type Member, RoomResponseSchema } from '@quorate/shared/wire';
+import {
+  type AckResponse,
+  AckResponseSchema,
+  type IceServer,
+  type Member,
+  type RefusedResponse,
+} from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { Listeners } from '../mesh/listeners.js';
 import {
@@ -23,7 +29,7 @@ export type SignalingState = 'connecting' | 'online' | 'offline';
 export type SignalingOptions = {
   /** The server's URL. Defaults to the page's origin. */
   readonly url?: string;
-  /** How long `open` and `join` wait for a connection, and how long each request waits for its response. */
+  /** How long `open`, `apply` and `join` wait for a connection, and how long each request waits for its response. */
   readonly timeoutMs?: number;
 };
 
@@ -32,7 +38,7 @@ const maxTimeoutMs = 64_000;
 /** Emits a request on a socket that has a timeout set, and resolves to the server's acknowledgement. */
 type SendRequest = (socket: ReturnType<SignalingSocket['timeout']>) => Promise<unknown>;
 
-/** The server's view of a room. `members` is in join order and includes this tab. */
+/** The server's view of a room. `members` is in order of admission and includes this tab. */
 export type SignalingRoomInfo = {
   readonly code: string;
   readonly members: readonly Member[];
@@ -86,7 +92,7 @@ export class SignalingConnection {
 
   /** Listens to an event on the current socket. An invalid payload is reported as an error. */
   on<Schema extends v.GenericSchema>(
-    event: 'signal' | 'memberJoined' | 'memberLeft' | 'iceServers',
+    event: 'signal' | 'memberJoined' | 'memberLeft' | 'iceServers' | 'policy',
     schema: Schema,
     handle: (payload: v.InferOutput<Schema>) => void,
   ): void {
@@ -109,23 +115,19 @@ export class SignalingConnection {
     return connected;
   }
 
-  async requestRoom(send: SendRequest): Promise<SignalingRoomInfo> {
-    const response = await this.#request('room', RoomResponseSchema, send);
-    if (!response.ok) throw toSignalingError(response.error);
-    return response;
-  }
-
   async requestAck(send: SendRequest): Promise<void> {
-    const response = await this.#request('done', AckResponseSchema, send);
-    if (!response.ok) throw toSignalingError(response.error);
+    await this.request('done', AckResponseSchema, send);
   }
 
-  /** Sends a request and resolves to its validated response. `what` names the response in an error message. */
-  async #request<Schema extends v.GenericSchema>(
+  /**
+   * Sends a request and resolves to its validated response. Rejects if the server refuses. `what` names the
+   * response in an error message.
+   */
+  async request<Schema extends v.GenericSchema<unknown, AckResponse>>(
     what: string,
     schema: Schema,
     send: SendRequest,
-  ): Promise<v.InferOutput<Schema>> {
+  ): Promise<Exclude<v.InferOutput<Schema>, RefusedResponse>> {
     const response = await send(this.#socket.timeout(this.#timeoutMs)).catch(() => {
       // socket.io rejects on a timeout or a lost connection, which are the same to callers. If there is no
       // room to rejoin, disconnect to release any membership that the server granted in the meantime.
@@ -134,7 +136,9 @@ export class SignalingConnection {
     });
     const parsed = v.safeParse(schema, response, { abortEarly: true });
     if (!parsed.success) throw createBadResponseError(what);
-    return parsed.output;
+    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
+    // TypeScript does not narrow a type parameter.
+    return parsed.output as Exclude<v.InferOutput<Schema>, RefusedResponse>;
   }
 
   disconnectIfIdle(): void {

@@ -1,3 +1,5 @@
+import { TestMember } from '@quorate/shared/testing/member';
+import type { Credentials } from '@quorate/shared/wire';
 import { type AddressInfo, createServer } from 'node:net';
 import {
   createSignalingServer,
@@ -10,7 +12,7 @@ import { SignalingClient } from './signaling.js';
 import type { SignalingState } from './signaling-connection.js';
 import type { SignalingError } from './signaling-error.js';
 
-const idOf = (name: string) => name.padEnd(26, '0');
+const idOf = (name: string) => new TestMember(name).nodeId;
 
 async function startServer(options: SignalingServerOptions = {}): Promise<SignalingServer> {
   const server = await createSignalingServer({ port: 0, host: '127.0.0.1', ...options });
@@ -44,26 +46,58 @@ const names = ({ members }: { readonly members: readonly { readonly name: string
   members.map(({ name }) => name);
 const refusal = (code: string) => expect.objectContaining({ name: 'SignalingError', code });
 
+function useKey(signaling: SignalingClient, name: string): TestMember {
+  const key = new TestMember(name);
+  signaling.setProver(async (connection) => key.prove(connection));
+  return key;
+}
+
+/** Opens Ann's room, in which she admits everyone. */
+async function host(signaling: SignalingClient) {
+  const key = useKey(signaling, 'ann');
+  const credentials = key.createRoom(await signaling.open(key.nodeId));
+  signaling.issuer = (applicant, done) => done(key.admit(credentials.policy, applicant).ticket);
+  return { ...(await signaling.join(credentials)), credentials };
+}
+
+async function join(signaling: SignalingClient, code: string, name: string, change = {}) {
+  return signaling.join(
+    await signaling.apply({ code, hostKey: null, ...useKey(signaling, name).applicant, ...change }),
+  );
+}
+
+/** Joins Ann's room with a ticket from an earlier visit. */
+function rejoin(signaling: SignalingClient, { policy }: Credentials, name: string) {
+  return signaling.join(new TestMember('ann').admit(policy, useKey(signaling, name).applicant), true);
+}
+
 /** Creates a room that Ann opens and Ben joins. */
 async function openRoom(url: string) {
   const [ann, ben] = [createTab(url), createTab(url)];
-  const { code } = await ann.signaling.open('ann', idOf('ann'));
-  await ben.signaling.join({ code, name: 'ben', nodeId: idOf('ben') });
-  return { code, ann, ben };
+  const { code, credentials } = await host(ann.signaling);
+  await join(ben.signaling, code, 'ben');
+  return { code, credentials, ann, ben };
+}
+
+/** Opens Ann's room on a server, and then closes both. */
+async function openRoomAndStop() {
+  const server = await startServer();
+  const { signaling } = createTab(server.url);
+  const { credentials } = await host(signaling);
+  signaling.close();
+  await server.close();
+  return { server, credentials };
 }
 
 it('opens a room and gives every member the same member list', async () => {
   const { url } = await startServer({ iceServers: [{ urls: 'stun:10.0.0.1' }] });
   const ann = createTab(url);
   expect(ann.signaling.state).toBe('offline');
-  const room = await ann.signaling.open(' ann ', idOf('ann'));
+  const room = await host(ann.signaling);
   expect(room).toMatchObject({ members: [{ name: 'ann' }], iceServers: [{ urls: 'stun:10.0.0.1' }] });
   expect(ann.states).toEqual(['connecting', 'online']);
   const ben = createTab(url);
-  expect(names(await ben.signaling.join({ code: room.code, name: 'ben', nodeId: idOf('ben') }))).toEqual([
-    'ann',
-    'ben',
-  ]);
+  expect(names(await join(ben.signaling, room.code, 'ben'))).toEqual(['ann', 'ben']);
   await eventually(() => expect(names(ann.signaling)).toEqual(['ann', 'ben']));
   expect(ann.lists).toEqual([['ann'], ['ann', 'ben']]);
 });
@@ -117,7 +151,7 @@ it('removes members from the member list when they leave or disconnect', async (
   const { url } = await startServer();
   const { code, ann, ben } = await openRoom(url);
   const eve = createTab(url);
-  await eve.signaling.join({ code, name: 'eve', nodeId: idOf('eve') });
+  await join(eve.signaling, code, 'eve');
   await ben.signaling.leave();
   expect(ben.signaling.state).toBe('offline');
   await eventually(() => expect(ann.lists.at(-1)).toEqual(['ann', 'eve']));
@@ -139,17 +173,15 @@ it('recreates the room on a restarted server so that a new tab can join with the
     );
   }
   const eve = createTab(server.url);
-  expect(names(await eve.signaling.join({ code, name: 'eve', nodeId: idOf('eve') }))).toHaveLength(3);
+  expect(names(await join(eve.signaling, code, 'eve'))).toHaveLength(3);
   await ann.signaling.signal(idOf('eve'), 2, 'again');
   await eventually(() => expect(eve.signals).toEqual([{ from: idOf('ann'), generation: 2, data: 'again' }]));
 });
 
 it('rejoins a room that the tab was in before as soon as the server becomes available', async () => {
-  const server = await startServer();
-  await server.close();
+  const { server, credentials } = await openRoomAndStop();
   const ann = createTab(server.url, 200);
-  const membership = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann') };
-  await expect(ann.signaling.join({ ...membership, known: true })).rejects.toEqual(refusal('unreachable'));
+  await expect(rejoin(ann.signaling, credentials, 'ann')).rejects.toEqual(refusal('unreachable'));
   await startServer({ port: server.port });
   await eventually(() => expect(ann.signaling.state).toBe('online'));
   expect(ann.lists).toEqual([['ann']]);
@@ -157,12 +189,11 @@ it('rejoins a room that the tab was in before as soon as the server becomes avai
 
 it('keeps trying to rejoin a room that the tab was in before when the server refuses temporarily', async () => {
   const { url } = await startServer({ limits: { maxMembers: 2 } });
-  const { code } = await createTab(url).signaling.open('ann', idOf('ann'));
+  const { code, credentials } = await host(createTab(url).signaling);
   const eve = createTab(url);
-  await eve.signaling.join({ code, name: 'eve', nodeId: idOf('eve') });
+  await join(eve.signaling, code, 'eve');
   const ben = createTab(url);
-  const membership = { code, name: 'ben', nodeId: idOf('ben') };
-  await expect(ben.signaling.join({ ...membership, known: true })).rejects.toEqual(refusal('room-full'));
+  await expect(rejoin(ben.signaling, credentials, 'ben')).rejects.toEqual(refusal('room-full'));
   await eve.signaling.leave();
   await eventually(() => expect(names(ben.signaling)).toEqual(['ann', 'ben']));
 });
@@ -176,9 +207,8 @@ it.each([
 ])('rejects %s with a typed error', async (_what, change, code) => {
   const { url } = await startServer();
   const { signaling } = createTab(url);
-  const request = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann'), ...change };
-  await expect(signaling.join(request)).rejects.toEqual(refusal(code));
-  expect(names(await signaling.open('ann', idOf('ann')))).toEqual(['ann']);
+  await expect(join(signaling, 'maple-otter-42', 'ann', change)).rejects.toEqual(refusal(code));
+  expect(names(await host(signaling))).toEqual(['ann']);
 });
 
 it('rejects an oversized signaling message before sending it, without losing the connection', async () => {
@@ -193,7 +223,7 @@ it('rejects an oversized signaling message before sending it, without losing the
 it.each(['websocket', 'polling'] as const)(
   "reports an error and rejoins the room after a packet exceeds the server's size limit (transport: %s)",
   async (transport) => {
-    const io = new Server(0, { maxHttpBufferSize: 1_000, transports: [transport] });
+    const io = new Server(0, { maxHttpBufferSize: 4_000, transports: [transport] });
     onTestFinished(() => io.close());
     let joins = 0;
     io.on('connection', (socket) => {
@@ -204,8 +234,8 @@ it.each(['websocket', 'polling'] as const)(
       });
     });
     const { signaling, errors } = createTab(urlOf(io.httpServer));
-    await signaling.join({ code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann') });
-    await expect(signaling.signal(idOf('ben'), 1, 'x'.repeat(2_000))).rejects.toThrow();
+    await signaling.join(useKey(signaling, 'ann').createRoom('maple-otter-42'));
+    await expect(signaling.signal(idOf('ben'), 1, 'x'.repeat(8_000))).rejects.toThrow();
     await eventually(() => expect(errors).toEqual([refusal('packet-too-large')]));
     await eventually(() => expect(joins).toBe(2));
   },
@@ -213,9 +243,9 @@ it.each(['websocket', 'polling'] as const)(
 
 it('when two connections use the same node id, the older one receives an error and does not reconnect', async () => {
   const { url } = await startServer();
-  const { code, ann: old, ben } = await openRoom(url);
+  const { credentials, ann: old, ben } = await openRoom(url);
   const newer = createTab(url);
-  await newer.signaling.join({ code, name: 'ann', nodeId: idOf('ann'), known: true });
+  await rejoin(newer.signaling, credentials, 'ann');
   await eventually(() => expect(old.errors).toEqual([refusal('replaced')]));
   expect(old.signaling.state).toBe('offline');
   await ben.signaling.signal(idOf('ann'), 1, 'to the newer');
@@ -231,7 +261,7 @@ it('rejects with a `version-mismatch` error when the server has another protocol
     next(Object.assign(new Error(data.message), { data }));
   });
   const { signaling } = createTab(urlOf(io.httpServer));
-  await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('version-mismatch'));
+  await expect(host(signaling)).rejects.toEqual(refusal('version-mismatch'));
 });
 
 it("rejects with a `bad-answer` error when the server's response is malformed", async () => {
@@ -244,7 +274,7 @@ it("rejects with a `bad-answer` error when the server's response is malformed", 
     });
   });
   const { signaling, signals, errors } = createTab(urlOf(io.httpServer));
-  await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('bad-answer'));
+  await expect(host(signaling)).rejects.toEqual(refusal('bad-answer'));
   expect(signals).toEqual([]);
   expect(errors).toEqual([refusal('bad-answer')]);
 });
@@ -254,19 +284,30 @@ it('rejects with an `unreachable` error when the server accepts the connection b
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => void silent.close());
   const { signaling } = createTab(urlOf(silent), 300);
-  await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('unreachable'));
+  await expect(host(signaling)).rejects.toEqual(refusal('unreachable'));
   expect(signaling.state).toBe('offline');
 });
 
 it('rejects pending and new requests after `close` is called', async () => {
   const { url } = await startServer();
   const { signaling, states } = createTab(url);
-  const opening = signaling.open('ann', idOf('ann'));
+  const opening = host(signaling);
   signaling.close();
   await expect(opening).rejects.toEqual(refusal('closed'));
-  await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('closed'));
+  await expect(host(signaling)).rejects.toEqual(refusal('closed'));
   expect(states).toEqual(['connecting']);
   expect(signaling.state).toBe('offline');
+});
+
+it('presents the latest of several policies that are signed in quick succession', async () => {
+  const { url } = await startServer();
+  const { code, credentials, ann } = await openRoom(url);
+  await join(createTab(url).signaling, code, 'eve');
+  for (const removed of [[idOf('eve')], [idOf('eve'), idOf('ben')]]) {
+    Object.assign(credentials, { policy: new TestMember('ann').signPolicy(credentials.policy, { removed }) });
+    ann.signaling.presentPolicy();
+  }
+  await eventually(() => expect(names(ann.signaling)).toEqual(['ann']));
 });
 
 const turn = { urls: ['turn:10.0.0.1'], secret: 's'.repeat(32) };
@@ -274,17 +315,15 @@ const turn = { urls: ['turn:10.0.0.1'], secret: 's'.repeat(32) };
 it('updates its TURN credentials when the server sends new ones', async () => {
   const { url } = await startServer({ turn, limits: { turnCredentialsTtlMs: 60 } });
   const { signaling } = createTab(url);
-  const { iceServers } = await signaling.open('ann', idOf('ann'));
+  const { iceServers } = await host(signaling);
   await eventually(() => expect(signaling.iceServers[0]?.username).not.toBe(iceServers[0]?.username));
   expect(signaling.iceServers).toMatchObject([{ urls: turn.urls }]);
 });
 
 it('receives TURN credentials once a server that was down at join time comes up', async () => {
-  const away = await startServer();
-  await away.close();
+  const { server: away, credentials } = await openRoomAndStop();
   const { signaling } = createTab(away.url, 200);
-  const request = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann'), known: true };
-  await expect(signaling.join(request)).rejects.toEqual(refusal('unreachable'));
+  await expect(rejoin(signaling, credentials, 'ann')).rejects.toEqual(refusal('unreachable'));
   expect(signaling.iceServers).toEqual([]);
   await startServer({ port: away.port, turn });
   await eventually(() => expect(signaling.iceServers).toMatchObject([{ urls: turn.urls }]));

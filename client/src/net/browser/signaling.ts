@@ -1,17 +1,27 @@
 import {
+  type AdmissionDecision,
+  type Applicant,
+  ApplicantSchema,
+  type ApplyRequest,
+  ApplyResponseSchema,
+  type Credentials,
+  comparePolicies,
+  haveSameRules,
   type IceServer,
   IceServersSchema,
-  type JoinRequest,
-  JoinRequestSchema,
   type Json,
   type Member,
   MemberJoinedSchema,
   MemberLeftSchema,
   type MembershipProof,
-  OpenRequestSchema,
+  OpenResponseSchema,
+  type RoomPolicy,
+  RoomPolicySchema,
+  RoomResponseSchema,
   SignalEventSchema,
   SignalRequestSchema,
 } from '@quorate/shared/wire';
+import * as v from 'valibot';
 import { Listeners } from '../mesh/listeners.js';
 import type { RelayPacketTransport } from '../relay/ports.js';
 import type { SignalingTransport } from '../types.js';
@@ -23,6 +33,7 @@ import {
   type SignalingState,
 } from './signaling-connection.js';
 import {
+  createBadResponseError,
   createPacketTooLargeError,
   createServerUnreachableError,
   isOversizedPacketDisconnect,
@@ -37,20 +48,26 @@ import { maxReconnectDelayMs, type SignalingSocket } from './signaling-socket.js
 /** Signs a connection id to prove to the server that this tab holds its node's private key. */
 export type NodeIdOwnershipProver = (connection: string) => Promise<MembershipProof>;
 
-type RoomMembership = Pick<JoinRequest, 'code' | 'name' | 'nodeId'> & { readonly watch: boolean };
+/** Minimum interval between two policies that a tab presents, which keeps it below the server's rate limit. */
+const policyIntervalMs = 1_000;
 
 /**
  * A tab's client of the signaling server. After joining a room it reconnects indefinitely. When it
- * rejoins, it states that the room already exists, so that a restarted server can recreate the room.
+ * rejoins, it presents its credentials, from which a restarted server recreates the room.
  */
 export class SignalingClient {
   readonly #connection: SignalingConnection;
   readonly #members = new Map<string, Member>();
   readonly #memberListeners = new Listeners<[readonly Member[]]>();
   readonly #signalListeners = new Listeners<[from: string, generation: number, data: Json]>();
+  readonly #policyListeners = new Listeners<[RoomPolicy]>();
   readonly #relay = new RelaySocket();
-  /** The room membership to restore after a reconnection. */
-  #membership: RoomMembership | undefined;
+  /** The credentials to present after a reconnection. Their owner keeps the policy up to date. */
+  #membership: Credentials | undefined;
+  /** The newest policy that the server is known to have. */
+  #serverPolicy: RoomPolicy | undefined;
+  #policyTimer: ReturnType<typeof setTimeout> | undefined;
+  #lastProof: { readonly connection: string; readonly proof: MembershipProof } | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #isPaused = false;
   #iceServers: readonly IceServer[] = [];
@@ -58,6 +75,12 @@ export class SignalingClient {
   hasRelay = true;
   #prover: NodeIdOwnershipProver | null = null;
 
+  /** Decides on the applications that the server forwards to the host and co-hosts. */
+  issuer: (applicant: Applicant, done: (decision: AdmissionDecision) => void) => void = (_, done) =>
+    done('host-away');
+
+  /** Subscribes to the server's policies. They are not verified. */
+  readonly onPolicy = this.#policyListeners.add;
   readonly onState: SignalingConnection['onState'];
   /**
    * Subscribes to the member list, which is emitted in full after each change. The list does not change while
@@ -114,41 +137,48 @@ export class SignalingClient {
    */
   setProver(prover: NodeIdOwnershipProver): void {
     this.#prover = prover;
+    this.#lastProof = undefined;
   }
 
   /**
-   * Creates a room with a new code and joins it.
+   * Resolves to the room code for a new host.
    *
-   * @throws SignalingError `unreachable`, `bad-name`, `too-many-rooms`, `rate-limited`, ...
+   * @throws SignalingError `unreachable`, `code-taken`, `too-many-rooms`, `rate-limited`, ...
    */
-  async open(name: string, nodeId: string): Promise<SignalingRoomInfo> {
-    const checked = validateRequest('open', OpenRequestSchema, { name, nodeId });
+  async open(host: string): Promise<string> {
     await this.#connection.connect();
-    const request = { ...checked, ...(await this.#proof()) };
-    const room = await this.#connection.requestRoom((socket) => socket.emitWithAck('open', request));
-    return this.#onJoined({ name: checked.name, nodeId, code: room.code, watch: false }, room);
+    const { code } = await this.#connection.request('code', OpenResponseSchema, (socket) =>
+      socket.emitWithAck('open', { host }),
+    );
+    return code;
   }
 
   /**
-   * Joins the room with this code. Set `known` if this tab has been in the room before. The server then
-   * recreates the room if it has forgotten it. Transient failures are then retried in the background, and
-   * `onMembers` fires on success.
+   * Asks a room's host for a ticket. The credentials that it resolves to are not verified.
    *
-   * @throws SignalingError `unreachable`, `unknown-room`, `room-full`, `bad-name`, `bad-code`,
-   * `rate-limited`, ...
+   * @throws SignalingError `unreachable`, `unknown-room`, `room-locked`, `host-away`, `room-full`, `removed`, ...
    */
-  async join(request: JoinRequest): Promise<SignalingRoomInfo> {
-    const checked = validateRequest('join', JoinRequestSchema, request);
-    const { code, name, nodeId, watch = false } = checked;
-    const membership: RoomMembership = { code, name, nodeId, watch };
+  async apply(application: Omit<ApplyRequest, 'proof'>): Promise<Credentials> {
+    await this.#connection.connect();
+    const request = { ...application, proof: await this.#prove() };
+    return this.#connection.request('ticket', ApplyResponseSchema, (socket) =>
+      socket.emitWithAck('apply', request),
+    );
+  }
+
+  /**
+   * Joins the room that the credentials belong to. If `keepsTrying` is set, transient failures are also retried in
+   * the background, and `onMembers` fires on success.
+   *
+   * @throws SignalingError `unreachable`, `ticket-revoked`, `room-full`, `rate-limited`, ...
+   */
+  async join(membership: Credentials, keepsTrying = false): Promise<SignalingRoomInfo> {
     try {
       await this.#connection.connect();
-      const request = { ...checked, ...(await this.#proof()) };
-      const room = await this.#connection.requestRoom((socket) => socket.emitWithAck('join', request));
-      return this.#onJoined(membership, room);
+      return this.#onJoined(membership, await this.#requestJoin(membership, await this.#prove()));
     } catch (error) {
       if (
-        checked.known &&
+        keepsTrying &&
         error instanceof SignalingError &&
         transientErrorCodes.has(error.code) &&
         !this.#connection.isClosed
@@ -158,6 +188,26 @@ export class SignalingClient {
       }
       throw error;
     }
+  }
+
+  /** Sends the credentials' policy to the server if the server's rules are outdated, and repeats that until they are not. */
+  presentPolicy(): void {
+    const policy = this.#membership?.policy;
+    const known = this.#serverPolicy;
+    if (!policy || !known || this.state !== 'online' || this.#policyTimer !== undefined) return;
+    if (comparePolicies(policy, known) <= 0 || haveSameRules(policy, known)) return;
+    this.#policyTimer = setTimeout(() => {
+      this.#policyTimer = undefined;
+      this.presentPolicy();
+    }, policyIntervalMs);
+    this.#connection
+      .requestAck((socket) => socket.emitWithAck('policy', policy))
+      .then(
+        () => {
+          if (this.#serverPolicy === known) this.#serverPolicy = policy;
+        },
+        (error: unknown) => this.#connection.report(error),
+      );
   }
 
   /**
@@ -303,6 +353,16 @@ export class SignalingClient {
     this.#connection.on('iceServers', IceServersSchema, (iceServers) => {
       this.#iceServers = iceServers;
     });
+    this.#connection.on('policy', RoomPolicySchema, (policy) => {
+      this.#serverPolicy = policy;
+      this.#policyListeners.emit(policy);
+      this.presentPolicy();
+    });
+    socket.on('applicant', (payload, answer) => {
+      const applicant = v.safeParse(ApplicantSchema, payload);
+      if (applicant.success && typeof answer === 'function') this.issuer(applicant.output, answer);
+      else this.#connection.report(createBadResponseError('applicant'));
+    });
     socket.on('replaced', () => {
       // Reconnecting would evict the other connection, and the two would keep replacing each other.
       this.#clearMembership();
@@ -314,28 +374,43 @@ export class SignalingClient {
   }
 
   /** Rejoins the room on a new connection. */
-  async #rejoin(membership: RoomMembership): Promise<void> {
+  async #rejoin(membership: Credentials): Promise<void> {
     this.#connection.setState('connecting');
     try {
-      const request = { ...membership, known: true, ...(await this.#proof()) };
+      const proof = await this.#prove();
       if (membership !== this.#membership) return;
-      const room = await this.#connection.requestRoom((socket) => socket.emitWithAck('join', request));
+      const room = await this.#requestJoin(membership, proof);
       if (membership === this.#membership) this.#onJoined(membership, room);
     } catch (error) {
       if (this.#isPaused) return;
       this.#connection.report(error);
       if (membership !== this.#membership || !(error instanceof SignalingError)) return;
-      if (transientErrorCodes.has(error.code)) this.#retryLater(error.retryAfterMs);
+      // The server's policy may be outdated, so only a verified policy ends the membership.
+      if (transientErrorCodes.has(error.code) || error.code === 'ticket-revoked')
+        this.#retryLater(error.retryAfterMs);
       else this.#clearMembership();
     }
   }
 
-  async #proof(): Promise<Pick<JoinRequest, 'proof'>> {
-    const { id } = this.#connection.socket;
-    return this.#prover === null || id === undefined ? {} : { proof: await this.#prover(id) };
+  #requestJoin({ ticket, policy }: Credentials, proof: MembershipProof): Promise<SignalingRoomInfo> {
+    this.#serverPolicy = policy;
+    return this.#connection.request('room', RoomResponseSchema, (socket) =>
+      socket.emitWithAck('join', { ticket, policy, proof }),
+    );
   }
 
-  #onJoined(membership: RoomMembership, room: SignalingRoomInfo): SignalingRoomInfo {
+  async #prove(): Promise<MembershipProof> {
+    if (this.#prover === null) throw new Error('Call setProver first.');
+    const connection = this.#connection.socket.id;
+    if (connection === undefined) throw createServerUnreachableError();
+    if (this.#lastProof?.connection !== connection)
+      this.#lastProof = { connection, proof: await this.#prover(connection) };
+    // The connection may have been lost while the proof was being signed.
+    if (connection !== this.#connection.socket.id) throw createServerUnreachableError();
+    return this.#lastProof.proof;
+  }
+
+  #onJoined(membership: Credentials, room: SignalingRoomInfo): SignalingRoomInfo {
     this.#membership = membership;
     this.hasRelay = room.relay;
     this.#connection.clearError();
@@ -344,6 +419,7 @@ export class SignalingClient {
     for (const member of room.members) this.#members.set(member.nodeId, member);
     this.#connection.setState('online');
     this.#memberListeners.emit(this.members);
+    this.presentPolicy();
     return room;
   }
 

@@ -29,6 +29,8 @@ export type HandshakeOptions = {
    * know about the failure.
    */
   readonly onFailed: (problem: AuthFailureReason, notifyPeer: boolean) => void;
+  /** Called if the peer has proved its identity but has no valid ticket. No callback follows it. */
+  readonly onNotAdmitted: () => void;
 };
 
 type HandshakeState =
@@ -39,8 +41,8 @@ type HandshakeState =
 
 /**
  * Mutual authentication over one connection: both sides exchange public keys and then signed proofs of
- * identity. Each side signs once and verifies once, however many messages the peer sends. A side sends its
- * own proof even if it rejects the peer's, so that the peer can diagnose the failure.
+ * identity. Each side signs one proof, and verifies one proof and one ticket, however many messages the peer
+ * sends. A side sends its own proof even if it rejects the peer's, so that the peer can diagnose the failure.
  */
 export class Handshake {
   readonly #options: HandshakeOptions;
@@ -54,6 +56,8 @@ export class Handshake {
    * The problem found in the peer's proof: null if the proof is valid, undefined until it has been checked.
    */
   #verdict: AuthFailureReason | null | undefined = undefined;
+  /** Whether the peer's ticket is valid, or undefined until it has been checked. */
+  #isAdmitted: boolean | undefined = undefined;
   /** True if the peer has rejected this side's proof. */
   isRefused = false;
 
@@ -66,6 +70,14 @@ export class Handshake {
     return this.#state.kind === 'proven';
   }
 
+  get isPeerRevoked(): boolean {
+    const { identity, peer } = this.#options;
+    return (
+      this.#peerIdentity !== null &&
+      identity.admission.isRevoked({ nodeId: peer, ...this.#peerIdentity.ticket })
+    );
+  }
+
   /**
    * Starts the handshake once the channels are open. `fingerprints` is null unless each session description
    * contains exactly one.
@@ -73,7 +85,12 @@ export class Handshake {
   begin(fingerprints: CertificateFingerprints | null): void {
     if (this.#state.kind !== 'closed') return;
     const { identity, send } = this.#options;
-    send({ type: 'identity', publicKey: identity.publicKey, nonce: this.#nonce });
+    send({
+      type: 'identity',
+      publicKey: identity.publicKey,
+      nonce: this.#nonce,
+      ticket: identity.admission.ticket,
+    });
     // No browser writes such a description, so it must have been modified in transit.
     if (fingerprints === null) return this.#fail('fingerprint-swapped', true);
     this.#state = { kind: 'begun', fingerprints };
@@ -125,6 +142,10 @@ export class Handshake {
       this.#ownProofSent = true;
       this.#finishIfReady();
     });
+    identity.admission.verify({ nodeId: peer, ...peerIdentity.ticket }, (isValid) => {
+      this.#isAdmitted = isValid;
+      this.#finishIfReady();
+    });
   }
 
   #onProof(proof: Proof): PeerProtocolViolation | null {
@@ -170,8 +191,10 @@ export class Handshake {
     if (this.#state.kind !== 'begun' || this.#verdict === undefined || !this.#ownProofSent) return;
     if (this.#verdict !== null) return this.#fail(this.#verdict, !this.isRefused);
     if (this.isRefused) return this.#fail('proof-refused', false);
-    this.#state = { kind: 'proven' };
-    this.#options.onProven();
+    if (this.#isAdmitted === undefined) return;
+    this.#state = { kind: this.#isAdmitted ? 'proven' : 'ended' };
+    if (this.#isAdmitted) this.#options.onProven();
+    else this.#options.onNotAdmitted();
   }
 
   #fail(problem: AuthFailureReason, notifyPeer: boolean): void {

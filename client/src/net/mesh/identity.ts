@@ -1,3 +1,5 @@
+import type { Ticket } from '@quorate/shared/wire';
+
 /**
  * Provides this tab's identity and verifies the identities of peers. It returns results through callbacks,
  * because signing and verifying may be asynchronous or run on another thread.
@@ -7,6 +9,12 @@ export type MeshIdentityProvider = {
   readonly room: string;
   /** The Ed25519 public key, 32 bytes. This tab's id is its hash. */
   readonly publicKey: Uint8Array;
+  /** This tab's ticket, and the checks that the tickets of its peers must pass. */
+  readonly admission: {
+    readonly ticket: Ticket;
+    verify(ticket: Ticket, done: (isValid: boolean) => void): void;
+    isRevoked(ticket: Ticket): boolean;
+  };
   nodeIdOf(publicKey: Uint8Array): string;
   /** Returns `length` cryptographically secure random bytes. */
   randomBytes(length: number): Uint8Array<ArrayBuffer>;

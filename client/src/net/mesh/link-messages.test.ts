@@ -1,3 +1,4 @@
+import { createFakeTicket } from '../../../testing/net/virtual-identity.js';
 import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -9,10 +10,11 @@ import {
   type LinkMessage,
 } from './link-messages.js';
 
+const { nodeId: _, ...ticket } = createFakeTicket('ada');
 const bytes = (length: number): Uint8Array => new Uint8Array(length).map((_, index) => index);
 
 const messages: readonly LinkMessage[] = [
-  { type: 'identity', publicKey: bytes(32), nonce: bytes(32).reverse() },
+  { type: 'identity', publicKey: bytes(32), nonce: bytes(32).reverse(), ticket },
   { type: 'proof', signature: bytes(64), statement: bytes(1) },
   { type: 'proof', signature: bytes(64), statement: bytes(512) },
   { type: 'proofRejected', problem: 'identity-mismatch' },
@@ -36,7 +38,7 @@ const malformed: readonly unknown[] = [
   { type: 'hello', wanted: 1 },
   { type: 'goodbye', reason: 'bored' },
   { type: 'violation', code: 'rude' },
-  { type: 'identity', publicKey: bytes(32), nonce: bytes(31) },
+  { type: 'identity', publicKey: bytes(32), nonce: bytes(31), ticket },
   { type: 'proof', signature: bytes(63), statement: bytes(1) },
   { type: 'proof', signature: bytes(64), statement: bytes(513) },
 ];

@@ -1,4 +1,4 @@
-import { decodeValue, encodeValue } from '@quorate/shared/wire';
+import { decodeValue, encodeValue, TicketSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { linkViolationCodes, PeerProtocolViolation } from '../framing/index.js';
 import { authFailureReasons, linkDownReasons } from '../types.js';
@@ -7,7 +7,7 @@ import { authFailureReasons, linkDownReasons } from '../types.js';
  * The version of the link protocol, which covers the connection management messages and the data signed in
  * the handshake.
  */
-export const LINK_PROTOCOL_VERSION = 5;
+export const LINK_PROTOCOL_VERSION = 6;
 
 /**
  * Maximum size of the data that a tab signs in the handshake. Two 26-character ids, a room code and six
@@ -16,6 +16,8 @@ export const LINK_PROTOCOL_VERSION = 5;
 export const MAX_SIGNED_HANDSHAKE_BYTES = 512;
 const bytes: v.GenericSchema<Uint8Array> = v.instance(Uint8Array);
 const bytesOf = (length: number) => v.pipe(bytes, v.length(length));
+/** A ticket without its node id. The receiver fills in the authenticated id, so a stolen ticket fails to verify. */
+const LinkTicketSchema = v.omit(TicketSchema, ['nodeId']);
 const tokenSchema = v.pipe(v.number(), v.safeInteger());
 
 /**
@@ -24,10 +26,15 @@ const tokenSchema = v.pipe(v.number(), v.safeInteger());
  */
 const schema = v.variant('type', [
   /**
-   * The first message that each side sends once its channels open: its public key and a random nonce for this
-   * link.
+   * The first message that each side sends once its channels open: its public key, its ticket and a random
+   * nonce for this link.
    */
-  v.object({ type: v.literal('identity'), publicKey: bytesOf(32), nonce: bytesOf(32) }),
+  v.object({
+    type: v.literal('identity'),
+    publicKey: bytesOf(32),
+    nonce: bytesOf(32),
+    ticket: LinkTicketSchema,
+  }),
   /**
    * The sender's proof of identity: a description of this link (see signed-handshake.ts) and its signature. Sent
    * after the peer's `identity` message arrives.

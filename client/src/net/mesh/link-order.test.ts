@@ -66,6 +66,7 @@ function setUp() {
     identity: createFakeIdentityProvider('b', (run) => clock.soon(run)),
     send: (message) => sendFromPeer(message),
     onProven: () => sendFromPeer({ type: 'hello', wanted: true }),
+    onNotAdmitted: () => expect.unreachable(),
     onFailed: (problem) => expect.fail(problem),
   });
   const deliverToPeer = (given: Uint8Array): void => {

@@ -108,6 +108,7 @@ export class Link {
       ...options,
       send: (message) => this.#queueLinkMessage(message),
       onProven: () => this.#onProven(),
+      onNotAdmitted: () => this.#abort('not-admitted'),
       onFailed: (problem, notifyPeer) => this.#onAuthFailed(problem, notifyPeer),
     });
     this.#connection = options.connect(
@@ -182,6 +183,9 @@ export class Link {
     if (!this.isUp) return;
     this.#monitor.tick(wasSuspended);
     this.#sender.flush();
+    if (!this.#handshake.isPeerRevoked) return;
+    this.end('released');
+    this.#events.onEnd({ reason: 'released', problem: 'not-admitted' });
   }
 
   /**

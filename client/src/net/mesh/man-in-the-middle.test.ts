@@ -10,7 +10,7 @@ import {
   getLinkInfo,
   getLinkState,
 } from '../../../testing/net/mesh-harness.js';
-import { createFakePublicKey } from '../../../testing/net/virtual-identity.js';
+import { createFakeTicket, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
 import { encodeLinkMessage } from './link-messages.js';
 
 const other32 = new Uint8Array(32).fill(0x55);
@@ -107,8 +107,9 @@ describe('the mesh under a man-in-the-middle attack', () => {
               type: 'identity',
               publicKey: createFakePublicKey('eve'),
               nonce: other32,
+              ticket: createFakeTicket('eve'),
             });
-            eve.send('main', Uint8Array.of(1, 0b1100, 0, frame.length, ...frame));
+            eve.send('main', Uint8Array.of(1, 0b1100, frame.length >> 8, frame.length & 0xff, ...frame));
           },
         },
       );

@@ -261,7 +261,10 @@ export class PeerConnector {
       // Once the channels are open, the link enforces its own handshake timeout.
       if (attempt.link.isOpen) return;
       attempt.link.end('lost');
-      this.#onAttemptEnd(attempt, { reason: 'lost', problem: 'set-up-timeout' });
+      this.#onAttemptEnd(attempt, {
+        reason: 'lost',
+        problem: attempt.peerSession === null ? 'no-answer' : 'set-up-timeout',
+      });
     };
     const attempt: ConnectionAttempt = {
       link: new Link(

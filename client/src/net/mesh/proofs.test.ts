@@ -9,7 +9,11 @@ import {
   getLinkInfo,
   getLinkState,
 } from '../../../testing/net/mesh-harness.js';
-import { createFakeIdentityProvider, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
+import {
+  createFakeTicket,
+  createFakeIdentityProvider,
+  createFakePublicKey,
+} from '../../../testing/net/virtual-identity.js';
 import { authFailureReasons } from '../types.js';
 import { encodeLinkMessage, LINK_PROTOCOL_VERSION, type LinkMessage } from './link-messages.js';
 import type { SignedHandshakeData } from './signed-handshake.js';
@@ -258,10 +262,16 @@ describe('identity proof verification', () => {
     const message: fc.Arbitrary<LinkMessage> = fc.oneof(
       fc.record({
         type: fc.constant('identity'),
+        ticket: fc.constant(createFakeTicket('eve')),
         publicKey: fc.constant(createFakePublicKey('b')),
         nonce: bytes(32),
       }),
-      fc.record({ type: fc.constant('identity'), publicKey: bytes(32), nonce: bytes(32) }),
+      fc.record({
+        type: fc.constant('identity'),
+        ticket: fc.constant(createFakeTicket('eve')),
+        publicKey: bytes(32),
+        nonce: bytes(32),
+      }),
       fc.record({
         type: fc.constant('proof'),
         signature: bytes(64),

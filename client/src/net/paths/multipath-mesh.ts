@@ -30,6 +30,7 @@ const EXTENDED_HEAD_START_MS = 2_000;
 export const UNUSED_RELAY_CLOSE_DELAY_MS = 5_000;
 const EPOCH_BYTES = 8;
 const OWNER = 'paths';
+const PROBLEMS_ON_EVERY_PATH = new Set<LinkInfo['problem']>(['too-many-violations', 'not-admitted']);
 const NO_LINK: LinkInfo = { state: 'closed', generation: 0, roundTripMs: null, problem: null };
 
 export type MultipathMeshOptions = {
@@ -164,7 +165,7 @@ export class MultipathMesh implements Mesh {
       scheduler: this.#options.scheduler,
       mayBeReplaced: (path) =>
         this.#options.hasRelay() &&
-        this.#meshes.get(path)?.links().get(id)?.problem !== 'too-many-violations',
+        !PROBLEMS_ON_EVERY_PATH.has(this.#meshes.get(path)?.links().get(id)?.problem ?? null),
       send: (path, lane, frame) => this.#meshes.get(path)?.send(id, lane, frame) ?? 'no-link',
       drop: (path, reason) => this.#meshes.get(path)?.drop(id, reason),
       isSilent: (path) => this.#meshes.get(path)?.stateOf(id) === 'silent',

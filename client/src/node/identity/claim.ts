@@ -83,9 +83,9 @@ export async function createIdentity(): Promise<UnclaimedIdentity> {
   return withKeys(await newKeys());
 }
 
-/** Creates a temporary identity for a page that only observes. It is never stored. */
-export async function createObserverIdentity(): Promise<UnclaimedIdentity> {
-  return withKeys(await generateKeys());
+/** Creates a temporary identity for a page that only observes. The same `seed` gives the same identity. */
+export async function createObserverIdentity(seed?: Uint8Array<ArrayBuffer>): Promise<UnclaimedIdentity> {
+  return withKeys(seed ? generateKeysWithRawSeed(seed) : await generateKeys());
 }
 
 async function newKeys(): Promise<StoredKeys> {

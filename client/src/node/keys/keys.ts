@@ -31,8 +31,7 @@ export async function generateKeys(): Promise<StoredKeys> {
  * Generates an Ed25519 key pair with the noble library. The private key is a raw seed, which can be stored
  * even in browsers that cannot store a `CryptoKey`.
  */
-export function generateKeysWithRawSeed(): StoredKeys {
-  const privateKey = crypto.getRandomValues(new Uint8Array(32));
+export function generateKeysWithRawSeed(privateKey = crypto.getRandomValues(new Uint8Array(32))): StoredKeys {
   return { privateKey, publicKey: ed25519.getPublicKey(privateKey).slice() };
 }
 

@@ -49,15 +49,10 @@ import {
 } from './async-commands.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
-import {
-  assertNameIsFree,
-  checkDisplayName,
-  checkLessonProgress,
-  checkVoters,
-  validatePresetsOrHiddenWord,
-} from './checks.js';
+import { checkLessonProgress, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
 import { RoomFaultsApi } from './faults.js';
 import { RoomGroupsApi } from './groups.js';
+import { createMembersApi } from './members.js';
 import type { startMonitoring } from './monitoring.js';
 import { buildNewRunEntry } from './new-run.js';
 import { RoomPollsApi } from './polls.js';
@@ -77,23 +72,7 @@ export class Quorate implements QuorateApi {
   readonly groups: GroupsApi = new RoomGroupsApi(this.#preconditions);
   readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#preconditions);
   readonly speed: QuorateApi['speed'] = { set: (speed, run) => this.#setSpeed(speed, run) };
-  readonly members: MembersApi = {
-    appoint: async (node) => {
-      const { tabs } = this.#preconditions.requireRoom().info();
-      if (tabs.some((tab) => tab.id === node && tab.watching))
-        throw new QuorateError('watching', 'An observer has no key to sign with.');
-      await this.#change({ kind: 'appoint', node: this.#preconditions.requireTab(node) });
-    },
-    dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#preconditions.requireTab(node) }),
-    rename: async (node, given) => {
-      const name = checkDisplayName(given);
-      assertNameIsFree(this.#preconditions.requireRoom().info().tabs, node, name);
-      await this.#change({ kind: 'rename', node: this.#preconditions.requireTab(node), name });
-    },
-    remove: async (node) => this.#change({ kind: 'remove', node: this.#preconditions.requireTab(node) }),
-    readmit: async (node) =>
-      this.#change({ kind: 'readmit', node: this.#preconditions.requireRemovedTab(node) }),
-  };
+  readonly members: MembersApi = createMembersApi(this.#preconditions);
   readonly #requests = new RoomRequests(this.#preconditions);
   /** The client for the screens, which explain a missing quorum themselves and keep waiting for the result. */
   readonly client: ClientApi = {

@@ -112,7 +112,7 @@ describe('a removed tab', () => {
     await sim.waitFor(members.remove(mia.id));
     sim.advanceUntil(() => mia.endReason === 'removed');
     const tryAgain = (): void => {
-      mia.close();
+      if (mia.isOpen) mia.close();
       mia.open();
     };
     tryAgain();

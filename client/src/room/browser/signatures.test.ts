@@ -1,3 +1,4 @@
+import { createFakeAdmission } from '../../../testing/net/virtual-identity.js';
 import { describe, expect, it } from 'vitest';
 import { deriveNodeId, generateKeys, signWithKeys } from '../../node/keys/index.js';
 import { createMeshIdentityProvider, createSigner } from './signatures.js';
@@ -9,7 +10,11 @@ async function identity() {
   const keys = await generateKeys();
   const { publicKey } = keys;
   const sign = (message: Uint8Array) => signWithKeys(keys, message);
-  return createMeshIdentityProvider(room, createSigner({ nodeId: deriveNodeId(publicKey), publicKey, sign }));
+  return createMeshIdentityProvider(
+    room,
+    createSigner({ nodeId: deriveNodeId(publicKey), publicKey, sign }),
+    createFakeAdmission('ada'),
+  );
 }
 
 describe('the identity provider for peer-to-peer links', () => {

@@ -36,9 +36,21 @@ export function createSigner({ nodeId, publicKey, sign }: Omit<UnclaimedIdentity
  * Wraps this tab's signing key in the interface that peer-to-peer connections use to authenticate each other
  * in one room.
  */
-export function createMeshIdentityProvider(room: string, { publicKey, sign }: Signer): MeshIdentityProvider {
+export function createMeshIdentityProvider(
+  room: string,
+  { publicKey, sign }: Signer,
+  admission: MeshIdentityProvider['admission'],
+): MeshIdentityProvider {
   const randomBytes = (length: number) => crypto.getRandomValues(new Uint8Array(length));
-  return { room, publicKey, nodeIdOf: deriveNodeId, randomBytes, sign, verify: verifySignatureWithCallback };
+  return {
+    room,
+    admission,
+    publicKey,
+    nodeIdOf: deriveNodeId,
+    randomBytes,
+    sign,
+    verify: verifySignatureWithCallback,
+  };
 }
 
 /**

@@ -36,7 +36,9 @@ test('the host can remove a student who floods it with requests to change settin
     flood({ kind: 'speed', speed: 0.5 }, 10);
     sim.advance(1);
     if (ms >= 30)
-      host.room.change({ kind: 'remove', node: eve.id }, (error) => outcomes.push(error?.code ?? 'ok'));
+      host.room.change({ kind: 'remove', nodes: [eve.id], holders: [] }, (error) =>
+        outcomes.push(error?.code ?? 'ok'),
+      );
   }
   sim.advance(500);
   expect(outcomes).toHaveLength(10);

@@ -83,7 +83,7 @@ function createRoom(fullMax = maxFullMeshSize) {
     }
   };
   const list = (): void => {
-    const members = present().map(({ id }) => ({ nodeId: id, name: id, watch: false }));
+    const members = present().map(({ id }) => ({ nodeId: id, name: id, watch: false, admittedMs: 1 }));
     for (const { reachability, links } of present()) {
       reachability.setMembers(members);
       links.update();

@@ -6,7 +6,6 @@ import type { DocumentChange } from './changes.js';
 import {
   findActiveRunForNode,
   maxDocumentSigners,
-  maxRemovedTabs,
   maxRenamedTabs,
   type RoomDocument,
   type RunEntry,
@@ -91,12 +90,11 @@ describe('applyDocumentChange', () => {
     for (const change of late) expect(codeOf(stopped, change), change.kind).toBe('not-running');
   });
 
-  test('enforces the limits on names, removed tabs, co-hosts and hidden words', () => {
+  test('enforces the limits on names, co-hosts and hidden words', () => {
     const many = (count: number, change: (n: number) => DocumentChange): DocumentChange[] =>
       Array.from({ length: count }, (_, n) => change(n));
     const cases: [number, (n: number) => DocumentChange][] = [
       [maxRenamedTabs, (n) => ({ kind: 'rename', node: node(n), name: `name ${n}` })],
-      [maxRemovedTabs, (n) => ({ kind: 'remove', node: node(n) })],
       [maxCoHosts, (n) => ({ kind: 'appoint', node: node(n) })],
       [maxHiddenWords, (n) => ({ kind: 'hideWord', word: `word ${n}` })],
     ];
@@ -109,13 +107,13 @@ describe('applyDocumentChange', () => {
 
   test('refuses to remove the host or a co-host from the room, or to make a removed tab a co-host', () => {
     const appointed = after([{ kind: 'appoint', node: node(1) }]);
-    expect(codeOf(appointed, { kind: 'remove', node: node(1) })).toBe('not-allowed');
-    expect(codeOf(appointed, { kind: 'remove', node: host.node })).toBe('not-allowed');
-    const removed = after([{ kind: 'remove', node: node(2) }], appointed);
+    expect(codeOf(appointed, { kind: 'remove', nodes: [node(1)], holders: [] })).toBe('not-allowed');
+    expect(codeOf(appointed, { kind: 'remove', nodes: [host.node], holders: [] })).toBe('not-allowed');
+    const removed = after([{ kind: 'remove', nodes: [node(2)], holders: [] }], appointed);
     expect(codeOf(removed, { kind: 'appoint', node: node(2) })).toBe('not-allowed');
-    const dismissed = after([{ kind: 'dismiss', node: node(1) }], removed);
+    const dismissed = after([{ kind: 'dismiss', node: node(1), holders: [] }], removed);
     expect(dismissed.charter.coHosts).toEqual([]);
-    expect(codeOf(dismissed, { kind: 'remove', node: node(1) })).toBeNull();
+    expect(codeOf(dismissed, { kind: 'remove', nodes: [node(1)], holders: [] })).toBeNull();
   });
 
   test('stops every run when the room ends and rejects later changes', () => {

@@ -2,6 +2,7 @@ import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core'
 import { maxFaults } from '@quorate/shared/faults';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import { applyAdmissionChange } from './admission-changes.js';
 import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import {
@@ -9,7 +10,6 @@ import {
   findActiveRun,
   listActiveRuns,
   maxDocumentSigners,
-  maxRemovedTabs,
   maxRenamedTabs,
   type RoomDocument,
   type RunEntry,
@@ -18,7 +18,7 @@ import {
   updateRun,
   upsertRun,
 } from './document.js';
-import { applyGroupChange, assertNoGroupWork, seat } from './group-changes.js';
+import { applyGroupChange, assertNoGroupWork } from './group-changes.js';
 import { addLessonRequest, replaceLesson } from './lesson.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
@@ -134,7 +134,9 @@ type SettingsChange = ChangeOf<
   | 'showWord'
   | 'rename'
   | 'remove'
-  | 'readmit'
+  | 'admit'
+  | 'lock'
+  | 'unlock'
   | 'end'
   | 'appoint'
   | 'dismiss'
@@ -155,17 +157,15 @@ function changeSettings(version: RoomDocumentVersion, change: SettingsChange): P
       return { hiddenWords: document.hiddenWords.filter((word) => word !== change.word) };
     case 'rename':
       return { names: renameTab(document, change.node, change.name) };
+    case 'lock':
+    case 'unlock':
     case 'remove':
-      return {
-        removed: removeTab(version, change.node),
-        groupWork: document.groupWork && seat(document.groupWork, { node: change.node, group: null }),
-      };
-    case 'readmit':
-      return { removed: document.removed.filter((node) => node !== change.node) };
+    case 'admit':
+    case 'dismiss':
+      return applyAdmissionChange(version, change);
     case 'end':
       return { ended: true, groupWork: null, runs: stopRuns(document.runs) };
     case 'appoint':
-    case 'dismiss':
       return {};
   }
 }
@@ -307,20 +307,6 @@ function renameTab({ names }: RoomDocument, node: NodeId, name: string): RoomDoc
   if (others.length >= maxRenamedTabs)
     throw new QuorateError('too-large', `At most ${maxRenamedTabs} tabs of a room can be renamed.`);
   return [...others, { node, name }];
-}
-
-function removeTab({ document, charter }: RoomDocumentVersion, node: NodeId): RoomDocument['removed'] {
-  const { removed, host } = document;
-  if (node === host || charter.coHosts.includes(node)) {
-    throw new QuorateError(
-      'not-allowed',
-      'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
-    );
-  }
-  if (removed.includes(node)) return removed;
-  if (removed.length >= maxRemovedTabs)
-    throw new QuorateError('too-large', `At most ${maxRemovedTabs} tabs can be removed from a room.`);
-  return [...removed, node];
 }
 
 function changeCoHosts(

@@ -1,7 +1,7 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { byzantineSpecSchema, maxFaults } from '@quorate/shared/faults';
 import { maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
-import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
+import { AdmissionRulesSchema, DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { pauseReasons } from '../../api/limits.js';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
@@ -34,6 +34,9 @@ const byzantineFields = {
   node: NodeIdSchema,
   strategies: byzantineSpecSchema.entries.strategies,
 };
+const MemberIdsSchema = v.pipe(AdmissionRulesSchema.entries.listed, v.readonly());
+/** The ticket holders that the signer knows. If the change starts an epoch, all other tickets expire. */
+const holders = MemberIdsSchema;
 const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
 
 /**
@@ -139,11 +142,13 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('showWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('rename'), node: NodeIdSchema, name: DisplayNameSchema }),
-  v.object({ kind: v.literal('remove'), node: NodeIdSchema }),
-  /** Allows a removed tab to join again. */
-  v.object({ kind: v.literal('readmit'), node: NodeIdSchema }),
+  v.object({ kind: v.literal('lock'), holders }),
+  v.object({ kind: v.literal('unlock') }),
+  v.object({ kind: v.literal('remove'), nodes: MemberIdsSchema, holders }),
+  /** Allows a tab to join although it was removed or the room is locked. */
+  v.object({ kind: v.literal('admit'), node: NodeIdSchema }),
   v.object({ kind: v.literal('appoint'), node: NodeIdSchema }),
-  v.object({ kind: v.literal('dismiss'), node: NodeIdSchema }),
+  v.object({ kind: v.literal('dismiss'), node: NodeIdSchema, holders }),
   v.object({ kind: v.literal('end') }),
 ]);
 export type DocumentChange = v.InferOutput<typeof DocumentChangeSchema>;

@@ -12,7 +12,6 @@ import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { Listeners } from '../../net/index.js';
 import { promisify } from '../api/async-commands.js';
 import type { DocumentChange } from './changes.js';
-import { getHostFingerprint } from './host-key.js';
 import { RoomDocumentReplica } from './room-replica.js';
 import {
   compareDocumentVersions,
@@ -47,7 +46,7 @@ beforeEach(() => {
   nowMs = 10_000;
 });
 
-function tab(signer: Signer | null, stored: RoomDocumentVersion | null, hostKey: string | null = null): Tab {
+function tab(signer: Signer | null, stored: RoomDocumentVersion | null): Tab {
   const refused: Refused[] = [];
   const versions: RoomDocumentVersion[] = [];
   const toBroadcast: RoomDocumentVersion[] = [];
@@ -58,7 +57,7 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null, hostKey:
     // Sign and verify asynchronously, as a browser does, so that operations can overlap.
     signer: signer && { ...signer, sign: (...given) => queueMicrotask(() => signer.sign(...given)) },
     verify: (...given) => queueMicrotask(() => verifyFakeSignature(...given)),
-    hostKey,
+    host: host.node,
     stored,
     changed: new Listeners(),
     dateMs: () => nowMs++,
@@ -191,26 +190,16 @@ describe('receiving document versions', () => {
     expect(student.replica.version?.document.version).toBe(11);
   });
 
-  test('rejects versions from a host other than the one named in the invite link', async () => {
-    const student = tab(jun, null, getHostFingerprint(host.node));
+  test('rejects versions from a host other than the one that admitted this tab', async () => {
+    const student = tab(jun, null);
     const otherHosts = signAsOtherHost(1);
     await deliver(student, 'p', otherHosts);
     expect(student.replica.version).toBeNull();
-    expect(student.replica.hasHostMismatch).toBe(true);
     expect(student.refused).toEqual([['p', 'other-host']]);
     await deliver(student, 'q', base);
     expect(student.replica.version?.digest).toBe(base.digest);
-    expect(student.replica.hasHostMismatch).toBe(false);
     await deliver(student, 'p', otherHosts);
     expect(student.replica.version?.digest).toBe(base.digest);
-  });
-
-  test('without an invite link, trusts only the first host that it sees', async () => {
-    const student = tab(jun, null);
-    await deliver(student, 'p', first);
-    await deliver(student, 'q', signAsOtherHost(99));
-    expect(student.replica.version?.digest).toBe(first.digest);
-    expect(student.refused).toEqual([['q', 'other-host']]);
   });
 });
 
@@ -237,7 +226,7 @@ describe('arbitrary delivery order', () => {
       two,
       signChange(base, jun, slower),
       signChange(two, host, { kind: 'setStudentPermissions', permissions: 'everything' }),
-      signChange(two, host, { kind: 'dismiss', node: ada.node }),
+      signChange(two, host, { kind: 'dismiss', node: ada.node, holders: [] }),
       signChange(two, jun, { kind: 'speed', speed: 0.125 }),
     ];
     const other = signAsOtherHost(1_000);
@@ -257,7 +246,7 @@ describe('arbitrary delivery order', () => {
     await fc.assert(
       fc.asyncProperty(offers, async (sequence) => {
         nowMs = 10_000;
-        const student = tab(eve, null, getHostFingerprint(host.node));
+        const student = tab(eve, null);
         let newest: RoomDocumentVersion | null = null;
         for (const { from, at } of sequence) {
           const before = student.replica.version;
@@ -302,7 +291,7 @@ describe('making a document change', () => {
     expect(byHost.replica.version?.document.speed).toBe(0.5);
     for (const wanted of [
       restrict,
-      { kind: 'remove', node: jun.node },
+      { kind: 'remove', nodes: [jun.node], holders: [] },
       { kind: 'rename', node: jun.node, name: 'x' },
       { kind: 'appoint', node: eve.node },
       { kind: 'end' },
@@ -312,7 +301,7 @@ describe('making a document change', () => {
 
   test.each([
     { kind: 'appoint', node: 'x'.repeat(26) },
-    { kind: 'dismiss', node: 'x'.repeat(26) },
+    { kind: 'dismiss', node: 'x'.repeat(26), holders: [] },
     { kind: 'end' },
   ] as const)('allows only the host to make a change of kind $kind', async (wanted) => {
     await expect(change(tab(ada, base), wanted)).rejects.toMatchObject({ code: 'not-host' });
@@ -383,7 +372,7 @@ describe('making a document change', () => {
 
   test('does not sign for a dismissed co-host, even if students have full permissions', async () => {
     const open = signChange(base, host, { kind: 'setStudentPermissions', permissions: 'everything' });
-    const dismissed = tab(ada, signChange(open, host, { kind: 'dismiss', node: ada.node }));
+    const dismissed = tab(ada, signChange(open, host, { kind: 'dismiss', node: ada.node, holders: [] }));
     await expect(change(dismissed, slower)).rejects.toMatchObject({ code: 'busy' });
   });
 
@@ -396,7 +385,11 @@ describe('making a document change', () => {
       .toMatchObject([{ kind: 'conflict', from: host.node }]);
     const dismissed = tab(ada, base);
     await change(dismissed, slower);
-    await deliver(dismissed, host.node, signChange(base, host, { kind: 'dismiss', node: ada.node }));
+    await deliver(
+      dismissed,
+      host.node,
+      signChange(base, host, { kind: 'dismiss', node: ada.node, holders: [] }),
+    );
     await expect
       .poll(() => dismissed.replica.rejectedUpdates)
       .toMatchObject([{ kind: 'conflict', from: host.node }]);

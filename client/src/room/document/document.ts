@@ -2,7 +2,13 @@ import { CounterSchema, minClusterSpeed, type NodeId, type RunId } from '@quorat
 import { byzantineBehaviourNames, faultSchema, maxFaults } from '@quorate/shared/faults';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
-import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
+import {
+  AdmissionRulesSchema,
+  DisplayNameSchema,
+  NodeIdSchema,
+  RoomCodeSchema,
+  RoomPolicySchema,
+} from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxVoters, pauseReasons } from '../../api/limits.js';
 import type { CurrentGroup, RoomInfo, SuggestedCommandValues } from '../../api/types.js';
@@ -101,8 +107,6 @@ export const studentPermissionLevels = ['nothing', 'own-node', 'everything'] as 
 
 /** Maximum number of tabs that the host and co-hosts can rename: one for each tab in a full room. */
 export const maxRenamedTabs = 128;
-/** Maximum number of tabs that can be removed from a room. */
-export const maxRemovedTabs = 128;
 /** Maximum number of signers whose changes are counted: the host, the co-hosts and some former co-hosts. */
 export const maxDocumentSigners = 16;
 
@@ -132,7 +136,8 @@ export const RoomDocumentSchema = v.object({
     v.array(v.object({ node: NodeIdSchema, name: DisplayNameSchema })),
     v.maxLength(maxRenamedTabs),
   ),
-  removed: v.pipe(v.array(NodeIdSchema), v.maxLength(maxRemovedTabs)),
+  admission: AdmissionRulesSchema,
+  removed: RoomPolicySchema.entries.removed,
   /** True if the host has ended the room permanently. */
   ended: v.boolean(),
   /** The speed at which future runs start. */
@@ -178,6 +183,7 @@ export function createRoomDocument(
     changes: [{ by: host, count: 1 }],
     studentPermissions: 'own-node',
     names: [],
+    admission: { locked: false, epoch: 0, listed: [], formerCoHosts: [] },
     removed: [],
     ended: false,
     speed: 1,

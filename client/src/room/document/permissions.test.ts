@@ -42,7 +42,9 @@ const notStudents: readonly DocumentChangeKind[] = [
   'showWord',
   'rename',
   'remove',
-  'readmit',
+  'admit',
+  'lock',
+  'unlock',
   'reveal',
   'endByzantine',
   'breakpointHit',
@@ -99,7 +101,7 @@ describe('permissions', () => {
       'not-host',
     );
     expect(checkDocumentChangePermission(permitted, ada.node, { kind: 'reveal', node: eve.node })).toBeNull();
-    const removed = signChange(permitted, host, { kind: 'remove', node: eve.node });
+    const removed = signChange(permitted, host, { kind: 'remove', nodes: [eve.node], holders: [] });
     expect(checkDocumentChangePermission(removed, eve.node, { kind: 'reveal', node: eve.node })).toBe(
       'not-host',
     );
@@ -109,7 +111,11 @@ describe('permissions', () => {
   });
 
   test('denies control to a removed tab even when students have full permissions', () => {
-    const removed = signChange(permit('everything'), host, { kind: 'remove', node: eve.node });
+    const removed = signChange(permit('everything'), host, {
+      kind: 'remove',
+      nodes: [eve.node],
+      holders: [],
+    });
     expect(checkControlPermission(removed, eve.node)).toBe('not-host');
   });
 

@@ -69,10 +69,6 @@ export class RoomDocuments {
     return this.workingGroups !== null || this.#options.dateMs() < this.#floodsUntilMs;
   }
 
-  get hasHostMismatch(): boolean {
-    return this.room.hasHostMismatch;
-  }
-
   isRemoved(node: NodeId): boolean {
     return isRemovedFromRoom(this.version, node);
   }

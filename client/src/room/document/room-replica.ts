@@ -13,11 +13,8 @@ import {
 
 export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
   readonly code: string;
-  /**
-   * A prefix of the host's id from the invite link. If null, this tab trusts the host that is named in the
-   * first room document it receives.
-   */
-  readonly hostKey: string | null;
+  /** The host whose room has admitted this tab. */
+  readonly host: NodeId;
   /** The verified version that this tab loaded from disk, if any. */
   readonly stored: RoomDocumentVersion | null;
 };
@@ -25,23 +22,15 @@ export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
 /** This tab's replica of the room document, which the host and co-hosts sign. */
 export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   readonly #code: string;
-  /** A prefix of the trusted host's id. If null, the first host seen is trusted. */
-  readonly #hostKey: string | null;
-  #hasSeenOtherHost = false;
+  readonly #host: NodeId;
 
   constructor(options: RoomDocumentReplicaOptions) {
-    const { self, stored, hostKey, code } = options;
-    // A removed tab may have been readmitted since, so discard its version and wait for one from the same
-    // host.
+    const { self, stored, host, code } = options;
+    // A removed tab may have been readmitted since, so discard its version and wait for a newer one.
     const wasRemoved = stored?.document.removed.includes(self) === true;
     super(options, wasRemoved ? null : stored);
     this.#code = code;
-    this.#hostKey = wasRemoved ? stored.document.host : hostKey;
-  }
-
-  /** True if the invite link named a host but the peers reached so far belong to another host's room. */
-  get hasHostMismatch(): boolean {
-    return this.#hasSeenOtherHost && this.version === null;
+    this.#host = host;
   }
 
   protected override compare = compareDocumentVersions;
@@ -54,12 +43,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   protected override decode(from: NodeId, signed: SignedDocument): RoomDocumentVersion | null {
     const version = decodeDocumentVersion(signed, this.#code);
     const { host } = version.document;
-    const isTrusted =
-      this.version === null
-        ? this.#hostKey === null || host.startsWith(this.#hostKey)
-        : host === this.version.document.host;
-    if (isTrusted) return version;
-    this.#hasSeenOtherHost = true;
+    if (host === this.#host) return version;
     this.refuse(from, 'other-host', `a room document from another host, ${host}`);
     return null;
   }

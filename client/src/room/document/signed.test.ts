@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { maxCounter } from '@quorate/shared/core';
-import { encodeValue } from '@quorate/shared/wire';
+import { encodePolicy, encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
@@ -17,6 +17,7 @@ import type { RoomDocument } from './document.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
+  extractPolicy,
   InvalidDocumentVersionError,
   type RoomDocumentVersion,
   type SignedDocument,
@@ -45,13 +46,16 @@ async function isAccepted(signed: SignedDocument): Promise<boolean> {
 
 /** Signs an arbitrary document, bypassing the checks that correct code performs. */
 function forge(base: RoomDocumentVersion, signer: Signer, document: Partial<RoomDocument>): SignedDocument {
-  const body = encodeValue({
-    charter: sha256(base.signed.charter),
-    document: { ...base.document, version: base.document.version + 1, ...document },
-  });
-  const tag = new TextEncoder().encode('quorate room document 1\n');
-  const signature = createFakeSignature(signer.publicKey, new Uint8Array([...tag, ...body]));
-  return { ...base.signed, body, key: signer.publicKey, signature };
+  const forged = { ...base.document, version: base.document.version + 1, ...document };
+  const body = encodeValue({ charter: sha256(base.signed.charter), document: forged });
+  const parts = { ...base.signed, body, key: signer.publicKey };
+  return {
+    ...parts,
+    signature: createFakeSignature(
+      signer.publicKey,
+      encodePolicy(extractPolicy(parts, base.charter, forged)),
+    ),
+  };
 }
 
 describe('version verification', () => {
@@ -75,7 +79,12 @@ describe('version verification', () => {
   });
 
   test('rejects a new version that is assembled from parts of valid versions', async () => {
-    const others = [first, appointed, byAda, signChange(byAda, host, { kind: 'dismiss', node: ada.node })];
+    const others = [
+      first,
+      appointed,
+      byAda,
+      signChange(byAda, host, { kind: 'dismiss', node: ada.node, holders: [] }),
+    ];
     const part = fc.constantFrom(...others);
     await fc.assert(
       fc.asyncProperty(part, part, part, part, part, async (a, b, c, d, e) => {
@@ -123,7 +132,7 @@ describe('version verification', () => {
 
 describe('compareDocumentVersions', () => {
   test('defines a total order, including concurrent versions', () => {
-    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node });
+    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node, holders: [] });
     const versions = [
       first,
       appointed,
@@ -158,7 +167,7 @@ describe('compareDocumentVersions', () => {
 
   test('a co-host cannot override their own dismissal by signing a higher version number', () => {
     const high = decodeDocumentVersion(forge(byAda, ada, { version: maxCounter }), testRoomCode);
-    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node });
+    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node, holders: [] });
     expect(compareDocumentVersions(dismissed, high)).toBeGreaterThan(0);
     const next = signChange(dismissed, host, { kind: 'speed', speed: 0.1 });
     expect(compareDocumentVersions(next, dismissed)).toBeGreaterThan(0);

@@ -1,14 +1,20 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { concatBytes } from '@noble/hashes/utils.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { CounterSchema, equalBytes, maxCounter, type NodeId, nextCounterValue } from '@quorate/shared/core';
 import {
-  CounterSchema,
-  compareIds,
-  equalBytes,
-  maxCounter,
-  type NodeId,
-  nextCounterValue,
-} from '@quorate/shared/core';
-import { decodeValue, encodeValue, NodeIdSchema, RoomCodeSchema, WireError } from '@quorate/shared/wire';
+  comparePolicies,
+  decodeValue,
+  encodeCharter,
+  encodePolicy,
+  encodeValue,
+  findPolicyProblem,
+  getPolicySignatures,
+  NodeIdSchema,
+  RoomCodeSchema,
+  type RoomPolicy,
+  signalingLimits,
+  WireError,
+} from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema } from './document.js';
@@ -30,7 +36,7 @@ const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
  * - The charter lists the host and co-hosts, and is signed by the host.
  * - The document refers to that charter, and is signed by the host or a co-host.
  *
- * The signatures cover the transmitted bytes, so verification does not depend on how a tab decodes them.
+ * The second signature covers the document's `RoomPolicy`, which contains the digest of the transmitted bytes.
  */
 export const SignedDocumentSchema = v.object({
   charter: bytesUpTo(4_096),
@@ -43,7 +49,7 @@ export const SignedDocumentSchema = v.object({
 });
 export type SignedDocument = v.InferOutput<typeof SignedDocumentSchema>;
 
-export const maxCoHosts = 8;
+export const { maxCoHosts } = signalingLimits;
 
 const CharterSchema = v.object({
   code: RoomCodeSchema,
@@ -60,36 +66,14 @@ const BodySchema = v.object({
    * combined with another charter.
    */
   charter: bytesOf(32),
-  document: v.pipe(v.unknown(), v.transform(upgradeDocument), RoomDocumentSchema),
+  document: RoomDocumentSchema,
 });
-
-const LegacyDocumentSchema = v.looseObject({
-  pace: v.number(),
-  runs: v.array(v.looseObject({ pace: v.number() })),
-});
-
-/**
- * Converts a document that Quorate 1.0 signed, in which `speed` is named `pace` and groups' runs are
- * listed. Those runs are stopped. Returns any other value
- * unchanged. Tabs store and forward the signed bytes, so the old name remains until the room's next change.
- */
-function upgradeDocument(document: unknown): unknown {
-  if (!v.is(LegacyDocumentSchema, document)) return document;
-  return {
-    ...document,
-    speed: document.pace,
-    runs: document.runs.map((run) => ({
-      ...run,
-      speed: run.pace,
-      ...(run['group'] ? { running: false } : {}),
-    })),
-  };
-}
 
 export type RoomDocumentVersion = {
   readonly signed: SignedDocument;
   readonly charter: HostSignedCoHostList;
   readonly document: RoomDocument;
+  readonly policy: RoomPolicy;
   readonly signer: NodeId;
   /** The digest of the document's bytes, as a string. */
   readonly digest: string;
@@ -122,11 +106,30 @@ export class InvalidDocumentVersionError extends Error {
   override readonly name = 'InvalidDocumentVersionError';
 }
 
-/**
- * Domain separation tags, which prevent a signature on one kind of statement from being used as another kind.
- */
-const charterTag = new TextEncoder().encode('quorate room charter 1\n');
-const documentTag = new TextEncoder().encode('quorate room document 1\n');
+/** Extracts the policy, without its signature, from the parts of a version. */
+export function extractPolicy(
+  { charterSignature, body, key }: Omit<SignedDocument, 'signature'>,
+  charter: HostSignedCoHostList,
+  { code, host, version, changedAtMs, ended, admission, removed }: RoomDocument,
+): Omit<RoomPolicy, 'signature'> {
+  return {
+    code,
+    host,
+    charter: {
+      version: charter.version,
+      key: bytesToHex(charter.key),
+      coHosts: charter.coHosts,
+      signature: bytesToHex(charterSignature),
+    },
+    version,
+    changedAtMs,
+    ended,
+    admission,
+    removed,
+    digest: bytesToHex(sha256(body)),
+    key: bytesToHex(key),
+  };
+}
 
 /**
  * Decodes a version and checks its format, its room and that its signer is authorised. Throws
@@ -136,19 +139,14 @@ export function decodeDocumentVersion(signed: SignedDocument, code: string): Roo
   const charter = parsePart(CharterSchema, signed.charter, 'charter');
   const body = parsePart(BodySchema, signed.body, 'document');
   const { document } = body;
-  const signer = deriveNodeId(signed.key);
-  const host = deriveNodeId(charter.key);
   if (document.code !== code || charter.code !== code)
     throw new InvalidDocumentVersionError('it belongs to another room');
-  if (document.host !== host) throw new InvalidDocumentVersionError('its charter belongs to another host');
   if (!equalBytes(body.charter, sha256(signed.charter)))
     throw new InvalidDocumentVersionError('it is bound to another charter');
-  if (signer !== host && !charter.coHosts.includes(signer))
-    throw new InvalidDocumentVersionError('its signer is neither the host nor a co-host');
-  if (document.ended && signer !== host)
-    throw new InvalidDocumentVersionError('only the host can end a room');
-  if (document.removed.includes(host)) throw new InvalidDocumentVersionError('it removes the host');
-  return { signed, charter, document, signer, digest: sha256(signed.body).join() };
+  const policy = { ...extractPolicy(signed, charter, document), signature: bytesToHex(signed.signature) };
+  const problem = findPolicyProblem(policy);
+  if (problem !== null) throw new InvalidDocumentVersionError(problem);
+  return { signed, charter, document, policy, signer: deriveNodeId(signed.key), digest: policy.digest };
 }
 
 /**
@@ -156,14 +154,12 @@ export function decodeDocumentVersion(signed: SignedDocument, code: string): Roo
  * signer's on the document.
  */
 export function verifyDocumentSignatures(
-  { signed, charter }: RoomDocumentVersion,
+  { policy }: Pick<RoomDocumentVersion, 'policy'>,
   verify: SignatureVerifier,
   done: (isValid: boolean) => void,
 ): void {
-  verify(charter.key, concatBytes(charterTag, signed.charter), signed.charterSignature, (isValid) => {
-    if (!isValid) return done(false);
-    verify(signed.key, concatBytes(documentTag, signed.body), signed.signature, done);
-  });
+  const [ofCharter, ofPolicy] = getPolicySignatures(policy);
+  verify(...ofCharter, (isValid) => (isValid ? verify(...ofPolicy, done) : done(false)));
 }
 
 /** Signs a room's first version as its host. Calls `done` with null if signing fails. */
@@ -189,7 +185,7 @@ export function signNextDocumentVersion(
   // A co-host can sign any version number. If numbers get too high, the host restarts them under a new
   // charter.
   const mustRenumber = document.version > maxCounter / 2 && signer.node === document.host;
-  if (isSame && !mustRenumber) return signDocument(signer, base.signed, document, done);
+  if (isSame && !mustRenumber) return signDocument(signer, base.charter, base.signed, document, done);
   const version = nextCounterValue(base.charter.version);
   const first = mustRenumber ? { ...document, version: 1 } : document;
   signAll(signer, { ...base.charter, version, coHosts: [...coHosts] }, first, done);
@@ -198,20 +194,9 @@ export function signNextDocumentVersion(
 /**
  * Orders two versions of a room's document. Returns a positive number if `a` takes precedence, and 0 only if
  * they are identical.
- *
- * The criteria, in order: ending the room, a newer co-host list, a higher version number, being signed by the
- * host, and a higher signer id.
  */
 export function compareDocumentVersions(a: RoomDocumentVersion, b: RoomDocumentVersion): number {
-  return (
-    Number(a.document.ended) - Number(b.document.ended) ||
-    a.charter.version - b.charter.version ||
-    a.document.version - b.document.version ||
-    Number(a.signer === a.document.host) - Number(b.signer === b.document.host) ||
-    compareIds(a.signer, b.signer) ||
-    a.document.changedAtMs - b.document.changedAtMs ||
-    compareIds(a.digest, b.digest)
-  );
+  return comparePolicies(a.policy, b.policy);
 }
 
 type SignedCharter = Pick<SignedDocument, 'charter' | 'charterSignature'>;
@@ -223,23 +208,24 @@ function signAll(
   done: OnSigned,
 ): void {
   const bytes = encodeValue(charter);
-  signer.sign(concatBytes(charterTag, bytes), (signature) => {
+  signer.sign(encodeCharter(charter.code, charter), (signature) => {
     if (signature === null) return done(null);
-    signDocument(signer, { charter: bytes, charterSignature: signature.slice() }, document, done);
+    signDocument(signer, charter, { charter: bytes, charterSignature: signature.slice() }, document, done);
   });
 }
 
 function signDocument(
   signer: Signer,
+  coHostList: HostSignedCoHostList,
   { charter, charterSignature }: SignedCharter,
   document: RoomDocument,
   done: OnSigned,
 ): void {
   const body = encodeValue({ charter: sha256(charter), document });
-  signer.sign(concatBytes(documentTag, body), (signature) => {
+  const parts = { charter, charterSignature, body, key: signer.publicKey };
+  signer.sign(encodePolicy(extractPolicy(parts, coHostList, document)), (signature) => {
     if (signature === null) return done(null);
-    const signed = { charter, charterSignature, body, key: signer.publicKey, signature: signature.slice() };
-    done(decodeOwnVersion(signed, document.code));
+    done(decodeOwnVersion({ ...parts, signature: signature.slice() }, document.code));
   });
 }
 

@@ -9,7 +9,7 @@ import { RoomLinks } from './room-links.js';
 import { RoomTopology } from './room-topology.js';
 
 const id = (name: string | number): NodeId => `tab${name}`.padEnd(26, 'a');
-const member = (node: NodeId) => ({ nodeId: node, name: node, watch: false });
+const member = (node: NodeId) => ({ nodeId: node, name: node, watch: false, admittedMs: 1 });
 
 /** Creates one tab's `RoomLinks` on a fake mesh that only records requests. */
 function roomLinks() {
@@ -245,7 +245,7 @@ describe('on-demand links for commands', () => {
 
 test('does not treat a removed tab as present even if the server and other tabs list it', () => {
   const { links, reachability, setMembers, linked, removed, reportedLinks, of } = roomLinks();
-  setMembers([id(0), id(1), id(2)].map((nodeId) => ({ nodeId, name: nodeId, watch: false })));
+  setMembers([id(0), id(1), id(2)].map((nodeId) => ({ nodeId, name: nodeId, watch: false, admittedMs: 1 })));
   linked.add(id(0));
   reportedLinks.set(id(0), [id(1)]);
   links.update();

@@ -315,18 +315,18 @@ describe('Byzantine commands', () => {
     });
 
     test('when one is removed from the room, the other stops colluding until it is readmitted', () => {
-      version = signChange(version, host, { kind: 'remove', node: mia.node });
+      version = signChange(version, host, { kind: 'remove', nodes: [mia.node], holders: [] });
       lost.add(mia.node);
       controllerOf(host).follow(version.document);
       expect(applied).toEqual(['eve pbft correct']);
-      version = signChange(version, host, { kind: 'readmit', node: mia.node });
+      version = signChange(version, host, { kind: 'admit', node: mia.node });
       lost.clear();
       controllerOf(mia).refreshCollusion();
       expect(colludersOf(eve)).toEqual(['eve', 'mia']);
     });
 
     test('when one is removed from the room, the other stops colluding even if the host reloads', () => {
-      version = signChange(version, host, { kind: 'remove', node: mia.node });
+      version = signChange(version, host, { kind: 'remove', nodes: [mia.node], holders: [] });
       tabs.delete(mia.node);
       openTab(host);
       controllerOf(eve).refreshCollusion();
@@ -378,7 +378,7 @@ describe('Byzantine commands', () => {
     version = signChange(version, host, { kind: 'setStudentPermissions', permissions: 'everything' });
     makeByzantine(host, ada, 'silent');
     makeByzantine(ada, mia, 'random');
-    version = signChange(version, host, { kind: 'dismiss', node: ada.node });
+    version = signChange(version, host, { kind: 'dismiss', node: ada.node, holders: [] });
     applied = [];
     expect(endAll(ada)).toBe('ok');
     expect(applied).toEqual([]);
@@ -444,7 +444,7 @@ describe('conflicting commands from two tabs', () => {
     tabs.delete(eve.node);
     end(ada, eve);
     makeByzantine(ada, mia, 'random');
-    version = signChange(version, host, { kind: 'dismiss', node: ada.node });
+    version = signChange(version, host, { kind: 'dismiss', node: ada.node, holders: [] });
     openTab(eve);
     controllerOf(ada).linkUp(eve.node);
     expect(seenBy(eve)).toEqual(['eve silent']);

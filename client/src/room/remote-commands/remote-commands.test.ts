@@ -66,7 +66,7 @@ function openTab(
     self,
     signer,
     verify: check,
-    hostKey: null,
+    host: host.node,
     stored: version,
     changed: new Listeners(),
     dateMs: () => 3_000,

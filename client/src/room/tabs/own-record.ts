@@ -35,7 +35,7 @@ export type OwnRecordDependencies = {
   readonly isHidden: () => boolean;
   readonly mesh: Pick<Mesh, 'links'>;
   readonly changed: Listeners<[]>;
-  readonly document: Pick<RoomDocuments, 'version' | 'ownRun' | 'hasHostMismatch' | 'groupOf' | 'isRemoved'>;
+  readonly document: Pick<RoomDocuments, 'version' | 'ownRun' | 'groupOf' | 'isRemoved'>;
   readonly roster: Roster;
   readonly reachability: Pick<
     Reachability,
@@ -153,9 +153,9 @@ export class OwnRecord {
     return new Set([...reachability.peers].filter((peer) => reachability.isInScope(peer)));
   }
 
-  /** False if this page only observes or has joined the wrong room. */
+  /** False if this page only observes. */
   get #canTakePart(): boolean {
-    return this.#context.publicKey !== null && !this.#context.document.hasHostMismatch;
+    return this.#context.publicKey !== null;
   }
 
   /** True if other tabs depend on learning of each new link promptly. */

@@ -23,7 +23,6 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
     document: {
       version: null,
       ownRun: null,
-      hasHostMismatch: false,
       groupOf: () => null,
       isRemoved: () => false,
     },

@@ -68,6 +68,10 @@ export class Reachability {
     );
   }
 
+  get members(): readonly Member[] {
+    return this.#members;
+  }
+
   get hasMemberList(): boolean {
     return this.#members.length > 0;
   }
@@ -137,7 +141,8 @@ export class Reachability {
   /** Returns whether a tab is known to be open although the latest link to it, or attempt at one, has failed. */
   hasFailedLink(node: NodeId): boolean {
     if (this.peers.has(node) || !this.isConfirmed(node)) return false;
-    return unreachableProblems.has(this.#context.mesh.links().get(node)?.problem ?? null);
+    const problem = this.#context.mesh.links().get(node)?.problem ?? null;
+    return problem === 'no-answer' || unreachableProblems.has(problem);
   }
 
   /** Returns whether a tab works in a group and is open, but cannot be reached directly or through other tabs. */

@@ -43,7 +43,24 @@ export const joining: typeof joiningText.value = {
     `다른 탭이 아직 ${name} 노드를 쓰고 있을 수 있습니다. ${seconds}초 안에 응답이 없으면 이 탭이 이어받습니다.`,
   takenOver: '이 탭이 절전 상태인 동안 다른 탭이 노드를 이어받았습니다. 그 탭을 사용하세요.',
   slow: '평소보다 오래 걸려 계속 기다리는 중입니다… 변화가 없으면 다른 탭을 닫고 새로고침하세요.',
-  noServer: '서버가 응답하지 않아 다시 시도하는 중입니다… 네트워크 연결과 서버가 켜져 있는지 확인하세요.',
+  obstacles: {
+    unreachable: {
+      title: '들어가는 중',
+      text: '서버가 응답하지 않아 다시 시도하는 중입니다… 네트워크 연결과 서버가 켜져 있는지 확인하세요.',
+    },
+    'room-locked': {
+      title: '방이 잠겨 있습니다',
+      text: '호스트에게 잠금을 풀어 달라고 하세요. 이 페이지를 열어 두면 자동으로 들어갑니다.',
+    },
+    'host-away': {
+      title: '호스트를 기다리는 중',
+      text: '호스트의 탭이 열려 있어야 입장할 수 있습니다. 이 페이지를 열어 두면 자동으로 들어갑니다.',
+    },
+    'other-host': {
+      title: '호스트 키가 다릅니다',
+      text: '서버가 연결해 준 방의 호스트가 링크의 호스트와 다릅니다. 호스트에게 링크를 다시 받으세요. 올바른 방이 나타나면 자동으로 들어갑니다.',
+    },
+  },
 };
 
 export const errorPage: typeof errorPageText.value = {
@@ -55,10 +72,6 @@ export const errorPage: typeof errorPageText.value = {
   home: '첫 화면으로',
   retry: '다시 시도',
   openNew: '새 방 열기',
-  hostMismatch: '호스트 키가 다릅니다',
-  hostMismatchText: (code) =>
-    `서버가 연결해 준 ${code} 방의 호스트가 링크의 호스트와 달라서 들어가지 않았습니다.`,
-  hostMismatchAdvice: '호스트에게 링크를 다시 받으세요. 올바른 방이 나타나면 자동으로 들어갑니다.',
   endedAt: (time) =>
     `${time}에 종료되었습니다. 이 페이지가 열려 있는 동안, 다시 들어오는 탭에 이 사실을 알립니다.`,
   typed: (code) => `입력한 코드: “${code}”. 코드는 maple-otter-42처럼 단어 두 개와 숫자입니다.`,

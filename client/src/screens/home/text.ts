@@ -43,7 +43,24 @@ export const joiningText = defineText('joining', {
     `Another tab may still be running ${name}. If it does not respond within ${seconds} s, this tab takes over.`,
   takenOver: 'Another tab took over this node while this tab was asleep. Use that tab.',
   slow: 'This is taking longer than usual. Still waiting… If nothing happens, close other tabs and reload.',
-  noServer: 'The server is not responding. Still trying… Check your network, and that the server is running.',
+  obstacles: {
+    unreachable: {
+      title: 'Joining',
+      text: 'The server is not responding. Still trying… Check your network, and that the server is running.',
+    },
+    'room-locked': {
+      title: 'This room is locked',
+      text: 'Ask the host to unlock it. Keep this page open, and you will join automatically.',
+    },
+    'host-away': {
+      title: 'Waiting for the host',
+      text: 'The host’s tab must be open to admit you. Keep this page open, and you will join automatically.',
+    },
+    'other-host': {
+      title: 'Host key mismatch',
+      text: 'The server offered a room whose host differs from the one in your link. Ask the host for the link again. If the real room appears, this page joins it.',
+    },
+  },
 });
 
 export const errorPageText = defineText('errorPage', {
@@ -55,10 +72,6 @@ export const errorPageText = defineText('errorPage', {
   home: 'Home page',
   retry: 'Try again',
   openNew: 'Open a new room',
-  hostMismatch: 'Host key mismatch',
-  hostMismatchText: (code: string) =>
-    `For ${code}, the server offered a room whose host differs from the one in your link. This tab has not joined it.`,
-  hostMismatchAdvice: 'Ask the host for the link again. If the real room appears, this page joins it.',
   endedAt: (time: string) =>
     `It ended on ${time}. While this page is open, it notifies every tab that rejoins.`,
   typed: (code: string) => `You entered “${code}”. A code is two words and a number, like maple-otter-42.`,

@@ -1,0 +1,60 @@
+import { NodeIdSchema, type Ticket } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
+import { type SignalingClient, SignalingError } from '../../net/index.js';
+import type { UnclaimedIdentity } from '../../node/index.js';
+import { signTicket } from '../../room/admission/issue-ticket.js';
+import { createNodeIdOwnershipProver, createSigner } from '../../room/browser/signatures.js';
+import type { RoomDocument } from '../../room/document/document.js';
+import { type RoomDocumentVersion, signFirstDocumentVersion } from '../../room/document/signed.js';
+import type { Room } from '../../room/index.js';
+import { createFailureLogger } from '../../room/tools/done.js';
+
+/* The parts of a connection that only the host and co-hosts need. They are not in a student's first download. */
+
+export { issueTicket } from '../../room/admission/issue-ticket.js';
+
+/** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */
+export async function createHost(
+  signaling: SignalingClient,
+  createIdentity: () => Promise<UnclaimedIdentity>,
+): Promise<{ readonly identity: UnclaimedIdentity; readonly code: string }> {
+  for (;;) {
+    const identity = await createIdentity();
+    signaling.setProver(createNodeIdOwnershipProver(identity));
+    try {
+      return { identity, code: await signaling.open(identity.nodeId) };
+    } catch (error) {
+      if (!(error instanceof SignalingError && error.code === 'code-taken')) throw error;
+    }
+  }
+}
+
+/** Signs a new room's first document, and the host's own ticket. */
+export async function signNewRoom(
+  identity: UnclaimedIdentity,
+  name: string,
+  document: RoomDocument,
+): Promise<{ readonly version: RoomDocumentVersion; readonly ticket: Ticket }> {
+  const signer = createSigner(identity);
+  const member = { nodeId: identity.nodeId, name, watch: false, admittedMs: document.changedAtMs };
+  const version = await requireSigned<RoomDocumentVersion>((done) =>
+    signFirstDocumentVersion(signer, document, done),
+  );
+  return { version, ticket: await requireSigned((done) => signTicket(signer, version.policy, member, done)) };
+}
+
+async function requireSigned<Signed>(sign: (done: (signed: Signed | null) => void) => void): Promise<Signed> {
+  const signed = await new Promise(sign);
+  if (signed === null)
+    throw new QuorateError('internal', 'The browser could not create a signature. Reload this tab.');
+  return signed;
+}
+
+/** Lets a projector page or an extra node of this browser into the locked room. `node` is the id that it has sent. */
+export function admitOwnPage(room: Room, node: unknown): void {
+  const { admission, removed } = room.admission.policy;
+  if (!v.is(NodeIdSchema, node) || !admission.locked || [...admission.listed, ...removed].includes(node))
+    return;
+  room.change({ kind: 'admit', node }, createFailureLogger('A page of this browser was not admitted'));
+}

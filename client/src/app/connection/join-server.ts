@@ -1,0 +1,119 @@
+import type { Credentials, RoomPolicy, Ticket } from '@quorate/shared/wire';
+import { type SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
+import { createNodeIdOwnershipProver, verifySignatureWithCallback } from '../../room/browser/signatures.js';
+import { Admission, verifyPolicy } from '../../room/index.js';
+import type { JoinObstacle } from '../../stores/connection.js';
+import { isExtraTab } from '../../ui/platform/extra-tabs.js';
+import type { LocalMember } from './browser-room.js';
+
+const retryMs = 1_000;
+
+type JoinOptions = {
+  readonly signaling: SignalingClient;
+  readonly member: LocalMember;
+  /** The host's fingerprint from the invitation link, if there is one. */
+  readonly hostKey: string | null;
+  /** The ticket and the verified policy from an earlier visit. */
+  readonly ticket: Ticket | null;
+  readonly policy: RoomPolicy | null;
+  readonly onWaiting: (obstacle: JoinObstacle) => void;
+};
+
+/**
+ * Opens the channel on which the pages that a teacher has opened ask to be let into a locked room. Only pages of the
+ * same browser profile can use it. Returns null if the browser has no such channels.
+ */
+export function openOwnPagesChannel(code: string): BroadcastChannel | null {
+  return typeof BroadcastChannel === 'undefined' ? null : new BroadcastChannel(`quorate own pages ${code}`);
+}
+
+/**
+ * Joins a room on the signaling server, and applies for a ticket unless the stored one is valid. An applicant waits
+ * for as long as the room is locked or has no host. A tab with a ticket continues without the server if necessary.
+ */
+export async function joinServer(options: JoinOptions): Promise<Admission> {
+  const { signaling, member, policy } = options;
+  let { ticket } = options;
+  let hasFoundRoom = false;
+  signaling.setProver(createNodeIdOwnershipProver(member.identity));
+  for (;;) {
+    try {
+      if (ticket !== null && policy !== null) return await join(options, { ticket, policy }, true);
+      return await join(options, await apply(options), false);
+    } catch (error) {
+      if (!(error instanceof SignalingError)) throw error;
+      if (error.code === 'ticket-revoked' && ticket !== null) {
+        ticket = null;
+        continue;
+      }
+      const obstacle = toObstacle(error, hasFoundRoom);
+      options.onWaiting(obstacle);
+      if (obstacle === 'unreachable') signaling.extendTimeouts();
+      else hasFoundRoom = true;
+      if (obstacle === 'room-locked' && (member.claim === null || isExtraTab())) {
+        const channel = openOwnPagesChannel(member.code);
+        channel?.postMessage(member.nodeId);
+        channel?.close();
+      }
+      // Asking for an unknown room counts as guessing, which the server allows every three seconds.
+      await new Promise((resolve) =>
+        setTimeout(resolve, error.code === 'unknown-room' ? 4 * retryMs : retryMs),
+      );
+    }
+  }
+}
+
+/** Returns what an applicant is waiting for after this error. Throws the error if waiting would not help. */
+function toObstacle(error: SignalingError, hasFoundRoom: boolean): JoinObstacle {
+  const { code } = error;
+  if (code === 'unreachable' || code === 'room-locked' || code === 'host-away' || code === 'other-host')
+    return code;
+  // The host's tab is flooded with applications, or has signed a ticket under outdated rules.
+  if (code === 'member-busy' || code === 'ticket-revoked') return 'host-away';
+  // The server has restarted, and no member has recreated the room yet.
+  if (hasFoundRoom && (code === 'unknown-room' || code === 'internal')) return 'host-away';
+  throw error;
+}
+
+function isAuthentic(policy: RoomPolicy): Promise<boolean> {
+  return new Promise((resolve) => verifyPolicy(policy, verifySignatureWithCallback, resolve));
+}
+
+async function apply({ signaling, member, ...known }: JoinOptions): Promise<Credentials> {
+  const { code, nodeId, name, claim } = member;
+  const hostKey = known.policy?.host ?? known.hostKey;
+  const { ticket, policy } = await signaling.apply({ code, hostKey, nodeId, name, watch: claim === null });
+  const isExpected =
+    ticket.nodeId === nodeId && policy.code === code && policy.host.startsWith(hostKey ?? '');
+  if (isExpected && (await isAuthentic(policy))) return { ticket, policy };
+  throw new SignalingError('other-host', 'The server offered the room of another host.');
+}
+
+async function join(
+  { signaling, policy }: JoinOptions,
+  credentials: Credentials,
+  isStored: boolean,
+): Promise<Admission> {
+  const admission = new Admission(credentials, verifySignatureWithCallback);
+  if (policy !== null) admission.adopt(policy);
+  // Only the server can show that a removed tab has been readmitted.
+  const mayContinueOffline = isStored && !admission.isRevoked(admission.ticket);
+  let offered = Promise.resolve();
+  const unsubscribe = signaling.onPolicy((newer) => {
+    offered = new Promise((resolve) => admission.offer(newer, resolve));
+  });
+  admission.onChange(() => signaling.presentPolicy());
+  try {
+    await signaling.join(admission, mayContinueOffline);
+  } catch (error) {
+    if (!(mayContinueOffline && error instanceof SignalingError && transientErrorCodes.has(error.code))) {
+      unsubscribe();
+      throw error;
+    }
+  }
+  await offered;
+  if (!admission.isRevoked(admission.ticket)) return admission;
+  unsubscribe();
+  await signaling.leave();
+  throw new SignalingError('ticket-revoked', 'The ticket was revoked while this tab was joining.');
+}

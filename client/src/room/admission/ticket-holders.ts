@@ -1,0 +1,87 @@
+import { CounterSchema, type NodeId } from '@quorate/shared/core';
+import {
+  findAdmissionRefusal,
+  isListed,
+  type Member,
+  MemberSchema,
+  signalingLimits,
+} from '@quorate/shared/wire';
+import * as v from 'valibot';
+import type { RoomDocuments } from '../document/room-documents.js';
+import type { Roster } from '../tabs/roster.js';
+import type { Admission } from './admission.js';
+
+/** The ticket holders that a host or co-host has seen, each with the epoch in which it last saw them. */
+export const StoredHoldersSchema = v.array(v.object({ ...MemberSchema.entries, epoch: CounterSchema }));
+export type StoredHolders = v.InferOutput<typeof StoredHoldersSchema>;
+
+export type TicketHoldersDependencies = {
+  readonly admission: Admission;
+  readonly roster: Pick<Roster, 'list'>;
+  readonly document: Pick<RoomDocuments, 'version'>;
+};
+
+/** The host's or a co-host's list of everyone who holds a valid ticket, whether or not they have ever connected. */
+export class TicketHolders {
+  readonly #context: TicketHoldersDependencies;
+  #seen: StoredHolders;
+
+  constructor(context: TicketHoldersDependencies, stored: StoredHolders) {
+    this.#context = context;
+    this.#seen = stored;
+  }
+
+  /** The holders that this tab has admitted or has seen on the server. Removed ones are kept for their names. */
+  get seen(): StoredHolders {
+    return this.#seen;
+  }
+
+  /** Records members that hold a valid ticket now. Returns whether any of them was new. */
+  add(members: readonly Member[]): boolean {
+    const { removed, admission } = this.#context.admission.policy;
+    const kept = this.#seen.filter((holder) => this.#isValid(holder) || removed.includes(holder.nodeId));
+    const known = new Set(kept.map(({ nodeId }) => nodeId));
+    const added = members
+      .filter(({ nodeId }) => !known.has(nodeId))
+      .map((member) => ({ ...member, epoch: admission.epoch }));
+    this.#seen = [...kept, ...added].slice(0, 2 * signalingLimits.maxMembers);
+    return added.length > 0;
+  }
+
+  /** Returns the holders in order of admission. A holder that only the room document names has `admittedMs` 0. */
+  list(): Member[] {
+    const { admission, document } = this.#context;
+    const { listed, epoch } = admission.policy.admission;
+    const seated = document.version?.document.groupWork?.groups.flatMap(({ members }) => members) ?? [];
+    const all = [
+      ...[...listed, ...seated].map((nodeId) => ({
+        nodeId,
+        name: nodeId.slice(0, 6),
+        watch: false,
+        admittedMs: 0,
+        epoch,
+      })),
+      ...this.#seen,
+      admission.ticket,
+    ];
+    const byId = new Map(
+      all.filter((holder) => this.#isValid(holder)).map((holder) => [holder.nodeId, holder]),
+    );
+    return [...byId.values()].sort((a, b) => a.admittedMs - b.admittedMs);
+  }
+
+  /** Returns the holders whose tickets a new epoch keeps valid. */
+  listIds(): NodeId[] {
+    return this.list()
+      .slice(0, signalingLimits.maxMembers)
+      .map(({ nodeId }) => nodeId);
+  }
+
+  #isValid({ nodeId, epoch }: StoredHolders[number]): boolean {
+    const { policy } = this.#context.admission;
+    return (
+      findAdmissionRefusal(policy, nodeId) === null &&
+      (epoch >= policy.admission.epoch || isListed(policy, nodeId))
+    );
+  }
+}

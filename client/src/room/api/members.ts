@@ -1,0 +1,58 @@
+import { QuorateError } from '../../api/error.js';
+import type { MemberInfo, MembersApi } from '../../api/types.js';
+import type { DocumentChange } from '../document/changes.js';
+import { createPermissionDeniedError } from '../document/permissions.js';
+import type { Room } from '../room.js';
+import { changeRoomDocument } from './async-commands.js';
+import { assertNameIsFree, checkDisplayName } from './checks.js';
+import type { RoomApiPreconditions } from './preconditions.js';
+
+/** Implements `window.quorate.members`. */
+export function createMembersApi(preconditions: RoomApiPreconditions): MembersApi {
+  const change = (given: DocumentChange) => changeRoomDocument(preconditions.requireRoom(), given);
+  const requireSigner = (): Room => {
+    const room = preconditions.requireRoom();
+    if (!room.isSigner) throw createPermissionDeniedError();
+    return room;
+  };
+  const listHolders = () => requireSigner().holders.listIds();
+  return {
+    list: () => listMembers(requireSigner()),
+    lock: async () => change({ kind: 'lock', holders: listHolders() }),
+    unlock: async () => change({ kind: 'unlock' }),
+    appoint: async (node) => {
+      const { tabs } = preconditions.requireRoom().info();
+      if (tabs.some((tab) => tab.id === node && tab.watching))
+        throw new QuorateError('watching', 'A watch-only page cannot be a co-host.');
+      await change({ kind: 'appoint', node: preconditions.requireTab(node) });
+    },
+    dismiss: async (node) =>
+      change({ kind: 'dismiss', node: preconditions.requireTab(node), holders: listHolders() }),
+    rename: async (node, given) => {
+      const name = checkDisplayName(given);
+      assertNameIsFree(preconditions.requireRoom().info().tabs, node, name);
+      await change({ kind: 'rename', node: preconditions.requireTab(node), name });
+    },
+    remove: async (given) => {
+      const known = new Set(
+        requireSigner()
+          .holders.list()
+          .map(({ nodeId }) => nodeId),
+      );
+      const nodes = [given].flat().map((node) => (known.has(node) ? node : preconditions.requireTab(node)));
+      await change({ kind: 'remove', nodes, holders: listHolders() });
+    },
+    readmit: async (node) => change({ kind: 'admit', node: preconditions.requireRemovedTab(node) }),
+  };
+}
+
+function listMembers(room: Room): MemberInfo[] {
+  const names = new Map(room.info().tabs.map(({ id, name }) => [id, name]));
+  return room.holders.list().map(({ nodeId: id, name, watch, admittedMs }) => ({
+    id,
+    name: names.get(id) ?? name,
+    watching: watch,
+    admittedMs: admittedMs === 0 ? null : admittedMs,
+    connected: room.reachability.isPresent(id),
+  }));
+}

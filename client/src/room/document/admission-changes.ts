@@ -1,0 +1,82 @@
+import { type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/shared/wire';
+import { QuorateError } from '../../api/error.js';
+import type { DocumentChange } from './changes.js';
+import { listActiveRuns, type RoomDocument } from './document.js';
+import { seat } from './group-changes.js';
+import type { RoomDocumentVersion } from './signed.js';
+
+const { maxMembers, maxFormerCoHosts } = signalingLimits;
+
+type AdmissionChange = Extract<DocumentChange, { kind: 'lock' | 'unlock' | 'remove' | 'admit' | 'dismiss' }>;
+
+/** Returns the fields of the room document that a change of the admission rules replaces. */
+export function applyAdmissionChange(
+  version: RoomDocumentVersion,
+  change: AdmissionChange,
+): Partial<RoomDocument> {
+  const { document, charter } = version;
+  const { admission, removed } = document;
+  switch (change.kind) {
+    case 'lock':
+      return { admission: { ...startEpoch(admission, change.holders, removed), locked: true } };
+    case 'unlock':
+      return { admission: { ...admission, locked: false } };
+    case 'remove':
+      return removeMembers(version, change.nodes, change.holders);
+    case 'admit': {
+      const listed = union(admission.listed, [change.node]);
+      if (listed.length > maxMembers) throw new QuorateError('room-full', 'The room is full.');
+      return { admission: { ...admission, listed }, removed: without(removed, [change.node]) };
+    }
+    case 'dismiss': {
+      if (!charter.coHosts.includes(change.node)) return {};
+      const formerCoHosts = union(admission.formerCoHosts, [change.node]).slice(-maxFormerCoHosts);
+      return { admission: { ...startEpoch(admission, change.holders, removed), formerCoHosts } };
+    }
+  }
+}
+
+/** Returns rules under which all existing tickets expire, except those of the listed members and of `holders`. */
+function startEpoch(
+  rules: AdmissionRules,
+  holders: readonly NodeId[],
+  removed: readonly NodeId[],
+): AdmissionRules {
+  const listed = without(union(rules.listed, holders), removed).slice(0, maxMembers);
+  return { ...rules, epoch: nextCounterValue(rules.epoch), listed };
+}
+
+function removeMembers(
+  { document, policy }: RoomDocumentVersion,
+  nodes: readonly NodeId[],
+  holders: readonly NodeId[],
+): Partial<RoomDocument> {
+  if (nodes.some((node) => isHostOrCoHost(policy, node)))
+    throw new QuorateError(
+      'not-allowed',
+      'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
+    );
+  const { admission } = document;
+  const removed = union(document.removed, nodes);
+  const groupWork =
+    document.groupWork && nodes.reduce((work, node) => seat(work, { node, group: null }), document.groupWork);
+  if (removed.length <= maxMembers)
+    return { groupWork, removed, admission: { ...admission, listed: without(admission.listed, nodes) } };
+  // The new epoch keeps the forgotten members' tickets revoked. The active run must still discount its servers.
+  const servers = listActiveRuns(document).flatMap((run) => run.servers);
+  const forgotten = without(removed, servers).slice(0, removed.length - maxMembers);
+  return {
+    groupWork,
+    removed: without(removed, forgotten),
+    admission: startEpoch(admission, holders, removed),
+  };
+}
+
+function union(a: readonly NodeId[], b: readonly NodeId[]): NodeId[] {
+  return [...new Set([...a, ...b])];
+}
+
+function without(nodes: readonly NodeId[], excluded: readonly NodeId[]): NodeId[] {
+  return nodes.filter((node) => !excluded.includes(node));
+}

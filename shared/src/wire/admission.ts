@@ -1,0 +1,123 @@
+import { concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { compareIds, type NodeId } from '../core/index.js';
+import { deriveNodeId } from './node-id.js';
+import type { RoomPolicy, Ticket } from './signaling.js';
+import { encodeValue } from './value.js';
+
+/* The admission rules that both the tabs and the signaling server apply. See client/src/room/admission. */
+
+/** An Ed25519 signature that the caller must verify. */
+export type SignatureCheck = readonly [publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array];
+export type UnsignedTicket = Omit<Ticket, 'issuer' | 'signature'>;
+type RoomId = Pick<RoomPolicy, 'code' | 'host'>;
+
+/** The domain separation tag prevents a signature on one kind of statement from being used for another kind. */
+function encodeStatement(kind: string, content: readonly unknown[]): Uint8Array {
+  return concatBytes(utf8ToBytes(`quorate room ${kind} 2\n`), encodeValue(content));
+}
+
+function deriveNodeIdFromHex(key: string): NodeId {
+  return deriveNodeId(hexToBytes(key));
+}
+
+/** Returns the bytes that a ticket's issuer signs. */
+export function encodeTicket({ code, host }: RoomId, ticket: UnsignedTicket): Uint8Array {
+  const { nodeId, name, watch, admittedMs, epoch } = ticket;
+  return encodeStatement('ticket', [code, host, nodeId, name, watch, admittedMs, epoch]);
+}
+
+/** Returns the bytes that the host signs to appoint the co-hosts. */
+export function encodeCharter(
+  code: string,
+  { version, coHosts }: Pick<RoomPolicy['charter'], 'version' | 'coHosts'>,
+): Uint8Array {
+  return encodeStatement('charter', [code, version, coHosts]);
+}
+
+/** Returns the bytes that the host or a co-host signs for a version of the room document. */
+export function encodePolicy(policy: Omit<RoomPolicy, 'signature'>): Uint8Array {
+  const { code, host, version, changedAtMs, digest } = policy;
+  return encodeStatement('policy', [code, host, version, changedAtMs, digest, listRules(policy)]);
+}
+
+function listRules({ charter, ended, removed, admission }: Omit<RoomPolicy, 'signature'>): unknown[] {
+  const { locked, epoch, listed, formerCoHosts } = admission;
+  return [charter.version, charter.coHosts, ended, removed, locked, epoch, listed, formerCoHosts];
+}
+
+export function getTicketSignature(room: RoomId, ticket: Ticket): SignatureCheck {
+  return [hexToBytes(ticket.issuer), encodeTicket(room, ticket), hexToBytes(ticket.signature)];
+}
+
+export function getPolicySignatures(policy: RoomPolicy): [SignatureCheck, SignatureCheck] {
+  const { code, charter, key, signature } = policy;
+  return [
+    [hexToBytes(charter.key), encodeCharter(code, charter), hexToBytes(charter.signature)],
+    [hexToBytes(key), encodePolicy(policy), hexToBytes(signature)],
+  ];
+}
+
+/** Returns why a policy exceeds its signer's authority, or null if it does not. Signatures are not verified. */
+export function findPolicyProblem(policy: RoomPolicy): string | null {
+  const { host, charter, key, ended, removed } = policy;
+  if (deriveNodeIdFromHex(charter.key) !== host) return 'its charter belongs to another host';
+  if (!isHostOrCoHost(policy, deriveNodeIdFromHex(key)))
+    return 'its signer is neither the host nor a co-host';
+  if (ended && key !== charter.key) return 'only the host can end a room';
+  return removed.includes(host) ? 'it removes the host' : null;
+}
+
+/**
+ * Orders two policies of a room. Returns a positive number if `a` takes precedence, and 0 only for the same
+ * version. The criteria, in order: ending the room, a newer co-host list, a higher version number, being signed
+ * by the host, and a higher signer id.
+ */
+export function comparePolicies(a: RoomPolicy, b: RoomPolicy): number {
+  return (
+    Number(a.ended) - Number(b.ended) ||
+    a.charter.version - b.charter.version ||
+    a.version - b.version ||
+    Number(a.key === a.charter.key) - Number(b.key === b.charter.key) ||
+    (a.key === b.key ? 0 : compareIds(deriveNodeIdFromHex(a.key), deriveNodeIdFromHex(b.key))) ||
+    a.changedAtMs - b.changedAtMs ||
+    compareIds(a.digest, b.digest)
+  );
+}
+
+/** Returns whether two policies admit the same tabs. Most changes to the room document do not affect that. */
+export function haveSameRules(a: RoomPolicy, b: RoomPolicy): boolean {
+  return JSON.stringify(listRules(a)) === JSON.stringify(listRules(b));
+}
+
+export function isHostOrCoHost({ host, charter }: RoomPolicy, node: NodeId): boolean {
+  return node === host || charter.coHosts.includes(node);
+}
+
+/** Returns the tabs whose signature can be on a valid ticket. */
+export function listIssuers({ host, charter, admission }: RoomPolicy): NodeId[] {
+  return [host, ...charter.coHosts, ...admission.formerCoHosts];
+}
+
+/** Returns whether a tab's membership is independent of the lock and the epoch. */
+export function isListed(policy: RoomPolicy, node: NodeId): boolean {
+  return isHostOrCoHost(policy, node) || policy.admission.listed.includes(node);
+}
+
+/** Returns whether a policy rejects a ticket. The ticket's signature is not verified. */
+export function isTicketRevoked(policy: RoomPolicy, { nodeId, epoch, issuer: key }: Ticket): boolean {
+  const { host, charter, admission, removed } = policy;
+  if (removed.includes(nodeId)) return true;
+  const issuer = key === charter.key ? host : deriveNodeIdFromHex(key);
+  if (isListed(policy, nodeId)) return !listIssuers(policy).includes(issuer);
+  return admission.locked || epoch < admission.epoch || !isHostOrCoHost(policy, issuer);
+}
+
+/** Returns why a policy allows no new ticket for a tab, or null if it allows one. */
+export function findAdmissionRefusal(
+  policy: RoomPolicy,
+  node: NodeId,
+): 'ended' | 'removed' | 'room-locked' | null {
+  if (policy.ended) return 'ended';
+  if (policy.removed.includes(node)) return 'removed';
+  return policy.admission.locked && !isListed(policy, node) ? 'room-locked' : null;
+}

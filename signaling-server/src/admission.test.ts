@@ -1,0 +1,211 @@
+import { TestMember } from '@quorate/shared/testing/member';
+import type { AdmissionRules } from '@quorate/shared/wire';
+import { describe, expect, it } from 'vitest';
+import { deriveRoomCode } from './rooms/codes.js';
+import {
+  flushServerEvents,
+  openRoom,
+  openTab,
+  readMetric,
+  retryUntilPasses,
+  startServer,
+  type TestTab,
+} from './testing/tabs.js';
+
+const ok = { ok: true };
+const refusal = (code: string) => ({ ok: false, error: { code } });
+const rules = (change: Partial<AdmissionRules>) => ({
+  admission: { locked: false, epoch: 1, listed: [], formerCoHosts: [], ...change },
+});
+const waitUntilDisconnected = ({ socket }: TestTab) =>
+  retryUntilPasses(() => expect(socket.connected).toBe(false));
+
+/** Opens Kim's room with Ada and Eve in it. Jun is connected to the server but has not applied. */
+async function openClass(options?: Parameters<typeof startServer>[0]) {
+  const server = await startServer(options);
+  const { code, tabs } = await openRoom(server, 'kim', 'ada', 'eve');
+  const [kim, ada, eve] = tabs;
+  return { server, code, kim, ada, eve, jun: await openTab(server, 'jun') };
+}
+
+describe('joining', () => {
+  it('requires a ticket that the host has signed for this room, key and name', async () => {
+    const { kim, eve, jun } = await openClass();
+    const { policy, ticket } = kim.key.admit(kim.credentials.policy, jun.key.applicant);
+    const ofOtherRoom = kim.key.admit({ ...policy, host: eve.nodeId }, jun.key.applicant).ticket;
+    const altered = [
+      { name: 'ada' },
+      { admittedMs: 0 },
+      { epoch: 9 },
+      { watch: true },
+      { issuer: 'f'.repeat(64) },
+    ];
+    for (const change of [...altered, ofOtherRoom])
+      expect(await jun.joinWith({ policy, ticket: { ...ticket, ...change } })).toMatchObject(
+        refusal('bad-ticket'),
+      );
+    expect(await jun.joinWith(eve.key.admit(policy, jun.key.applicant))).toMatchObject(
+      refusal('ticket-revoked'),
+    );
+    expect(await jun.joinWith({ policy, ticket })).toMatchObject(ok);
+  });
+
+  it('does not let anyone appear as the absent host, even with its ticket and an earlier proof', async () => {
+    const { code, kim, jun } = await openClass();
+    await kim.request('leave', {});
+    const noPoint = { publicKey: 'f'.repeat(64), signature: '0'.repeat(128) };
+    for (const proof of [jun.key.prove(jun.socket.id), kim.key.prove(kim.socket.id), noPoint]) {
+      expect(await jun.request('join', { ...kim.credentials, proof })).toMatchObject(refusal('bad-proof'));
+      expect(await jun.apply(code, { nodeId: kim.nodeId, proof })).toMatchObject(refusal('bad-proof'));
+    }
+  });
+
+  it.each(['kim', 'ada'] as const)(
+    'gives %s back the place that a newcomer has taken in a full room',
+    async (name) => {
+      const room = await openClass({ limits: { maxMembers: 3 } });
+      const { code, kim, jun } = room;
+      await room[name].request('leave', {});
+      expect(await jun.joinWith(kim.key.admit(kim.credentials.policy, jun.key.applicant))).toMatchObject(ok);
+      expect(await room[name].join(code)).toMatchObject({
+        members: [{ name: 'kim' }, { name: 'ada' }, { name: 'eve' }],
+      });
+      await waitUntilDisconnected(jun);
+      expect(await (await openTab(room.server, 'jun')).joinWith(jun.credentials)).toMatchObject(
+        refusal('room-full'),
+      );
+    },
+  );
+});
+
+describe('an applicant', () => {
+  it('occupies no place and cannot reach a member', async () => {
+    const { server, code, ada, jun } = await openClass();
+    expect(await jun.apply(code)).toMatchObject(ok);
+    expect(await jun.signal(ada.nodeId)).toMatchObject(refusal('not-in-room'));
+    expect(await readMetric(server, 'quorate_members')).toBe(3);
+    expect(ada.applicants).toEqual([]);
+  });
+
+  it('does not reach the host of a locked room, and is admitted once it is unlocked', async () => {
+    const { code, kim, ada, eve, jun } = await openClass();
+    const listed = [ada.nodeId, eve.nodeId];
+    await kim.changePolicy(rules({ locked: true, listed }));
+    expect(await jun.join(code)).toMatchObject(refusal('room-locked'));
+    expect(kim.applicants).toHaveLength(2);
+    await kim.changePolicy(rules({ listed }));
+    expect(await jun.join(code)).toMatchObject({ members: { length: 4 } });
+  });
+
+  it('is admitted by a co-host if the host does not respond', async () => {
+    const { code, kim, ada, jun } = await openClass();
+    await kim.changePolicy({ charter: kim.key.signCharter(code, 2, [ada.nodeId]) });
+    kim.socket.off('applicant');
+    expect(await jun.join(code)).toMatchObject(ok);
+    expect(jun.credentials.ticket.issuer).toBe(ada.key.publicKey);
+  });
+
+  it('cannot flood the host, or keep a member from returning', async () => {
+    const { server, code, kim, ada, jun } = await openClass({
+      limits: { maxApplications: 5, messageWindowMs: 600_000 },
+    });
+    for (let i = 0; i < 20; i++) await jun.apply(code);
+    expect(kim.applicants).toHaveLength(5);
+    expect(await (await openTab(server, 'ada')).joinWith(ada.credentials)).toMatchObject(ok);
+  });
+});
+
+describe('a policy', () => {
+  it('disconnects a removed member, sends it the evidence and frees its place, whoever presents it', async () => {
+    const { server, code, kim, ada, eve, jun } = await openClass({ limits: { maxMembers: 3 } });
+    expect(await jun.join(code)).toMatchObject(refusal('room-full'));
+    const before = eve.credentials;
+    await ada.request('policy', kim.key.signPolicy(before.policy, { removed: [eve.nodeId] }));
+    await waitUntilDisconnected(eve);
+    expect(eve.credentials.policy.removed).toEqual([eve.nodeId]);
+    await ada.request('policy', before.policy);
+    const again = await openTab(server, 'eve');
+    expect(await again.joinWith(before)).toMatchObject(refusal('ticket-revoked'));
+    expect(await again.apply(code)).toMatchObject(refusal('removed'));
+    expect(await jun.join(code)).toMatchObject(ok);
+  });
+
+  it('is rejected if a student has signed or altered it', async () => {
+    const { code, kim, ada, eve } = await openClass();
+    const { policy } = kim.credentials;
+    const next = kim.key.signPolicy(policy);
+    const changes = [
+      { removed: [ada.nodeId] },
+      { ended: true },
+      { version: 9 },
+      rules({}),
+      rules({ epoch: 0, locked: true }),
+      rules({ epoch: 0, listed: [eve.nodeId] }),
+      rules({ epoch: 0, formerCoHosts: [eve.nodeId] }),
+    ];
+    for (const forged of [
+      eve.key.signPolicy(policy),
+      eve.key.signPolicy(policy, { charter: eve.key.signCharter(code, 2, [eve.nodeId]) }),
+      eve.key.signPolicy(policy, { charter: { ...policy.charter, coHosts: [eve.nodeId] } }),
+      ...changes.map((change) => ({ ...next, ...change })),
+    ])
+      expect(await eve.request('policy', forged)).toMatchObject(refusal('bad-ticket'));
+    expect(await eve.request('policy', next)).toEqual(ok);
+  });
+
+  it('of a dismissed co-host has no effect, and only listed members keep the tickets that it has issued', async () => {
+    const { server, code, kim, eve, jun } = await openClass();
+    await kim.changePolicy({ charter: kim.key.signCharter(code, 2, [eve.nodeId]) });
+    const { policy } = kim.credentials;
+    const dismissal = rules({ listed: [eve.nodeId, jun.nodeId], formerCoHosts: [eve.nodeId] });
+    await kim.changePolicy({ charter: kim.key.signCharter(code, 3, []), ...dismissal });
+    const usurped = eve.key.signPolicy(policy, { version: 99, ...rules({ epoch: 99 }) });
+    const mal = await openTab(server, 'mal');
+    expect(await mal.joinWith(eve.key.admit(usurped, mal.key.applicant))).toMatchObject(
+      refusal('ticket-revoked'),
+    );
+    expect(await jun.joinWith(eve.key.admit(policy, jun.key.applicant))).toMatchObject(ok);
+  });
+});
+
+describe('after a restart with the host away', () => {
+  it('evicts a removed member that returned first as soon as a student returns', async () => {
+    const { code, kim, ada, eve } = await openClass();
+    const before = eve.credentials;
+    await kim.changePolicy({ removed: [eve.nodeId] });
+    await flushServerEvents(ada);
+    const server = await startServer({ limits: { maxMembers: 1 } });
+    const eveAgain = await openTab(server, 'eve');
+    expect(await eveAgain.joinWith(before)).toMatchObject({ code });
+    expect(await (await openTab(server, 'ada')).joinWith(ada.credentials)).toMatchObject({
+      members: [{ name: 'ada' }],
+    });
+    await waitUntilDisconnected(eveAgain);
+  });
+
+  it('refuses to recreate the room under another host’s key', async () => {
+    const eve = await openTab(await startServer(), 'eve');
+    const code = deriveRoomCode(new TestMember('kim').nodeId);
+    expect(await eve.joinWith(eve.key.createRoom(code))).toMatchObject(refusal('bad-ticket'));
+  });
+
+  it('keeps the room apart from that of a host who has found a key with the same code', async () => {
+    const { code, tabs } = await openRoom(await startServer(), 'host4722', 'ada');
+    const server = await startServer();
+    const [squatter, kim, ada, jun] = [
+      await openTab(server, 'host7163'),
+      await openTab(server, 'host4722'),
+      await openTab(server, 'ada'),
+      await openTab(server, 'jun'),
+    ];
+    expect(await squatter.open()).toMatchObject({ code });
+    expect(await kim.open()).toMatchObject(refusal('code-taken'));
+    const link = { hostKey: kim.nodeId.slice(0, 16) };
+    expect(await jun.join(code, link)).toMatchObject(refusal('other-host'));
+    expect(await ada.joinWith(tabs[1].credentials)).toMatchObject({ members: [{ name: 'ada' }] });
+    await kim.joinWith(tabs[0].credentials);
+    expect(await jun.join(code)).toMatchObject(refusal('ambiguous-code'));
+    expect(await jun.join(code, link)).toMatchObject({ members: { length: 3 } });
+    expect(squatter.applicants).toEqual([]);
+  });
+});

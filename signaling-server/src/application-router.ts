@@ -1,0 +1,68 @@
+import { randomUUID } from 'node:crypto';
+import { type AdmissionDecision, AdmissionDecisionSchema, type Applicant } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import type { RoomRegistry } from './rooms/rooms.js';
+import type { ConnectedClient, Room } from './rooms/state.js';
+import type { ApplicationMessage, ServerCluster } from './server-cluster/cluster-messages.js';
+
+/** How long the first issuer has before the others are asked too. Its tab may be frozen. */
+const headStartMs = 1000;
+/** How long an applicant waits for a decision. With `attemptDelayMs`, it stays below the client's timeout. */
+const decisionTimeoutMs = 4000;
+
+type OnDecision = (decision: AdmissionDecision) => void;
+
+/** Forwards applications to the tabs of a room's host and co-hosts, on whichever server they are. */
+export class ApplicationRouter {
+  /** The undecided applications of local clients. A connection has at most one, because its requests are queued. */
+  readonly #pending = new Map<string, OnDecision>();
+
+  constructor(
+    private readonly rooms: RoomRegistry,
+    private readonly cluster: ServerCluster,
+  ) {}
+
+  /** Resolves to the first decision of an issuer, or to `host-away` if there is none in time. */
+  ask({ host, policy, memberships }: Room, applicant: Applicant): Promise<AdmissionDecision> {
+    const [first, ...others] = [host, ...policy.charter.coHosts].filter((issuer) => memberships.has(issuer));
+    if (first === undefined) return Promise.resolve('host-away');
+    const id = randomUUID();
+    return new Promise((resolve) => {
+      const decide: OnDecision = (decision) => {
+        for (const timer of timers) clearTimeout(timer);
+        this.#pending.delete(id);
+        resolve(decision);
+      };
+      const send = (issuer: string): void => {
+        const location = memberships.get(issuer)?.location;
+        if (typeof location === 'object') askIssuer(location, applicant, decide);
+        else this.cluster.broadcast({ kind: 'application', id, host, issuer, applicant });
+      };
+      const timers = [
+        setTimeout(() => others.forEach(send), headStartMs).unref(),
+        setTimeout(() => decide('host-away'), decisionTimeoutMs).unref(),
+      ];
+      this.#pending.set(id, decide);
+      send(first);
+    });
+  }
+
+  /** Handles an application or a decision from another server. */
+  receive(message: ApplicationMessage): void {
+    const { id } = message;
+    if (message.kind === 'decision') return this.#pending.get(id)?.(message.decision);
+    const location = this.rooms.find(message.host)?.memberships.get(message.issuer)?.location;
+    if (typeof location === 'object')
+      askIssuer(location, message.applicant, (decision) =>
+        this.cluster.broadcast({ kind: 'decision', id, decision }),
+      );
+  }
+}
+
+/** Calls `done` only if the issuer replies in time with a well-formed decision. */
+function askIssuer({ socket }: ConnectedClient, applicant: Applicant, done: OnDecision): void {
+  socket.timeout(decisionTimeoutMs).emit('applicant', applicant, (_timeout, reply: unknown) => {
+    const decision = v.safeParse(AdmissionDecisionSchema, reply, { abortEarly: true });
+    if (decision.success) done(decision.output);
+  });
+}
