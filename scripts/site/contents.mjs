@@ -42,7 +42,7 @@ export const sidebar = [
     files: [
       'docs/architecture.md',
       'CONTRIBUTING.md',
-      ...inDocs('testing', 'benchmarks', 'dependencies', 'roadmap'),
+      ...inDocs('quotas', 'testing', 'benchmarks', 'dependencies', 'roadmap'),
     ],
   },
 ];

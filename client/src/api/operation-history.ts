@@ -45,7 +45,13 @@ export class OperationHistory {
       if (outcome === 'not-taken' || isUntrackedRead(outcome)) this.#remove(op);
       else if (outcome === 'unknown') this.#add(op, command, 'info', written);
       // A full store rejects the command regardless of its condition, so the checker learns nothing from it.
-      else if (!outcome.ok) this.#add(op, command, outcome.reason === 'full' ? 'info' : 'fail', written);
+      else if (!outcome.ok)
+        this.#add(
+          op,
+          command,
+          ['full', 'quota-exceeded'].includes(outcome.reason) ? 'info' : 'fail',
+          written,
+        );
       else this.#add(op, command, 'ok', foundValue(outcome) ?? written);
     };
   }
@@ -81,7 +87,7 @@ export class OperationHistory {
  * or sequentially named entry (as in ZooKeeper), because the checker cannot model those.
  */
 export function toCheckableCommand(command: Command): BasicStoreCommand | null {
-  if (command.op === 'watch') return null;
+  if (command.op === 'watch' || (command.op === 'list' && command.after !== undefined)) return null;
   if (command.op !== 'create') return command;
   const { path, value, ephemeral, sequential } = command;
   return ephemeral || sequential ? null : { op: 'put', path, value, ifVersion: 0 };
@@ -91,10 +97,11 @@ const sequentialPath = /\d{10}$/;
 
 /**
  * Returns true if a read returned an ephemeral or sequentially named store entry. Writes of such entries are
- * not recorded in the history, so their reads must not be either.
+ * not recorded in the history, so their reads must not be either. Nor can the checker use a partial list.
  */
 function isUntrackedRead(outcome: CommandResult | 'unknown'): boolean {
-  if (typeof outcome === 'string' || !outcome.ok || outcome.op !== 'get') return false;
+  if (typeof outcome === 'string' || !outcome.ok) return false;
+  if (outcome.op !== 'get') return 'hasMore' in outcome;
   return outcome.owner !== undefined || sequentialPath.test(outcome.path);
 }
 

@@ -6,7 +6,7 @@ export const requestErrorMessages = {
   crashed: 'This node crashed before the reply arrived.',
   stopped: 'The run was stopped before the reply arrived.',
   timeout: 'The request timed out. Check that a majority is reachable.',
-  busy: 'Too many commands are in progress. Wait for some to complete.',
+  busy: 'This tab has submitted too many commands at once. Wait a moment, then try again.',
   'session-expired': 'This session has expired.',
   'too-large': 'The command is too large.',
   'bad-command': 'The store rejected the command.',

@@ -1,3 +1,4 @@
+import type { QuotaOverrun } from '@quorate/shared/core';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import type { ByzantineNodeInfo, NodeInfo } from './cluster.js';
 import type { CurrentGroup, GroupWork } from './groups.js';
@@ -8,6 +9,9 @@ import type { PollInfo } from './polls.js';
 
 /** Which nodes' traces a page displays: none, its own node's, or those of all nodes in the run in view. */
 export type TraceScope = 'nothing' | 'own' | 'run';
+
+/** A member that has exceeded a quota according to `reporters`. Unless `isCertain`, a modified tab could have faked it. */
+export type QuotaReport = QuotaOverrun & { readonly reporters: readonly string[] };
 
 /** What the local tab knows about one tab in the room. */
 export type TabInfo = NodeInfo & {
@@ -149,6 +153,8 @@ export type RoomInfo = {
   /** The version number of the room's shared settings, or 0 until this tab has received them. */
   readonly version: number;
   readonly rejectedUpdates: readonly RejectedRoomUpdate[];
+  /** The quotas that members have recently exceeded, the most credible first. Only the host and co-hosts see them. */
+  readonly quotaReports: readonly QuotaReport[];
   /** The most recent peer authentication failures, oldest first. */
   readonly authFailures: readonly AuthFailure[];
   readonly server: 'online' | 'connecting' | 'offline';

@@ -49,6 +49,7 @@ function createIdleNode(
       onTrace: () => undefined,
       onSummary: (...details) => reported.push(details),
       onCrash: () => onCrash(nodeHandle),
+      onQuotaExceeded: (overrun) => reported.push([overrun]),
       onViolation: (...details) => reported.push(details),
     },
     createWorker: (events) => {

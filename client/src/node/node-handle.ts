@@ -1,4 +1,4 @@
-import type { AdminAction, NodeId, RunId } from '@quorate/shared/core';
+import type { AdminAction, NodeId, QuotaOverrun, RunId } from '@quorate/shared/core';
 import type { BreakpointHit, ManualStep, ManualStepError, RequestResult } from '@quorate/shared/runtime';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../net/index.js';
@@ -61,6 +61,7 @@ export type NodeListener = {
    * crash.
    */
   onCrash(reason: string): void;
+  onQuotaExceeded(overrun: QuotaOverrun): void;
   onViolation(from: NodeId, code: WireErrorCode, reason: string): void;
 };
 
@@ -335,6 +336,8 @@ export class NodeHandle {
         return listener.onSummary(message);
       case 'failed':
         return this.#fail(message);
+      case 'quotaExceeded':
+        return listener.onQuotaExceeded(message.overrun);
       case 'violation':
         return listener.onViolation(message.from, message.code, message.reason);
     }

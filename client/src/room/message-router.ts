@@ -46,6 +46,9 @@ export class MessageRouter {
     controlPlane.onLinkChange((peer, isUp, hasLeft) => this.#linkChanged(peer, isUp, hasLeft));
     controlPlane.onRefused((by, refusal) => this.#receiveRefusal(by, refusal));
     controlPlane.onBadMessage(logBadMessage);
+    const { self, quotas, commands, quotaReports } = components;
+    quotas.exceeded.add((overrun) => quotaReports.add(self, overrun));
+    commands.onOverrunReport((reporter, overrun) => quotaReports.add(reporter, overrun));
     components.groupSync.onMet((peer) => this.#greetGroupPeer(peer));
     tunnels.onMessage((from, message) => this.#receive(from, message));
     tunnels.onTunnelChange((peer) => this.#tunnelChanged(peer));

@@ -5,11 +5,14 @@ import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
 import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
 import { DataPlane } from './data-plane/data-plane.js';
+import { getRoomRole } from './document/permissions.js';
 import { RoomDocuments } from './document/room-documents.js';
 import { GroupReports } from './groups/group-reports.js';
 import { GroupSync } from './groups/group-sync.js';
 import { RoomLinks } from './links/room-links.js';
 import { RoomTopology } from './links/room-topology.js';
+import { QuotaReports } from './quotas/quota-reports.js';
+import { RoomQuotas } from './quotas/room-quotas.js';
 import { ByzantineController } from './remote-commands/byzantine-controller.js';
 import { PollAnswers } from './remote-commands/poll-answers.js';
 import { RemoteCommands } from './remote-commands/remote-commands.js';
@@ -47,8 +50,9 @@ export function createRoomComponents(options: RoomOptions) {
   const document = new RoomDocuments(replicaOptions, options.groups.document);
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
+  const quotas = new RoomQuotas(scheduler, (member) => getRoomRole(document.version, member) !== 'student');
   /** The dependencies of most of the remaining components. */
-  const base = { self, scheduler, mesh, changed, admission, document, roster, reachability };
+  const base = { self, scheduler, mesh, changed, admission, document, roster, reachability, quotas };
   const presence = new TabPresenceTracker({
     ...base,
     isHidden,
@@ -76,6 +80,7 @@ export function createRoomComponents(options: RoomOptions) {
   const settings = dataPlane.nodeHandle?.settings ?? null;
   const byzantine = new ByzantineController({ ...base, settings, saver, commands });
   const answers = new PollAnswers({ ...base, presence, saver, commands });
+  const quotaReports = new QuotaReports({ ...base, commands });
 
   document.room.onRejected((from, code, message) =>
     controlPlane.refuse(from, { plane: 'document', code, message }),
@@ -108,5 +113,6 @@ export function createRoomComponents(options: RoomOptions) {
     commands,
     byzantine,
     answers,
+    quotaReports,
   };
 }

@@ -186,6 +186,7 @@ export class Room {
       ...describeHostVerification(version?.document.host ?? null, this.self, this.#options.hostKey),
       locked: this.admission.policy.admission.locked,
       rejectedUpdates: document.room.rejectedUpdates,
+      quotaReports: this.#components.quotaReports.list(),
       authFailures: this.#authFailures.entries,
       server: this.reachability.server,
       poll: this.answers.info(),
@@ -367,6 +368,7 @@ export class Room {
     presence.own.refresh();
     antiEntropy.sendDigest();
     this.groupSync.repair();
+    this.#components.quotaReports.refresh();
     this.trace.follow();
     // In a large room a summary may have been lost, and an idle cluster sends no new ones.
     this.trace.repeatSummary();

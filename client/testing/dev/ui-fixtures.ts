@@ -26,6 +26,13 @@ const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => 
   'leader-elected': async (stage) => {
     await startWithCommand(stage, 'raft');
   },
+  'quota-exceeded': async (stage, sim) => {
+    await startWithCommand(stage, 'raft');
+    const value = 'x'.repeat(16_000);
+    const put = (_: unknown, i: number) => sim.tab(6).quorate.submit({ op: 'put', path: `/x${i}`, value });
+    await sim.waitFor(Promise.all(Array.from({ length: 140 }, put)));
+    await stage.sleep(2_000);
+  },
   'leader-crashed': async (stage) => {
     const leader = await startWithCommand(stage, 'raft');
     await stage.setSpeed(slow);

@@ -67,6 +67,7 @@ class TestCluster {
           this.#events.push(...(decodeTraceEvents(essential, 1_000_000) as readonly TraceEvent[]));
         },
         onCrash: (reason) => this.crashes.push(reason),
+        onQuotaExceeded: ({ member, quota }) => expect.fail(`${member}: ${quota}`),
         onViolation: (from, _code, reason) => expect.fail(`${from}: ${reason}`),
       },
       createWorker: (events) => startVirtualWorker(this.time, this.#disks, events),

@@ -11,6 +11,7 @@ export * from './observation.js';
 export * from './process.js';
 export * from './protocol.js';
 export * from './quorum.js';
+export * from './quota.js';
 export * from './senders.js';
 export * from './signed.js';
 export * from './step.js';

@@ -254,6 +254,8 @@ export type Effect<Message> =
       readonly meta: unknown;
       readonly ops: readonly DiskOp[];
     }
+  /** Reports a client that has more pending requests than a correct client can have. */
+  | { readonly type: 'quotaExceeded'; readonly client: NodeId }
   /**
    * Adds an explanatory note to the trace. `code` is a kebab-case key that the views translate into a
    * sentence.

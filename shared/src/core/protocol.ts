@@ -183,6 +183,11 @@ export interface Protocol<State, ClientState, Message, Options> {
    * Implement it with a `PermittedSenderTable`, so that no message type is forgotten.
    */
   senderOf(message: Message, options: Options): PermittedSender;
+  /**
+   * Returns whether `sent` is forwarded or retransmitted only because the sender of `received` asked for it. It then
+   * counts towards that sender's quota, and is dropped if the quota is used up.
+   */
+  isSentOnRequest?(sent: Message, received: Message): boolean;
   /** Describes the protocol's signed statements. Absent if the protocol signs nothing. */
   readonly signed?: ProtocolSigningSpec<Message, Options>;
   describe(message: Message): MessageDisplayInfo;

@@ -10,6 +10,7 @@ import {
   serverInstanceName,
   unreachable,
   type WriteId,
+  isDeliveredBroadcast,
 } from '../core/index.js';
 import type { RunningTimer, TraceEventBody } from '../trace/index.js';
 import type { BreakpointTable } from './breakpoints/breakpoint-table.js';
@@ -159,11 +160,21 @@ export class Instance implements Stepper {
     this.receivedSnapshot = snapshot;
     for (const effect of effects) {
       if (!this.running) return;
-      this.performEffect(effect);
+      if (this.isWithinQuota(event, effect)) this.performEffect(effect);
     }
     this.receivedSnapshot = null;
     if (node.tracing) this.traceRole();
     if (this.name === serverInstanceName) this.targets.breakpoints.afterStep(event, effects);
+  }
+
+  /** Returns false for a message that a peer has asked this node to send, if that peer has asked for too much. */
+  private isWithinQuota(event: ProcessEvent<unknown>, effect: Effect<unknown>): boolean {
+    const { node, spec } = this.run;
+    if (node.quotas === null || event.type !== 'deliver' || effect.type !== 'send') return true;
+    return (
+      spec.protocol.isSentOnRequest?.(effect.message, event.message) !== true ||
+      node.quotas.admitRequestedMessage(event.from, effect.message)
+    );
   }
 
   private trace(body: TraceEventBody): void {
@@ -224,6 +235,8 @@ export class Instance implements Stepper {
         this.receivedSnapshot = null;
         return this.store.installSnapshot(effect, data);
       }
+      case 'quotaExceeded':
+        return node.quotas?.report({ member: effect.client, quota: 'requests', isCertain: false });
       case 'note':
         return this.trace({ type: 'note', code: effect.code, data: effect.data });
       default:
@@ -275,6 +288,8 @@ export class Instance implements Stepper {
 
   /** Passes the process's output to the processes layered on it, or to `onIndicate` if there are none. */
   private indicate(output: unknown): void {
+    if (this.run.spec.protocol.kind === 'broadcast' && isDeliveredBroadcast(output))
+      this.run.node.quotas?.chargeDelivery(output.origin, output.payload.length);
     const { node, spec, tracer, loops } = this.run;
     if (node.tracing) tracer.traceDeliveries(this.name, output);
     let isConsumed = false;

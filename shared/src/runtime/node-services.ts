@@ -2,6 +2,7 @@ import type { InstanceName, NodeId, RunId } from '../core/index.js';
 import { type TraceEventBody, TraceRecorder } from '../trace/index.js';
 import type { BreakpointHit } from './breakpoints/breakpoint.js';
 import type { RuntimeOptions } from './options.js';
+import { NodeQuotas } from './quotas.js';
 import { type CancelCallback, ClusterClock } from './time/cluster-clock.js';
 import { SleepDetector } from './time/sleep-detector.js';
 
@@ -21,6 +22,7 @@ export class NodeServices {
   readonly clock: ClusterClock;
   readonly recorder: TraceRecorder;
   readonly sleepDetector: SleepDetector;
+  readonly quotas: NodeQuotas | null;
   /** False in fast simulator runs, where the trace is not read. */
   readonly tracing: boolean;
   traceEveryMs: number;
@@ -41,6 +43,7 @@ export class NodeServices {
       limits,
     });
     this.sleepDetector = new SleepDetector(ports.clock, this.clock, (byMs) => runtime.clockJumped(byMs));
+    this.quotas = options.onQuotaExceeded === undefined ? null : new NodeQuotas(options);
     this.tracing = options.onTrace !== null;
     this.traceEveryMs = options.traceEveryMs;
   }

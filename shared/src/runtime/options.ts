@@ -1,4 +1,12 @@
-import type { ClientNotification, Effect, InstanceName, NodeId, ProcessEvent, RunId } from '../core/index.js';
+import type {
+  ClientNotification,
+  Effect,
+  InstanceName,
+  NodeId,
+  ProcessEvent,
+  QuotaOverrun,
+  RunId,
+} from '../core/index.js';
 import type { TraceEvent, TraceLimits } from '../trace/index.js';
 import type { BreakpointHit } from './breakpoints/breakpoint.js';
 import type { EquivocationProof } from './evidence/statements.js';
@@ -33,6 +41,11 @@ export type RuntimeOptions = {
   readonly onFailure: (why: string, cause: Error) => void;
   /** Called for a frame that is malformed, has another version, or is not a valid message of its protocol. */
   readonly onViolation: (from: NodeId, error: Error) => void;
+  /**
+   * Called when a member exceeds a quota. Without it no rates are limited, which suits a simulation whose clock is
+   * unrelated to the work done.
+   */
+  readonly onQuotaExceeded?: (overrun: QuotaOverrun) => void;
   /** Called when a client `Process` has a notification for its user. */
   readonly onNotify?: (run: RunId, notice: ClientNotification) => void;
   /**

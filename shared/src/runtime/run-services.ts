@@ -49,6 +49,8 @@ export class RunServices {
   sendBulk(to: NodeId, frame: Frame): void {
     const { copies } = this.links.applyOnSend(to);
     const bytes = encodeFrame(frame);
+    if (frame.kind === 'snapshotChunk' && this.node.quotas?.admitSnapshotChunk(to, bytes.length) === false)
+      return;
     for (let copy = 0; copy < copies; copy++) this.node.options.ports.network.send(to, bytes, 'bulk');
   }
 }

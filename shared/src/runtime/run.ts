@@ -118,6 +118,10 @@ export class Run {
       .map(([value, count]) => [truncateText(value, maxCommandTextLength), count]);
   }
 
+  isServer(node: NodeId): boolean {
+    return this.services.authorisation.is(node, 'server');
+  }
+
   faultCounts(): { readonly [fault: string]: number } {
     return this.services.links.counts();
   }
@@ -201,23 +205,26 @@ export class Run {
 
   /**
    * Handles a decoded frame of this run. `bytes` is its encoded size. Propagates errors from the protocol's
-   * `parseMessage`.
+   * `parseMessage`. Returns false if the frame is dropped unread.
    */
-  receive(from: NodeId, frame: Frame, bytes: number): void {
+  receive(from: NodeId, frame: Frame, bytes: number): boolean {
     const { node, authorisation, tracer } = this.services;
     if (!authorisation.permitsFrame(from, frame)) {
       if (frame.kind === 'message')
         tracer.lost(frame.to, formatMessageId(from, frame), from, node.self, 'unauthorised');
-      return;
+      return false;
     }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
-      return this.snapshots.receive(from, frame, bytes);
-    if (frame.kind !== 'message') {
+      this.snapshots.receive(from, frame, bytes);
+    else if (frame.kind !== 'message') {
       if (!this.breakpoints.isRunSecret) this.equivocationDetector.receive(from, frame, bytes);
-      return;
+    } else if (this.instancesByName.get(frame.to)?.running === true)
+      this.inbound.receiveMessage(from, frame, bytes);
+    else {
+      tracer.lost(frame.to, formatMessageId(from, frame), from, node.self, 'no-instance');
+      return false;
     }
-    if (this.instancesByName.get(frame.to)?.running === true) this.inbound.receiveMessage(from, frame, bytes);
-    else tracer.lost(frame.to, formatMessageId(from, frame), from, node.self, 'no-instance');
+    return true;
   }
 
   private add(name: InstanceName): Instance {

@@ -7,6 +7,7 @@ import type { Instance } from './instance.js';
 import { formatMessageId } from './messages/message-id.js';
 import { type NodeControl, NodeServices } from './node-services.js';
 import type { RuntimeOptions } from './options.js';
+import type { FrameCostClass } from './quotas.js';
 import { Run } from './run.js';
 import type { RunSpec } from './run-spec.js';
 import type { ManualStep, ManualStepError } from './time/stepping.js';
@@ -45,6 +46,7 @@ export class Runtime implements NodeControl {
   startRun(spec: RunSpec, ready: () => void = () => undefined): void {
     if (this.node.closed) return;
     this.stopRun(spec.run);
+    this.node.quotas?.reset();
     this.node.recorder.openRun(spec.run);
     const run = new Run(spec, this.node);
     this.runs.set(spec.run, run);
@@ -105,13 +107,17 @@ export class Runtime implements NodeControl {
    * effect.
    */
   receive(from: NodeId, bytes: Uint8Array): void {
-    if (this.node.closed) return;
+    const { closed, quotas } = this.node;
+    if (closed || quotas?.admitFrame(from) === false) return;
+    let kind: FrameCostClass = 'invalid';
     this.node.runForPeer(from, () => {
       const frame = decodeFrame(bytes);
       const run = this.runs.get(frame.run);
-      if (run !== undefined) run.receive(from, frame, bytes.length);
-      else this.dropStale(from, frame);
+      if (run === undefined) this.dropStale(from, frame);
+      const isUsed = run?.receive(from, frame, bytes.length) === true;
+      kind = !isUsed ? 'unused' : run?.isServer(from) ? 'server' : 'participant';
     });
+    quotas?.chargeFrame(from, bytes.length, kind);
   }
 
   peerUp(peer: NodeId): void {

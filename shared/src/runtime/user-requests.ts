@@ -34,6 +34,9 @@ export class UserRequests {
     done: RequestCallback,
     hasMore = false,
   ): RequestId | null {
+    const { spec, node } = this.run;
+    if (spec.protocol.kind === 'broadcast' && node.quotas?.admitOwnBroadcast(operation.length) === false)
+      return refuse(done, 'busy');
     return this.submit(done, (target, request) =>
       target.request({ type: kind, request, operation, ...(hasMore && { hasMore }) }),
     );
@@ -63,6 +66,7 @@ export class UserRequests {
     const done = this.pending.get(request);
     if (done === undefined) return;
     this.pending.delete(request);
+    if (answer === 'busy') this.run.node.quotas?.countOwnRefusal();
     done(typeof answer === 'string' ? { ok: false, error: answer } : { ok: true, result: answer });
   }
 

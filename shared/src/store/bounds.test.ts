@@ -58,7 +58,7 @@ describe('size accounting', () => {
     ['tiny entries', '', 0],
   ])('never underestimates the snapshot size: %s', (_what, below, value) => {
     const tree = new KeyValueTree();
-    for (let at = 0; at < 50; at++) tree.put(`/${at}${below}`, value);
+    for (let at = 0; at < 50; at++) tree.put(`/${at}${below}`, value, 'ada');
     const snapshot = snapshotOf(tree);
     expect(snapshot.length).toBeLessThanOrEqual(tree.bytes + overheadBytes);
     expect(snapshot.length).toBeGreaterThan(tree.bytes / 2);

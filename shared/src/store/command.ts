@@ -17,7 +17,8 @@ export type BasicStoreCommand =
   | { readonly op: 'put'; readonly path: string; readonly value: Json; readonly ifVersion?: number }
   | { readonly op: 'delete'; readonly path: string; readonly ifVersion?: number }
   | { readonly op: 'cas'; readonly path: string; readonly from: Json; readonly to: Json }
-  | { readonly op: 'list'; readonly path: string }
+  /** `after` continues a long list. It is the last path of the previous result. */
+  | { readonly op: 'list'; readonly path: string; readonly after?: string }
   | { readonly op: 'sync'; readonly path: string };
 
 /** The read-only commands, which need no log entry. */
@@ -59,6 +60,9 @@ export type EphemeralOwner = {
   readonly sessionMs: number;
 };
 
+/** Sorted child paths. `hasMore` is present if further children did not fit in the result. */
+export type PathPage = { readonly paths: readonly string[]; readonly hasMore?: true };
+
 /**
  * The result of a store command. `ok: false` means that the command's condition failed and nothing changed.
  * `version` counts a path's changes from 1, and is 0 if the path has no value. `index` is the log entry that
@@ -88,7 +92,7 @@ export type CommandResult =
       readonly existed: boolean;
       readonly index: number;
     }
-  | { readonly ok: true; readonly op: 'list'; readonly path: string; readonly paths: readonly string[] }
+  | ({ readonly ok: true; readonly op: 'list'; readonly path: string } & PathPage)
   | { readonly ok: true; readonly op: 'sync'; readonly path: string }
   /**
    * The result of setting a watch, which includes the path's current value or children. `index` is the log
@@ -109,13 +113,14 @@ export type CommandResult =
       readonly of: 'children';
       readonly path: string;
       readonly paths: readonly string[];
+      readonly hasMore?: true;
       readonly index: number;
     }
   | {
       readonly ok: false;
       readonly op: 'put' | 'delete' | 'cas' | 'create';
       readonly path: string;
-      readonly reason: 'version-mismatch' | 'value-mismatch' | 'exists' | 'full';
+      readonly reason: 'version-mismatch' | 'value-mismatch' | 'exists' | 'quota-exceeded' | 'full';
       readonly value: Json;
       readonly version: number;
     };
@@ -260,7 +265,7 @@ const CommandSchema = v.variant(
     }),
     v.strictObject({ op: op('delete'), path: PathSchema, ifVersion: v.exactOptional(VersionSchema) }),
     v.strictObject({ op: op('cas'), path: PathSchema, from: value('from'), to: value('to') }),
-    v.strictObject({ op: op('list'), path: ListPathSchema }),
+    v.strictObject({ op: op('list'), path: ListPathSchema, after: v.exactOptional(PathSchema) }),
     v.strictObject({ op: op('sync'), path: ListPathSchema }),
     v.strictObject({
       op: op('create'),
@@ -342,6 +347,7 @@ const JsonSchema = v.custom<Json>((given) => isJson(given));
 const ok = v.literal(true);
 const path = v.string();
 const whole = createWholeNumberSchema();
+const page = { paths: v.array(v.string()), hasMore: v.exactOptional(v.literal(true)) };
 const OwnerSchema = v.strictObject({ session: whole, client: v.string(), sessionMs: whole });
 const ResultSchema = v.union([
   v.strictObject({ ok, op: v.picklist(['put', 'cas', 'create']), path, version: whole, index: whole }),
@@ -354,7 +360,7 @@ const ResultSchema = v.union([
     owner: v.exactOptional(OwnerSchema),
   }),
   v.strictObject({ ok, op: op('delete'), path, existed: v.boolean(), index: whole }),
-  v.strictObject({ ok, op: op('list'), path, paths: v.array(v.string()) }),
+  v.strictObject({ ok, op: op('list'), path, ...page }),
   v.strictObject({ ok, op: op('sync'), path }),
   v.strictObject({
     ok,
@@ -370,14 +376,14 @@ const ResultSchema = v.union([
     op: op('watch'),
     of: v.literal('children'),
     path,
-    paths: v.array(v.string()),
+    ...page,
     index: whole,
   }),
   v.strictObject({
     ok: v.literal(false),
     op: v.picklist(['put', 'delete', 'cas', 'create']),
     path,
-    reason: v.picklist(['version-mismatch', 'value-mismatch', 'exists', 'full']),
+    reason: v.picklist(['version-mismatch', 'value-mismatch', 'exists', 'quota-exceeded', 'full']),
     value: JsonSchema,
     version: whole,
   }),

@@ -11,8 +11,8 @@ const full = { ok: false, reason: 'full' };
 
 it('rejects a write to a full store without any side effects', () => {
   class FullTree extends KeyValueTree {
-    override put(): null {
-      return null;
+    override put(): 'full' {
+      return 'full';
     }
   }
   const contents = new StoreContents(new FullTree());
@@ -25,15 +25,18 @@ it('rejects a write to a full store without any side effects', () => {
 it('rejects an ephemeral entry when its session already owns the maximum number', () => {
   const contents = new StoreContents();
   for (let i = 0; i < maxEphemeralEntries; i++) contents.resources.addEphemeral(`/${i}`, origin, undefined);
-  expect(run(contents, { op: 'create', path: '/a', value: 0, ephemeral: true })).toMatchObject(full);
+  expect(run(contents, { op: 'create', path: '/a', value: 0, ephemeral: true })).toMatchObject({
+    reason: 'quota-exceeded',
+  });
 });
 
-it("rejects a watch on a path's children if there are too many to list", () => {
+it("watches a path's children even if they do not fit in one result", () => {
   const contents = new StoreContents();
-  for (let i = 0; i <= storeLimits.maxListPaths; i++) contents.tree.put(`/a/${i}`, 0);
-  expect(() => run(contents, { op: 'watch', path: '/a', of: 'children' })).toThrow('list a deeper path');
-  expect(contents.resources.expirableSessions()).toEqual([]);
-  expect(run(contents, { op: 'watch', path: '/a', of: 'value' }).ok).toBe(true);
+  for (let i = 0; i <= storeLimits.maxListPaths; i++) contents.tree.put(`/a/${i}`, 0, 'ada');
+  expect(run(contents, { op: 'watch', path: '/a', of: 'children' })).toMatchObject({
+    ok: true,
+    hasMore: true,
+  });
 });
 
 it('rejects a sequential `create` whose path would be too long with the sequence number appended', () => {

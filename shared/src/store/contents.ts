@@ -26,6 +26,8 @@ type Of<Op extends Command['op']> = Extract<Command, { op: Op }>;
 export class StoreContents {
   readonly tree: KeyValueTree;
   readonly resources: SessionResources;
+  /** The client whose command has just been refused because of a quota. It is not part of the replicated state. */
+  clientOverQuota: NodeId | null = null;
 
   constructor(tree = new KeyValueTree(), resources = new SessionResources()) {
     this.tree = tree;
@@ -41,15 +43,20 @@ export class StoreContents {
     if (command.op === 'watch') return this.watch(command, origin);
     const refused = checkWritePermission(command, origin.client, this.ownerOf(command.path));
     if (refused !== null) throw new CommandError(refused);
-    return encodeResult(this.change(command, origin));
+    const result = this.change(command, origin);
+    if (!result.ok && result.reason === 'quota-exceeded') this.clientOverQuota = origin.client;
+    return encodeResult(result);
   }
 
   /** Executes a read-only command and returns its encoded result. */
-  read({ op, path }: ReadCommand): Uint8Array {
+  read(command: ReadCommand): Uint8Array {
+    const { op, path } = command;
     if (op === 'get') return encodeResult({ ok: true, op, path, ...this.lookUp(path) });
     if (op === 'sync') return encodeResult({ ok: true, op, path });
-    const paths = this.tree.list(path);
-    return paths === null ? tooManyChildren(path) : encodeResult({ ok: true, op, path, paths });
+    const { after } = command;
+    if (after !== undefined && !after.startsWith(path === '/' ? path : `${path}/`))
+      return encodeCommandRejection(`after is a path below ${path}`);
+    return encodeResult({ ok: true, op, path, ...this.tree.list(path, after) });
   }
 
   /** Removes an ended session's watches and deletes its ephemeral entries. */
@@ -81,12 +88,12 @@ export class StoreContents {
   }
 
   private watch({ op, path, of, sessionMs }: Of<'watch'>, origin: CommandOrigin): Uint8Array {
-    const paths = of === 'children' ? this.tree.list(path) : [];
-    if (paths === null) return tooManyChildren(path);
-    if (!this.resources.watch(createWatchKey(of, path), origin, sessionMs))
+    if (!this.resources.watch(createWatchKey(of, path), origin, sessionMs)) {
+      this.clientOverQuota = origin.client;
       return encodeCommandRejection('this client has too many watches: wait until some of them have fired');
+    }
     const { index } = origin;
-    if (of === 'children') return encodeResult({ ok: true, op, of, path, paths, index });
+    if (of === 'children') return encodeResult({ ok: true, op, of, path, ...this.tree.list(path), index });
     const { value, version } = this.tree.get(path);
     return encodeResult({ ok: true, op, of, path, value, version, index });
   }
@@ -103,9 +110,9 @@ export class StoreContents {
     if (op === 'cas' && !areEqual(current.value, command.from))
       return createFailedCommandResult(op, path, 'value-mismatch', current);
     const value = op === 'put' ? command.value : command.to;
-    const version = this.changeAndNotify(path, index, () => this.tree.put(path, value));
-    return version === null
-      ? createFailedCommandResult(op, path, 'full', current)
+    const version = this.changeAndNotify(path, index, () => this.tree.put(path, value, origin.client));
+    return typeof version === 'string'
+      ? createFailedCommandResult(op, path, version, current)
       : { ok: true, op, path, version, index };
   }
 
@@ -116,13 +123,13 @@ export class StoreContents {
     const current = this.tree.get(path);
     if (current.version > 0) return createFailedCommandResult(op, path, 'exists', current);
     if (ephemeral && !this.resources.addEphemeral(path, origin, sessionMs))
-      return createFailedCommandResult(op, path, 'full', current);
+      return createFailedCommandResult(op, path, 'quota-exceeded', current);
     this.leaveQueue(path, origin);
     const owner = ephemeral ? session : undefined;
-    const version = this.changeAndNotify(path, index, () => this.tree.put(path, value, owner));
-    if (version !== null) return { ok: true, op, path, version, index };
+    const version = this.changeAndNotify(path, index, () => this.tree.put(path, value, origin.client, owner));
+    if (typeof version === 'number') return { ok: true, op, path, version, index };
     this.resources.removeEphemeral(path, session);
-    return createFailedCommandResult(op, path, 'full', current);
+    return createFailedCommandResult(op, path, version, current);
   }
 
   private delete(path: string, index: Index): boolean {
@@ -146,10 +153,6 @@ export class StoreContents {
       resources.fire(createWatchKey('children', getPathPrefix(path, at)), index);
     return changed;
   }
-}
-
-function tooManyChildren(path: string): Uint8Array {
-  return encodeCommandRejection(`${path} has too many children to list: list a deeper path`);
 }
 
 /**

@@ -26,6 +26,13 @@ export function findReservedQueue(path: string): string | undefined {
   return Object.values(reservedQueuePaths).find((queue) => path.startsWith(`${queue}/`));
 }
 
+const reservedPrefixes = [chatPath, ...Object.values(reservedQueuePaths)].map((path) => `${path}/`);
+
+/** Returns whether a path is in the chat or in a built-in queue. */
+export function isReservedPath(path: string): boolean {
+  return reservedPrefixes.some((prefix) => path.startsWith(prefix));
+}
+
 /**
  * Returns why `client` may not make this change, or null if it may. `owner` is the client that owns the entry
  * at the path, if any.

@@ -130,9 +130,9 @@ describe('the `create` command', () => {
     expect(bob.run({ op: 'get', path: '/a' })).toMatchObject({ value: 1, version: 2, owner });
   });
 
-  it('fails with a `full` error when the session already has the maximum number of ephemeral entries', () => {
+  it('fails with `quota-exceeded` when the session already has the maximum number of ephemeral entries', () => {
     for (let at = 0; at < maxEphemeralEntries; at += 1) ann.run(create(`/a/${at}`, { ephemeral: true }));
-    expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: false, reason: 'full' });
+    expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: false, reason: 'quota-exceeded' });
     ann.run(remove('/a/7'));
     expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: true });
   });

@@ -91,6 +91,7 @@ export class SessionTable {
     session.answers.set(sequence, answer);
     session.bytes += bytesOf(answer);
     this.totalBytes += bytesOf(answer);
+    if (this.totalBytes > maxCachedAnswerBytesPerSession) this.evictSiblingsOverQuota(session);
     while (this.totalBytes > maxTotalCachedAnswerBytes) this.evictLargest();
   }
 
@@ -153,6 +154,16 @@ export class SessionTable {
       answers.delete(sequence);
       session.bytes -= bytesOf(answer);
       this.totalBytes -= bytesOf(answer);
+    }
+  }
+
+  /** Evicts a client's other sessions if they would let it cache more than one session may. */
+  private evictSiblingsOverQuota(current: Session): void {
+    let bytes = current.bytes;
+    for (const [id, other] of this.sessions) {
+      if (other === current || other.client !== current.client) continue;
+      if (bytes + other.bytes > maxCachedAnswerBytesPerSession) this.evict(id);
+      else bytes += other.bytes;
     }
   }
 

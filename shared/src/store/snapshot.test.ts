@@ -5,7 +5,7 @@ import { SessionTable } from './sessions.js';
 import { decodeSnapshot, encodeSnapshot, SnapshotError, storeDigestLengthBytes } from './snapshot.js';
 
 const digest = new Uint8Array(storeDigestLengthBytes);
-const entry = (path: string, version = 1) => [path, { value: 0, version }] as const;
+const entry = (path: string, version = 1) => [path, { value: 0, version, writer: 'client' }] as const;
 const session = (id: number, ...sequences: readonly number[]) =>
   [id, 1, sequences.map((sequence) => [sequence, new Uint8Array(1)]), 'client', `${id}`] as const;
 const owner = (id: number, ...places: readonly string[]): readonly unknown[] => [
@@ -23,7 +23,7 @@ const numbers = (length: number) => Array.from({ length }, (_, i) => i + 1);
 describe('a store snapshot', () => {
   it('decodes to the stored entries, and to the sessions with their cached answers', () => {
     const bytes = encodeValue([
-      3,
+      4,
       9,
       digest,
       [[entry('/a')], [entry('/b', 2)]],
@@ -50,19 +50,19 @@ describe('a store snapshot', () => {
 
   it("of an empty store decodes to data that does not share the snapshot's buffer", () => {
     const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries: [], sessions: [], resources: [] });
-    expect(decodeValue(bytes)).toEqual([3, 9, digest, [], [], []]);
+    expect(decodeValue(bytes)).toEqual([4, 9, digest, [], [], []]);
     expect(decodeSnapshot(bytes).digest.buffer.byteLength).toBe(storeDigestLengthBytes);
   });
 
   it('is rejected if truncated', () => {
-    expect(() => decodeSnapshot(encodeValue([3, 9, digest, [], [], []]).subarray(0, -1))).toThrow(
+    expect(() => decodeSnapshot(encodeValue([4, 9, digest, [], [], []]).subarray(0, -1))).toThrow(
       SnapshotError,
     );
   });
 
   it('preserves a short string that starts with a byte-order mark', () => {
-    const marked = ['/a', { value: { '\ufeffx': '\ufeffx' }, version: 1 }];
-    expect(decodeSnapshot(encodeValue([3, 9, digest, [[marked]], [], []])).entries).toEqual([marked]);
+    const marked = ['/a', { value: { '\ufeffx': '\ufeffx' }, version: 1, writer: 'client' }];
+    expect(decodeSnapshot(encodeValue([4, 9, digest, [[marked]], [], []])).entries).toEqual([marked]);
   });
 
   it.each<[string, unknown, string]>([
@@ -70,66 +70,73 @@ describe('a store snapshot', () => {
     ['without a version', ['3', 9, digest, [], [], []], 'invalid store snapshot: 0'],
     [
       'with a digest that is not binary',
-      [3, 9, 'x'.repeat(storeDigestLengthBytes), [], [], []],
+      [4, 9, 'x'.repeat(storeDigestLengthBytes), [], [], []],
       'invalid store snapshot: 2',
     ],
     [
       'with a value that is not JSON',
-      [3, 9, digest, [[['/a', { value: digest, version: 1 }]]], [], []],
+      [4, 9, digest, [[['/a', { value: digest, version: 1, writer: 'client' }]]], [], []],
       '3.0.0.1.value',
     ],
-    ['with session id 0', [3, 9, digest, [], [session(0)], []], '4.0.0'],
-    ['with sequence number 0', [3, 9, digest, [], [session(3, 0)], []], '4.0.2.0.0'],
-    ['with too long a name', [3, 9, digest, [], [[1, 1, [], 'x'.repeat(65), '']], []], '4.0.3'],
+    ['with session id 0', [4, 9, digest, [], [session(0)], []], '4.0.0'],
+    ['with sequence number 0', [4, 9, digest, [], [session(3, 0)], []], '4.0.2.0.0'],
+    ['with too long a name', [4, 9, digest, [], [[1, 1, [], 'x'.repeat(65), '']], []], '4.0.3'],
     ['of another version', [2, 9, digest, [], [], []], 'start a new run'],
-    ['with a negative applied index', [3, -1, digest, [], [], []], 'invalid store snapshot'],
-    ['with a truncated digest', [3, 9, digest.subarray(1), [], [], []], 'a digest'],
-    ['with an entry twice', [3, 9, digest, [[entry('/a')], [entry('/a')]], [], []], 'one entry twice'],
-    ['with an entry of version 0', [3, 9, digest, [[entry('/a', 0)]], [], []], 'invalid store snapshot'],
-    ['with an invalid path', [3, 9, digest, [[entry('a')]], [], []], 'a path'],
-    ['with too many entries', [3, 9, digest, Array.from({ length: 11 }, () => []), [], []], 'snapshot: 3'],
+    ['with a negative applied index', [4, -1, digest, [], [], []], 'invalid store snapshot'],
+    ['with a truncated digest', [4, 9, digest.subarray(1), [], [], []], 'a digest'],
+    ['with an entry twice', [4, 9, digest, [[entry('/a')], [entry('/a')]], [], []], 'one entry twice'],
+    ['with an entry of version 0', [4, 9, digest, [[entry('/a', 0)]], [], []], 'invalid store snapshot'],
+    ['with an invalid path', [4, 9, digest, [[entry('a')]], [], []], 'a path'],
+    ['with too many entries', [4, 9, digest, Array.from({ length: 11 }, () => []), [], []], 'snapshot: 3'],
     [
       'with an entry of an unknown owner',
-      [3, 9, digest, [[['/a', { value: 0, version: 1, owner: 4 }]]], [session(3)], [owner(3)]],
+      [
+        4,
+        9,
+        digest,
+        [[['/a', { value: 0, version: 1, writer: 'client', owner: 4 }]]],
+        [session(3)],
+        [owner(3)],
+      ],
       'without an owning session',
     ],
     [
       'with an owner that has no session',
-      [3, 9, digest, [], [session(3)], [owner(4)]],
+      [4, 9, digest, [], [session(3)], [owner(4)]],
       'without an owning session',
     ],
-    ['with an owner twice', [3, 9, digest, [], [session(3)], [owner(3), owner(3)]], 'one owner twice'],
+    ['with an owner twice', [4, 9, digest, [], [session(3)], [owner(3), owner(3)]], 'one owner twice'],
     [
       'with a watch twice',
-      [3, 9, digest, [], [session(3), session(4)], [owner(3, 'value /a'), owner(4, 'value /b')]],
+      [4, 9, digest, [], [session(3), session(4)], [owner(3, 'value /a'), owner(4, 'value /b')]],
       'one watch twice',
     ],
     [
       'with a watch of an unknown kind',
-      [3, 9, digest, [], [session(3)], [owner(3, 'size /a')]],
+      [4, 9, digest, [], [session(3)], [owner(3, 'size /a')]],
       'a watch key',
     ],
     [
       'with a watch on an invalid path',
-      [3, 9, digest, [], [session(3)], [owner(3, 'value a')]],
+      [4, 9, digest, [], [session(3)], [owner(3, 'value a')]],
       'a watch key',
     ],
     [
       'with too many watches',
-      [3, 9, digest, [], [session(3)], [owner(3, ...numbers(410).map(() => 'value /a'))]],
+      [4, 9, digest, [], [session(3)], [owner(3, ...numbers(410).map(() => 'value /a'))]],
       '5.0.7',
     ],
-    ['with a malformed event', [3, 9, digest, [], [session(3)], [owner(3).with(6, [[1, 2]])]], '5.0.6'],
-    ['with a session twice', [3, 9, digest, [], [session(3), session(3)], []], 'one session twice'],
-    ['with an answer twice', [3, 9, digest, [], [session(3, 1, 1)], []], 'one answer twice'],
+    ['with a malformed event', [4, 9, digest, [], [session(3)], [owner(3).with(6, [[1, 2]])]], '5.0.6'],
+    ['with a session twice', [4, 9, digest, [], [session(3), session(3)], []], 'one session twice'],
+    ['with an answer twice', [4, 9, digest, [], [session(3, 1, 1)], []], 'one answer twice'],
     [
       'with too many sessions',
-      [3, 9, digest, [], numbers(maxSessions + 1).map((id) => session(id)), []],
+      [4, 9, digest, [], numbers(maxSessions + 1).map((id) => session(id)), []],
       'invalid store snapshot',
     ],
     [
       'with too many answers in a session',
-      [3, 9, digest, [], [session(3, ...numbers(maxCachedAnswersPerSession + 1))], []],
+      [4, 9, digest, [], [session(3, ...numbers(maxCachedAnswersPerSession + 1))], []],
       'invalid store snapshot',
     ],
   ])('rejects a snapshot %s', (_what, content, why) => {

@@ -13,8 +13,8 @@ import { isWatchKey, type SessionResourcesState } from './session-resources.js';
 import type { SessionState } from './sessions.js';
 import type { KeyValueEntry } from './tree.js';
 
-/** The snapshot format version. Version 3 added watches and ephemeral entries. */
-const format = 3;
+/** The snapshot format version. Version 4 added the writer of each entry. */
+const format = 4;
 /** Entries are stored in groups of this size, because the codec limits the length of a list. */
 const maxGroupSize = 10_000;
 export const storeDigestLengthBytes = 16;
@@ -46,6 +46,7 @@ const EntrySchema = v.tuple([
   v.strictObject({
     value: v.custom<KeyValueEntry['value']>((value) => isJson(value)),
     version: positive,
+    writer: name,
     owner: v.exactOptional(positive),
   }),
 ]);

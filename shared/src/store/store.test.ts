@@ -14,7 +14,6 @@ import {
   storeLimits,
 } from './index.js';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.js';
-import { KeyValueTree } from './tree.js';
 
 let store: Store;
 
@@ -171,8 +170,11 @@ describe('the tree', () => {
 
 describe('a full store', () => {
   it('rejects a write that would make it larger and returns the current value', () => {
-    const value = 'x'.repeat(storeLimits.maxBytes / 96 - 100);
-    const entries = Array.from({ length: 96 }, (_, at) => [`/${at}`, { value, version: 1 }] as const);
+    const value = 'x'.repeat(storeLimits.maxBytes / 96 - 110);
+    const entries = Array.from(
+      { length: 96 },
+      (_, at) => [`/${at}`, { value, version: 1, writer: `${at}` }] as const,
+    );
     store.restore(encodeSnapshot({ ...decodeSnapshot(store.snapshot()), entries }));
     const refused = { ok: false, op: 'put', path: '/a', reason: 'full', value: null, version: 0 };
     expect(put('/a', 'x'.repeat(12_000))).toEqual(refused);
@@ -247,19 +249,18 @@ describe('a query', () => {
 });
 
 describe('the `list` command', () => {
-  const tooMuch = '/class has too many children to list: list a deeper path';
-
-  it('fails for a path with too many children but works on deeper paths', () => {
-    const tree = new KeyValueTree();
-    for (let i = 0; i < storeLimits.maxListPaths; i++) tree.put(`/class/${i}`, i);
-    expect(tree.list('/class')).toHaveLength(storeLimits.maxListPaths);
-    tree.put('/class/more/a', 1);
-    expect(tree.list('/class')).toBeNull();
-    expect(tree.list('/class/more')).toEqual(['/class/more/a']);
-    expect(tree.list('/')).toEqual(['/class']);
+  it('returns many children in pages, even if the last one of a page has been deleted', () => {
+    const paths = Array.from({ length: storeLimits.maxListPaths + 2 }, (_, i) => `/class/${1_000 + i}`);
+    for (const path of paths.toReversed()) put(path, 1);
+    const command = { op: 'list', path: '/class' };
+    expect(read(command)).toMatchObject({ paths: paths.slice(0, -2), hasMore: true });
+    const after = paths.at(-3);
+    run({ op: 'delete', path: after });
+    expect(read({ ...command, after })).toEqual({ ...command, ok: true, paths: paths.slice(-2) });
+    expect(() => read({ ...command, after: '/other/a' })).toThrow('below /class');
   });
 
-  it('fails with a helpful message if the result is too large', () => {
+  it('ends a page before the result becomes too large', () => {
     const parent = '/class';
     const name = (i: number): string => `${'한'.repeat(58)}${i}`;
     const path = (i: number): string => `${parent}/${name(i)}`;
@@ -273,8 +274,7 @@ describe('the `list` command', () => {
     expect(answer.length).toBeLessThan(maxFrameBytes / 2);
     expect(list(parent)).toHaveLength(i - 1_000);
     put(path(i), 1);
-    expect(() => list(parent)).toThrow(tooMuch);
-    expect(() => run({ op: 'list', path: parent })).toThrow(tooMuch);
+    expect(run({ op: 'list', path: parent })).toMatchObject({ hasMore: true });
     expect(list('/')).toEqual(['/class']);
   });
 });

@@ -46,6 +46,8 @@ export interface Store {
    * has carried the events to them yet.
    */
   takeClientsToNotify(): readonly NodeId[];
+  /** Returns the last client that has exceeded its quota since the previous call, if any. */
+  takeClientOverQuota(): NodeId | null;
   /**
    * Runs a read-only command without going through the log, and returns its encoded result (see
    * `decodeResult`). If the command names a session, the reply also carries the session's pending watch
@@ -116,6 +118,12 @@ class TreeStore implements Store {
 
   takeClientsToNotify(): readonly NodeId[] {
     return this.contents.resources.takeClientsToNotify();
+  }
+
+  takeClientOverQuota(): NodeId | null {
+    const client = this.contents.clientOverQuota;
+    this.contents.clientOverQuota = null;
+    return client;
   }
 
   query(operation: Uint8Array): Uint8Array {

@@ -1,16 +1,43 @@
-import { utf8Length } from '../core/index.js';
+import { type NodeId, utf8Length } from '../core/index.js';
 import { computeEncodedLength } from '../wire/index.js';
-import { type CommandResult, type Json, storeLimits } from './command.js';
+import { type CommandResult, type Json, type PathPage, storeLimits } from './command.js';
+import { isReservedPath } from './reserved-paths.js';
+import { type SpaceRefusal, StoreUsage } from './usage.js';
 
-/** A value with its version. `owner` is the session that owns an ephemeral entry. */
-export type KeyValueEntry = { readonly value: Json; readonly version: number; readonly owner?: number };
-/** A node of the key-value tree. `bytes` is how much its entry counts towards the tree's size limit. */
-type TreeNode = { entry: KeyValueEntry | null; bytes: number; readonly children: Map<string, TreeNode> };
+/**
+ * A value with its version. It counts towards the quota of `writer`, the client that wrote it last. `owner` is the
+ * session that owns an ephemeral entry.
+ */
+export type KeyValueEntry = {
+  readonly value: Json;
+  readonly version: number;
+  readonly writer: NodeId;
+  readonly owner?: number;
+};
+type TreeNode = {
+  entry: KeyValueEntry | null;
+  /** How much the entry counts towards the size limits. */
+  bytes: number;
+  readonly children: Map<string, TreeNode>;
+  /** The keys of `children` in sorted order, so that the cost of a `list` does not depend on their number. */
+  readonly names: string[];
+};
 
-const emptyEntry: KeyValueEntry = { value: null, version: 0 };
+const emptyEntry: KeyValueEntry = { value: null, version: 0, writer: '' };
 
 function createNode(): TreeNode {
-  return { entry: null, bytes: 0, children: new Map() };
+  return { entry: null, bytes: 0, children: new Map(), names: [] };
+}
+
+/** Returns the number of sorted names that are at most `name`. */
+function countUpTo(names: readonly string[], name: string): number {
+  let [from, to] = [0, names.length];
+  while (from < to) {
+    const middle = (from + to) >> 1;
+    if ((names[middle] ?? '') <= name) from = middle + 1;
+    else to = middle;
+  }
+  return from;
 }
 
 function segmentsOf(path: string): string[] {
@@ -18,8 +45,8 @@ function segmentsOf(path: string): string[] {
 }
 
 /** Returns an upper bound on the bytes that an entry takes in a snapshot. */
-function bytesOf(path: string, { value, owner }: Omit<KeyValueEntry, 'version'>): number {
-  return computeEncodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, owner }]);
+function bytesOf(path: string, { value, writer, owner }: Omit<KeyValueEntry, 'version'>): number {
+  return computeEncodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, writer, owner }]);
 }
 
 /**
@@ -28,17 +55,16 @@ function bytesOf(path: string, { value, owner }: Omit<KeyValueEntry, 'version'>)
  */
 export class KeyValueTree {
   private readonly root = createNode();
-  private count = 0;
-  private totalBytes = 0;
+  private readonly usage = new StoreUsage();
 
   /** Number of paths that have a value. */
   get size(): number {
-    return this.count;
+    return this.usage.total.entries;
   }
 
   /** Upper bound on the snapshot size of all entries. */
   get bytes(): number {
-    return this.totalBytes;
+    return this.usage.total.bytes;
   }
 
   /** Returns the value and version at `path`, or null and 0 if it has no value. */
@@ -48,17 +74,23 @@ export class KeyValueTree {
 
   /** Returns the sorted names of a path's children, without a size limit. */
   childNames(path: string): string[] {
-    return [...(this.find(path)?.children.keys() ?? [])].sort();
+    return [...(this.find(path)?.names ?? [])];
   }
 
-  /** Returns the sorted paths of a path's children, or null if they exceed the limits of one result. */
-  list(path: string): string[] | null {
+  /** Returns as many sorted child paths as fit in one result, starting after the child path `after`. */
+  list(path: string, after = ''): PathPage {
     const prefix = path === '/' ? '/' : `${path}/`;
-    const segments = [...(this.find(path)?.children.keys() ?? [])];
-    if (segments.length > storeLimits.maxListPaths) return null;
-    const bytes = segments.reduce((sum, segment) => sum + utf8Length(segment), 0);
-    if (bytes + segments.length * utf8Length(prefix) > storeLimits.maxListBytes) return null;
-    return segments.sort().map((segment) => prefix + segment);
+    const names = this.find(path)?.names ?? [];
+    const first = countUpTo(names, after.slice(prefix.length));
+    const prefixBytes = utf8Length(prefix);
+    const paths: string[] = [];
+    let bytes = 0;
+    for (const name of names.slice(first, first + storeLimits.maxListPaths)) {
+      bytes += prefixBytes + utf8Length(name);
+      if (bytes > storeLimits.maxListBytes) break;
+      paths.push(prefix + name);
+    }
+    return first + paths.length < names.length ? { paths, hasMore: true } : { paths };
   }
 
   /** Returns the number of leading segments of `path` that exist in the tree. */
@@ -74,17 +106,20 @@ export class KeyValueTree {
   }
 
   /**
-   * Sets a value and returns its new version, or null if the tree is full. An existing entry keeps its owner.
+   * Sets a value and returns its new version, or why it does not fit. An existing entry keeps its owner.
    */
-  put(path: string, value: Json, newOwner?: number): number | null {
+  put(path: string, value: Json, writer: NodeId, newOwner?: number): number | SpaceRefusal {
     const at = this.find(path);
     const version = (at?.entry ?? emptyEntry).version + 1;
     const owner = at?.entry?.owner ?? newOwner;
-    const entry: KeyValueEntry = owner === undefined ? { value, version } : { value, version, owner };
+    const entry: KeyValueEntry =
+      owner === undefined ? { value, version, writer } : { value, version, writer, owner };
     const bytes = bytesOf(path, entry);
-    const size = this.count + (version === 1 ? 1 : 0);
-    const allBytes = this.totalBytes - (at?.bytes ?? 0) + bytes;
-    if (size > storeLimits.maxEntries || allBytes > storeLimits.maxBytes) return null;
+    const growth = { entries: version === 1 ? 1 : 0, bytes: bytes - (at?.bytes ?? 0) };
+    const charge = at?.entry?.writer === writer ? growth : { entries: 1, bytes };
+    // A client has at most three reserved entries, and can chat and take the lock even with a used-up quota.
+    const refusal = this.usage.check(writer, charge, growth, isReservedPath(path));
+    if (refusal !== null) return refusal;
     this.set(at ?? this.findOrCreate(path), entry, bytes);
     return version;
   }
@@ -101,6 +136,7 @@ export class KeyValueTree {
       if (child === undefined) {
         child = createNode();
         at.children.set(segment, child);
+        at.names.splice(countUpTo(at.names, segment), 0, segment);
       }
       at = child;
     }
@@ -108,8 +144,8 @@ export class KeyValueTree {
   }
 
   private set(at: TreeNode, entry: KeyValueEntry, bytes: number): void {
-    if (at.entry === null) this.count += 1;
-    this.totalBytes += bytes - at.bytes;
+    if (at.entry !== null) this.usage.add(at.entry.writer, -1, -at.bytes);
+    this.usage.add(entry.writer, 1, bytes);
     at.entry = entry;
     at.bytes = bytes;
   }
@@ -125,13 +161,13 @@ export class KeyValueTree {
       at = child;
     }
     if (at.entry === null) return false;
-    this.count -= 1;
-    this.totalBytes -= at.bytes;
+    this.usage.add(at.entry.writer, -1, -at.bytes);
     at.entry = null;
     at.bytes = 0;
     for (const { parent, segment, child } of ancestors.reverse()) {
       if (child.entry !== null || child.children.size > 0) break;
       parent.children.delete(segment);
+      parent.names.splice(countUpTo(parent.names, segment) - 1, 1);
     }
     return true;
   }
@@ -141,7 +177,7 @@ export class KeyValueTree {
     const found: (readonly [string, KeyValueEntry])[] = [];
     const visit = (at: TreeNode, path: string): void => {
       if (at.entry !== null) found.push([path, at.entry]);
-      for (const segment of [...at.children.keys()].sort()) {
+      for (const segment of at.names) {
         const child = at.children.get(segment);
         if (child !== undefined) visit(child, `${path}/${segment}`);
       }

@@ -3,4 +3,10 @@ export * from './kinds.js';
 export { type TraceLimits, unlimitedTraceLimits } from './limits.js';
 export * from './recorder.js';
 export * from './schema.js';
-export { getTraceEventWeight, sumTraceEventWeights } from './weight.js';
+export {
+  addNodeWeight,
+  findFloodSurplus,
+  getTraceEventWeight,
+  sumTraceEventWeights,
+  takeFromSurplus,
+} from './weight.js';

@@ -1,3 +1,4 @@
+import type { NodeId } from '../core/index.js';
 import type { TraceEvent } from './events.js';
 
 /** The memory that one unit of weight stands for. Most events are smaller. */
@@ -21,6 +22,35 @@ export function getTraceEventWeight(event: TraceEvent): number {
 
 export function sumTraceEventWeights(events: readonly TraceEvent[]): number {
   return events.reduce((sum, event) => sum + getTraceEventWeight(event), 0);
+}
+
+/**
+ * Returns how much weight each flooding node must lose from a buffer, given the weight of each node's events in it.
+ * A node floods if it has over a third of the capacity, and far more than all the nodes below that share together. A
+ * correct leader has about as many events as its followers together.
+ */
+export function findFloodSurplus(
+  weights: ReadonlyMap<NodeId, number>,
+  capacity: number,
+): Map<NodeId, number> {
+  const share = capacity / 3;
+  const others = [...weights.values()].reduce((sum, weight) => sum + (weight > share ? 0 : weight), 0);
+  const limit = Math.max(share, 1.5 * others);
+  const flooding = others < 1 ? [] : [...weights].filter(([, weight]) => weight > limit);
+  // Evict in large batches, because each eviction copies the buffer.
+  return new Map(flooding.map(([node, weight]) => [node, weight - 0.75 * limit]));
+}
+
+/** Returns whether an event is part of a node's surplus, and subtracts it if so. Call it for the oldest events first. */
+export function takeFromSurplus(surplus: Map<NodeId, number>, event: TraceEvent): boolean {
+  const left = surplus.get(event.node) ?? 0;
+  if (left > 0) surplus.set(event.node, left - getTraceEventWeight(event));
+  return left > 0;
+}
+
+/** Adds an event's weight to its node's total, or subtracts it if `sign` is -1. */
+export function addNodeWeight(weights: Map<NodeId, number>, event: TraceEvent, sign: 1 | -1 = 1): void {
+  weights.set(event.node, (weights.get(event.node) ?? 0) + sign * getTraceEventWeight(event));
 }
 
 /** Records an event's weight, and returns its approximate size in memory, in bytes. */

@@ -94,7 +94,7 @@ test('does not replay the whole run again for every late batch', () => {
   expect(second).toBe(first);
 });
 
-test('discards the oldest events of a long run, but keeps the state that they produced', () => {
+test.each([1, 5])('discards events once %i nodes have filled the recording, but keeps the state', (count) => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   recording.add(clock, events);
@@ -103,9 +103,24 @@ test('discards the oldest events of a long run, but keeps the state that they pr
   const { nodes } = shownOf(recording.viewAt(clock, last.wallMs + 1));
   const wallMs = last.wallMs + 10;
   const filler: TraceEvent = { ...last, type: 'persisted', write: 1, ops: 1, wallMs };
-  recording.add(clock, new Array<TraceEvent>(maxRecordedItems).fill(filler));
+  for (const { id: node } of nodes.slice(0, count))
+    recording.add(clock, new Array<TraceEvent>(maxRecordedItems / count).fill({ ...filler, node }));
   expect(recording.items.length).toBeLessThanOrEqual(maxRecordedItems);
   expect(shownOf(recording.viewAt(clock, last.wallMs + 1)).nodes).toEqual(nodes);
+});
+
+test('evicts only the events of a node that floods the recording', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
+  recording.add(clock, events);
+  const flood = Object.assign(createLargeEvent(simulatedRunId), {
+    node: 'eve',
+    wallMs: events.at(-1)?.wallMs,
+  });
+  for (let i = 0; i < 4; i += 1) recording.add(clock, new Array<TraceEvent>(250).fill(flood));
+  const others = recording.items.filter(({ what }) => 'event' in what && what.event !== flood);
+  expect(others.length).toBe(events.length);
+  expect(recording.items.length - others.length).toBeLessThan(150);
 });
 
 test('shows a node as running before it went down and as crashed afterwards', () => {

@@ -1,9 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import {
+  addNodeWeight,
+  findFloodSurplus,
   getTraceEventWeight,
   indicatesBusyNode,
   maxTraceDelayMs,
   type TraceEvent,
+  takeFromSurplus,
 } from '@quorate/shared/trace';
 import type { TraceRules } from '../trace-rules.js';
 import { type DisplayClock, eventToLocalTime, refineOffsetsFromMessages } from './clock.js';
@@ -41,7 +44,8 @@ const lateMs = 300;
 export class TraceRecording {
   readonly #rules: TraceRules;
   #items: RecordedItem[];
-  #weight: number;
+  #weight = 0;
+  readonly #nodeWeights = new Map<NodeId, number>();
   /** The cached view states, oldest first. The first is the state at the start of the recording. */
   #checkpoints: ViewCheckpoint[];
   readonly #gone = new Map<NodeId, RecordedItem>();
@@ -66,7 +70,7 @@ export class TraceRecording {
   constructor(rules: TraceRules, run: string, items: readonly RecordedItem[] = []) {
     this.#rules = rules;
     this.#items = [...items];
-    this.#weight = sumWeights(items);
+    for (const item of items) this.#account(item, 1);
     this.#checkpoints = [{ count: 0, view: emptyViewState(run) }];
   }
 
@@ -160,7 +164,10 @@ export class TraceRecording {
     if (before !== undefined) {
       if (before.localMs === localMs) return false;
       const index = this.#items.indexOf(before);
-      if (index >= 0) this.#weight -= sumWeights(this.#items.splice(index, 1));
+      if (index >= 0) {
+        this.#items.splice(index, 1);
+        this.#account(before, -1);
+      }
       this.#checkpoints = this.#checkpoints.filter(({ count }) => count <= Math.max(0, index));
     }
     const gone: RecordedItem = { localMs, what: { node, isGone: true } };
@@ -240,7 +247,8 @@ export class TraceRecording {
     // Add at most one checkpoint, before this batch, so that a long history is not reduced until it is viewed.
     const nextCount = (this.#checkpoints.at(-1)?.count ?? 0) + checkpointInterval;
     if (index > nextCount + unsettledTailLength) this.#checkpointAt({ ...clock, paused: false }, nextCount);
-    this.#weight += sumWeights(added);
+    for (const item of added) this.#account(item, 1);
+    this.#forgetFloods();
     if (this.#weight > maxRecordedItems) this.#forgetOldest(clock);
     return delayMs;
   }
@@ -264,11 +272,33 @@ export class TraceRecording {
     return checkpoint;
   }
 
+  #account({ what }: RecordedItem, sign: 1 | -1): void {
+    this.#weight += sign * ('event' in what ? getTraceEventWeight(what.event) : 1);
+    if ('event' in what) addNodeWeight(this.#nodeWeights, what.event, sign);
+  }
+
+  /** Evicts events of flooding nodes, before they displace the history of the others. */
+  #forgetFloods(): void {
+    const surplus = findFloodSurplus(this.#nodeWeights, maxRecordedItems);
+    if (surplus.size === 0) return;
+    // A node's earliest events stay, because they probably precede its flood.
+    const kept = new Map([...surplus.keys()].map((node) => [node, maxRecordedItems / 8]));
+    this.#items = this.#items.filter((item) => {
+      const isEvicted =
+        'event' in item.what &&
+        !takeFromSurplus(kept, item.what.event) &&
+        takeFromSurplus(surplus, item.what.event);
+      if (isEvicted) this.#account(item, -1);
+      return !isEvicted;
+    });
+    this.#checkpoints = this.#checkpoints.slice(0, 1);
+  }
+
   #forgetOldest(clock: DisplayClock): void {
     let surplus = 0;
     for (const item of this.#items) {
       if (this.#weight <= (maxRecordedItems * 7) / 8) break;
-      this.#weight -= weightOf(item);
+      this.#account(item, -1);
       surplus += 1;
     }
     const first = this.#checkpointAt({ ...clock, paused: false }, surplus);
@@ -287,14 +317,6 @@ export class TraceRecording {
     }
     return from;
   }
-}
-
-function weightOf({ what }: RecordedItem): number {
-  return 'event' in what ? getTraceEventWeight(what.event) : 1;
-}
-
-function sumWeights(items: readonly RecordedItem[]): number {
-  return items.reduce((sum, item) => sum + weightOf(item), 0);
 }
 
 /** Applies recorded trace events, and records of nodes going down or returning, to a view state. */

@@ -1,4 +1,11 @@
-import type { AdminAction, ClientNotification, InstanceName, NodeId, RunId } from '@quorate/shared/core';
+import type {
+  AdminAction,
+  ClientNotification,
+  InstanceName,
+  NodeId,
+  QuotaOverrun,
+  RunId,
+} from '@quorate/shared/core';
 import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import type {
@@ -151,6 +158,7 @@ export type FromWorkerMessage =
       readonly faultCounts: { readonly [fault: string]: number };
     }
   | { readonly type: 'trace'; readonly chunk: TraceChunk }
+  | { readonly type: 'quotaExceeded'; readonly overrun: QuotaOverrun }
   | ({ readonly type: 'failed' } & NodeFailure)
   | {
       readonly type: 'violation';

@@ -194,6 +194,7 @@ export class NodeWorker {
       },
       isAdministrator: (node) => this.#administrators?.includes(node) ?? true,
       membershipOf: (run) => (this.#membership?.run === run ? this.#membership.membership : null),
+      onQuotaExceeded: (overrun) => post({ type: 'quotaExceeded', overrun }),
       onFailure: (reason, cause) => this.fail(cause, `${reason}: ${cause.message}`),
       onViolation: (from, error) =>
         post({

@@ -2,6 +2,7 @@ import { deflate, encodedValueLimits, encodeValue, traceCompressionDictionary } 
 import { describe, expect, test, vi } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { FrameLane, Mesh, MeshListener } from '../../net/index.js';
+import { RoomQuotas } from '../quotas/room-quotas.js';
 import { ControlPlane } from './control-plane.js';
 import {
   type ControlMessage,
@@ -41,6 +42,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
     self,
     mesh,
     scheduler: clock,
+    quotas: new RoomQuotas(clock),
     seed: 1,
     incarnation: 1,
     document: { isRemoved: (node) => removed.has(node) },

@@ -3,6 +3,7 @@ import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../net/index.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomQuotas } from '../quotas/room-quotas.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import {
   type ControlMessage,
@@ -28,8 +29,14 @@ const dataFrameTag = 1;
  * get a reply, and those are small.
  */
 const maxRemovedPeerFrameBytes = 1_024;
+const overQuota = {
+  plane: 'control',
+  code: 'too-often',
+  message: 'this tab has exceeded its quota of messages; wait a few seconds',
+};
 
 export type ControlPlaneDependencies = GossipOverlayRoomServices & {
+  readonly quotas: RoomQuotas;
   readonly mesh: Pick<Mesh, 'send' | 'on'>;
   readonly document: Pick<RoomDocuments, 'isRemoved'>;
 };
@@ -170,7 +177,10 @@ export class ControlPlane {
 
   #decode(peer: NodeId, encoded: Uint8Array): void {
     if (encoded.length > maxRemovedPeerFrameBytes && this.#context.document.isRemoved(peer)) return;
+    const { quotas } = this.#context;
+    if (!quotas.admitFrame(peer)) return this.refuse(peer, overQuota);
     const read = readFrame(encoded);
+    quotas.chargeFrame(peer, encoded.length, 'message' in read ? read.message : null);
     if ('error' in read) this.refuse(peer, refusalOf(read.error));
     else if ('refusal' in read) this.#onRefusal(peer, read.refusal);
     else this.#dispatch(peer, read.message);

@@ -1,3 +1,4 @@
+import { quotaKinds } from '@quorate/shared/core';
 import { byzantineSpecSchema, contestedSlotSchema } from '@quorate/shared/faults';
 import { submissionSchema } from '@quorate/shared/protocols/custom';
 import { messageStepKinds } from '@quorate/shared/runtime';
@@ -64,7 +65,7 @@ export type ByzantineCommand = v.InferOutput<typeof ByzantineCommandSchema>;
 
 /**
  * A request from one tab to another. It asks the receiver to act on its node, to sign a change to the room
- * document, or to record a poll answer or an offer of code.
+ * document, or to record a poll answer, an offer of code or an exceeded quota.
  */
 export const RemoteCommandSchema = v.variant('type', [
   v.object({
@@ -81,6 +82,10 @@ export const RemoteCommandSchema = v.variant('type', [
   v.object({ type: v.literal('change'), change: DocumentChangeSchema }),
   v.object({ type: v.literal('answer'), answer: PollAnswerSchema }),
   v.object({ type: v.literal('offer'), submission: submissionSchema }),
+  v.object({
+    type: v.literal('overrun'),
+    overrun: v.object({ member: NodeIdSchema, quota: v.picklist(quotaKinds), isCertain: v.boolean() }),
+  }),
 ]);
 export type RemoteCommand = v.InferOutput<typeof RemoteCommandSchema>;
 export type NodeAction = Extract<RemoteCommand, { type: 'node' }>['action'];
@@ -107,5 +112,5 @@ export function runsInClusterTime(command: RemoteCommand): boolean {
  */
 export function canUseTunnel(command: RemoteCommand): boolean {
   if (command.type === 'change') return ['breakpointHit', 'join'].includes(command.change.kind);
-  return command.type === 'answer' || command.type === 'offer';
+  return ['answer', 'offer', 'overrun'].includes(command.type);
 }

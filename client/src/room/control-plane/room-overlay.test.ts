@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { createMeshHarness, type VirtualPage } from '../../../testing/net/mesh-harness.js';
 import { RoomLinks } from '../links/room-links.js';
 import { RoomTopology } from '../links/room-topology.js';
+import { RoomQuotas } from '../quotas/room-quotas.js';
 import { maxFullMeshSize, minLinksPerTab } from '../tabs/link-limits.js';
 import { Reachability } from '../tabs/reachability.js';
 import { ControlPlane } from './control-plane.js';
@@ -57,7 +58,13 @@ function createRoom(fullMax = maxFullMeshSize) {
         throw new Error(`${id} is searching for peers in an endless loop`);
       return isPresent(node);
     };
-    const plane = new ControlPlane({ ...base, reachability, seed: tabs.size, incarnation: tabs.size + 1 });
+    const plane = new ControlPlane({
+      ...base,
+      quotas: new RoomQuotas(world.clock),
+      reachability,
+      seed: tabs.size,
+      incarnation: tabs.size + 1,
+    });
     const links = new RoomLinks({
       ...base,
       reachability,

@@ -17,6 +17,7 @@ import { listControllers, listNodesWithControlPermission } from '../document/per
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import type { RoomLinks } from '../links/room-links.js';
+import type { RoomQuotas } from '../quotas/room-quotas.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { TabRecord } from '../tabs/roster.js';
@@ -40,6 +41,7 @@ const maxTabsWithRequestedLinks = 32;
 const provisionalPauseMs = 5_000;
 
 export type DataPlaneDependencies = {
+  readonly quotas: RoomQuotas;
   readonly self: NodeId;
   readonly mesh: Mesh;
   readonly scheduler: Pick<Scheduler, 'after'>;
@@ -247,6 +249,7 @@ export class DataPlane {
         presence.own.write({ nodeState: 'crashed' });
         presence.own.publish();
       },
+      onQuotaExceeded: (overrun) => this.#context.quotas.exceeded.emit(overrun),
       onViolation: (from, code, message) => controlPlane.refuse(from, { plane: 'data', code, message }),
     };
   }

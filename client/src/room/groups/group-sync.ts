@@ -8,6 +8,7 @@ import { isSameGroup } from '../document/group-document.js';
 import type { GroupDocumentReplica } from '../document/group-replica.js';
 import { getRoomRole, isController, listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomQuotas } from '../quotas/room-quotas.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import { createFailureLogger } from '../tools/done.js';
@@ -24,6 +25,7 @@ const visitorTimeoutMs = 12_000;
 type GroupMessage = Extract<ControlMessage, { type: 'group' }>;
 
 export type GroupSyncDependencies = {
+  readonly quotas: RoomQuotas;
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly mesh: Pick<Mesh, 'links'>;
@@ -138,6 +140,8 @@ export class GroupSync {
   }
 
   receive(from: NodeId, message: GroupMessage): void {
+    // The periodic digest repairs a version that is dropped here.
+    if (message.document !== null && !this.#context.quotas.admit('groupVersions', from)) return;
     // The version of the room document that starts the group may still be being verified.
     this.#context.document.room.whenSettled(() => this.#receive(from, message));
   }

@@ -17,6 +17,7 @@ import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-pla
 import type { DocumentChange } from '../document/changes.js';
 import { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
+import { RoomQuotas } from '../quotas/room-quotas.js';
 import { Roster } from '../tabs/roster.js';
 import { RemoteCommands } from './remote-commands.js';
 
@@ -79,6 +80,7 @@ function openTab(
   const commands = new RemoteCommands({
     self,
     scheduler: new VirtualClock(),
+    quotas: new RoomQuotas(new VirtualClock()),
     document,
     changed: new Listeners(),
     groupSync: { isCutOff: false, sendDocument: () => undefined },

@@ -1,4 +1,4 @@
-import { clipText, evictOldest, type NodeId } from '@quorate/shared/core';
+import { clipText, evictOldest, type NodeId, type QuotaOverrun } from '@quorate/shared/core';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages, toResultBytesOrError } from '../../api/request-errors.js';
@@ -31,6 +31,7 @@ import type { PollAnswer } from '../document/poll.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { GroupSync } from '../groups/group-sync.js';
 import type { RoomLinks } from '../links/room-links.js';
+import type { RoomQuotas } from '../quotas/room-quotas.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs, type Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';
@@ -46,6 +47,7 @@ const maxInProgress = 64;
 const replyRetryMs = 250;
 
 export type RemoteCommandsDependencies = {
+  readonly quotas: RoomQuotas;
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'after'>;
   readonly document: RoomDocuments;
@@ -71,6 +73,8 @@ export class RemoteCommands {
   readonly onByzantineCommand = this.#byzantineReceived.add;
   /** Subscribes to other tabs' poll answers. The subscriber must call `done`. */
   readonly onPollAnswer = this.#answerReceived.add;
+  readonly #overrunReported = new Listeners<[reporter: NodeId, overrun: QuotaOverrun]>();
+  readonly onOverrunReport = this.#overrunReported.add;
   readonly #context: RemoteCommandsDependencies;
   readonly #pending: PendingCommands;
   /** Number of commands in progress, by sender. Senders with none have no entry. */
@@ -105,6 +109,7 @@ export class RemoteCommands {
       return done(
         new QuorateError('unreachable', 'This tab cannot reach its group. Check its network connection.'),
       );
+    if (isOfGroup && !this.#context.quotas.admit('groupChanges', self)) return done(createQuotaError());
     if (isOfGroup || getRoomRole(version, self) !== 'student') return document.change(change, self, done);
     const signer = listSigners(version).find((id) => reachability.isPresent(id));
     if (signer === undefined)
@@ -139,6 +144,11 @@ export class RemoteCommands {
     done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
   }
 
+  /** Reports a member that has exceeded a quota to the host or a co-host. */
+  reportOverrun(to: NodeId, overrun: QuotaOverrun, done: DoneCallback): void {
+    this.#send(to, { type: 'overrun', overrun }, done);
+  }
+
   /** The latest program that each student's tab has submitted to this tab. Kept in memory only. */
   get offers(): readonly CodeOffer[] {
     return [...this.#offers.values()].filter(({ node }) => !this.#context.document.isRemoved(node));
@@ -167,13 +177,15 @@ export class RemoteCommands {
   /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
   receive(from: NodeId, message: Received): void {
     if (message.type === 'commandReply') return this.#pending.onReply(from, message.id, message.error);
-    const { tunnels, scheduler } = this.#context;
+    const { tunnels, scheduler, quotas } = this.#context;
     const reply = (error: QuorateError | null): SendOutcome =>
       tunnels.send(from, {
         type: 'commandReply',
         id: message.id,
         error: error === null ? null : { code: error.code, message: clipText(error.message, 512) },
       });
+    if (!quotas.admit(message.command.type === 'change' ? 'roomChanges' : 'commands', from))
+      return void reply(createQuotaError());
     if ((this.#inProgress.get(from) ?? 0) >= maxInProgress) {
       reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));
       return;
@@ -214,6 +226,10 @@ export class RemoteCommands {
     if (command.type === 'change') return document.change(command.change, from, done);
     if (command.type === 'answer') return this.#answerReceived.emit(from, command.answer, done);
     if (command.type === 'offer') return this.#receiveOffer(from, command.submission, done);
+    if (command.type === 'overrun') {
+      this.#overrunReported.emit(from, command.overrun);
+      return done(null);
+    }
     const { action } = command;
     const refusal = this.#refusal(from, self, action);
     if (refusal !== null) done(refusal);
@@ -270,6 +286,10 @@ export class RemoteCommands {
     else dataPlane.restartNode();
     done(null);
   }
+}
+
+function createQuotaError(): QuorateError {
+  return new QuorateError('busy', 'This tab has exceeded its quota of commands. Try again in a few seconds.');
 }
 
 function isStoreCommand(action: NodeAction): boolean {

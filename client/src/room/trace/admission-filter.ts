@@ -1,6 +1,6 @@
 import { getProcessNamesForNode, type NodeId, type RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import { getTraceEventWeight, sumTraceEventWeights, type TraceEvent } from '@quorate/shared/trace';
+import { addNodeWeight, sumTraceEventWeights, type TraceEvent, takeFromSurplus } from '@quorate/shared/trace';
 import { nodeRunsServer, type RunEntry } from '../document/document.js';
 
 /**
@@ -74,8 +74,7 @@ export class TraceAdmissionFilter {
 function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
   if (sumTraceEventWeights(events) <= maxBufferedWeight) return events;
   const weights = new Map<NodeId, number>();
-  for (const event of events)
-    weights.set(event.node, (weights.get(event.node) ?? 0) + getTraceEventWeight(event));
+  for (const event of events) addNodeWeight(weights, event);
   const surplus = new Map<NodeId, number>();
   let free = maxBufferedWeight;
   for (const [node, weight] of [...weights].sort(([, a], [, b]) => a - b)) {
@@ -83,11 +82,7 @@ function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
     surplus.set(node, weight - stored);
     free -= stored;
   }
-  return events.filter((event) => {
-    const left = surplus.get(event.node) ?? 0;
-    surplus.set(event.node, left - getTraceEventWeight(event));
-    return left <= 0;
-  });
+  return events.filter((event) => !takeFromSurplus(surplus, event));
 }
 
 function sourceKeyOf({ run, node }: TraceEvent): string {

@@ -1,9 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import {
+  addNodeWeight,
+  findFloodSurplus,
   getTraceEventWeight,
   parseTraceEvent,
   sumTraceEventWeights,
   type TraceEvent,
+  takeFromSurplus,
 } from '@quorate/shared/trace';
 import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
 
@@ -14,9 +17,10 @@ export class TraceEventBuffer {
   readonly #admission = new TraceAdmissionFilter();
   readonly #listeners = new Set<TraceListener>();
   readonly #maxWeight: number;
-  #events: TraceEvent[] = [];
+  /** The buffered events. `position` is the number of events that were received before one. */
+  #entries: { readonly event: TraceEvent; readonly position: number }[] = [];
   #weight = 0;
-  #forgotten = 0;
+  #totalCount = 0;
 
   constructor(maxWeight: number) {
     this.#maxWeight = maxWeight;
@@ -54,12 +58,14 @@ export class TraceEventBuffer {
    * received.
    */
   events(since = 0): readonly TraceEvent[] {
-    return this.#events.slice(Math.max(0, since - this.#forgotten));
+    return this.#entries
+      .slice(this.#entries.findLastIndex(({ position }) => position < since) + 1)
+      .map(({ event }) => event);
   }
 
   /** The total number of events received, including those already evicted. */
   get totalCount(): number {
-    return this.#forgotten + this.#events.length;
+    return this.#totalCount;
   }
 
   on(listener: TraceListener): () => void {
@@ -69,19 +75,27 @@ export class TraceEventBuffer {
 
   #append(events: readonly TraceEvent[]): void {
     if (events.length === 0) return;
-    for (const event of events) this.#events.push(event);
+    for (const event of events) this.#entries.push({ event, position: this.#totalCount++ });
     this.#weight += sumTraceEventWeights(events);
     // Evict in large batches; shifting once per event would take quadratic time.
-    if (this.#weight > this.#maxWeight * 1.25) {
-      let surplus = 0;
-      for (const event of this.#events) {
-        if (this.#weight <= this.#maxWeight) break;
-        this.#weight -= getTraceEventWeight(event);
-        surplus += 1;
-      }
-      this.#events = this.#events.slice(surplus);
-      this.#forgotten += surplus;
-    }
+    if (this.#weight > this.#maxWeight * 1.25) this.#evict();
     for (const listener of this.#listeners) listener(events);
+  }
+
+  /** Evicts the oldest events of flooding nodes and then, if necessary, the oldest of all. */
+  #evict(): void {
+    const weights = new Map<NodeId, number>();
+    for (const { event } of this.#entries) addNodeWeight(weights, event);
+    const surplus = findFloodSurplus(weights, this.#maxWeight);
+    this.#evictIf((event) => takeFromSurplus(surplus, event));
+    this.#evictIf(() => this.#weight > this.#maxWeight);
+  }
+
+  #evictIf(shouldEvict: (event: TraceEvent) => boolean): void {
+    this.#entries = this.#entries.filter(({ event }) => {
+      if (!shouldEvict(event)) return true;
+      this.#weight -= getTraceEventWeight(event);
+      return false;
+    });
   }
 }

@@ -11,6 +11,7 @@ import { isRunSecret } from '../document/breakpoints.js';
 import { findActiveRun, listActiveRuns, type RunEntry } from '../document/document.js';
 import { getRoomRole, listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomQuotas } from '../quotas/room-quotas.js';
 import { findRoute } from '../tabs/find-route.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
@@ -58,6 +59,8 @@ const pollDelayMsPerTab = 8;
 const keyframeEveryBytes = 16 * 1024;
 /** How long a page keeps fetching trace events after a script last asked for them, in real ms. */
 const scriptInterestMs = 60_000;
+/** The fixed cost of handling a trace request or response, in bytes. */
+const frameOverheadBytes = 16 * 1024;
 
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
 type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
@@ -66,6 +69,7 @@ type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
 const emptySummary: Summary = { type: 'summary', events: [], faultCounts: {} };
 
 export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
+  readonly quotas: RoomQuotas;
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   /** Returns true if the page is not visible. */
@@ -144,6 +148,8 @@ export class TraceExchange {
         this.#reader.readNew(Math.max(...times) - Math.min(...times) > backlogThresholdMs);
       },
       onInvalid: refuse,
+      // A correct node's trace also grows with the load that others put on it.
+      onFlood: (member) => context.quotas.exceeded.emit({ member, quota: 'trace', isCertain: false }),
     });
     this.#reader = new TraceReader({
       traces: this.#traces,
@@ -292,6 +298,7 @@ export class TraceExchange {
 
   /** Handles a trace request or response from a neighbour. */
   receive(from: NodeId, frame: Uint8Array): void {
+    if (!this.#context.quotas.admit('traceFrames', from, frame.length + frameOverheadBytes)) return;
     this.#fetcher.receive(from, frame);
     this.#updateTraceLive();
   }

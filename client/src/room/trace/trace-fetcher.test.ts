@@ -44,6 +44,7 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
       isKnown: (node) => node.length === 26,
       pollDelayMs: () => pollDelayMs,
       onChunks: () => undefined,
+      onFlood: (node) => bad.push(`${node} floods`),
       onInvalid: (peer, reason) => bad.push(`${peer} ${reason}`),
     });
     let number = 0;

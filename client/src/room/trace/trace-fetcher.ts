@@ -8,6 +8,7 @@ import {
   readTraceMessage,
   type TraceCursors,
 } from './trace-messages.js';
+import { TraceQuota, withoutEvents } from './trace-quota.js';
 import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
 /**
@@ -44,6 +45,8 @@ export type TraceFetcherDependencies = {
   /** Called after new chunks have arrived and been stored. */
   readonly onChunks: (chunks: readonly NodeTraceChunk[]) => void;
   readonly onInvalid: (peer: NodeId, reason: string) => void;
+  /** Called when a neighbour's own trace exceeds its quota. */
+  readonly onFlood: (node: NodeId) => void;
 };
 
 /** A neighbour's request for traces, with the number of responses that it may still receive. */
@@ -71,6 +74,7 @@ export class TraceFetcher {
   readonly #requests = new Map<NodeId, OutgoingRequest>();
   readonly #subscriptions = new Map<NodeId, Subscription>();
   readonly #budget = new KeyedTokenBuckets(responseLimits);
+  readonly #quota = new TraceQuota();
   /**
    * True once this tab has fetched back, from another tab, the trace that its node wrote before the page was
    * reloaded.
@@ -174,7 +178,11 @@ export class TraceFetcher {
     const subscription = this.#subscriptions.get(peer);
     if (subscription !== undefined && scheduler.now() - subscription.requestedAtMs > subscriptionTtlMs)
       return;
-    while (subscription !== undefined && subscription.credit > 0) {
+    while (
+      subscription !== undefined &&
+      subscription.credit > 0 &&
+      this.#budget.available(peer, scheduler.now()) >= 1
+    ) {
       const update = encodeChunksAfter(traces, subscription.after);
       // Chunks that cannot be sent now go out with the next response.
       if (update === null || !this.#budget.tryConsume(peer, scheduler.now()) || !send(peer, update.frame))
@@ -197,16 +205,25 @@ export class TraceFetcher {
       else this.#historyCursor = [chunk.incarnation, chunk.number];
     }
     // Ignore chunks that were not requested from this peer, and those that only this tab's node can write.
-    const update = sent.filter(
-      ({ node, chunk }) =>
-        request?.nodes.has(node) === true &&
-        (node !== self || chunk.incarnation < incarnation) &&
-        traces.add(node, chunk),
-    );
+    const update = sent
+      .filter(
+        ({ node, chunk }) =>
+          request?.nodes.has(node) === true && (node !== self || chunk.incarnation < incarnation),
+      )
+      .map((each) => this.#applyQuota(from, each))
+      .filter(({ node, chunk }) => traces.add(node, chunk));
     for (const each of update) this.#rewindSubscribers(each);
     for (const node of new Set(update.map((each) => each.node))) this.#notifySubscribers(node);
     if (update.length > 0) onChunks(update);
     this.follow();
+  }
+
+  #applyQuota(from: NodeId, received: NodeTraceChunk): NodeTraceChunk {
+    const { scheduler, onFlood } = this.#context;
+    if (this.#quota.admit(from, received, scheduler.now())) return received;
+    // A forwarded chunk is unsigned, so it proves nothing about its node.
+    if (received.node === from) onFlood(from);
+    return { ...received, chunk: withoutEvents(received.chunk) };
   }
 
   /**

@@ -1,8 +1,14 @@
-import type { NodeId } from '@quorate/shared/core';
+import { type NodeId, TokenBucket } from '@quorate/shared/core';
 import { decodeTraceEvents, WireError } from '@quorate/shared/wire';
 import type { Scheduler } from '../../net/index.js';
 import type { NodeTraceChunk } from './trace-messages.js';
-import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
+import {
+  getInflatedChunkBytes,
+  initialTraceCursor,
+  isAfterCursor,
+  type TraceCursor,
+  type TraceStore,
+} from './trace-store.js';
 
 const maxInflatedBytes = 4 * 1024 * 1024;
 /**
@@ -10,12 +16,16 @@ const maxInflatedBytes = 4 * 1024 * 1024;
  * lesson late.
  */
 const chunksPerTurn = 64;
+/** Once this many bytes of a node's trace have been decoded in a turn, its further chunks wait for the next. */
+const bytesPerNodeAndTurn = 512 * 1024;
 /**
  * How long to wait for older trace chunks that are still arriving, in real ms, so that chunks are decoded in
  * order.
  */
 const pauseMs = 100;
 const maxWaitMs = 2_000;
+/** Limits the number of pauses, so that a node cannot delay all traces by backdating its chunks. */
+const pauseLimits = { burst: 60, perSecond: 0.5 } as const;
 
 export type TraceReaderDependencies = {
   readonly traces: TraceStore;
@@ -33,6 +43,7 @@ export type TraceReaderDependencies = {
 export class TraceReader {
   readonly #context: TraceReaderDependencies;
   readonly #read = new Map<NodeId, TraceCursor>();
+  readonly #pauses = new TokenBucket(pauseLimits, 0);
   #isDue = false;
   #backlogArrivedMs = Number.NEGATIVE_INFINITY;
   /** When decoding was first postponed to wait for older trace chunks, or null if it is not postponed. */
@@ -48,7 +59,7 @@ export class TraceReader {
    */
   readNew(isBacklog = false): void {
     const now = this.#context.scheduler.now();
-    if (isBacklog) {
+    if (isBacklog && this.#pauses.available(now) >= 1) {
       this.#backlogArrivedMs = now;
       this.#waitsSinceMs ??= now;
     }
@@ -80,6 +91,7 @@ export class TraceReader {
       const now = this.#context.scheduler.now();
       const isComing =
         now - this.#backlogArrivedMs < pauseMs && now - (this.#waitsSinceMs ?? now) < maxWaitMs;
+      if (ms === pauseMs) this.#pauses.charge(now, 1);
       if (isComing) return this.#later(pauseMs);
       this.#waitsSinceMs = null;
       this.#readSome();
@@ -97,11 +109,18 @@ export class TraceReader {
       });
     });
     unread.sort((a, b) => a.latestMs - b.latestMs);
-    for (const chunks of unread.slice(0, chunksPerTurn)) {
-      this.#read.set(chunks.node, [chunks.chunk.incarnation, chunks.chunk.number]);
-      this.#readChunk(chunks);
+    const decodedBytes = new Map<NodeId, number>();
+    let count = 0;
+    for (const { node, chunk } of unread) {
+      const bytes = decodedBytes.get(node) ?? 0;
+      if (count === chunksPerTurn) break;
+      if (bytes >= bytesPerNodeAndTurn) continue;
+      count += 1;
+      decodedBytes.set(node, bytes + getInflatedChunkBytes(chunk));
+      this.#read.set(node, [chunk.incarnation, chunk.number]);
+      this.#readChunk({ node, chunk });
     }
-    if (unread.length > chunksPerTurn) this.#later(1);
+    if (unread.length > count) this.#later(1);
   }
 
   #readChunk({ node, chunk }: NodeTraceChunk): void {

@@ -1,4 +1,5 @@
 import { evictOldest, type NodeId } from '@quorate/shared/core';
+import { readInflatedLength } from '@quorate/shared/wire';
 import type { TraceChunk } from '../../node/index.js';
 
 /**
@@ -108,6 +109,10 @@ class NodeTrace {
 
 export function getChunkBytes({ essential, detail }: TraceChunk): number {
   return essential.length + (detail?.length ?? 0);
+}
+
+export function getInflatedChunkBytes({ essential, detail }: TraceChunk): number {
+  return readInflatedLength(essential) + (detail === null ? 0 : readInflatedLength(detail));
 }
 
 function hasEssentialEvents({ essential }: TraceChunk): boolean {

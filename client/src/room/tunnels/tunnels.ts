@@ -17,6 +17,7 @@ import {
 } from '../control-plane/messages.js';
 import { canUseTunnel } from '../control-plane/remote-command.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomQuotas } from '../quotas/room-quotas.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
@@ -47,6 +48,7 @@ const failureMemoryMs = 60_000;
 const tunnelOwner = 'tunnel';
 
 export type TunnelsDependencies = Omit<TunnelRouterDependencies, 'neighbours' | 'onPacket'> & {
+  readonly quotas: RoomQuotas;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
   readonly createTunnelMesh: TunnelMeshFactory;
@@ -211,6 +213,9 @@ export class Tunnels {
   #receive(from: NodeId, frame: Uint8Array): void {
     const reject = (reason: string): void =>
       void this.#tunnelMesh?.handleViolation(from, new PeerProtocolViolation('malformed', reason));
+    const { quotas } = this.#context;
+    if (!quotas.admitFrame(from)) return;
+    quotas.chargeFrame(from, frame.length, null);
     let message: ControlMessage;
     try {
       message = decodeControlMessage(frame);

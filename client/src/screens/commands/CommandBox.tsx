@@ -92,12 +92,17 @@ function outcomeText(
   }
   if (outcome.type === 'error') return outcome.message;
   const { result } = outcome;
-  if (!result.ok) return text.mismatch(redact(formatValueText(result.value)));
+  if (!result.ok)
+    return result.reason === 'quota-exceeded' || result.reason === 'full'
+      ? text.noSpace[result.reason]
+      : text.mismatch(redact(formatValueText(result.value)));
   switch (result.op) {
     case 'get':
       return result.version === 0 ? text.notFound : redact(formatValueText(result.value));
     case 'list':
-      return result.paths.length === 0 ? text.empty : redact(result.paths.join(', '));
+      return result.paths.length === 0
+        ? text.empty
+        : redact(result.paths.join(', ')) + (result.hasMore ? ', …' : '');
     case 'sync':
       return text.upToDate;
     case 'delete':

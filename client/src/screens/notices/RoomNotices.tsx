@@ -23,6 +23,7 @@ import { useIsPageReplaced } from '../feature.js';
 import { roomControlText, signalingText } from '../lobby/text.js';
 import { getNarratedRun } from '../run-protocol.js';
 import { offlineText } from '../text.js';
+import { QuotaNotice } from './QuotaNotice.js';
 import { authFailuresText, serverOfflineText } from './text.js';
 import './notices.css';
 
@@ -33,6 +34,7 @@ export function RoomNotices() {
     <>
       <AutoTranslationWarning />
       <AuthenticationWarning />
+      <QuotaNotice />
       {connection !== null && <ServerOfflineNotice />}
       {/* A tab that is cut off from all others cannot know whether the host has left. */}
       {!isTabIsolated(getRoomInfo(room)) && <HostAbsentNotice />}

@@ -1,6 +1,13 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type { authFailuresText, rejectedUpdatesText, serverOfflineText, unsavedDataText } from './text.js';
+import type {
+  authFailuresText,
+  quotaText,
+  rejectedUpdatesText,
+  serverOfflineText,
+  unsavedDataText,
+} from './text.js';
 
 export const serverOffline: typeof serverOfflineText.value = {
   connected: '서버가 응답하지 않습니다. 서로 연결된 탭은 계속 동작하니, 이 탭을 닫거나 새로고침하지 마세요.',
@@ -47,4 +54,19 @@ export const unsavedData: typeof unsavedDataText.value = {
   title: '나가기 전에 저장하세요',
   saveFirst: '남겨 둘 자료가 있으면 먼저 저장하세요.',
   allSaved: '모두 저장했습니다',
+};
+
+export const quota: typeof quotaText.value = {
+  quotas: {
+    store: '저장 공간',
+    requests: '요청',
+    messages: '네트워크 트래픽',
+    trace: '트레이스 이벤트',
+    controls: '클러스터 조작',
+  },
+  exceeded: (who, what) => `${who}의 탭이 ${what} 할당량을 초과했습니다.`,
+  reported: (who, what) => `${who}의 탭이 ${what} 할당량을 초과했다는 보고가 있습니다.`,
+  contained: '해당 탭만 제한되므로 수업은 그대로 진행할 수 있습니다.',
+  sources: (who) =>
+    `보고한 탭: ${summarizeNames(who)}. 변조된 탭이 꾸며 낸 것일 수도 있으니, 내보내기 전에 본인에게 확인하세요.`,
 };

@@ -25,7 +25,7 @@ export const maxHops = 10_000;
  */
 export const maxIncarnationsPerOrigin = 64;
 /**
- * Maximum number of distinct broadcast senders that a node tracks. Messages from further senders are ignored.
+ * Maximum number of distinct broadcast senders that a node tracks. At this limit it forgets the idle ones.
  */
 export const maxTrackedOrigins = 16_384;
 /** Maximum number of messages that have been announced or requested but not yet received. */

@@ -49,6 +49,10 @@ export type MessageStore = {
   /** The keys of the stored messages, oldest first, which is the order of eviction. */
   order: string[];
   storedBytes: number;
+  /** How much of the store each origin uses. Origins without a stored message are absent. */
+  readonly usage: { [origin: NodeId]: { messages: number; bytes: number } };
+  /** The origin that had the largest share of the store when it last added a message. */
+  largestOrigin: NodeId;
   /** With the `fifo` option, the messages held back until earlier ones arrive. */
   readonly held: { [messageKey: string]: OutOfOrderMessage };
   heldCount: number;
@@ -202,6 +206,8 @@ export function createState(init: ProcessInit<GossipOptions>): GossipState {
       stored: {},
       order: [],
       storedBytes: 0,
+      usage: {},
+      largestOrigin: self,
       held: {},
       heldCount: 0,
       gapsTimerSet: false,

@@ -1,6 +1,7 @@
 import type { PermittedSenderTable, Protocol } from '../../core/index.js';
 import {
   type ClientState,
+  isForwardedRequest,
   leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
@@ -36,6 +37,7 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
     client: { ...manifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
+  isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }) => senders[type],
   mutator: { ...manifest.mutator, ...multiPaxosByzantineMutator },
   describe: describeMultiPaxosMessage,

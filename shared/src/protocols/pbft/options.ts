@@ -1,4 +1,4 @@
-import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { maxQuotaMembers, OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../common/client/index.js';
 import { maxBatchRequests, maxRequestsPerClient, maxTrackedClients, maxWatermarkWindow } from './messages.js';
 
@@ -63,7 +63,7 @@ export const optionSpecs = {
   fetchMs: { defaultValue: 2_000, min: 100, max: 10_000 },
   // The minimum covers the quotas of sixteen clients, so that a flooding client leaves capacity for others.
   pendingRequestsMax: {
-    defaultValue: 1_024,
+    defaultValue: maxQuotaMembers * maxRequestsPerClient,
     min: 16 * maxRequestsPerClient,
     max: maxTrackedClients * maxRequestsPerClient,
   },

@@ -39,6 +39,7 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
   },
   mutator: pbftMutator,
   parseMessage,
+  isSentOnRequest: (sent, { type }) => type === 'status' || (type === 'request' && sent.type === 'request'),
   senderOf: ({ type }) => senders[type],
   signed: {
     ...manifest.signed,

@@ -1,6 +1,7 @@
 import type { PermittedSenderTable, Protocol } from '../../core/index.js';
 import {
   type ClientState,
+  isForwardedRequest,
   leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
@@ -44,6 +45,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
     client: { ...manifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
+  isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }) => senders[type],
   mutator: { ...manifest.mutator, ...raftByzantineMutator },
   describe: describeRaftMessage,

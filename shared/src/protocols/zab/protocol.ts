@@ -1,6 +1,7 @@
 import type { PermittedSenderTable, Protocol } from '../../core/index.js';
 import {
   type ClientState,
+  isForwardedRequest,
   leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
@@ -50,6 +51,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
     client: { ...zabManifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
+  isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }, { localReads }) => (localReads ? sendersWithObservers : senders)[type],
   mutator: { ...zabManifest.mutator, ...zabMessageMutator },
   describe: describeZabMessage,

@@ -53,7 +53,8 @@ export class SenderAuthorisation {
     return this.runtime.membershipOf?.(this.spec.run)?.removed.includes(node) ?? false;
   }
 
-  private is(node: NodeId, sender: PermittedSender, allowsRetired = false): boolean {
+  /** Whether the node may send what is reserved for this kind of sender. */
+  is(node: NodeId, sender: PermittedSender, allowsRetired = false): boolean {
     if (sender === 'nobody' || this.isRemoved(node)) return false;
     const { run, protocol, voters } = this.spec;
     const { servers = voters, retired = [], participants } = this.runtime.membershipOf?.(run) ?? {};

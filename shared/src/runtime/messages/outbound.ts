@@ -1,4 +1,10 @@
-import { type InstanceName, type NodeId, nextUint32, serverInstanceName } from '../../core/index.js';
+import {
+  clientInstanceName,
+  type InstanceName,
+  type NodeId,
+  nextUint32,
+  serverInstanceName,
+} from '../../core/index.js';
 import {
   ByzantineAdversary,
   type ByzantineSpec,
@@ -142,6 +148,7 @@ export class OutboundPipeline {
       body: message,
     } as const;
     const bytes = encodeFrame(frame);
+    if (target === clientInstanceName) node.quotas?.chargeReply(to, bytes.length);
     const id = formatMessageId(self, frame);
     if (node.tracing) {
       const info = spec.protocol.describe(message);

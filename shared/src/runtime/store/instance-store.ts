@@ -107,6 +107,9 @@ export class InstanceStore {
     const last = entries.at(-1);
     if (first === undefined || last === undefined) return;
     const outcomes = this.stores.commit(entries);
+    const member = this.stores.committed.takeClientOverQuota();
+    // Outside PBFT, a voter can forge another client's commands.
+    if (member !== null) this.run.node.quotas?.report({ member, quota: 'store', isCertain: false });
     const digest = this.stores.committed.digest();
     this.trace({ type: 'applied', first: first.index, last: last.index, digest });
     if (this.run.node.tracing) {
@@ -125,7 +128,7 @@ export class InstanceStore {
         command === null
           ? null
           : extractChatMessageFromEntry(index, command, outcomes[i]?.result ?? new Uint8Array());
-      if (broadcast === null) return;
+      if (broadcast === null || this.run.node.quotas?.admitChatEvent(broadcast.from) === false) return;
       const { from: origin, payload } = broadcast;
       const delivery = { type: 'delivery', origin, originIncarnation: 1, sequence: index, payload } as const;
       // Every incarnation applies the entry again. Readers deduplicate deliveries by their id.

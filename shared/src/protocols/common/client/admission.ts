@@ -1,9 +1,10 @@
-import type { Index, NodeId } from '../../../core/index.js';
+import { type Index, maxQuotaMembers, type NodeId } from '../../../core/index.js';
 import { encodeAnswer } from '../../../store/index.js';
-import type { ClientRequest } from './messages.js';
+import { type ClientRequest, maxRequestBytesPerMessage, maxRequestsPerMessage } from './messages.js';
 import {
   countUnansweredRequests,
   type PendingRead,
+  type PendingWrite,
   type ServerResponseContext,
   sendClientResponses,
   type UnansweredRequests,
@@ -27,12 +28,34 @@ export type LeaderCapacity = {
 export type AdmissionResult = {
   readonly taken: readonly ClientRequest[];
   readonly refused: readonly ClientRequest[];
+  /** True if the client has reached `clientQuota`, as opposed to finding the leader busy. */
+  readonly isOverQuota: boolean;
 };
 
 /**
- * Returns the requests of one client that fit within the leader's capacity, taken in order. A client may use
- * at most half of the capacity that the others leave free, so that it cannot starve them. Retries of pending
- * writes are skipped.
+ * The most that one client may have pending. By default a correct client has at most 1,024 requests, and four
+ * messages in flight.
+ */
+const clientQuota = { requests: 3 * maxRequestsPerMessage, bytes: 16 * maxRequestBytesPerMessage } as const;
+/** The fraction of each of a leader's limits that is reserved for the members in equal shares. */
+const reservedFraction = 1 / 4;
+
+/**
+ * Returns whether a client that uses `own` units of a resource may take `amount` more. Beyond its reserved share, it may use
+ * half of what the others leave free, and nothing of the reserve.
+ */
+function mayTakeMore(own: number, free: number, total: number, amount = 1): boolean {
+  const reserve = total * reservedFraction;
+  return own === 0 || own + amount <= reserve / maxQuotaMembers ? free > 0 : free > Math.max(own, reserve);
+}
+
+function sumBytes(writes: readonly PendingWrite[]): number {
+  return writes.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
+/**
+ * Returns the requests of one client that fit within the leader's capacity, taken in order. Retries of
+ * pending writes are skipped.
  */
 export function selectRequestsWithinCapacity(
   open: UnansweredRequests,
@@ -46,21 +69,25 @@ export function selectRequestsWithinCapacity(
   const known = new Set(ownWrites.map(({ request }) => request));
   const fresh = requests.filter(({ request }) => !known.has(request));
   const freeSlots = maxPending - countUnansweredRequests(open);
-  const uncommitted = ownWrites.filter(({ index }) => index > commitIndex);
-  const ownBytes = uncommitted.reduce((sum, write) => sum + write.bytes, 0);
-  let [taken, entries, bytesTaken] = [0, 0, 0];
+  const allUncommitted = open.writes.filter(({ index }) => index > commitIndex);
+  const uncommitted = allUncommitted.filter(isOwn);
+  const ownBytes = sumBytes(uncommitted);
+  const [maxWrites, maxBytes] = [writes + allUncommitted.length, bytes + sumBytes(allUncommitted)];
+  let [taken, entries, bytesTaken, isOverQuota] = [0, 0, 0, false];
   for (const { mode, body } of fresh) {
-    if (own.length + taken >= freeSlots - taken) break;
+    isOverQuota = own.length + taken >= clientQuota.requests || ownBytes + bytesTaken >= clientQuota.bytes;
+    if (isOverQuota || !mayTakeMore(own.length + taken, freeSlots - taken, maxPending)) break;
     if (mode !== 'read') {
-      const isFull =
-        uncommitted.length + entries >= writes - entries || ownBytes + bytesTaken >= bytes - bytesTaken;
-      if (isFull) break;
+      const fits =
+        mayTakeMore(uncommitted.length + entries, writes - entries, maxWrites) &&
+        mayTakeMore(ownBytes + bytesTaken, bytes - bytesTaken, maxBytes, body.length);
+      if (!fits) break;
       entries += 1;
       bytesTaken += body.length;
     }
     taken += 1;
   }
-  return { taken: fresh.slice(0, taken), refused: fresh.slice(taken) };
+  return { taken: fresh.slice(0, taken), refused: fresh.slice(taken), isOverQuota };
 }
 
 const notFromLeader = encodeAnswer({
@@ -90,7 +117,8 @@ export function acceptClientRequests(
     client,
     foreign.map(({ request }) => ({ request, status: 'ok', result: notFromLeader })),
   );
-  const { taken, refused } = selectRequestsWithinCapacity(open, client, requests, capacity);
+  const { taken, refused, isOverQuota } = selectRequestsWithinCapacity(open, client, requests, capacity);
+  if (isOverQuota) step.effects.push({ type: 'quotaExceeded', client });
   sendClientResponses(
     step,
     client,

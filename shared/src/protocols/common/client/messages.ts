@@ -124,6 +124,12 @@ export function isAuthorizedRequest(
     message.requests.every(({ mode, body }) => mayClientSubmitCommand(client, body, mode !== 'write'))
   );
 }
+
+/** Returns whether a message is a request that a server has received from its client and forwards. */
+export function isForwardedRequest(message: object): boolean {
+  return 'hops' in message && message.hops === 1;
+}
+
 /** Maximum length of a node id. */
 export const maxMessageNodeIdLength = maxNodeIdLength;
 /** Maximum size in bytes of a command together with its session header, however the options are set. */

@@ -5,7 +5,7 @@ import type { MessageStore, OutOfOrderMessage, StreamReceiveState } from '../sta
 import { type GossipStepContext, gossipTimerNames, setTimer } from '../step.js';
 import { addIntegersFromOneTo } from './ranges.js';
 import { storeMessage } from './store.js';
-import { hasReceived, markReceived, skipOldestSequenceGap } from './streams.js';
+import { forgetIdleOriginsIfFull, hasReceived, markReceived, skipOldestSequenceGap } from './streams.js';
 
 /**
  * Records, stores and delivers a new message. With the `fifo` option, delivery waits for earlier messages.
@@ -14,6 +14,7 @@ import { hasReceived, markReceived, skipOldestSequenceGap } from './streams.js';
 export function receiveBroadcast(step: GossipStepContext, message: BroadcastMessage, round: number): boolean {
   const { store, options } = step.state;
   if (hasReceived(store, message)) return false;
+  forgetIdleOriginsIfFull(store, step.state.self);
   const stream = markReceived(store, message);
   if (stream === null) {
     addTraceNote(step, 'origin-refused', { origin: message.origin });

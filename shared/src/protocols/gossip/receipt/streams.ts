@@ -44,6 +44,22 @@ export function markReceived(store: MessageStore, id: MessageId): StreamReceiveS
 }
 
 /**
+ * Frees the records of the origins that have no stored or buffered message, if the table is full. Only invented
+ * origins can fill it, and they must not lock out a member that has yet to broadcast.
+ */
+export function forgetIdleOriginsIfFull(store: MessageStore, self: NodeId): void {
+  if (store.originCount < maxTrackedOrigins) return;
+  for (const [origin, incarnations] of Object.entries(store.incarnations)) {
+    if (origin === self || Object.hasOwn(store.usage, origin)) continue;
+    const keys = incarnations.map((originIncarnation) => getStreamKey({ origin, originIncarnation }));
+    if (keys.some((key) => store.streams[key]?.held !== 0)) continue;
+    for (const key of keys) delete store.streams[key];
+    delete store.incarnations[origin];
+    store.originCount -= 1;
+  }
+}
+
+/**
  * Records an incarnation of a sender that a peer's digest mentions. Nodes keep only each sender's newest
  * incarnations, and this makes them agree on which those are. Otherwise peers would keep resending messages
  * that this node discards.

@@ -220,6 +220,23 @@ describe('the message store', () => {
       makeGossipMessage({ ...makeTestBroadcastMessage('x', sequence), payload: new Uint8Array(size) }),
     );
 
+  it('evicts a flooding origin’s messages before those of others', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { storedMessagesMax: 16 });
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('ada', 1)));
+    for (let sequence = 1; sequence <= 40; sequence++) give(node, sequence, 1);
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('jun', 1)));
+    expect(kept(node).filter((key) => !key.startsWith('x'))).toEqual(['ada 1 1', 'jun 1 1']);
+  });
+
+  it('accepts a new origin after invented ones have filled the table of origins', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { storedMessagesMax: 16 });
+    for (let i = 0; i < maxTrackedOrigins; i++)
+      markReceived(node.state.store, makeTestBroadcastMessage(`o${i}`, 1));
+    give(node, 1, 1);
+    expect(kept(node)).toContain('x 1 1');
+    expect(node.state.store.originCount).toBe(2);
+  });
+
   it('evicts the oldest messages only when the byte limit is exceeded', () => {
     const node = GossipTestNode.withNeighbours(['b'], { storedBytesMax: 16_384, payloadBytesMax: 16_384 });
     for (const sequence of [1, 2]) give(node, sequence, 8_192);

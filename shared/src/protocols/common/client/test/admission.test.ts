@@ -25,8 +25,28 @@ test('a leader lets each new client use at most half of the remaining request ca
     writes.push(...written(client, count));
     expect(countAdmitted({ ...none, writes }, client, requestsOf('write', 1), capacity)).toBe(0);
   }
-  expect(counts).toEqual([32, 16, 8, 4]);
+  expect(counts).toEqual([32, 16, 1, 1]);
 });
+
+test.each([0, 16_000])(
+  'a leader admits a write after 255 clients have flooded it with writes of %i bytes',
+  (size) => {
+    const flood = requestsOf('write', 2_000).map((each) => ({ ...each, body: new Uint8Array(size) }));
+    const writes: UnansweredRequests['writes'] = [];
+    const admit = (client: string) =>
+      selectRequestsWithinCapacity({ ...none, writes }, client, flood, {
+        maxPending: 4_096,
+        writes: 16_384 - writes.length,
+        bytes: 2 ** 24 - size * writes.length,
+        commitIndex: -1,
+      });
+    expect(admit('first').isOverQuota).toBe(true);
+    for (let i = 0; i < 255; i++)
+      writes.push(...written(`${i}`, admit(`${i}`).taken.length).map((write) => ({ ...write, bytes: size })));
+    expect(admit('ada').taken).not.toEqual([]);
+    expect(admit('ada').isOverQuota).toBe(false);
+  },
+);
 
 test.each<[string, UnansweredRequests]>([
   ['writes', { ...none, writes: written('a', 20) }],
