@@ -63,7 +63,10 @@ export class TraceRecording {
 
   /** True if the oldest items will soon be discarded, or have been. */
   get isNearlyFull(): boolean {
-    return this.#weight > (maxRecordedItems * 3) / 4;
+    return (
+      this.#weight > (maxRecordedItems * 3) / 4 ||
+      findFloodSurplus(this.#nodeWeights, (maxRecordedItems * 2) / 3).size > 0
+    );
   }
 
   /** Creates a recording of `run` that initially contains `items`, which must be in chronological order. */

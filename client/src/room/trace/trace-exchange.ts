@@ -1,3 +1,4 @@
+import { computeTraceFrameCost } from './trace-quota.js';
 import { type NodeId, type RunId, Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { parseTraceEvent } from '@quorate/shared/trace';
@@ -59,8 +60,6 @@ const pollDelayMsPerTab = 8;
 const keyframeEveryBytes = 16 * 1024;
 /** How long a page keeps fetching trace events after a script last asked for them, in real ms. */
 const scriptInterestMs = 60_000;
-/** The fixed cost of handling a trace request or response, in bytes. */
-const frameOverheadBytes = 16 * 1024;
 
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
 type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
@@ -298,8 +297,13 @@ export class TraceExchange {
 
   /** Handles a trace request or response from a neighbour. */
   receive(from: NodeId, frame: Uint8Array): void {
-    if (!this.#context.quotas.admit('traceFrames', from, frame.length + frameOverheadBytes)) return;
-    this.#fetcher.receive(from, frame);
+    const { quotas } = this.#context;
+    if (!quotas.admit('traceFrames', from, 0)) return;
+    quotas.admit(
+      'traceFrames',
+      from,
+      computeTraceFrameCost(frame.length, this.#fetcher.receive(from, frame)),
+    );
     this.#updateTraceLive();
   }
 

@@ -7,6 +7,7 @@ import {
   type NodeTraceChunk,
   readTraceMessage,
   type TraceCursors,
+  type TraceMessage,
 } from './trace-messages.js';
 import { TraceQuota, withoutEvents } from './trace-quota.js';
 import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
@@ -149,12 +150,19 @@ export class TraceFetcher {
     this.#subscriptions.delete(peer);
   }
 
-  receive(from: NodeId, frame: Uint8Array): void {
-    const { isKnown, onInvalid, scheduler } = this.#context;
-    if (!isKnown(from)) return;
+  /** Handles a request or a response, and returns the chunks in it. */
+  receive(from: NodeId, frame: Uint8Array): readonly NodeTraceChunk[] {
+    const { isKnown, onInvalid } = this.#context;
+    if (!isKnown(from)) return [];
     const message = readTraceMessage(frame);
-    if (message instanceof Error) return onInvalid(from, message.message);
-    if (message.type === 'chunks') return this.#onChunks(from, message.chunks);
+    if (message instanceof Error) onInvalid(from, message.message);
+    else if (message.type === 'chunks') this.#onChunks(from, message.chunks);
+    else this.#subscribe(from, message);
+    return 'chunks' in message ? message.chunks : [];
+  }
+
+  #subscribe(from: NodeId, message: Extract<TraceMessage, { type: 'follow' }>): void {
+    const { isKnown, scheduler } = this.#context;
     const sent = this.#subscriptions.get(from)?.after;
     const after = new Map(
       [...message.after]

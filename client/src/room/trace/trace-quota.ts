@@ -39,3 +39,12 @@ export class TraceQuota {
 export function withoutEvents(chunk: TraceChunk): TraceChunk {
   return { ...chunk, essential: encodeTraceEventsUncompressed([]), detail: null };
 }
+
+/** The fixed cost of a frame and of each chunk's header, in bytes, and the cost of each byte outside the chunks. */
+const frameCosts = { frame: 16 * 1024, chunk: 64, otherByte: 16 } as const;
+
+/** Returns what a trace frame costs its sender, in bytes. Chunks are only copied, whereas the rest is parsed. */
+export function computeTraceFrameCost(bytes: number, chunks: readonly NodeTraceChunk[]): number {
+  const copied = chunks.reduce((sum, { chunk }) => sum + getChunkBytes(chunk) + frameCosts.chunk, 0);
+  return frameCosts.frame + copied + frameCosts.otherByte * Math.max(0, bytes - copied);
+}
