@@ -264,6 +264,8 @@ test('a removed tab shows a notice, leaves the room and can rejoin once the host
   await mia.page.goto(address);
   await expect(mia.page.getByRole('alert')).toContainText('The host removed this tab');
   for (const tab of [ada, jun]) expect(await tab.tabInfo(id)).toBeUndefined();
+  await ada.page.getByRole('button', { name: 'Members…' }).click();
+  await ada.page.getByText('Removed (1)').click();
   await ada.page.getByRole('button', { name: 'Readmit mia' }).click();
   await expect(ada.page.getByRole('button', { name: 'Readmit mia' })).toHaveCount(0);
   await mia.page.getByRole('link', { name: 'Try again' }).click();

@@ -178,6 +178,7 @@ export class Room {
   info(): RoomInfo {
     const { document, presence } = this.#components;
     const { version } = document;
+    const fromRecords = presence.info();
     return {
       code: this.#options.code,
       host: this.isHost,
@@ -193,7 +194,8 @@ export class Room {
       ...getRoomSettings(this.document),
       version: document.room.version?.document.version ?? 0,
       group: this.groupSync.info(),
-      ...presence.info(),
+      ...fromRecords,
+      removed: this.holders.completeRemoved(fromRecords.removed),
       unreachable: this.reachability.unreachable,
       byzantineNodes: listActiveRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
       offers: this.#components.commands.offers,

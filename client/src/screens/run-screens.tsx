@@ -8,6 +8,7 @@ import { type Feature, Slot } from './feature.js';
 import { TopBar } from './frame/TopBar.js';
 import { RoomCodeDialog } from './lobby/invite/InvitePanel.js';
 import { Lobby } from './lobby/Lobby.js';
+import { MembersDialog } from './lobby/members/MembersDialog.js';
 import { NetworkDialog, SettingsDialog } from './lobby/settings/SettingsDialog.js';
 import { RejectedUpdatesList } from './notices/RejectedUpdates.js';
 import { RoomNotices } from './notices/RoomNotices.js';
@@ -20,6 +21,7 @@ import { ProjectorView } from './projector/ProjectorView.js';
 
 const dialogs: { readonly [name: string]: () => JSX.Element } = {
   code: () => <RoomCodeDialog />,
+  members: () => <MembersDialog />,
   network: () => <NetworkDialog />,
   'node-details': () => <NodeDetailsDialog />,
   refused: () => <RejectedUpdatesList />,

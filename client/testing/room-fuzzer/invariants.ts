@@ -172,6 +172,22 @@ export function findUnconvergedState(
     const violation = findRosterMismatch(tab, present, gone) ?? findMissingLink(tab, present, isFullMesh);
     if (violation !== null) return violation;
   }
+  return findAdmissionMismatch(sim, present);
+}
+
+/** Checks that every teacher lists every tab in the room, and that no revoked tab has a link or a place. */
+function findAdmissionMismatch(sim: SimulatedRoom, present: readonly VirtualTab[]): RoomViolation | null {
+  for (const { name, room } of present) {
+    const listed = room.holders.listIds();
+    const unseen = room.isSigner ? present.find(({ id }) => !listed.includes(id)) : undefined;
+    if (unseen !== undefined)
+      return { invariant: 'roster-converges', reason: `${name} does not list the member ${unseen.name}` };
+    const intruder = sim.openTabs.find(
+      (tab) => room.admission.isRevoked(tab.room.admission.ticket) && room.reachability.isConfirmed(tab.id),
+    );
+    if (intruder !== undefined)
+      return { invariant: 'rights', reason: `${intruder.name} is revoked but still connected to ${name}` };
+  }
   return null;
 }
 

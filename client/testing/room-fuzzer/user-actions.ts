@@ -214,6 +214,22 @@ const weightedActions: readonly WeightedAction[] = [
       return { text: 'appoint', needs: 'host', call: ({ members }) => members.appoint(node) };
     },
   ],
+  [2, () => ({ text: 'lock the room', needs: 'co-host', call: ({ members }) => members.lock() })],
+  [2, () => ({ text: 'unlock the room', needs: 'co-host', call: ({ members }) => members.unlock() })],
+  [
+    1,
+    () => ({
+      text: 'remove the latest arrivals',
+      needs: 'co-host',
+      call: async ({ members }) =>
+        members.remove(
+          members
+            .list()
+            .slice(3)
+            .map(({ id }) => id),
+        ),
+    }),
+  ],
   [2, (actor) => createDismissCoHostAction(randomTab(actor).id)],
   [
     4,

@@ -7,6 +7,7 @@ import {
   signalingLimits,
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import type { RoomInfo } from '../../api/types.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Admission } from './admission.js';
@@ -75,6 +76,14 @@ export class TicketHolders {
     return this.list()
       .slice(0, signalingLimits.maxMembers)
       .map(({ nodeId }) => nodeId);
+  }
+
+  /** Adds the removed members that have never sent a record, so that they can be readmitted too. */
+  completeRemoved(withRecords: RoomInfo['removed']): RoomInfo['removed'] {
+    const missing = new Set(this.#context.admission.policy.removed);
+    for (const { id } of withRecords) missing.delete(id);
+    const others = this.#seen.filter(({ nodeId }) => missing.has(nodeId));
+    return [...withRecords, ...others.map(({ nodeId: id, name }) => ({ id, name }))];
   }
 
   #isValid({ nodeId, epoch }: StoredHolders[number]): boolean {

@@ -32,6 +32,7 @@ import {
 } from '../actions/page-actions.js';
 import { Slot, useIsPageReplaced } from '../feature.js';
 import { getInviteQuery } from '../lobby/invite/invite.js';
+import { openMembersDialog } from '../lobby/members/MembersDialog.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
 import { openNodeDetails } from '../phone/NodeDetails.js';
@@ -73,6 +74,7 @@ export function TopBar() {
         {isCrowded && otherPage}
         {connection === null && <EditorLink />}
         <ActionButton action={toggleRoomCode} />
+        <ActionButton action={openMembersDialog} />
         <Slot name="menuItems" />
         {hasTabs && stores.navigation.view.value === 'lobby' && <Slot name="lobbyMenuItems" />}
         <hr />

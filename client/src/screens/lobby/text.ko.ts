@@ -101,7 +101,6 @@ export const roomControl: typeof roomControlText.value = {
   save: '저장',
   remove: '내보내기',
   removeTitle: '이 탭을 내보냅니다. 다시 들여보낼 때까지 들어올 수 없습니다.',
-  readmit: (name) => `${name} 다시 들여보내기`,
   dismissFirst: '호스트가 먼저 공동 호스트를 해제해야 내보낼 수 있습니다.',
   hostKey: '호스트 키',
   trust: {

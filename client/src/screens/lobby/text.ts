@@ -104,7 +104,6 @@ export const roomControlText = defineText('roomControl', {
   save: 'Save',
   remove: 'Remove',
   removeTitle: 'Removes this tab from the room until you readmit it.',
-  readmit: (name: string) => `Readmit ${name}`,
   dismissFirst: 'The host must revoke the co-host role first.',
   hostKey: 'Host key',
   trust: {

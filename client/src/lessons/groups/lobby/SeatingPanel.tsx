@@ -1,9 +1,10 @@
 import type { GroupWork, TabInfo } from '../../../api/types.js';
 import { isTabResponding } from '../../../model/membership/tabs.js';
 import { ActionButton } from '../../../screens/actions/action.js';
+import { MembersButton } from '../../../screens/lobby/members/MembersDialog.js';
 import { openTabs } from '../../../screens/lobby/open-tabs.js';
 import { ParticipantDetails } from '../../../screens/lobby/participants/ParticipantDetails.js';
-import { ReadmitButtons, UnreachableNotice } from '../../../screens/lobby/participants/ParticipantsPanel.js';
+import { UnreachableNotice } from '../../../screens/lobby/participants/ParticipantsPanel.js';
 import { useRoom, useStores } from '../../../stores/index.js';
 import { getTabs, isStudyGroup, requireRoom } from '../../../stores/room.js';
 import { groupText } from '../../../stores/text.js';
@@ -40,7 +41,7 @@ export function SeatingPanel({ work }: Props) {
         {unseated.length > 0 && <SeatingRow work={work} title={text.unseated} tabs={unseated} />}
       </ul>
       <footer class="buttons">
-        <ReadmitButtons />
+        <MembersButton />
         {!work.includesHost && <p class="hint">{students.length === 0 ? text.noStudents : text.moveHint}</p>}
         {missing > 0 && !isNarrow && <ActionButton action={openTabs(missing)} />}
       </footer>

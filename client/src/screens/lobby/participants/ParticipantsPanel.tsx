@@ -10,7 +10,8 @@ import { canManageRoom, getRoomInfo, getTabs } from '../../../stores/room.js';
 import { tabName } from '../../../stores/roster.js';
 import { Menu } from '../../../ui/Menu.js';
 import { commonText } from '../../../ui/text/common.text.js';
-import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
+import { ActionButton } from '../../actions/action.js';
+import { MembersButton } from '../members/MembersDialog.js';
 import { openTabs } from '../open-tabs.js';
 import { getLobbyProtocol, getLobbyText } from '../protocol-choice.js';
 import { linkText, lobbyText, roomControlText } from '../text.js';
@@ -51,7 +52,7 @@ export function ParticipantsPanel() {
       </ul>
       {canManageRoom(room) && (
         <footer>
-          <ReadmitButtons />
+          <MembersButton />
           <NextStepHint />
         </footer>
       )}
@@ -109,17 +110,4 @@ export function UnreachableNotice() {
       {lobbyText.value.unreached(names)}
     </p>
   );
-}
-
-export function ReadmitButtons() {
-  const removed = getRoomInfo(useRoom())?.removed ?? [];
-  return removed.map((tab) => <ActionButton key={tab.id} action={readmitTab(tab)} />);
-}
-
-function readmitTab({ id, name }: Pick<TabInfo, 'id' | 'name'>): Action {
-  return {
-    label: () => roomControlText.value.readmit(name),
-    kind: () => 'quiet',
-    perform: controlRoom(({ members }) => members.readmit(id)),
-  };
 }

@@ -1,0 +1,22 @@
+import { defineText } from '../../../ui/text/language.js';
+
+/** Text for the dialog in which a teacher locks the room and removes members. */
+export const membersText = defineText('members', {
+  title: 'Members',
+  open: 'Anyone with the code can join.',
+  locked: 'Locked. Only the members below can join.',
+  lockedShort: 'The room is locked.',
+  lock: 'Lock the room',
+  unlock: 'Unlock',
+  select: 'Select',
+  recent: (minutes: number) => `Joined in the last ${minutes} min`,
+  states: { here: 'Connected', away: 'Away', unseen: 'Never appeared' },
+  nobody: 'Nobody matches.',
+  unseen: (count: number) =>
+    count === 1 ? '1 more member has never appeared.' : `${count} more members have never appeared.`,
+  remove: (count: number) => (count === 0 ? 'Remove' : `Remove ${count} selected`),
+  selectFirst: 'Select members first.',
+  lockFirst: 'Lock the room too, or they can return under a new name.',
+  removed: (count: number) => `Removed (${count})`,
+  readmit: (name: string) => `Readmit ${name}`,
+});
