@@ -98,8 +98,11 @@ test('a WebKit tab without WebRTC votes and becomes leader in a cluster with fou
       expect(await safari.run(() => window.quorate.status().role)).toBe('leader');
     }).toPass({ timeout: 60_000 });
     expect(await ada.submit({ op: 'cas', path: '/a', from: 2, to: 3 })).toMatchObject({ ok: true });
-    const digest = await waitForStoresToAgree(tabs);
-    await expect.poll(() => safari.run(() => window.quorate.status().digest)).toBe(digest);
+    // A late retry can still extend the log, so both digests are read again.
+    await expect(async () => {
+      const digest = await waitForStoresToAgree(tabs);
+      expect(await safari.run(() => window.quorate.status().digest)).toBe(digest);
+    }).toPass({ timeout: 60_000 });
     expect((await ada.status()).leader).toBe(kim);
   } finally {
     await safari.close();

@@ -170,10 +170,13 @@ export class EvidenceCollector {
     const own = this.dependencies.get(by) ?? new Map<string, Dependency>();
     this.dependencies.set(by, own);
     if (!own.has(key)) remember(own, key, dependents, maxDependencies);
-    const before = this.statements.get(on.signer, on.slot) ?? first;
+    const cited = this.statements.get(on.signer, on.slot);
+    const before = cited ?? first;
     // Either the signer equivocated or `by` cites a statement that was never made. Request both.
     if (before !== undefined && before.what !== on.what)
       this.requestStatements(by, [[on.signer, on.slot], slotOf(dependents)]);
+    // A colluder's vote can arrive after the proof against the signer.
+    else if (cited?.isProven) this.requestStatements(by, [slotOf(dependents)]);
   }
 
   private dependentsOf(key: string): readonly Dependency[] {

@@ -120,6 +120,14 @@ describe('asking peers for signed evidence of equivocation', () => {
     );
   });
 
+  it('asks for a vote that arrives after the proposal that it cites has been proven to conflict', () => {
+    const fixture = fixtureWithConflict();
+    fixture.replyFrom('b', [signedClaim('a', 'one', 'y')]);
+    fixture.takeRequests();
+    fixture.deliver(signedClaim('c', 'vote', 'x', ['a', 'one', 'x']));
+    expect(fixture.takeRequests()).toEqual(['c vote']);
+  });
+
   it('ignores messages that are unsigned, malformed, from a non-voter or from the node itself', () => {
     const fixture = new CollectorFixture();
     fixture.deliver(

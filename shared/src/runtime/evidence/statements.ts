@@ -42,10 +42,7 @@ export class StatementStore {
   private readonly signers = new Map<NodeId, Signer>();
 
   /** Returns the statement that `signer` signed on the subject `slot`, if one is stored. */
-  get(
-    signer: NodeId,
-    slot: string,
-  ): { readonly what: string; readonly statement: SignedStatement } | undefined {
+  get(signer: NodeId, slot: string): Readonly<StoredStatement> | undefined {
     return this.signers.get(signer)?.slots.get(slot);
   }
 
