@@ -122,7 +122,8 @@ test('a class with too few tabs can take a lesson on a simulated cluster @full',
   await expect(teacher.getByRole('complementary')).toBeHidden();
 
   await chooseFromLessonMenu(teacher, 'Run this step again');
-  await expect(teacher.getByText('Setting up the cluster…')).toBeVisible();
+  await expect(getNextButton(teacher)).toBeDisabled();
+  await expect(teacher.locator('.scene')).toBeVisible();
   expect(await waitForStep(teacher)).toBe(4);
   await expect(student.getByText('Correct.')).toBeVisible();
   await chooseFromLessonMenu(teacher, 'Skip this step');

@@ -25,6 +25,7 @@ export const searchDescriptions = {
   simulator: 'every protocol and the failure detector, under random faults',
   checkpoints: 'every protocol, rewound to checkpoints',
   rooms: 'the room fuzzer',
+  lessons: 'every lesson and lab, with accidents and pranks',
   bytes: 'the byte fuzzer',
   unit: 'the seeded unit tests',
   browser: 'the browser tests tagged @sweep',
@@ -32,6 +33,7 @@ export const searchDescriptions = {
 
 const finiteSearches = ['mutants', 'byzantine'];
 const byzantineTest = 'client/src/lessons/pbft/contested-slot.sweep.test.ts';
+const lessonsTest = 'client/testing/lesson-fuzzer/lesson-fuzzer.sweep.test.ts';
 
 /** Keeps the output of failed and interrupted jobs, and the traces of failed browser tests. */
 const logFolder = path.join(repositoryRoot, '.cache', 'sweep');
@@ -65,6 +67,10 @@ async function listTargets(search, seed) {
   if (search === 'unit') return listUnitTargets(seed);
   if (search === 'byzantine')
     return [0, 1, 2, 3].map((i) => createVitestTarget(`replica ${i}`, [byzantineTest, '-t', `replica ${i}`]));
+  if (search === 'lessons')
+    return ['in a class', 'in a group', 'in round'].map((part) =>
+      createVitestTarget(part, [lessonsTest, '-t', part]),
+    );
   if (search === 'browser') return listBrowserTargets(seed);
   // A static import would fail before `shared` has been compiled.
   const { cliSearches } = await import('@quorate/shared/searches');
@@ -92,7 +98,9 @@ async function listUnitTargets(seed) {
   /** @type {readonly { file: string }[]} */
   const entries = readJsonIfValid(list) ?? [];
   const files = entries.map(({ file }) => path.relative(repositoryRoot, file).replaceAll(path.sep, '/'));
-  return files.sort().flatMap((file) => (file === byzantineTest ? [] : createVitestTarget(file, [file])));
+  return files
+    .sort()
+    .flatMap((file) => ([byzantineTest, lessonsTest].includes(file) ? [] : createVitestTarget(file, [file])));
 }
 
 /**

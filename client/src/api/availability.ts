@@ -5,7 +5,8 @@ type Observed = Pick<NodeInfo, 'presence' | 'link' | 'nodeState'>;
 
 /**
  * Returns whether a node is up and, if not, why. This is the only definition of "up": the node's tab is open,
- * the tab responds, and the node has not crashed. A sleeping phone's tab is open but `silent`.
+ * the tab responds, and the node has not crashed. A sleeping phone's tab is open but `silent`. So is that of
+ * a phone that has lost its network, until it responds again or counts as closed.
  */
 export function getAvailability({ presence, link, nodeState }: Observed): NodeAvailability {
   if (presence !== 'here') return 'closed';
@@ -15,4 +16,14 @@ export function getAvailability({ presence, link, nodeState }: Observed): NodeAv
 
 export function isNodeUp(tab: Observed): boolean {
   return getAvailability(tab) === 'up';
+}
+
+/** Returns whether the tab is open and responds, even if its node has crashed. */
+export function isTabResponding(tab: Observed): boolean {
+  return isNodeUp({ ...tab, nodeState: 'idle' });
+}
+
+/** Returns whether a node is known to have lost its memory. A silent node is not up, but may only be slow. */
+export function hasCrashed(tab: Observed): boolean {
+  return !isNodeUp({ ...tab, link: 'direct' });
 }

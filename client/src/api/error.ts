@@ -62,9 +62,12 @@ export type QuorateErrorCode = (typeof quorateErrorCodes)[number];
 export class QuorateError extends Error {
   override readonly name = 'QuorateError';
   readonly code: QuorateErrorCode;
+  /** The node that refused a command or did not reply to it, if that is the cause. */
+  declare readonly node?: string;
 
-  constructor(code: QuorateErrorCode, message: string) {
+  constructor(code: QuorateErrorCode, message: string, node?: string) {
     super(message);
     this.code = code;
+    if (node !== undefined) this.node = node;
   }
 }

@@ -1,5 +1,11 @@
 import type { Facts } from './lessons.js';
 
+/** A player went absent, the set-up timed out, the run was replaced, or the teacher moved the group. */
+export type LabSetback = {
+  readonly cause: 'absent' | 'timeout' | 'otherRun' | 'moved';
+  readonly nodes: readonly string[];
+};
+
 /** A group's progress in a lab. It contains no text, because each tab uses its own language. */
 export type LabProgress = {
   /** Increases by one with every change, from 1. */
@@ -16,6 +22,10 @@ export type LabProgress = {
   readonly move: number;
   /** The members that were present when the attempt started. The order rotates with each round and attempt. */
   readonly players: readonly string[];
+  /** The members that the group has chosen to play this round without. */
+  readonly excluded?: readonly string[];
+  /** Why the latest attempt was abandoned, while the group is back at the prediction. */
+  readonly setback?: LabSetback;
   /** True if there are too few players, so that each page plays the round in its own simulation. */
   readonly isSimulated: boolean;
   /** The id of the attempt's run, or null if it has none. */

@@ -34,6 +34,12 @@ export type LessonProgress = {
   readonly scenes: readonly Scene[];
   /** True if every page runs the lesson in a simulated cluster, instead of showing the room's tabs. */
   readonly isSimulated?: boolean;
+  /** The number of the step to which a new run is being brought. Until then, `scenes` are those of the old run. */
+  readonly replayTo?: number;
+  /** The nodes that a delayed step waits for, or that it waited for before the replay. Empty if they are unknown. */
+  readonly awaited?: readonly string[];
+  /** The nodes that are not chosen as voters for the rest of the lesson. */
+  readonly excluded?: readonly string[];
   /** What another member needs to take over a group's lesson. Absent if a teacher leads the lesson. */
   readonly group?: {
     /** Must increase with each update, so that a page which has been replaced cannot undo later progress. */
@@ -46,7 +52,15 @@ export type LessonProgress = {
 };
 
 /** A request to the page that runs a group's lesson: to press Next, or to run to a step in a new run. */
-export type LessonRequest = 'next' | { readonly step: number };
+export type LessonRequest = 'next' | LessonReplay;
+
+export type LessonReplay = {
+  /** The number of the step, from 1. The earlier steps are fast-forwarded. */
+  readonly step: number;
+  /** The nodes to continue without. The cluster is simulated if too few remain. */
+  readonly without?: readonly string[];
+  readonly isSimulated?: boolean;
+};
 
 /** The current lesson of a room or a group. `by` is the tab that runs its script, and has yet to handle `request`. */
 export type LessonInfo = LessonProgress & { readonly by: string; readonly request?: LessonRequest };

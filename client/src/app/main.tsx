@@ -1,4 +1,5 @@
 import { LiveCluster } from '../cluster/live-cluster.js';
+import { createConsoleApi } from '../room/index.js';
 import { BrowserConnection } from './connection/browser-connection.js';
 import { reloadOnHistoryNavigation } from './connection/history-navigation.js';
 import { parseRoute } from './connection/page-route.js';
@@ -6,7 +7,7 @@ import { mountRoomPage } from './mount-room.js';
 
 const connection = new BrowserConnection();
 const { room } = connection;
-Object.assign(window, { quorate: room.api });
+Object.assign(window, { quorate: createConsoleApi(room.api) });
 const place = document.getElementById('app');
 if (place === null) throw new Error('the page has no #app element');
 mountRoomPage({ cluster: new LiveCluster(room), room, connection }, place);

@@ -1,10 +1,12 @@
 export { Admission, verifyPolicy } from './admission/admission.js';
 export { StoredHoldersSchema } from './admission/ticket-holders.js';
 export { checkDisplayName } from './api/checks.js';
+export { createConsoleApi } from './api/console.js';
 export { Quorate } from './api/quorate.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
 export { emptyStoredGroups, StoredGroupsSchema } from './document/group-report.js';
 export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
+export { getPollQuestion } from './document/poll.js';
 export {
   compareDocumentVersions,
   decodeDocumentVersion,

@@ -113,7 +113,7 @@ export class RoomSignals {
     const { buffer, summaries } = room.trace;
     // Skip updates while the page is hidden. It refreshes when it becomes visible again.
     const ifVisible = (run: () => void) => () =>
-      room.page.isHidden() && !mayRunGroupLesson(room) ? undefined : run();
+      room.page.isHidden() && !mayRunLesson(room) ? undefined : run();
     room.onChange(ifVisible(() => refreshing.request()));
     summaries.on(ifVisible(() => reading.request()));
     room.page.onVisibility(ifVisible(() => refreshing.request()));
@@ -163,8 +163,8 @@ export class RoomSignals {
   }
 }
 
-/** Returns whether this page runs its group's lesson or may have to. The script needs the signals even while hidden. */
-function mayRunGroupLesson({ document, self, groupSync }: Room): boolean {
-  if (document?.groupWork?.assignment?.activity.kind !== 'lesson') return false;
-  return document.lesson?.by === self || groupSync.coordinator === self;
+/** Returns whether this page runs a lesson or may have to. The script needs the signals even while hidden. */
+function mayRunLesson({ document, self, groupSync }: Room): boolean {
+  if (document?.lesson?.by === self) return true;
+  return document?.groupWork?.assignment?.activity.kind === 'lesson' && groupSync.coordinator === self;
 }

@@ -105,6 +105,7 @@ export class Room {
     presence.own.write({ left: false, nodeState: 'idle', answered, ...noProjector });
     this.#followDocument();
     this.#followOwnTicket();
+    mesh.on({ onChange: (peer) => this.reachability.followLink(peer) });
     mesh.on({ onChange: () => this.#components.changed.emit(), onPath: () => presence.own.refresh() });
     page.onVisibility(() => {
       presence.own.write({});

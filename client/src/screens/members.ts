@@ -1,4 +1,5 @@
 import type { FaultWithId } from '@quorate/shared/faults';
+import { hasCrashed } from '../api/availability.js';
 import type { ActiveFault, ByzantineBehaviourName, ClusterStatus } from '../api/types.js';
 import type { RunIdentity } from '../cluster/cluster.js';
 import { epochColourIndex } from '../model/layout/diagram-style.js';
@@ -68,7 +69,9 @@ export function getGroupMembers(
 ): readonly ClusterMember[] {
   const { run, voters, faults, protocol } = group;
   const nodes = Object.entries(group.nodes).map(([id, { observation }]): [string, NodeView] => {
-    const nodeState = stores.roster.isRunning(id) ? 'running' : 'crashed';
+    const nodeState = stores.roster.tabs.some((tab) => tab.id === id && !hasCrashed(tab))
+      ? 'running'
+      : 'crashed';
     return [id, { ...newNodeView(id, 0), nodeState, observation }];
   });
   const known = {

@@ -1,7 +1,8 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
+import { isNodeUp } from '../api/availability.js';
 import type { NodeInfo } from '../api/types.js';
 import { type Cluster, getProtocolKind } from '../cluster/cluster.js';
-import { getEligibleVoterTabs, isTabRunning } from '../model/membership/tabs.js';
+import { getEligibleVoterTabs } from '../model/membership/tabs.js';
 import { abbreviateNames } from '../ui/abbreviate.js';
 import { commonText } from '../ui/text/common.text.js';
 import type { ViewStore } from './view-store.js';
@@ -50,9 +51,8 @@ export class Roster {
     return this.tabs.find((tab) => tab.id === id);
   }
 
-  /** Returns whether a node's tab is open and the node has not crashed. */
-  isRunning(id: string): boolean {
-    return this.tabs.some((tab) => tab.id === id && isTabRunning(tab));
+  isUp(id: string): boolean {
+    return this.tabs.some((tab) => tab.id === id && isNodeUp(tab));
   }
 
   /** Returns the shortest form of a node's name that is unique in the cluster. */

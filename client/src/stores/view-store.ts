@@ -6,10 +6,10 @@ import {
   sumTraceEventWeights,
   type TraceEvent,
 } from '@quorate/shared/trace';
+import { hasCrashed } from '../api/availability.js';
 import type { ActiveFault, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
 import type { Cluster } from '../cluster/cluster.js';
-import { isTabRunning } from '../model/membership/tabs.js';
 import type { TimelineEvent } from '../model/timeline/timeline-events.js';
 import { localToClusterTime } from '../model/view-state/clock.js';
 import type { TraceRecording } from '../model/view-state/recording.js';
@@ -286,7 +286,7 @@ export class ViewStore {
     if (tabs.length > 0) this.#joinedAtMs ??= wallNowMs();
     const isNew = wallNowMs() - (this.#joinedAtMs ?? 0) < reconnectGraceMs;
     for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#seenTabs.add(tab.id);
-    const there = new Set(tabs.filter(isTabRunning).map(({ id }) => id));
+    const there = new Set(tabs.filter((tab) => !hasCrashed(tab)).map(({ id }) => id));
     return [...this.#seenTabs].filter((id) => !there.has(id));
   }
 

@@ -3,7 +3,8 @@ import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { findLab } from '../../src/lessons/labs/all.js';
 import { LabDriver } from '../../src/lessons/labs/driver.js';
 import { createGroupStore } from '../../src/lessons/labs/group-store.js';
-import { RoomSignals } from '../../src/room/index.js';
+import type { Lab } from '../../src/lessons/labs/lab.js';
+import { followRoom } from '../lessons/teach-lesson.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { getSolution } from './solutions.js';
@@ -51,17 +52,7 @@ export class RoomPlayers extends VirtualPlayers {
       const tab = this.tabOf(player);
       if (!tab.isOpen) tab.open();
       await this.until(() => tab.room.groupSync.coordinator !== null);
-      const room = new RoomSignals(tab.quorate);
-      room.setTraceScope('run');
-      room.follow(tab.room);
-      const driver = new LabDriver(
-        lab,
-        createGroupStore(room),
-        new LiveCluster(room),
-        tab.room.page.scheduler,
-      );
-      driver.run();
-      this.#drivers.set(player, driver);
+      this.#drivers.set(player, driveLab(tab, lab));
     }
   }
 
@@ -86,6 +77,14 @@ export class RoomPlayers extends VirtualPlayers {
     }
     return this.progress.verdicts;
   }
+}
+
+/** Starts a driver in a tab, as the lab's page does. */
+export function driveLab(tab: VirtualTab, lab: Lab): LabDriver {
+  const { room } = followRoom(tab);
+  const driver = new LabDriver(lab, createGroupStore(room), new LiveCluster(room), tab.room.page.scheduler);
+  driver.run();
+  return driver;
 }
 
 /** Assigns a lab to a room that has been split into groups, and returns each group's players. */

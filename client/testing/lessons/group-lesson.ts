@@ -21,7 +21,7 @@ export class LessonGroup {
   constructor(sim: SimulatedRoom, members: readonly VirtualTab[]) {
     this.sim = sim;
     this.members = members;
-    for (const tab of members) drive(tab);
+    for (const tab of members) driveGroupLesson(tab);
   }
 
   /** Creates a room with a teacher and one group, and waits for the lesson's first step. */
@@ -52,7 +52,7 @@ export class LessonGroup {
   reopen(tab: VirtualTab): void {
     tab.open();
     this.sim.advanceUntil(() => tab.room.groupSync.coordinator !== null);
-    drive(tab);
+    driveGroupLesson(tab);
   }
 
   /** Makes every present member choose the first answer at the same instant. */
@@ -106,7 +106,7 @@ export class LessonGroup {
   }
 }
 
-function drive(tab: VirtualTab): void {
+export function driveGroupLesson(tab: VirtualTab): void {
   const { room, clock } = followRoom(tab);
   void new GroupLessonDriver(room, clock).run();
 }

@@ -2,6 +2,7 @@ import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { setUpUiFixture } from '../../../testing/dev/ui-fixtures.js';
+import { pranks } from '../../../testing/lesson-fuzzer/pranks.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
@@ -9,8 +10,14 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { getPoll } from '../../features/polls/poll-state.js';
 import { leaveQuorumWithOneAcceptance } from '../../lessons/challenges/adopted-value/script.js';
 import { scenarios } from '../../lessons/scenarios/all.js';
-import { needsLeader } from '../../lessons/scenarios/preconditions.js';
-import { createScenarioAction, type Scenario, startScenario } from '../../lessons/scenarios/scenario.js';
+import { leaderCrashScenario } from '../../lessons/scenarios/leader-crash/scenario.js';
+import { getShownLeader, needsLeader } from '../../lessons/scenarios/preconditions.js';
+import {
+  createScenarioAction,
+  type Scenario,
+  scenarioDelay,
+  startScenario,
+} from '../../lessons/scenarios/scenario.js';
 import { Stage } from '../../lessons/stage/stage.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
@@ -302,3 +309,19 @@ test.each(isFull ? recaps : recaps.slice(0, 1))(
     expect(summary.map(({ kind }) => kind)).toEqual(kinds);
   },
 );
+
+test('Crash the leader names a leader that ignores the command, and continues without it', async () => {
+  const stores = await openScreen('raft', 5);
+  const leader = getShownLeader(stores);
+  pranks.disobey(connectionOf(stores).sim.tabs.find(({ id }) => id === leader) ?? expect.fail('no leader'));
+  const first = startScenario(leaderCrashScenario, stores);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(scenarioDelay.value?.nodes).toEqual([leader]);
+  const second = scenarioDelay.value?.continueWithout();
+  await advanceTimeUntilFound(
+    'another leader is elected',
+    () => needsLeader(stores) === null && getShownLeader(stores) !== leader,
+  );
+  await Promise.all([first, second]);
+  expect(scenarioDelay.value).toBeNull();
+});

@@ -1,5 +1,6 @@
+import { isNodeUp } from '../../api/availability.js';
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
-import { getEligibleVoterTabs, isTabRunning } from '../../model/membership/tabs.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { rotateVoters } from '../../model/membership/voters.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useClusterMembers } from '../../screens/members.js';
@@ -25,7 +26,7 @@ export function MembershipPanel() {
   const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id));
   const rotated = rotateVoters(roster.tabs, voters);
   // Without a room there are no tabs to close, so a crashed node counts as absent.
-  const presentTabs = roster.tabs.filter(room === null ? isTabRunning : (tab) => tab.presence === 'here');
+  const presentTabs = roster.tabs.filter(room === null ? isNodeUp : (tab) => tab.presence === 'here');
   const isHere = (id: string): boolean => presentTabs.some((tab) => tab.id === id);
   const withoutMajority = findVoterSetWithoutMajority(status, isHere);
   return (

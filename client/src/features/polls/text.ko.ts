@@ -10,7 +10,8 @@ export const polls: typeof pollsText.value = {
   startPoll: '설문 시작',
   answered: (answered, asked) => `${formatNumber(asked)}명 중 ${formatNumber(answered)}명 응답`,
   haveAnswered: '응답',
-  stillSending: '답이 아직 전송되지 않았습니다. 탭을 열어 두면 연결이 복구되는 대로 자동으로 전송됩니다.',
+  stillSending:
+    '답이 아직 선생님의 탭에 전송되지 않았습니다. 탭을 열어 두면 연결이 복구되는 대로 자동으로 전송됩니다.',
   canChange: '설문이 끝날 때까지 답을 바꿀 수 있습니다. 점수에는 반영되지 않습니다.',
   discussNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
   discuss: '토론하기',

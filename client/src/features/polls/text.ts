@@ -12,7 +12,7 @@ export const pollsText = defineText('polls', {
     `${formatNumber(answered)} of ${formatNumber(asked)} answered`,
   haveAnswered: 'answered',
   stillSending:
-    'Your answer has not arrived yet. Keep this tab open; it will be sent when the connection is back.',
+    'Your answer has not reached the teacher’s tab yet. Keep this tab open; it will be sent when the connection is back.',
   canChange: 'You can change your answer until the poll closes. It is not graded.',
   discussNow: 'Convince your neighbour. You can still change your answer.',
   discuss: 'Discuss',

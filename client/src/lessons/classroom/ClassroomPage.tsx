@@ -22,11 +22,11 @@ import {
   resolveClassLesson,
 } from './class-lesson.js';
 import { LessonButtons } from './LessonButtons.js';
+import { LessonCluster } from './LessonCluster.js';
 import { LessonNotices, TaskPrompt } from './LessonNotices.js';
 import { LessonPoll, LessonPollResult } from './LessonPoll.js';
 import { OwnNodeHint } from './OwnNodeHint.js';
 import { SettingUp } from './SettingUp.js';
-import { SimulatedLesson } from './SimulatedLesson.js';
 import { findReplacementPanel } from './StepPanelSelect.js';
 import { classroomText } from './text.js';
 import '../player/lesson-page.css';
@@ -45,11 +45,7 @@ export function ClassroomPage() {
   if (lesson === null) return <UnknownLesson />;
   return (
     <MalformedStepBoundary>
-      {lesson.isSimulated === true ? (
-        <SimulatedLesson lesson={lesson} Page={Page} />
-      ) : (
-        <Page lesson={lesson} />
-      )}
+      <LessonCluster lesson={lesson} Page={Page} />
     </MalformedStepBoundary>
   );
 }

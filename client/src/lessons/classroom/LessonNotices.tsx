@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
-import { isRunActive } from '../../cluster/cluster.js';
+import type { LessonReplay } from '../../api/lessons.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { openTabs } from '../../screens/lobby/open-tabs.js';
-import { type Stores, useStores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { canManageRoom, getTabs } from '../../stores/room.js';
 import { scrollIntoView } from '../common/scroll-into-view.js';
+import { waitText } from '../stage/text.js';
 import {
   createBecomeByzantineAction,
-  createRepeatAction,
   createRerunAction,
   formatNodeNames,
   isTeaching,
@@ -20,6 +20,7 @@ import {
   findAbsentNodes,
   findPendingNodes,
   findTabsToInviteBack,
+  findWayForward,
   getCurrentTask,
   isLastStep,
 } from './class-lesson.js';
@@ -60,8 +61,9 @@ export function TaskPrompt({ lesson }: Props) {
       {task.action === 'reopenTab' && <small>{text.howToReopen}</small>}
       {task.action === 'reopenTab' && !navigation.isProjector && (
         <ActionButton
-          action={createRerunAction(lesson, () => text.continueWithout(names), {
+          action={createRerunAction(lesson, () => waitText.value.continueWithout(names), {
             step: lesson.scenes.length + 1,
+            without: addressed,
           })}
         />
       )}
@@ -79,10 +81,13 @@ export function LessonNotices({ lesson }: Props) {
   const text = classroomText.value;
   const { entry, status, isSimulated } = lesson;
   const isTeacher = canManageRoom(room) && !navigation.isProjector;
-  const missingTabs =
-    isSimulated === true || isRunActive(cluster) ? 0 : countMissingTabs(cluster, entry.lesson);
-  if (status === 'interrupted')
-    return <Notice text={`${text.interrupted} ${describeDisturbance(stores, lesson)}`} />;
+  const needsRun = lesson.scene === undefined || lesson.replayTo !== undefined;
+  const missingTabs = isSimulated !== true && needsRun ? countMissingTabs(cluster, entry.lesson) : 0;
+  if (status === 'interrupted') return <Notice text={text.interrupted} />;
+  if (lesson.group === undefined && status === 'running' && isTeachingTabLost(stores, lesson))
+    return <Notice text={text.scriptLost} />;
+  const wayForward = findWayForward(lesson);
+  if (wayForward !== null) return <Delay lesson={lesson} replay={wayForward} />;
   if (lesson.group !== undefined) return navigation.isProjector ? null : <InviteBack lesson={lesson} />;
   if (missingTabs > 0 && !isLastStep(lesson))
     return (
@@ -96,6 +101,23 @@ export function LessonNotices({ lesson }: Props) {
   return isTeacher ? <TeacherNotice lesson={lesson} /> : null;
 }
 
+/** Says what a delayed step is waiting for, and offers a way forward to those who lead the lesson. */
+function Delay({ lesson, replay }: Props & { readonly replay: LessonReplay }) {
+  const stores = useStores();
+  const text = classroomText.value;
+  const { awaited = [], replayTo } = lesson;
+  const names = formatNodeNames(stores, awaited);
+  const label = (): string =>
+    replay.without === undefined
+      ? text.simulate
+      : waitText.value.continueWithout(formatNodeNames(stores, replay.without));
+  return (
+    <Notice isCalm text={replayTo === undefined ? waitText.value.overdue(names) : text.replaying(names)}>
+      {!stores.navigation.isProjector && <ActionButton action={createRerunAction(lesson, label, replay)} />}
+    </Notice>
+  );
+}
+
 /** Reminds a group, which has no projector, of the members who closed their tabs for an earlier step. */
 function InviteBack({ lesson }: Props) {
   const stores = useStores();
@@ -107,30 +129,24 @@ function InviteBack({ lesson }: Props) {
 function TeacherNotice({ lesson }: Props) {
   const stores = useStores();
   const text = classroomText.value;
-  const disturbance = describeDisturbance(stores, lesson);
+  const disturbed = latestTeachingSession.value?.disturbedNodes ?? [];
   const teacher = getTabs(stores.room).find(({ id }) => id === lesson.by)?.name ?? '';
   if (isTeachingTabLost(stores, lesson)) return isLastStep(lesson) ? null : <Notice text={text.scriptLost} />;
   if (!isTeaching(stores, lesson)) return <p class="muted">{text.taughtBy(teacher)}</p>;
-  if (disturbance === '') return null;
-  return (
-    <Notice text={`${disturbance} ${text.mayDiffer}`}>
-      <ActionButton action={createRepeatAction(lesson)} />
-    </Notice>
-  );
+  if (disturbed.length === 0) return null;
+  return <Notice isCalm text={text.disturbed(formatNodeNames(stores, disturbed))} />;
 }
 
-/**
- * Returns a message that names the voters that crashed or stopped responding unexpectedly. It is empty except
- * in the tab that runs the lesson's script.
- */
-function describeDisturbance(stores: Stores, lesson: ClassLesson): string {
-  const nodes = isTeaching(stores, lesson) ? (latestTeachingSession.value?.disturbedNodes ?? []) : [];
-  return nodes.length === 0 ? '' : classroomText.value.disturbed(formatNodeNames(stores, nodes));
-}
+type NoticeProps = {
+  readonly text: string;
+  /** True if the lesson continues without anyone's help. */
+  readonly isCalm?: boolean;
+  readonly children?: ComponentChildren;
+};
 
-function Notice(props: { readonly text: string; readonly children?: ComponentChildren }) {
+function Notice(props: NoticeProps) {
   return (
-    <section class="lesson-notice">
+    <section class={`lesson-notice ${props.isCalm === true ? 'is-calm' : ''}`}>
       <p role="status">{props.text}</p>
       {props.children}
     </section>

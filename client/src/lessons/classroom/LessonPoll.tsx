@@ -1,15 +1,18 @@
 import { useEffect } from 'preact/hooks';
-import type { PollInfo } from '../../api/types.js';
+import type { PollInfo, RoomInfo } from '../../api/types.js';
 import { getResultKey } from '../../features/polls/poll-results.js';
 import { getChoiceLetter } from '../../features/polls/poll-text.js';
 import { pollsText } from '../../features/polls/text.js';
 import { usePollAnswer } from '../../features/polls/use-poll-answer.js';
+import { getPollQuestion } from '../../room/index.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { scrollIntoView } from '../common/scroll-into-view.js';
 import type { StepText } from '../lesson.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../player/StepView.js';
+import { without } from '../stage/nodes.js';
+import { waitText } from '../stage/text.js';
 import { isTeaching } from './actions.js';
 import { type ClassLesson, isPollOpen, recordLessonPoll } from './class-lesson.js';
 import './classroom.css';
@@ -30,8 +33,10 @@ export function LessonPoll({ lesson }: Props) {
   const canAnswer = isPollOpen(lesson) && !navigation.isProjector && isAsked;
   const { chosen, isDelayed, answer } = usePollAnswer(poll);
   if (scene === undefined || poll === null) return null;
+  const awaited = isPollOpen(lesson) && chosen !== null ? listUnanswered(getRoomInfo(stores.room), poll) : [];
   const status = [
     (!canAnswer || lesson.group !== undefined) && text.answered(poll.answered, poll.participants),
+    awaited.length > 0 && waitText.value.waitingFor(awaited.join(', ')),
     canAnswer && isDelayed && text.stillSending,
     poll.phase === 'discuss' ? text.discussNow : canAnswer && text.canChange,
   ];
@@ -48,6 +53,18 @@ export function LessonPoll({ lesson }: Props) {
       )}
       <p class={poll.phase === 'discuss' ? '' : 'muted'}>{status.filter(Boolean).join(' · ')}</p>
     </div>
+  );
+}
+
+/** Returns the names of a group's present members who have not answered. A class waits for nobody. */
+function listUnanswered(room: RoomInfo | null, poll: PollInfo): readonly string[] {
+  const { members = [], answers = [] } = room?.group ?? {};
+  const answered = answers.flatMap(({ node, question }) => (question === getPollQuestion(poll) ? node : []));
+  const awaited = without(members, ...answered);
+  return (
+    room?.tabs.flatMap(({ id, name, self, presence }) =>
+      awaited.includes(id) && !self && presence === 'here' ? name : [],
+    ) ?? []
   );
 }
 

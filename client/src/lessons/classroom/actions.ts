@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
-import type { LessonRequest } from '../../api/lessons.js';
+import { isTabResponding } from '../../api/availability.js';
+import type { LessonReplay, LessonRequest } from '../../api/lessons.js';
 import { LiveCluster } from '../../cluster/live-cluster.js';
-import { isTabResponding } from '../../model/membership/tabs.js';
 import { type Action, controlRoom, controlRun } from '../../screens/actions/action.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
@@ -17,6 +17,7 @@ import {
   findTabsToReopen,
   getCurrentTask,
   getNextButtonEffect,
+  getTargetStep,
   isLastStep,
   isPollOpen,
 } from './class-lesson.js';
@@ -92,18 +93,18 @@ export function createStartAction(
 export function createRerunAction(
   lesson: ClassLesson,
   label: () => string,
-  options?: TeachingOptions,
+  options?: Partial<LessonReplay>,
 ): Action {
-  const { entry, scenes, status, isSimulated = false, group } = lesson;
-  if (group !== undefined) return createRequestAction({ step: options?.step ?? group.step }, label);
+  const { entry, group } = lesson;
+  const replay = { step: getTargetStep(lesson), ...options };
+  if (group !== undefined) return createRequestAction(replay, label);
   return {
     ...createStartAction(entry, label),
     perform: (stores, key) => {
-      // The steps that a session is fast-forwarding through are not published.
-      const ownStep = isTeaching(stores, lesson) ? latestTeachingSession.value?.step : undefined;
-      const publishedStep = Math.max(1, scenes.length + Number(status !== 'waiting'));
-      const step = ownStep ?? Math.min(publishedStep, Object.keys(entry.lesson.steps).length);
-      return createStartAction(entry, label, { step, isSimulated, ...options }).perform(stores, key);
+      // A simulated lesson returns to the room's tabs if there are enough of them by now.
+      const lacksTabs = countMissingTabs(new LiveCluster(requireRoom(stores.room)), entry.lesson) > 0;
+      const isSimulated = lesson.isSimulated === true && lacksTabs;
+      return createStartAction(entry, label, { isSimulated, ...replay }).perform(stores, key);
     },
   };
 }
@@ -153,8 +154,8 @@ function createNextAction(lesson: ClassLesson): Action {
   return {
     label: (stores) => {
       const move = getNextButtonEffect(lesson);
-      if (scene === undefined)
-        return classroomText.value[(latestTeachingSession.value?.step ?? 1) > 1 ? 'resume' : 'start'];
+      if (lesson.replayTo !== undefined && lesson.status === 'waiting') return classroomText.value.resume;
+      if (scene === undefined) return classroomText.value.start;
       if (move !== 'run') return classroomText.value[move];
       const pending = task === undefined ? [] : findPendingNodes(stores.cluster, task);
       if (task !== undefined && pending.length > 0)
@@ -201,7 +202,8 @@ function getBlockedReason(stores: Stores, lesson: ClassLesson): string | null {
   const text = classroomText.value;
   const { entry, scene, status } = lesson;
   if (status === 'running') return playerText.value.isRunning;
-  const missing = scene === undefined ? countMissingTabs(stores.cluster, entry.lesson) : 0;
+  const missing =
+    scene === undefined || lesson.replayTo !== undefined ? countMissingTabs(stores.cluster, entry.lesson) : 0;
   if (missing > 0) return text.missingTabs(entry.lesson.nodeCount, missing);
   const closed = findTabsToReopen(stores.cluster, lesson);
   return closed.length > 0 ? text.cannotReopen(formatNodeNames(stores, closed)) : getBusyReason();

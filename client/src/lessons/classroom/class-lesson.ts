@@ -1,14 +1,15 @@
 import type { NodeId } from '@quorate/shared/core';
-import { isNodeUp } from '../../api/availability.js';
+import { isNodeUp, isTabResponding } from '../../api/availability.js';
+import type { LessonReplay } from '../../api/lessons.js';
 import type { LessonInfo, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { getAnonymousName, recordPollResult } from '../../features/polls/poll-results.js';
-import { isTabResponding } from '../../model/membership/tabs.js';
 import { listAvailableTabs } from '../common/start.js';
 import { type CourseEntry, findLesson } from '../curriculum.js';
 import type { Lesson, Scene, StudentTask } from '../lesson.js';
 import { isOpenlyByzantine } from '../player/lesson-runner.js';
 import { getStepText } from '../player/step-text.js';
+import { without } from '../stage/nodes.js';
 
 /** A room's current lesson, combined with its definition from the course, its current step and its polls. */
 export type ClassLesson = LessonInfo & {
@@ -70,8 +71,8 @@ export function isPollOpen({ poll }: ClassLesson): boolean {
   return poll?.phase === 'open' || poll?.phase === 'discuss';
 }
 
-export function isLastStep({ entry, scenes }: ClassLesson): boolean {
-  return scenes.length === Object.keys(entry.lesson.steps).length;
+export function isLastStep({ entry, scenes, replayTo }: ClassLesson): boolean {
+  return replayTo === undefined && scenes.length === Object.keys(entry.lesson.steps).length;
 }
 
 /**
@@ -80,13 +81,14 @@ export function isLastStep({ entry, scenes }: ClassLesson): boolean {
  */
 export function getNextButtonEffect(lesson: ClassLesson): 'openPoll' | 'closePoll' | 'run' {
   const { entry, scene, poll } = lesson;
+  if (lesson.replayTo !== undefined) return 'run';
   if (hasQuestion(entry.lesson, scene) && poll === null) return 'openPoll';
   return scene?.task !== undefined && isPollOpen(lesson) ? 'closePoll' : 'run';
 }
 
 /** Returns the task that the students should do now, if any. */
 export function getCurrentTask(lesson: ClassLesson): StudentTask | undefined {
-  return lesson.status === 'waiting' && getNextButtonEffect(lesson) === 'run'
+  return lesson.status === 'waiting' && lesson.replayTo === undefined && getNextButtonEffect(lesson) === 'run'
     ? lesson.scene?.task
     : undefined;
 }
@@ -124,6 +126,25 @@ export function findTabsToInviteBack(cluster: Cluster, lesson: ClassLesson): rea
 }
 
 /** Returns how many more tabs a new run of the lesson needs. */
-export function countMissingTabs(cluster: Cluster, { nodeCount }: Lesson): number {
-  return Math.max(0, nodeCount - listAvailableTabs(cluster).length);
+export function countMissingTabs(
+  cluster: Cluster,
+  { nodeCount }: Lesson,
+  excluded?: readonly NodeId[],
+): number {
+  return Math.max(0, nodeCount - listAvailableTabs(cluster, excluded).length);
+}
+
+/** Returns the number of the step that the lesson has reached or is running to, from 1. */
+export function getTargetStep({ entry, scenes, status, replayTo }: ClassLesson): number {
+  const step = replayTo ?? Math.max(1, scenes.length + Number(status !== 'waiting'));
+  return Math.min(step, Object.keys(entry.lesson.steps).length);
+}
+
+/** Returns the replay to offer while a step is delayed, or null if it is not. */
+export function findWayForward(lesson: ClassLesson): LessonReplay | null {
+  const { status, isSimulated, awaited, replayTo, excluded = [] } = lesson;
+  if (status !== 'running' || isSimulated === true || (awaited ?? replayTo) === undefined) return null;
+  const step = getTargetStep(lesson);
+  const nodes = without(awaited ?? [], ...excluded);
+  return nodes.length > 0 ? { step, without: nodes } : { step, isSimulated: true };
 }

@@ -1,7 +1,9 @@
 import { signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
+import { hasCrashed, isTabResponding } from '../../api/availability.js';
 import type { StartOptions } from '../../api/types.js';
-import { isTabResponding, isTabRunning } from '../../model/membership/tabs.js';
+import { setUpSpeed } from '../common/start.js';
+import { without } from '../stage/nodes.js';
 import { Stage } from '../stage/stage.js';
 
 /**
@@ -19,6 +21,9 @@ export class ClassStage extends Stage {
   /** The state in which the script needs each node. A node that is starting has no entry. */
   readonly #expected = new Map<NodeId, 'up' | 'down' | 'either'>();
   readonly #crashedUnexpectedly = new Set<NodeId>();
+  /** The nodes that the script or a task has crashed in this run. */
+  readonly #everCrashed = new Set<NodeId>();
+  #hasStarted = false;
   /** The speed that the script set last. */
   #speed = 1;
   #isFastForwarding = false;
@@ -28,6 +33,7 @@ export class ClassStage extends Stage {
    * node again. Call it whenever the cluster changes.
    */
   async supervise(): Promise<void> {
+    if (!this.#hasStarted) return;
     const unresponsive: NodeId[] = [];
     const reopened: NodeId[] = [];
     const { voters } = this.status;
@@ -36,7 +42,8 @@ export class ClassStage extends Stage {
       if (!this.#expected.has(id) && this.observe(id) !== undefined) this.#expected.set(id, 'up');
       const expected = this.#expected.get(id);
       if (expected === 'down' && this.isUp(id)) reopened.push(id);
-      if (expected === 'up' && !isTabRunning(tab)) this.#crashedUnexpectedly.add(id);
+      const hasReloaded = !this.#everCrashed.has(id) && this.hasRestarted(id);
+      if (expected === 'up' && (hasCrashed(tab) || hasReloaded)) this.#crashedUnexpectedly.add(id);
       if ((expected ?? 'up') === 'up' && !isTabResponding(tab)) unresponsive.push(id);
     }
     const disturbed = [...new Set([...this.#crashedUnexpectedly, ...unresponsive])];
@@ -48,14 +55,21 @@ export class ClassStage extends Stage {
   stopSupervising(nodes: readonly NodeId[]): void {
     for (const node of nodes) {
       this.#expected.set(node, 'either');
+      this.#everCrashed.add(node);
       this.#crashedUnexpectedly.delete(node);
     }
+    if (nodes.length > 0) this.disturbedNodes.value = without(this.disturbedNodes.peek(), ...nodes);
+  }
+
+  override listAwaited(): readonly NodeId[] {
+    const disturbed = this.disturbedNodes.peek();
+    return disturbed.length > 0 ? disturbed : super.listAwaited([...this.#everCrashed]);
   }
 
   /** Calls `play`, and speeds up all slow motion until it has finished. */
   async fastForward(play: () => Promise<void>): Promise<void> {
     this.#isFastForwarding = true;
-    await this.setSpeed(this.#speed);
+    if (this.#hasStarted) await this.setSpeed(this.#speed);
     await play();
     this.#isFastForwarding = false;
     await this.setSpeed(this.#speed);
@@ -63,11 +77,16 @@ export class ClassStage extends Stage {
 
   override setSpeed(speed: number): Promise<void> {
     this.#speed = speed;
-    return super.setSpeed(this.#isFastForwarding ? Math.max(speed, fastForwardSpeed) : speed);
+    return super.setSpeed(
+      this.#isFastForwarding && speed > setUpSpeed ? Math.max(speed, fastForwardSpeed) : speed,
+    );
   }
 
   override start(options: StartOptions): Promise<void> {
+    this.#hasStarted = true;
     this.#expected.clear();
+    this.#everCrashed.clear();
+    this.#crashedUnexpectedly.clear();
     return super.start(options);
   }
 

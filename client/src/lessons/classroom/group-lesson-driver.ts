@@ -1,34 +1,38 @@
+import type { NodeId } from '@quorate/shared/core';
+import { isTabResponding } from '../../api/availability.js';
+import type { LessonReplay } from '../../api/lessons.js';
 import type { RoomInfo } from '../../api/types.js';
 import { LiveCluster } from '../../cluster/live-cluster.js';
-import { isTabResponding } from '../../model/membership/tabs.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { CourseEntry } from '../curriculum.js';
 import { realTimeClock, StageCancelledError, type StageClock } from '../stage/stage.js';
+import { deadlinesMs } from '../stage/watch-script.js';
 import {
   type ClassLesson,
-  countMissingTabs,
   findAssignedLesson,
+  findWayForward,
   getNextButtonEffect,
   resolveClassLesson,
 } from './class-lesson.js';
 import { TeachingSession } from './teaching-session.js';
 
 const checkIntervalMs = 250;
-/** Number of consecutive checks in which a running step may lack a node before it runs again without it. */
-const maxStalledChecks = 12;
+/** How long the page that runs the script may leave a request unhandled before another takes over, in real ms. */
+const requestTimeoutMs = 8_000;
+/** Time allowed for that page's updates to arrive, in real ms. */
+const updateDelayMs = 1_500;
 
 /**
  * Does for a group what a teacher does for a class: starts the assigned lesson, presses Next when a member asks,
- * and runs a step again if a tab is lost. Every member's page has a driver, but only one acts at a time.
+ * and takes over if the script's page is lost. Every member's page has a driver, but only one acts at a time.
  */
 export class GroupLessonDriver {
   readonly #room: RoomSignals;
   readonly #cluster: LiveCluster;
   readonly #clock: StageClock;
   #session: TeachingSession | null = null;
-  #stalledChecks = 0;
-  /** The step that was last interrupted on the members' tabs. If that happens again, it is simulated. */
-  #interruptedStep: number | null = null;
+  /** How long the group has been waiting for another page to update the lesson in this state. */
+  #wait = { state: '', ms: 0 };
   #isStopped = false;
 
   constructor(room: RoomSignals, clock = realTimeClock) {
@@ -42,7 +46,12 @@ export class GroupLessonDriver {
     while (!this.#isStopped) {
       const info = this.#room.api.room();
       const entry = findAssignedLesson(info);
-      if (entry !== undefined && !isPaused(info) && this.#isResponsible(info)) this.#check(info, entry);
+      if (entry !== undefined && !isPaused(info)) {
+        const [responsible, deputy] = listDrivers(info);
+        const self = this.#room.api.nodeId();
+        if (self === responsible) this.#check(info, entry);
+        else if (self === deputy && responsible !== undefined) this.#standBy(info, entry, responsible);
+      }
       await this.#clock.advance(checkIntervalMs);
     }
   }
@@ -52,13 +61,15 @@ export class GroupLessonDriver {
     this.#session?.end();
   }
 
-  /** Returns whether this page acts. The script stays in one page while that responds, because moving it costs a new run. */
-  #isResponsible({ group, lesson, tabs }: RoomInfo): boolean {
-    if (group === null || group.coordinator === null) return false;
-    const publisher = tabs.find(
-      (tab) => tab.id === lesson?.by && group.members.includes(tab.id) && isTabResponding(tab),
-    );
-    return (publisher?.id ?? group.coordinator) === this.#room.api.nodeId();
+  /** Takes over from a page that responds but does not run the lesson. */
+  #standBy(info: RoomInfo, entry: CourseEntry, responsible: NodeId): void {
+    const lesson = resolveClassLesson(info);
+    const state = JSON.stringify([responsible, lesson?.group?.revision, lesson?.request !== undefined]);
+    this.#wait = { state, ms: state === this.#wait.state ? this.#wait.ms + checkIntervalMs : 0 };
+    if (this.#wait.ms < getUpdateTimeoutMs(lesson)) return;
+    this.#wait.ms = 0;
+    this.#session?.end();
+    this.#check(info, entry);
   }
 
   #check(info: RoomInfo, entry: CourseEntry): void {
@@ -68,54 +79,44 @@ export class GroupLessonDriver {
     const { serial = 0, round = 1 } = info.groupWork?.assignment?.move ?? {};
     // Another member may learn of the teacher's move first, so only a newer serial number counts.
     if (lesson?.entry !== entry || lesson.group === undefined || lesson.group.move < serial)
-      this.#start(entry, round);
-    else if (typeof lesson.request === 'object') this.#start(entry, lesson.request.step);
+      this.#start(entry, { step: round });
+    else if (typeof lesson.request === 'object') this.#start(entry, lesson.request);
     else if (lesson.request === 'next') this.#next(lesson);
     else this.#recover(lesson, lesson.group.step);
   }
 
-  /** Presses Next. If the script or one of its nodes was lost in the meantime, that takes a new run. */
+  /** Presses Next. If the script was lost in the meantime, that takes a new run. */
   #next(lesson: ClassLesson): void {
     const session = this.#session;
     if (session?.state.peek() === 'busy') return;
     const advances = getNextButtonEffect(lesson) === 'run';
-    if (session?.state.peek() === 'ready' && !(advances && session.disturbedNodes.length > 0))
-      session.next().catch(logFailure);
+    if (session?.state.peek() === 'ready') session.next().catch(logFailure);
     else
-      this.#start(lesson.entry, lesson.scenes.length + Number(advances), {
-        isSimulated: lesson.isSimulated === true,
-        pressesNext: !advances,
-      });
+      this.#start(
+        lesson.entry,
+        { step: lesson.scenes.length + Number(advances), isSimulated: lesson.isSimulated === true },
+        !advances,
+      );
   }
 
-  /** Runs a step again if it cannot finish. A step that is waiting needs no script until a member presses Next. */
+  /** Runs a step again if its script is lost. A step that is waiting needs no script until a member presses Next. */
   #recover({ entry, status, scene, isSimulated = false }: ClassLesson, step: number): void {
-    const isStalled = status === 'running' && !isSimulated && this.#lacksNodes(entry);
-    this.#stalledChecks = isStalled ? this.#stalledChecks + 1 : 0;
     if (status === 'waiting' && scene !== undefined) return;
     if (status === 'interrupted') {
-      if (!isSimulated) this.#start(entry, step, { isSimulated: this.#interruptedStep === step });
-      this.#interruptedStep = step;
-    } else if (this.#session?.state.peek() !== 'busy' || this.#stalledChecks > maxStalledChecks)
-      this.#start(entry, step, { isSimulated });
+      if (!isSimulated) this.#start(entry, { step, isSimulated: true });
+    } else if (this.#session?.state.peek() !== 'busy') this.#start(entry, { step, isSimulated, without: [] });
   }
 
-  #lacksNodes({ lesson }: CourseEntry): boolean {
-    if (this.#cluster.readStatus().run === null) return countMissingTabs(this.#cluster, lesson) > 0;
-    return this.#session !== null && this.#session.disturbedNodes.length > 0;
-  }
-
-  /** Runs the lesson to a step in a new session, on a simulated cluster if the group has too few tabs. */
-  #start(entry: CourseEntry, step: number, { isSimulated = false, pressesNext = false } = {}): void {
+  /** Runs the lesson to a step in a new session. */
+  #start(entry: CourseEntry, { step, ...replay }: LessonReplay, pressesNext = false): void {
     const { lesson, groupWork } = this.#room.api.room();
     const session = new TeachingSession(this.#room, this.#cluster, entry, this.#createScriptClock());
     this.#session?.end();
     this.#session = session;
-    this.#stalledChecks = 0;
     session
       .start({
         step: Math.min(step, Object.keys(entry.lesson.steps).length),
-        isSimulated: isSimulated || countMissingTabs(this.#cluster, entry.lesson) > 0,
+        ...replay,
         group: { revision: lesson?.group?.revision ?? 0, move: groupWork?.assignment?.move?.serial ?? 0 },
       })
       .then(() => (pressesNext ? session.next() : undefined))
@@ -142,6 +143,25 @@ export class GroupLessonDriver {
       waitFor: (call) => this.#clock.waitFor(call).finally(waitForResume),
     };
   }
+}
+
+/** Returns the members in the order in which their pages act. The script stays where it is, because moving it costs a new run. */
+function listDrivers({ group, lesson, tabs }: RoomInfo): readonly NodeId[] {
+  if (group === null || group.coordinator === null) return [];
+  const responding = group.members.filter((node) =>
+    tabs.some((tab) => tab.id === node && isTabResponding(tab)),
+  );
+  return [
+    ...new Set([...responding.filter((node) => node === lesson?.by), group.coordinator, ...responding]),
+  ];
+}
+
+/** Returns the time within which a working page updates a lesson that is in this state, in real ms. */
+function getUpdateTimeoutMs(lesson: ClassLesson | null): number {
+  if (lesson === null || lesson.request !== undefined) return requestTimeoutMs;
+  // The members have a button, which sends a request.
+  if (lesson.status !== 'running' || findWayForward(lesson) !== null) return Number.POSITIVE_INFINITY;
+  return lesson.isSimulated === true ? deadlinesMs.limit : deadlinesMs.overdue + updateDelayMs;
 }
 
 function isPaused({ groupWork }: RoomInfo): boolean {

@@ -23,7 +23,11 @@ async function teachToEnd(
   beforeNext?: (lesson: ClassLesson) => void,
 ) {
   const { session, next } = await teachLesson(sim, entry);
+  const { room } = sim.host;
+  const replays = new Set<number | undefined>([undefined]);
+  room.onChange(() => replays.add(room.document?.lesson?.replayTo));
   for (;;) {
+    expect([...replays], 'the replayed steps').toEqual([undefined]);
     const lesson = resolveClassLesson(sim.host.quorate.room()) ?? expect.fail('there is no lesson');
     expect(lesson.status, `after ${lesson.scene?.step}`).toBe('waiting');
     expect(session.disturbedNodes).toEqual([]);
@@ -41,6 +45,7 @@ describe.each(course)('$id', (entry) => {
     const { session } = await teachLesson(sim, entry, sim.host, { step: countSteps(entry) });
     expect(sim.host.quorate.room().lesson?.scenes).toHaveLength(countSteps(entry));
     expect(session.disturbedNodes).toEqual([]);
+    expect(sim.host.quorate.room().lesson?.isSimulated).toBe(false);
   });
 });
 

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
@@ -13,8 +13,6 @@ const entry = findLesson(id) ?? expect.fail(`there is no lesson ${id}`);
 const names = ['Prof', 'Ada', 'Jun', 'Minji', 'Lea', 'Oto'];
 /** Virtual time within which the teacher learns that a node has crashed or is asleep, in ms. */
 const noticeTimeoutMs = 6_000;
-
-afterEach(() => vi.restoreAllMocks());
 
 function createClass(tabCount: number): SimulatedRoom {
   return createSimulatedRoom(tabCount, 1, { names, isFast: true });
@@ -83,17 +81,12 @@ describe('a lesson in a room', () => {
     expect(sim.host.quorate.status().voters).toEqual([2, 3, 4, 5, 0].map((i) => sim.tab(i).id));
   });
 
-  it('is interrupted by a sleeping phone, and runs the step again without it', async () => {
-    vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  it('runs a step again without a sleeping phone', async () => {
     const sim = createClass(6);
-    const { session, next } = await teach(sim);
+    const { next } = await teach(sim);
     const behind = sim.tab(3);
     behind.freeze();
     await next(2);
-    expect(sim.host.quorate.room().lesson?.status).toBe('interrupted');
-    expect(session.state.value).toBe('ended');
-    expect(session.disturbedNodes).toEqual([behind.id]);
-    await teach(sim, sim.host, { step: session.step });
     expect(getShownLesson(sim, sim.host)).toMatchObject({
       status: 'waiting',
       scene: { step: 'predict' },
@@ -187,13 +180,12 @@ describe('a student', () => {
     expect(session.disturbedNodes).toEqual([]);
   });
 
-  it('who crashes their node unexpectedly is reported to the teacher, even after restarting it', async () => {
+  it('who reloads their tab is reported to the teacher, however quickly it returns', async () => {
     const sim = createClass(6);
     const { session } = await teach(sim);
-    const { id, quorate } = sim.tab(2);
-    await sim.waitFor(quorate.crash());
-    sim.advanceUntil(() => session.disturbedNodes.includes(id), noticeTimeoutMs);
-    await sim.waitFor(quorate.restart());
+    const { id } = sim.tab(2);
+    sim.tab(2).close();
+    sim.tab(2).open();
     sim.advance(noticeTimeoutMs);
     expect(session.disturbedNodes).toEqual([id]);
   });

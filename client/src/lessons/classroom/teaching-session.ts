@@ -1,6 +1,8 @@
-import { effect, signal, untracked } from '@preact/signals';
+import { effect, type Signal, signal, untracked } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
+import type { LessonReplay } from '../../api/lessons.js';
+import { maxVoters } from '../../api/limits.js';
 import type { LessonProgress, QuorateApi } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
@@ -11,7 +13,15 @@ import type { PlaybackClock } from '../player/playback-clock.js';
 import { getStepText } from '../player/step-text.js';
 import { realTimeClock, StageCancelledError, type StageClock } from '../stage/stage.js';
 import {
+  deadlinesMs,
+  listAwaitedAfter,
+  throwIfStalled,
+  watchIntervalMs,
+  watchScript,
+} from '../stage/watch-script.js';
+import {
   countMissingTabs,
+  findAbsentNodes,
   getNextButtonEffect,
   hasQuestion,
   isPollOpen,
@@ -23,19 +33,22 @@ import { ClassStage } from './class-stage.js';
 const minPressIntervalMs = 500;
 /** Time for the pages to see that a simulated lesson starts again, and to replace their simulations, in ms. */
 const simulationResetMs = 1_000;
+/** How long a running step tolerates a voter that has crashed or is silent, in real ms. */
+const disturbanceMs = 3_000;
+/** How long a replay waits for a voter's tab to come back, in real ms: if another can replace it, and if none can. */
+const returnMs = { replaceable: 2_000, needed: 10_000 };
+/** Number of times that a step is replayed on the room's tabs before it is simulated. */
+const maxReplays = 2;
 
-export type TeachingOptions = {
-  /** The number of the step to start at, from 1. The earlier steps are fast-forwarded. */
-  readonly step?: number;
-  /** Whether the lesson runs in a simulated cluster instead of on the room's tabs. */
-  readonly isSimulated?: boolean;
+export type TeachingOptions = Partial<LessonReplay> & {
   /** For a group's lesson: its current revision, and the teacher's latest move. */
   readonly group?: { readonly revision: number; readonly move: number };
 };
 
 /**
  * One pass through a lesson in a room or a group. It runs the script in this tab, publishes each step in the
- * shared document, and turns questions into polls. It only moves forward, and ends with the page.
+ * shared document, and turns questions into polls. If a step fails, it replays the script in a new run.
+ * It ends with the page.
  */
 export class TeachingSession {
   readonly state = signal<'busy' | 'ready' | 'ended'>('ready');
@@ -43,7 +56,15 @@ export class TeachingSession {
   readonly #api: QuorateApi;
   readonly #entry: CourseEntry;
   readonly #clock: StageClock;
-  #stage: ClassStage;
+  readonly #cluster: Cluster;
+  readonly #currentStage: Signal<ClassStage>;
+  /** The nodes that a failed step has waited for. */
+  readonly #awaitedBefore = new Set<NodeId>();
+  /** The steps as the room has seen them. A replay leaves the earlier ones, and so their questions, unchanged. */
+  #scenes: readonly Scene[] = [];
+  #isReplaying = false;
+  #awaited: readonly NodeId[] | undefined;
+  #excluded: readonly NodeId[] = [];
   #runner: LessonRunner;
   #step = 1;
   #isSimulated = false;
@@ -56,7 +77,8 @@ export class TeachingSession {
     this.#api = room.api;
     this.#entry = entry;
     this.#clock = clock;
-    this.#stage = new ClassStage(cluster, clock);
+    this.#cluster = cluster;
+    this.#currentStage = signal(new ClassStage(cluster, clock));
     this.#runner = new LessonRunner(entry.lesson, this.#stage);
   }
 
@@ -76,25 +98,29 @@ export class TeachingSession {
   }
 
   /** Replaces whatever the room is doing with the lesson. Runs to the step if there are enough tabs. */
-  start({ step = 1, isSimulated = false, group }: TeachingOptions = {}): Promise<void> {
+  start({ step = 1, isSimulated = false, without, group }: TeachingOptions = {}): Promise<void> {
+    const shown = resolveClassLesson(this.#api.room());
+    const isContinued =
+      shown?.entry === this.#entry &&
+      (shown.group === undefined) === (group === undefined) &&
+      (step > 1 || without !== undefined);
     this.#step = step;
-    this.#isSimulated = isSimulated;
     this.#group = group;
+    this.#isReplaying = isContinued || step > 1;
+    this.#scenes = isContinued ? shown.scenes.slice(0, step) : [];
+    this.#exclude([...((isContinued && shown.excluded) || []), ...(without ?? [])]);
+    // Only a teacher who has left nobody out is asked whether to wait for more tabs.
+    this.#isSimulated =
+      isSimulated || (this.#lacksTabs() && (group !== undefined || this.#excluded.length > 0));
     return this.#perform(async () => {
       if (group === undefined && this.#api.room().groupWork?.assignment) await this.#api.groups.stop();
       if (!this.#canKeepPoll()) await withdrawPoll(this.#api);
       await this.#publish('running');
       this.#stopWatching = this.#watchRoom();
-      await this.#stage.stop();
-      if (isSimulated) {
-        const { stage, playback } = (await import('./simulation.js')).createSimulatedStage(this.#entry);
-        this.#stage = stage;
-        this.#playback = playback;
-        this.#runner = new LessonRunner(this.#entry.lesson, stage);
-        if (step > 1) await this.#clock.advance(simulationResetMs);
-      }
-      if (countMissingTabs(this.#stage.cluster, this.#entry.lesson) > 0) await this.#publish('waiting');
-      else await this.#runToStep(step);
+      await this.#resetScript();
+      if (this.#isSimulated || !this.#lacksTabs()) return this.#reachStep(step);
+      if (!isContinued) await this.#stage.stop();
+      await this.#publish('waiting');
     });
   }
 
@@ -117,7 +143,7 @@ export class TeachingSession {
       const lesson = resolveClassLesson(this.#api.room());
       if (lesson === null || this.#runner.isFinished) return;
       if (isPollOpen(lesson)) await withdrawPoll(this.#api);
-      await this.#runToStep(this.#step + 1, this.#step + 1);
+      await this.#reachStep(this.#step + 1, this.#step + 1);
     });
   }
 
@@ -128,7 +154,7 @@ export class TeachingSession {
     this.#stopWatching?.();
   }
 
-  /** Runs one request. A script cannot continue after an error, so that ends the session. */
+  /** Runs one request. An error that a replay cannot overcome ends the session. */
   async #perform(request: () => Promise<void>): Promise<void> {
     if (this.state.peek() !== 'ready') return;
     this.state.value = 'busy';
@@ -164,7 +190,8 @@ export class TeachingSession {
         if (!this.#isPublisher) return this.end();
         if (this.#runner.isFinished) return;
         this.#stage.supervise().catch((error: unknown) => {
-          if (!this.#hasEnded) console.warn('A reopened tab’s node could not be crashed again:', error);
+          if (!this.#hasEnded && !(error instanceof StageCancelledError))
+            console.warn('A reopened tab’s node could not be crashed again:', error);
         });
       });
     });
@@ -173,38 +200,115 @@ export class TeachingSession {
   async #makeNextMove(): Promise<void> {
     const lesson = resolveClassLesson(this.#api.room());
     if (lesson === null || this.#runner.isFinished) return;
+    if (this.#isReplaying) return this.#reachStep(this.#step);
     const move = getNextButtonEffect(lesson);
     if (move === 'openPoll') await this.#openPoll();
     if (isPollOpen(lesson)) await this.#api.polls.close();
-    if (move === 'run') await this.#runToStep(Math.max(this.#step, lesson.scenes.length + 1));
+    if (move === 'run') await this.#reachStep(Math.max(this.#step, lesson.scenes.length + 1));
     // Publishing removes the member's request.
     else if (lesson.request !== undefined) await this.#publish('waiting');
   }
 
-  /**
-   * Runs the lesson's script to `step`. Steps up to `fastUntil` are fast-forwarded, without showing each of
-   * them to the room.
-   */
-  async #runToStep(step: number, fastUntil = step - 1): Promise<void> {
-    const runner = this.#runner;
+  /** Brings the lesson to `step`, if necessary in a new run. Steps up to `fastUntil` are fast-forwarded. */
+  async #reachStep(step: number, fastUntil = step - 1): Promise<void> {
     this.#step = step;
-    if (runner.scenes.length < fastUntil) {
+    for (let replays = 0; ; replays++) {
       await this.#publish('running');
-      await this.#stage.fastForward(async () => {
-        while (runner.scenes.length < fastUntil) await runner.next();
-      });
+      try {
+        await this.#runScript(step, fastUntil);
+        break;
+      } catch (error) {
+        this.#throwIfEnded();
+        if (this.#isSimulated) throw error;
+        // A Byzantine voter can break any assumption of a script, so other errors lead to a replay too.
+        if (!isInterruption(error)) console.warn('The lesson’s step failed:', error);
+        await this.#prepareReplay(listAwaitedAfter(error, this.#stage), replays);
+      }
     }
+    const kept = this.#scenes.slice(0, step - 1);
+    this.#scenes = [...kept, ...this.#runner.scenes.slice(kept.length)];
+    this.#isReplaying = false;
+    this.#awaited = undefined;
+    // The pages display the room's run until their simulations have caught up.
+    if (this.#isSimulated && this.#api.status().run !== null) await this.#api.stop();
+    await this.#updatePoll();
+    await this.#publish('waiting');
+  }
+
+  async #runScript(step: number, fastUntil: number): Promise<void> {
+    const runner = this.#runner;
+    if (runner.scenes.length < fastUntil)
+      await this.#stage.fastForward(async () => {
+        while (runner.scenes.length < fastUntil) await this.#runNextStep();
+      });
     if (runner.scenes.length < step) {
-      await this.#publish('running');
       const beforeMs = this.#playback?.slowMotionMs ?? 0;
-      await runner.next();
+      await this.#runNextStep();
       // Each page is still playing the step in its own simulation.
       if (this.#playback !== null) await this.#clock.advance(this.#playback.slowMotionMs - beforeMs);
     }
     const task = runner.scenes.at(-1)?.task;
     if (task !== undefined && task.action !== 'becomeByzantine') this.#stage.stopSupervising(task.nodes);
-    await this.#updatePoll();
-    await this.#publish('waiting');
+    // The step's text may be untrue.
+    if (this.disturbedNodes.length > 0) throw createDisturbanceError();
+  }
+
+  /** Runs the script to its next step. Throws if it loses a voter or misses a deadline. */
+  #runNextStep(): Promise<Scene> {
+    const [stage, script] = [this.#stage, this.#runner.next()];
+    if (this.#isSimulated) return script;
+    let undisturbedAtMs = 0;
+    return watchScript(stage, this.#clock, script, async (wait) => {
+      if (this.disturbedNodes.length === 0) undisturbedAtMs = wait.elapsedMs;
+      if (wait.elapsedMs - undisturbedAtMs >= disturbanceMs) throw createDisturbanceError();
+      throwIfStalled(wait);
+      if (wait.elapsedMs !== deadlinesMs.overdue) return;
+      this.#awaited = stage.listAwaited();
+      await this.#publish('running');
+    });
+  }
+
+  /** Decides where a failed step runs again: on the same tabs, without the awaited ones, or in a simulation. */
+  async #prepareReplay(awaited: readonly NodeId[], replays: number): Promise<void> {
+    this.#stage.cancel();
+    // The first time may have been a reload or a lost message, so the node keeps its role.
+    this.#exclude(awaited.filter((node) => this.#awaitedBefore.has(node)));
+    for (const node of awaited) this.#awaitedBefore.add(node);
+    this.#awaited = awaited;
+    this.#isReplaying = true;
+    await this.#publish('running');
+    const getPatienceMs = (): number => returnMs[this.#lacksTabs() ? 'needed' : 'replaceable'];
+    for (
+      let ms = 0;
+      findAbsentNodes(this.#cluster, awaited).length > 0 && ms < getPatienceMs();
+      ms += watchIntervalMs
+    )
+      await this.#clock.advance(watchIntervalMs);
+    this.#isSimulated = replays >= maxReplays || this.#lacksTabs();
+    await this.#resetScript();
+  }
+
+  /** Replaces the script with one that has not started. */
+  async #resetScript(): Promise<void> {
+    const simulation = this.#isSimulated
+      ? (await import('./simulation.js')).createSimulatedStage(this.#entry)
+      : null;
+    if (simulation !== null && this.#isReplaying) await this.#clock.advance(simulationResetMs);
+    this.#throwIfEnded();
+    const stage = simulation?.stage ?? new ClassStage(this.#cluster, this.#clock);
+    stage.excluded = this.#excluded;
+    if (this.#isReplaying) stage.formerVoters = stage.status.voters;
+    this.#playback = simulation?.playback ?? null;
+    this.#runner = new LessonRunner(this.#entry.lesson, stage);
+    this.#currentStage.value = stage;
+  }
+
+  #exclude(nodes: readonly NodeId[]): void {
+    this.#excluded = [...new Set([...this.#excluded, ...nodes])].slice(-maxVoters);
+  }
+
+  #lacksTabs(): boolean {
+    return countMissingTabs(this.#cluster, this.#entry.lesson, this.#excluded) > 0;
   }
 
   /** Reveals the previous step's poll. If there is none, opens one for the current step's question. */
@@ -234,20 +338,26 @@ export class TeachingSession {
 
   async #publish(status: LessonProgress['status']): Promise<void> {
     this.#throwIfEnded();
-    const { scenes } = this.#runner;
     this.#group &&= { ...this.#group, revision: this.#group.revision + 1 };
     const group = this.#group && { group: { ...this.#group, step: this.#step } };
     await this.#api.setLesson({
       id: this.#entry.id,
       status,
-      scenes,
+      scenes: this.#scenes,
       isSimulated: this.#isSimulated,
+      excluded: this.#excluded,
+      ...(this.#isReplaying && { replayTo: this.#step }),
+      ...(this.#awaited && { awaited: this.#awaited.slice(0, maxVoters) }),
       ...group,
     });
   }
 
   #listChoices(scene: Scene): readonly string[] {
     return Object.keys(getStepText(this.#entry.lesson, scene, () => undefined).choices ?? {});
+  }
+
+  get #stage(): ClassStage {
+    return this.#currentStage.value;
   }
 
   get #isPublisher(): boolean {
@@ -273,6 +383,10 @@ export async function leaveLesson(api: QuorateApi): Promise<void> {
 
 async function withdrawPoll(api: QuorateApi): Promise<void> {
   if (api.room().poll !== null) await api.polls.withdraw();
+}
+
+function createDisturbanceError(): QuorateError {
+  return new QuorateError('unreachable', 'A voter has crashed or does not respond.');
 }
 
 /** Returns whether an error is of a kind caused by a closed tab, a sleeping phone or a stopped run. */

@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { isTabResponding } from '../../api/availability.js';
 import type { NodeInfo, StartOptions } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { isTabResponding } from '../../model/membership/tabs.js';
-import { type Nodes, takeNodes } from '../stage/nodes.js';
+import { type Nodes, takeNodes, without } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
 /**
@@ -14,6 +14,9 @@ export const watchingSpeed = 1 / 40;
 
 /** The speed for a step that shows only one or two message delays, with about three seconds per message. */
 export const closeUpSpeed = 1 / 120;
+
+/** A speed at which no timer expires before a script has set its breakpoints. Fast-forwarding does not raise it. */
+export const setUpSpeed = 1 / 1_000;
 
 /**
  * Starts a new run with `count` voters, by default at full speed, and returns them. If there are too few tabs,
@@ -29,8 +32,12 @@ export async function startRun<Count extends number>(
   const previous = stage.status.voters;
   await stage.stop();
   await stage.setSpeed(speed);
-  await stage.until(() => listAvailableTabs(stage.cluster).length >= count);
-  const voters = takeNodes(count, rankTabs(listAvailableTabs(stage.cluster), previous));
+  const listTabs = () => listAvailableTabs(stage.cluster, stage.excluded);
+  await stage.until(() => listTabs().length >= count);
+  const voters = takeNodes(
+    count,
+    keepPositions(rankTabs(listTabs(), previous), stage.formerVoters.slice(0, count)),
+  );
   if (!areLinked(stage.cluster, voters)) {
     // In a large room, voters link to each other only once a run starts, so its first messages are lost.
     // The links outlast that run by a few seconds. It is paused, because the whole class receives its trace.
@@ -51,8 +58,14 @@ function areLinked(cluster: Cluster, nodes: readonly NodeId[]): boolean {
 }
 
 /** Returns the tabs that can take part in a new run. */
-export function listAvailableTabs({ nodes }: Cluster): readonly NodeInfo[] {
-  return nodes.value.filter((tab) => !tab.watching && isTabResponding(tab));
+export function listAvailableTabs({ nodes }: Cluster, excluded: readonly NodeId[] = []): readonly NodeInfo[] {
+  return nodes.value.filter((tab) => !tab.watching && isTabResponding(tab) && !excluded.includes(tab.id));
+}
+
+/** Reorders `ranked` so that the nodes of `former` have their former positions. */
+function keepPositions(ranked: readonly NodeId[], former: readonly NodeId[]): readonly NodeId[] {
+  const spare = [...without(ranked, ...former)];
+  return [...former.flatMap((node) => (ranked.includes(node) ? node : (spare.shift() ?? []))), ...spare];
 }
 
 /**

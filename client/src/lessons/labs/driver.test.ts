@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/labs/room-lab.js';
 import { SoloPlayers } from '../../../testing/labs/solo-lab.js';
 import { findRoles, getSolution } from '../../../testing/labs/solutions.js';
+import { loseMessages } from '../../../testing/lesson-fuzzer/pranks.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { simulateGroupRound } from './solo.js';
 
@@ -91,9 +92,25 @@ describe('a lab in a group', () => {
     withGroup(4, async (group) => {
       await group.driverOf().start();
       await group.until(() => group.driverOf().cluster.readStatus().run !== null);
-      await group.close(await group.until(() => findCoordinator(group)));
+      const coordinator = await group.until(() => findCoordinator(group));
+      await group.close(coordinator);
       await group.until(() => group.progress.phase === 'predict');
+      expect(group.progress.setback).toEqual({ cause: 'absent', nodes: [coordinator] });
       expect((await group.playRound(solve(1))).players).toHaveLength(3);
+    }));
+
+  it('names a player whose node stalls the set-up, and plays the round without them', () =>
+    withGroup(4, async (group, sim) => {
+      const prankster = sim.tab(3);
+      loseMessages(prankster, labTimeoutMs);
+      await group.driverOf().start();
+      await group.sleep(20_000);
+      expect(group.driverOf().awaited.value).toEqual([prankster.id]);
+      await group.until(() => group.progress.phase === 'predict');
+      expect(group.progress.setback).toEqual({ cause: 'timeout', nodes: [prankster.id] });
+      await group.driverOf().restartWithout([prankster.id]);
+      await solve(1)(group);
+      expect(await group.untilResult()).toMatchObject({ isSolved: true, players: { length: 3 } });
     }));
 
   it('repeats the set-up in the visible tab if the others are hidden meanwhile', () =>

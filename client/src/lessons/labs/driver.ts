@@ -1,14 +1,16 @@
 import { signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { GroupAnswer } from '../../api/groups.js';
-
 import type { LabProgress } from '../../api/labs.js';
 import { type Cluster, requireControl } from '../../cluster/cluster.js';
 import type { Scheduler } from '../../net/index.js';
 import { listAvailableTabs } from '../common/start.js';
-import { Stage, StageCancelledError } from '../stage/stage.js';
+import { without } from '../stage/nodes.js';
+import { Stage, StageCancelledError, type StageClock } from '../stage/stage.js';
+import { deadlinesMs, throwIfStalled, watchScript } from '../stage/watch-script.js';
 import type { Lab, LabMove, LabStep, RoundContext, StepResult } from './lab.js';
 import {
+  abandonAttempt,
   addFacts,
   completeStep,
   createReadyAnswer,
@@ -22,11 +24,14 @@ import {
   openRound,
   startAttempt,
 } from './progress.js';
+import { classifyWait, listAwaitedPlayers, waitLimitsMs } from './waits.js';
 
 export type LabState = {
   readonly progress: LabProgress;
   readonly members: readonly NodeId[];
   readonly answers: readonly GroupAnswer[];
+  /** The member whose page coordinates, or null if that is unknown or the learner is alone. */
+  readonly coordinator: NodeId | null;
   /** Whether this page sets up rounds and records the results of steps. */
   readonly isCoordinator: boolean;
   readonly isPausedByTeacher: boolean;
@@ -50,6 +55,10 @@ type Task = (stage: Stage) => Promise<LabProgress | null>;
 export const tickMs = 250;
 /** How long a failure must last before it is recorded. A page that has just opened sees an incomplete cluster. */
 const confirmFailureMs = 2_000;
+/** How long a set-up waits for an absent player, who may only be reloading. */
+const returnMs = 6_000;
+/** Time between two updates of the awaited members, so that a button's label does not change under a finger. */
+const renameMs = 10_000;
 const retryMs = 2_000;
 /** The `question` under which answers during an attempt are recorded. Their choice is `ATTEMPT_ID/CHOICE`. */
 const attemptQuestion = 'attempt';
@@ -64,14 +73,22 @@ export class LabDriver {
   readonly cluster: Cluster;
   /** The error of the coordinator's latest task, which it retries. Null if there is none. */
   readonly error = signal<unknown>(null);
+  /** The members that an overdue attempt is waiting for, as far as they are known. Null unless it is overdue. */
+  readonly awaited = signal<readonly NodeId[] | null>(null);
   /** A copy of `isPaused` for callers that check too often to read the store. */
   wasPausedAtLastTick = false;
   readonly #scheduler: LabScheduler;
+  readonly #clock: StageClock = {
+    advance: (ms) => new Promise((resolve) => void this.#scheduler.after(ms, resolve)),
+    waitFor: (call) => call,
+  };
   #observer: { readonly run: string | null; readonly stage: Stage } | null = null;
   #task: { readonly revision: number; readonly stage: Stage } | null = null;
   #stopwatch = { step: '', elapsedMs: 0, tickedAtMs: 0 };
   /** The condition that `#hasLasted` was last asked about, and the tick in which it was first true. */
   #condition = { name: '', sinceMs: 0, lastTick: 0 };
+  /** The current wait, and how long it has lasted without pauses. */
+  #wait = { name: '', ms: 0 };
   #tickCount = 0;
   #retryAtMs = 0;
 
@@ -164,6 +181,14 @@ export class LabDriver {
     return this.#record(this.#getRestarted(seen));
   }
 
+  /** Starts the round again without these members. It is simulated if there are none, or if too few remain. */
+  restartWithout(nodes: readonly NodeId[], seen = this.progress): Promise<void> {
+    const present = this.listPresent();
+    // An absent member is left out anyway, and may play again after returning.
+    const excluded = present.filter((node) => nodes.includes(node) || seen.excluded?.includes(node));
+    return this.#record(startAttempt(this.lab, { ...seen, excluded }, present, nodes.length === 0));
+  }
+
   /** Records that a member has finished with a step or a result. The group proceeds once every player has. */
   markReady(node: NodeId, intent: Intent = 'continue', seen = this.progress): Promise<void> {
     return this.store.answer(createReadyAnswer(seen, node, intent));
@@ -208,8 +233,9 @@ export class LabDriver {
     const override = isCoordinator ? this.#findOverride(state) : null;
     const mayWork = isCoordinator && !isPausedByTeacher;
     if (!mayWork || override !== null || this.#task?.revision !== progress.revision) this.#cancelTask();
-    if (this.#task !== null || this.#scheduler.now() < this.#retryAtMs) return;
     try {
+      if (override === null) this.#updateWait(state);
+      if (this.#task !== null || this.#scheduler.now() < this.#retryAtMs) return;
       const task = override === null ? mayWork && this.#findTask(progress) : async () => override;
       if (task !== false) void this.#perform(task, progress);
     } catch (error) {
@@ -220,14 +246,38 @@ export class LabDriver {
   /** Returns the progress that replaces whatever the group is doing, or null if the group can carry on. */
   #findOverride({ progress, move }: LabState): LabProgress | null {
     if (move !== null && move.serial !== progress.move)
-      return { ...openRound(this.lab, progress, move.round), move: move.serial };
-    if (
-      progress.phase === 'setUp' &&
-      this.#isPlayerAbsent(progress) &&
-      this.#hasLasted('absent', confirmFailureMs)
-    )
-      return openRound(this.lab, progress, progress.round);
-    return null;
+      return {
+        ...openRound(this.lab, progress, move.round),
+        move: move.serial,
+        setback: { cause: 'moved', nodes: [] },
+      };
+    if (progress.phase !== 'setUp') return null;
+    const absent = this.#listAbsent(progress);
+    if (absent.length > 0 && this.#hasLasted('absent', returnMs))
+      return abandonAttempt(this.lab, progress, 'absent', absent);
+    const awaited = this.awaited.peek();
+    return awaited !== null && this.#stopwatch.elapsedMs >= deadlinesMs.limit
+      ? abandonAttempt(this.lab, progress, 'timeout', awaited)
+      : null;
+  }
+
+  /** Updates `awaited`. Every page does so by itself, because the coordinator may be the cause of the wait. */
+  #updateWait(state: LabState): void {
+    const { progress, coordinator, isCoordinator } = state;
+    if (this.cluster.hasSharedClock || isPaused(state)) return;
+    const [{ context }, step] = [this, findStep(this.lab, progress)];
+    const wait = progress.isSimulated ? null : classifyWait(progress, step, context);
+    const name = [identifyStep(progress), wait && waitLimitsMs[wait]].join();
+    this.#wait = { name, ms: name === this.#wait.name ? this.#wait.ms + tickMs : 0 };
+    const overdueMs = wait === null ? -1 : this.#wait.ms - waitLimitsMs[wait];
+    if (wait === null || overdueMs < 0) this.awaited.value = null;
+    else if (overdueMs % renameMs === 0)
+      this.awaited.value =
+        wait !== 'coordinator'
+          ? listAwaitedPlayers(wait, step, context)
+          : coordinator === null || isCoordinator
+            ? []
+            : [coordinator];
   }
 
   #findTask(progress: LabProgress): Task | false {
@@ -242,7 +292,7 @@ export class LabDriver {
     if (run !== progress.run)
       return (
         this.#hasLasted('otherRun', confirmFailureMs) &&
-        (async () => openRound(this.lab, progress, progress.round))
+        (async () => abandonAttempt(this.lab, progress, 'otherRun'))
       );
     if (pause !== null) return pause.resumesRun && !paused && ((stage) => stage.pause().then(() => null));
     return this.#findStepTask(progress);
@@ -283,8 +333,9 @@ export class LabDriver {
   }
 
   #getRestarted(progress: LabProgress): LabProgress {
-    return this.#isPlayerAbsent(progress)
-      ? openRound(this.lab, progress, progress.round)
+    const absent = this.#listAbsent(progress);
+    return absent.length > 0
+      ? abandonAttempt(this.lab, progress, 'absent', absent)
       : startAttempt(this.lab, progress, this.listPresent());
   }
 
@@ -298,7 +349,11 @@ export class LabDriver {
     const task = { revision, stage: this.#createStage() };
     this.#task = task;
     try {
-      const next = await work(task.stage);
+      const next = await watchScript(task.stage, this.#clock, work(task.stage), ({ elapsedMs, idleMs }) => {
+        // A retry replaces the run, from which the pages first work out the awaited members.
+        if (elapsedMs > deadlinesMs.overdue + retryMs && !this.cluster.hasSharedClock)
+          throwIfStalled({ elapsedMs, idleMs });
+      });
       if (next !== null && this.#task === task) await this.#record(next);
       this.error.value = null;
     } catch (error) {
@@ -341,16 +396,12 @@ export class LabDriver {
     this.#stopwatch = { step, elapsedMs: step === previous.step ? elapsedMs : 0, tickedAtMs: nowMs };
   }
 
-  #isPlayerAbsent({ players }: LabProgress): boolean {
-    const present = this.listPresent();
-    return players.some((player) => !present.includes(player));
+  #listAbsent({ players }: LabProgress): readonly NodeId[] {
+    return without(players, ...this.listPresent());
   }
 
   #createStage(): Stage {
-    return new Stage(this.cluster, {
-      advance: (ms) => new Promise((resolve) => void this.#scheduler.after(ms, resolve)),
-      waitFor: (call) => call,
-    });
+    return new Stage(this.cluster, this.#clock);
   }
 }
 

@@ -1,6 +1,8 @@
+import { isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { RoomInfo } from '../../api/types.js';
 import type { RoomSignals } from '../../room/index.js';
+import { without } from '../stage/nodes.js';
 import type { LabStore } from './driver.js';
 import { initialProgress } from './progress.js';
 
@@ -18,11 +20,14 @@ export function createGroupStore({ api }: RoomSignals): LabStore {
       const room = api.room();
       const group = identifyGroupWork(room) === work ? room.group : null;
       const assignment = room.groupWork?.assignment;
+      const coordinator = group && findCoordinator(room);
       return {
         progress: group?.lab ?? initialProgress,
         members: group?.members ?? [],
         answers: group?.answers ?? [],
-        isCoordinator: group !== null && isCoordinating(room),
+        coordinator,
+        // A hidden page does not coordinate, because its view of the cluster is not updated.
+        isCoordinator: room.tabs.some(({ id, self, hidden }) => self && !hidden && id === coordinator),
         isPausedByTeacher: assignment?.paused === true,
         move: assignment?.move ?? null,
       };
@@ -38,7 +43,11 @@ export function createGroupStore({ api }: RoomSignals): LabStore {
   };
 }
 
-/** A hidden page does not coordinate, because its view of the cluster is not updated. */
-function isCoordinating({ group, tabs }: RoomInfo): boolean {
-  return tabs.some(({ id, self, hidden }) => self && !hidden && id === group?.coordinator);
+/** Returns the group's coordinator or, if the group plays without that member, the next one. */
+function findCoordinator({ group, tabs }: RoomInfo): string | null {
+  if (!group?.coordinator) return null;
+  const able = group.members.filter((node) =>
+    tabs.some((tab) => tab.id === node && !tab.hidden && isTabResponding(tab)),
+  );
+  return without([group.coordinator, ...able], ...(group.lab?.excluded ?? []))[0] ?? group.coordinator;
 }

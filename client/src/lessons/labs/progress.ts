@@ -1,6 +1,7 @@
 import { getOwn, type NodeId } from '@quorate/shared/core';
 import type { GroupAnswer } from '../../api/groups.js';
-import type { LabProgress } from '../../api/labs.js';
+import type { LabProgress, LabSetback } from '../../api/labs.js';
+import { without } from '../stage/nodes.js';
 import type { Lab, LabStep, Round, StepResult } from './lab.js';
 
 /* Pure queries and transitions of a `LabProgress`. The transitions leave its revision unchanged. */
@@ -101,7 +102,7 @@ export function getReadiness(progress: LabProgress, answers: readonly GroupAnswe
   return { ready, replaying, awaited: progress.players.filter((node) => !ready.includes(node)) };
 }
 
-function clearAttempt({ keptFacts = [] }: Lab, progress: LabProgress): LabProgress {
+function clearAttempt({ keptFacts = [] }: Lab, { setback: _, ...progress }: LabProgress): LabProgress {
   const kept = Object.entries(progress.facts).filter(([name]) => keptFacts.includes(name));
   return { ...progress, ...noAttempt, facts: Object.fromEntries(kept) };
 }
@@ -111,16 +112,36 @@ export function openRound(lab: Lab, progress: LabProgress, round: number): LabPr
   const cleared = {
     ...clearAttempt(lab, progress),
     attempt: round === progress.round ? progress.attempt : 0,
+    excluded: round === progress.round ? (progress.excluded ?? []) : [],
   };
   return round > lab.rounds.length
     ? { ...cleared, phase: 'finished' }
     : { ...cleared, phase: 'predict', round };
 }
 
-/** Starts an attempt at the current round with the members that are present. */
-export function startAttempt(lab: Lab, progress: LabProgress, present: readonly NodeId[]): LabProgress {
+/** Returns to the prediction of the current round, and records why. */
+export function abandonAttempt(
+  lab: Lab,
+  progress: LabProgress,
+  cause: LabSetback['cause'],
+  nodes: readonly NodeId[] = [],
+): LabProgress {
+  return { ...openRound(lab, progress, progress.round), setback: { cause, nodes } };
+}
+
+/** Starts an attempt at the current round with the members that are present and not excluded. */
+export function startAttempt(
+  lab: Lab,
+  progress: LabProgress,
+  members: readonly NodeId[],
+  simulates = false,
+): LabProgress {
+  const included = without(members, ...(progress.excluded ?? []));
+  const isSimulated =
+    (simulates || included.length < lab.minPlayers) && getRound(lab, progress).setUp !== undefined;
+  // No member can disturb another's simulation.
+  const present = isSimulated ? members : included;
   const first = (progress.round - 1 + progress.attempt) % present.length;
-  const isSimulated = present.length < lab.minPlayers && getRound(lab, progress).setUp !== undefined;
   return {
     ...clearAttempt(lab, progress),
     phase: isSimulated ? 'play' : 'setUp',

@@ -31,6 +31,7 @@ export function startSoloLab(lab: Lab, scheduler: LabScheduler, options: SoloOpt
       progress: progress.value,
       members,
       answers: answers.value,
+      coordinator: null,
       isCoordinator: true,
       isPausedByTeacher: isSuspended(),
       move: null,

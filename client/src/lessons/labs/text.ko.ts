@@ -17,8 +17,16 @@ export const labs: typeof labsText.value = {
   alone: '시뮬레이션에서 혼자 모든 역할을 맡습니다. 친구와 함께 하려면 홈에서 스터디 그룹을 만드세요.',
   newCluster: '이번 라운드는 새 클러스터에서 시작합니다. 이전 상태는 이어지지 않습니다.',
   newClusterOnRetry: '다시 도전하면 새 클러스터에서 시작하니 누가 어떤 역할인지 다시 확인하세요.',
-  reopened:
-    '라운드를 다시 시작해야 합니다. 그룹원의 연결이 끊기거나 호스트가 진도를 옮기면 이 화면으로 돌아옵니다.',
+  setbacks: {
+    absent: (names) => `${names} 님과 연결되지 않아 라운드를 시작하지 못했습니다.`,
+    timeout: (names) =>
+      `클러스터가 제시간에 시작되지 않았습니다.${names === '' ? '' : ` ${names} 님의 노드를 기다리던 중이었습니다.`}`,
+    otherRun: () => '클러스터가 중지되거나 교체되어 라운드를 다시 시작해야 합니다.',
+    moved: () => '호스트가 진도를 이 라운드의 처음으로 옮겼습니다.',
+  },
+  restartWithout: (names) => `${names} 님 없이 라운드 다시 시작`,
+  simulate: '이번 라운드는 시뮬레이션으로 진행',
+  excluded: '이번 라운드는 내 노드 없이 다시 시작했습니다. 다음 라운드부터 함께합니다.',
   settingUp: '새 클러스터를 시작하는 중…',
   retrying: (error) => `${error} 다시 시도하는 중…`,
   latecomer: '이미 시작된 라운드입니다. 다음 라운드부터, 또는 이 라운드를 다시 시작하면 참여합니다.',
@@ -44,7 +52,6 @@ export const labs: typeof labsText.value = {
   defaultHint: '진행되지 않으면 옵션에서 다시 시작하세요.',
   continue: '계속',
   continueAnyway: '기다리지 않고 계속',
-  waitingFor: (names) => `${names} 님을 기다리고 있습니다.`,
   waitingForAll: '모두 준비되기를 기다리고 있습니다.',
   replayRequested: (names) => `${names} 님이 한 번 더 하자고 합니다.`,
   playWithNewRoles: '역할 바꿔 다시 하기',

@@ -18,8 +18,16 @@ export const labsText = defineText('labs', {
   alone: 'You play every member in a simulation. To play with friends, start a study group on the home page.',
   newCluster: 'This round starts a new cluster. Nothing carries over from the last one.',
   newClusterOnRetry: 'Trying again starts a new cluster, so check who has which role.',
-  reopened:
-    'The round has to start again. This happens when a member loses their connection, or the host moves the group.',
+  setbacks: {
+    absent: (names: string) => `The round could not start, because the group had no connection to ${names}.`,
+    timeout: (names: string) =>
+      `The cluster did not start in time.${names === '' ? '' : ` It was waiting for ${names}.`}`,
+    otherRun: (): string => 'The round’s cluster was stopped or replaced, so the round has to start again.',
+    moved: (): string => 'The host moved the group to the start of this round.',
+  },
+  restartWithout: (names: string) => `Restart round without ${names}`,
+  simulate: 'Play this round in a simulation',
+  excluded: 'The group restarted this round without your node. You play again from the next round.',
   settingUp: 'Starting a new cluster…',
   retrying: (error: string) => `${error} Retrying…`,
   latecomer:
@@ -46,7 +54,6 @@ export const labsText = defineText('labs', {
   defaultHint: 'If nothing happens, restart the round from Options.',
   continue: 'Continue',
   continueAnyway: 'Continue without waiting',
-  waitingFor: (names: string) => `Waiting for ${names}.`,
   waitingForAll: 'Waiting until everyone is ready.',
   replayRequested: (names: string) => `${names} asked to play this round again.`,
   playWithNewRoles: 'Play again with new roles',

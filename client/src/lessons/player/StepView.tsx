@@ -1,5 +1,6 @@
 import { getOwn } from '@quorate/shared/core';
-import { useRoster } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
+import { getTabs } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { type CourseEntry, units } from '../curriculum.js';
 import { TextWithTerms } from '../glossary/TextWithTerms.js';
@@ -11,8 +12,11 @@ import './step.css';
 
 /** Returns a function that gives the text of a lesson's scene, with the names of this page's nodes. */
 export function useStepText(lesson: Lesson): (scene: Scene) => StepText {
-  const roster = useRoster();
-  return (scene) => getStepText(lesson, scene, (id) => roster.tab(id) && roster.nameOf(id));
+  const { roster, room } = useStores();
+  // A lesson that has moved to a simulation still shows the result of a question about the room's tabs.
+  const findName = (id: string) =>
+    roster.tab(id) ? roster.nameOf(id) : getTabs(room).find((tab) => tab.id === id)?.name;
+  return (scene) => getStepText(lesson, scene, findName);
 }
 
 /** Shows a lesson's place in the course, its title and the current step's number. */

@@ -1,7 +1,7 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { textbookRaft } from '../../protocols/raft/options.js';
-import { startRun } from '../common/start.js';
+import { setUpSpeed, startRun } from '../common/start.js';
 import type { Nodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
@@ -21,9 +21,12 @@ const checksPerElection = 20;
  * paused, with a breakpoint that keeps election timers from firing.
  */
 export async function startRaft(stage: Stage, options: object = {}): Promise<Nodes<5>> {
-  const voters = await startRun(stage, 'raft', 5, { ...textbookRaft, ...options });
+  // On real tabs, an election before the hold would give each run of a lesson other terms and indexes.
+  const speed = stage.cluster.hasSharedClock ? 1 : setUpSpeed;
+  const voters = await startRun(stage, 'raft', 5, { ...textbookRaft, ...options }, speed);
   const [leader] = voters;
   await stage.hold(electionTimeout);
+  if (speed !== 1) await stage.setSpeed(1);
   await electLeader(stage, leader);
   await stage.resume();
   await untilCommitted(stage, leader, voters);

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { isTabRunning } from '../../model/membership/tabs.js';
+import { isNodeUp } from '../../api/availability.js';
 import { findCurrentLeader } from '../../model/view-state/state.js';
 import { getQuorumConfig, getRunProtocolText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
@@ -26,7 +26,7 @@ export function needsReplaceableLeader(stores: Stores): string | null {
   if (reason !== null) return reason;
   const { voters, needed } = getQuorumConfig(stores);
   const followers = without(voters, getShownLeader(stores));
-  const running = stores.roster.tabs.filter((tab) => followers.includes(tab.id) && isTabRunning(tab));
+  const running = stores.roster.tabs.filter((tab) => followers.includes(tab.id) && isNodeUp(tab));
   return running.length < needed ? scenariosText.value.needsQuorumOfFollowers : null;
 }
 

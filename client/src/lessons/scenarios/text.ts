@@ -1,7 +1,7 @@
 import { defineText } from '../../ui/text/language.js';
 
-/** The reasons why a scenario cannot start. */
 export const scenariosText = defineText('scenarios', {
+  cancel: 'Cancel the scenario',
   needsThreeNodes: 'This needs at least three nodes.',
   needsQuorumOfFollowers: 'Too few voters are running to elect another leader.',
   needsHostOrCoHost: 'Only the host and co-hosts can do this, because it acts as other nodes.',

@@ -3,18 +3,20 @@ import type { FaultInput } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { isNodeUp } from '../../api/availability.js';
+import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type {
   ClusterStatus,
   Command,
+  NodeInfo,
   OperationHistoryEvent,
   PauseReason,
   StartOptions,
 } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
-import { isTabResponding } from '../../model/membership/tabs.js';
+import { without } from './nodes.js';
+import { findQuietestNode } from './quietest-node.js';
 
 /** The clock that a script uses to wait. `SimulatedCluster` implements it with virtual time. */
 export type StageClock = {
@@ -51,7 +53,10 @@ type ServerState = { readonly observation: Observation; readonly timers: readonl
 const pollIntervalMs = 10;
 /** Time after a pause for the writes in progress to reach the disk, so that a crash does not lose them. */
 const diskWriteMs = 10;
-/** `until` gives up after this much real time and this much cluster time have both passed. */
+/**
+ * Ends an unattended script, such as a test's, after this much real time and this much cluster time in one wait.
+ * A script that people wait for has the much shorter deadlines of `watchScript`.
+ */
 const timeout = { realMs: 60_000, clusterMs: 5_000 };
 const leaderRoles: ReadonlySet<string | undefined> = new Set(['leader', 'leading', 'primary']);
 
@@ -63,6 +68,10 @@ const leaderRoles: ReadonlySet<string | undefined> = new Set(['leader', 'leading
  */
 export class Stage {
   readonly cluster: Cluster;
+  /** The nodes to continue without. They count as down, and `startRun` does not make them voters. */
+  excluded: readonly NodeId[] = [];
+  /** The voters of a run that is being replayed. `startRun` gives them the same positions, and so the same roles. */
+  formerVoters: readonly NodeId[] = [];
   readonly #control: ClusterControl;
   readonly #clock: StageClock;
   /** The ids of the breakpoints that this stage has set and not removed. */
@@ -72,6 +81,11 @@ export class Stage {
   readonly #pausedNodes = new Set<NodeId>();
   /** The nodes that this stage has crashed. The cluster shows a crash only after a delay. */
   readonly #crashedNodes = new Set<NodeId>();
+  /** The incarnation in which each node first reported its state in this run, and its latest one. */
+  readonly #incarnations = new Map<NodeId, { readonly first: number; readonly last: number }>();
+  /** Returns the nodes that the current wait is for, if the script has named them. */
+  #listPending: (() => readonly NodeId[]) | null = null;
+  #waitCount = 0;
   #run: string | undefined;
   #traceCursor = 0;
   #isCancelled = false;
@@ -114,8 +128,8 @@ export class Stage {
   /** Returns whether the node's tab is present and responding, and the node has not crashed. */
   isUp(node: NodeId): boolean {
     this.#readTrace();
-    if (this.#crashedNodes.has(node)) return false;
-    return this.cluster.nodes.value.some((tab) => tab.id === node && isNodeUp(tab));
+    if (this.#crashedNodes.has(node) || this.excluded.includes(node)) return false;
+    return this.#hasTab(node, isNodeUp);
   }
 
   /** Returns the latest state of the node's server, or undefined if it is down or has reported none. */
@@ -133,6 +147,38 @@ export class Stage {
     return leaderRoles.has(this.observe(node)?.role);
   }
 
+  /** Returns whether the node has restarted during this run. A quick reload shows only in the trace. */
+  hasRestarted(node: NodeId): boolean {
+    this.#readTrace();
+    const seen = this.#incarnations.get(node);
+    return seen?.first !== seen?.last;
+  }
+
+  /** Returns the nodes that the script is most likely waiting for. That does not imply that they are at fault. */
+  listAwaited(expectedDown: readonly NodeId[] = []): readonly NodeId[] {
+    const voters = without(this.status.voters, ...this.excluded);
+    const up = voters.filter((node) => this.isUp(node));
+    const candidates = [
+      this.#listPending?.() ?? [],
+      without(voters, ...up, ...this.#crashedNodes, ...expectedDown),
+      [...this.#crashedNodes].filter((node) => this.#hasTab(node, isNodeUp)),
+      up.filter((node) => !this.#states.has(node)),
+    ];
+    return (
+      candidates.find(({ length }) => length > 0) ??
+      findQuietestNode(this.events(), up, this.#listSendHolds())
+    );
+  }
+
+  /** A value that changes whenever the script finishes a wait or a voter makes progress. Heartbeats do not count. */
+  get progressKey(): string {
+    const states = this.status.voters.map((node) => {
+      const { role, epoch, lastIndex, commitIndex, slots } = this.observe(node) ?? {};
+      return [role, epoch, lastIndex, commitIndex, slots];
+    });
+    return JSON.stringify([this.#waitCount, states]);
+  }
+
   /* Waiting */
 
   /** Waits until `find` returns something other than false or undefined, and returns that. */
@@ -140,13 +186,23 @@ export class Stage {
     const timeoutMs = Math.max(timeout.realMs, timeout.clusterMs / this.status.speed);
     for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs += pollIntervalMs) {
       const found = find();
-      if (found !== false && found !== undefined) return found;
+      if (found !== false && found !== undefined) {
+        this.#waitCount += 1;
+        return found;
+      }
       await this.sleep(pollIntervalMs);
     }
     throw new QuorateError(
       'timeout',
       'The cluster did not reach the expected state in time. Clear all faults and try again.',
     );
+  }
+
+  /** Waits until each of the nodes satisfies the condition. `listAwaited` names those that do not. */
+  async untilEach(nodes: readonly NodeId[], condition: (node: NodeId) => boolean): Promise<void> {
+    this.#listPending = () => nodes.filter((node) => !condition(node));
+    await this.until(() => nodes.every(condition));
+    this.#listPending = null;
   }
 
   /** Waits until one of the nodes is a leader, and returns it. If several are, the highest epoch wins. */
@@ -160,7 +216,7 @@ export class Stage {
   /** Waits for `ms` of real time, which passes even while the run is paused. */
   async sleep(ms: number): Promise<void> {
     await this.#clock.advance(ms);
-    this.#throwIfCancelled();
+    this.throwIfCancelled();
   }
 
   /** Runs for `clusterMs` of cluster time, and pauses. The duration is exact only in virtual time. */
@@ -214,9 +270,10 @@ export class Stage {
 
   /** Starts a run, which this stage controls from then on. */
   async start(options: StartOptions): Promise<void> {
-    this.#throwIfCancelled();
+    this.throwIfCancelled();
     this.#run = await this.#clock.waitFor(this.#control.start(options));
     this.#states.clear();
+    this.#incarnations.clear();
     this.#pausedNodes.clear();
     this.#crashedNodes.clear();
     this.#breakpoints.clear();
@@ -233,9 +290,9 @@ export class Stage {
 
   /** Calls any method of the cluster's control API, such as `byzantine.add`, and waits for its result. */
   async control<Result>(call: (control: ClusterControl, run?: string) => Promise<Result>): Promise<Result> {
-    this.#throwIfCancelled();
+    this.throwIfCancelled();
     const result = await this.#clock.waitFor(call(this.#control, this.#run));
-    this.#throwIfCancelled();
+    this.throwIfCancelled();
     return result;
   }
 
@@ -256,17 +313,18 @@ export class Stage {
     return this.control((control, run) => control.speed.set(speed, run));
   }
 
-  /** Crashes nodes. A node whose tab has closed, even if that has not been noticed yet, counts as crashed. */
+  /** Crashes nodes. A node whose tab has closed or does not respond counts as crashed. */
   async crash(...nodes: readonly NodeId[]): Promise<void> {
-    for (const node of nodes) {
+    for (const node of without(nodes, ...this.excluded)) {
       try {
+        if (!this.#hasTab(node, isTabResponding)) continue;
         await this.control((control) => control.crash(node));
         // An unread report of an earlier start would undo this.
         this.#readTrace();
         this.#crashedNodes.add(node);
       } catch (error) {
         if (!(error instanceof QuorateError && error.code === 'unreachable')) throw error;
-        await this.until(() => !this.isUp(node));
+        await this.untilEach([node], () => !this.isUp(node));
       }
     }
   }
@@ -274,7 +332,7 @@ export class Stage {
   /** Restarts nodes. If a node's tab is closed, waits until its user reopens it. */
   async restart(...nodes: readonly NodeId[]): Promise<void> {
     for (const node of nodes) {
-      await this.until(() => this.cluster.nodes.value.some((tab) => tab.id === node && isTabResponding(tab)));
+      await this.untilEach([node], () => this.#hasTab(node, isTabResponding));
       await this.control((control) => control.restart(node));
     }
   }
@@ -338,7 +396,7 @@ export class Stage {
     this.#isCancelled = true;
   }
 
-  #throwIfCancelled(): void {
+  throwIfCancelled(): void {
     if (this.#isCancelled || (this.status.run ?? undefined) !== this.#run) throw new StageCancelledError();
   }
 
@@ -367,11 +425,20 @@ export class Stage {
 
   /** Waits until every running voter has reported the pause, or until a user resumes the run. */
   async #untilVotersPaused(): Promise<void> {
-    await this.until(() => {
-      const { paused, voters } = this.status;
-      return !paused || voters.every((node) => !this.isUp(node) || this.#pausedNodes.has(node));
-    });
+    await this.untilEach(
+      this.status.voters,
+      (node) => !this.isUp(node) || this.#pausedNodes.has(node) || !this.status.paused,
+    );
     await this.sleep(diskWriteMs);
+  }
+
+  #hasTab(node: NodeId, condition: (tab: NodeInfo) => boolean): boolean {
+    return this.cluster.nodes.value.some((tab) => tab.id === node && condition(tab));
+  }
+
+  #listSendHolds(): readonly string[] {
+    const breakpoints = this.status.run === null ? [] : this.#control.breakpoints.list();
+    return breakpoints.flatMap(({ id, breakpoint }) => (breakpoint.on.event === 'send' ? id : []));
   }
 
   #stateOf(node: NodeId): ServerState | undefined {
@@ -385,6 +452,8 @@ export class Stage {
       if (event.type === 'speed' || event.type === 'keyframe')
         this.#pausedNodes[event.paused ? 'add' : 'delete'](event.node);
       if (event.instance !== serverInstanceName) continue;
+      const first = this.#incarnations.get(event.node)?.first ?? event.incarnation;
+      this.#incarnations.set(event.node, { first, last: event.incarnation });
       if (event.type === 'started') {
         this.#states.delete(event.node);
         this.#crashedNodes.delete(event.node);

@@ -1,5 +1,6 @@
 import { isLeader, type NodeId } from '@quorate/shared/core';
 import { affectsLink } from '@quorate/shared/faults';
+import { hasCrashed, isNodeUp } from '../../api/availability.js';
 import type { ActiveFault, NodeInfo } from '../../api/types.js';
 import type { NodeView } from '../view-state/state.js';
 
@@ -33,10 +34,9 @@ export type NodeAppearanceInput = {
 export function getNodeAppearance(known: NodeAppearanceInput): NodeAppearance {
   const { node, tab } = known;
   if (tab?.presence === 'left') return 'left';
-  if (tab?.presence === 'crashed' || tab?.nodeState === 'crashed' || node?.nodeState === 'crashed')
-    return 'crashed';
+  if ((tab !== undefined && hasCrashed(tab)) || node?.nodeState === 'crashed') return 'crashed';
   if (node?.nodeState === 'stopped') return 'stopped';
-  if (tab?.link === 'silent' || tab?.link === 'closed' || tab?.link === 'backoff') return 'silent';
+  if (tab !== undefined && !isNodeUp(tab)) return 'silent';
   const observation = node?.observation ?? null;
   if (observation === null) return known.isCut ? 'cut' : 'unknown';
   // Do not compare the role's name, because each protocol has its own name for the leader.

@@ -1,21 +1,8 @@
-import { getAvailability } from '../../api/availability.js';
 import type { ClusterStatus, NodeInfo } from '../../api/types.js';
 
 /** Returns the tabs that can become voters: those that are present and are not spectators. */
 export function getEligibleVoterTabs<Tab extends NodeInfo>(tabs: readonly Tab[]): readonly Tab[] {
   return tabs.filter((tab) => !tab.watching && tab.presence === 'here');
-}
-
-/** Returns whether the tab is open and its node is not crashed. */
-export function isTabRunning(tab: NodeInfo): boolean {
-  return tab.presence === 'here' && tab.nodeState !== 'crashed';
-}
-
-/**
- * Returns whether the tab is open and responding. The tab of a sleeping phone is open but does not respond.
- */
-export function isTabResponding(tab: NodeInfo): boolean {
-  return ['up', 'crashed'].includes(getAvailability(tab));
 }
 
 /** Returns the run's members whose tabs are closed. They cannot be restarted remotely. */

@@ -1,4 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
+import { getAvailability } from '../../api/availability.js';
+import { QuorateError } from '../../api/error.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
 import { isParticipant } from '../document/document.js';
@@ -20,20 +22,22 @@ export function changeRoomDocument(room: Room, change: DocumentChange): Promise<
 }
 
 export function sendNodeCommand(room: Room, node: NodeId, action: NodeAction): Promise<void> {
-  return promisify((done) => room.sendCommand(node, action, done));
+  return promisify((done) =>
+    room.sendCommand(node, action, (error) =>
+      done(error && new QuorateError(error.code, error.message, node)),
+    ),
+  );
 }
 
 /**
- * Restarts the selected nodes that have crashed while their tabs are still present. Rejects if one is
+ * Restarts the selected nodes that have crashed while their tabs still respond. Rejects if one is
  * unreachable.
  */
 export async function restartCrashedNodes(room: Room, isSelected: (node: NodeId) => boolean): Promise<void> {
   const crashed = room
     .info()
     .tabs.filter(({ id }) => isParticipant(room.document, id))
-    .filter(
-      ({ id, presence, nodeState }) => presence === 'here' && nodeState === 'crashed' && isSelected(id),
-    );
+    .filter((tab) => getAvailability(tab) === 'crashed' && isSelected(tab.id));
   const restarts = await Promise.allSettled(crashed.map(({ id }) => sendNodeCommand(room, id, 'restart')));
   for (const restart of restarts) if (restart.status === 'rejected') throw restart.reason;
 }

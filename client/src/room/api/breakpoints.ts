@@ -29,8 +29,13 @@ export class RoomBreakpointsApi implements BreakpointsApi {
     await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: [], add });
     // The document reaches each tab at a different time, so wait for the nodes to confirm that they have it.
     const nodes = (breakpoint.nodes ?? run.servers).filter((node) => room.isUp(node));
+    const confirm = (node: string): Promise<void> =>
+      sendNodeCommand(room, node, { kind: 'sync' }).catch((error: unknown) => {
+        // A node that has gone down meanwhile receives the document when it returns.
+        if (room.isUp(node)) throw error;
+      });
     try {
-      await Promise.all(nodes.map((node) => sendNodeCommand(room, node, { kind: 'sync' })));
+      await Promise.all(nodes.map(confirm));
     } catch (error) {
       await this.remove(id);
       throw error;

@@ -142,6 +142,14 @@ export class Quorate implements QuorateApi {
     };
   }
 
+  /** True if this tab is a student's and takes part in a lesson or a lab. */
+  get isGuided(): boolean {
+    const { room } = this.#preconditions;
+    if (!room?.document || room.isSigner) return false;
+    const { lesson, group, groupWork } = room.document;
+    return group === undefined ? lesson !== null : groupWork?.assignment?.activity.kind !== 'protocol';
+  }
+
   nodeId(): string {
     return this.#preconditions.requireRoom().self;
   }

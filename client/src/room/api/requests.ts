@@ -41,7 +41,7 @@ function getOwnTarget(room: Room): RequestTarget {
     throw new QuorateError('watching', 'This page is only an observer. Join the room to submit commands.');
   if (run === null) throw noRunError(room);
   // A command that a lesson's script does not expect would make its text untrue.
-  if (room.document?.lesson && !room.canControl)
+  if (room.document?.lesson && !room.isSigner && room.document.lesson.by !== room.self)
     throw new QuorateError('not-allowed', 'Students cannot submit during a lesson.');
   if (!handle.alive)
     throw new QuorateError('crashed', 'This node has crashed. Restart it first: quorate.restart().');

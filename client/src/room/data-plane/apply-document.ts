@@ -19,7 +19,7 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
   settings.setMembership(run.id, {
     servers: run.servers,
     retired: run.retired,
-    participants: document.group?.members ?? null,
+    participants: listParticipants(document, run, protocol),
     removed: document.removed,
   });
   // Resume only after the breakpoints are set, because the very first event may hit one.
@@ -34,6 +34,17 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
     breakpoints: listBreakpointsForNode(run, self),
   });
   settings.setSpeed(run.speed, run.paused);
+}
+
+/** Returns the nodes whose messages are accepted in a run, or null for all. */
+function listParticipants(
+  { lesson, group }: RoomDocument,
+  { servers }: RunEntry,
+  { kind }: AnyProtocolManifest,
+): readonly NodeId[] | null {
+  // A spectator's command would make a lesson's text untrue. In a broadcast, every tab forwards messages.
+  if (lesson !== null && kind !== 'broadcast') return [...servers, lesson.by];
+  return group?.members.filter((node) => !group.lab?.excluded?.includes(node)) ?? null;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { CounterSchema } from '@quorate/shared/core';
 import * as v from 'valibot';
-import { FactsSchema, NameSchema, NodesSchema } from './lesson.js';
+import { FactsSchema, NameSchema, NodesSchema, OptionalNodesSchema } from './lesson.js';
 
 const maxRounds = 8;
 
@@ -16,6 +16,10 @@ export const LabProgressSchema = v.object({
   attemptId: CounterSchema,
   move: CounterSchema,
   players: NodesSchema,
+  excluded: OptionalNodesSchema,
+  setback: v.exactOptional(
+    v.object({ cause: v.picklist(['absent', 'timeout', 'otherRun', 'moved']), nodes: NodesSchema }),
+  ),
   isSimulated: v.boolean(),
   run: v.nullable(NameSchema),
   step: v.nullable(v.object({ name: NameSchema, isReady: v.boolean() })),

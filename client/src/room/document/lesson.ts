@@ -16,6 +16,7 @@ const maxFactsLength = 8_192;
 const StepNumberSchema = v.pipe(CounterSchema, v.minValue(1), v.maxValue(maxScenes));
 export const NameSchema = v.pipe(v.string(), v.maxLength(64));
 export const NodesSchema = v.pipe(v.array(NodeIdSchema), v.maxLength(maxVoters));
+export const OptionalNodesSchema = v.exactOptional(v.pipe(NodesSchema, v.readonly()));
 export const FactsSchema = v.pipe(
   v.record(NameSchema, v.union([v.string(), v.pipe(v.number(), v.finite()), v.array(v.string())])),
   v.check((facts) => JSON.stringify(facts).length <= maxFactsLength, 'are too large'),
@@ -44,10 +45,20 @@ export const LessonProgressSchema = v.object({
   status: v.picklist(['running', 'waiting', 'interrupted']),
   scenes: v.pipe(v.array(SceneSchema), v.maxLength(maxScenes)),
   isSimulated: v.exactOptional(v.boolean()),
+  replayTo: v.exactOptional(StepNumberSchema),
+  awaited: OptionalNodesSchema,
+  excluded: OptionalNodesSchema,
   group: v.exactOptional(v.object({ revision: CounterSchema, step: StepNumberSchema, move: CounterSchema })),
 });
 
-export const LessonRequestSchema = v.union([v.literal('next'), v.object({ step: StepNumberSchema })]);
+export const LessonRequestSchema = v.union([
+  v.literal('next'),
+  v.object({
+    step: StepNumberSchema,
+    without: OptionalNodesSchema,
+    isSimulated: v.exactOptional(v.boolean()),
+  }),
+]);
 
 export const LessonSchema = v.object({
   ...LessonProgressSchema.entries,

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import type { QuorateErrorCode } from '../../api/types.js';
+import type { QuorateErrorCode, StudentTask } from '../../api/types.js';
 import type { DocumentChangeKind } from './changes.js';
 import { isPollAcceptingAnswers } from './poll.js';
 import type { RoomDocumentVersion } from './signed.js';
@@ -91,9 +91,9 @@ export function isController(version: RoomDocumentVersion | null, node: NodeId):
   return getRoomRole(version, node) !== 'student' || version?.document.group?.members.includes(node) === true;
 }
 
-/** Returns whether every student may control the cluster. That never extends to another group's cluster. */
+/** Returns whether every student may control the cluster. That never extends to a lesson or to another group. */
 function canEveryoneControl({ document }: RoomDocumentVersion): boolean {
-  return document.studentPermissions === 'everything' && !document.groupWork?.assignment;
+  return document.studentPermissions === 'everything' && !document.groupWork?.assignment && !document.lesson;
 }
 
 /**
@@ -184,6 +184,29 @@ function isBlockedByPoll(version: RoomDocumentVersion, node: NodeId): boolean {
   const { poll, lesson } = version.document;
   if (poll === null || isController(version, node)) return false;
   return lesson === null ? poll.phase !== 'revealed' : isPollAcceptingAnswers(poll);
+}
+
+/**
+ * Returns an error if a lesson keeps `node` from acting on `target`, and null otherwise. Apart from the teachers
+ * and the tab that runs the script, a tab may only do the task that the current step gives it.
+ */
+export function checkLessonRules(
+  version: RoomDocumentVersion | null,
+  node: NodeId,
+  target: NodeId,
+  isPartOf: (task: StudentTask) => boolean,
+): QuorateError | null {
+  const lesson = version?.document.lesson;
+  if (!lesson || lesson.by === node || getRoomRole(version, node) !== 'student') return null;
+  const task = lesson.status === 'waiting' ? lesson.scenes.at(-1)?.task : undefined;
+  return node === target && task?.nodes.includes(node) && isPartOf(task) ? null : createLessonRuleError();
+}
+
+export function createLessonRuleError(): QuorateError {
+  return new QuorateError(
+    'not-allowed',
+    'During a lesson or a lab, students can do only what the step asks for.',
+  );
 }
 
 export function createPermissionDeniedError(code: QuorateErrorCode = 'not-host'): QuorateError {

@@ -6,6 +6,7 @@ import {
   type ManualChoice,
 } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
+import type { StudentTask } from '../../api/lessons.js';
 import type { ByzantineNodeInfo } from '../../api/types.js';
 import { createNotPlayerError } from '../../api/validation.js';
 import type { Listeners } from '../../net/index.js';
@@ -13,7 +14,7 @@ import type { NodeSettings } from '../../node/index.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
 import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
-import { checkByzantinePermission, isController } from '../document/permissions.js';
+import { checkByzantinePermission, checkLessonRules, isController } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { Reachability } from '../tabs/reachability.js';
@@ -275,7 +276,7 @@ export class ByzantineController {
   /** Adds a Byzantine strategy to a node. */
   add(run: RunEntry, node: NodeId, strategy: ByzantineStrategy, plan: number, done: DoneCallback): void {
     const { reachability } = this.#context;
-    const problem = this.#refusal(run, node) ?? checkByzantineStrategy(run, node, strategy);
+    const problem = this.#refusal(run, node, strategy) ?? checkByzantineStrategy(run, node, strategy);
     if (problem !== null) return done(problem);
     if (!reachability.isPresent(node))
       return done(
@@ -390,13 +391,14 @@ export class ByzantineController {
     if (obsolete.length > 0) this.#save(logSaveError);
   }
 
-  #refusal(run: RunEntry, node: NodeId): QuorateError | null {
+  #refusal(run: RunEntry, node: NodeId, added?: ByzantineStrategy): QuorateError | null {
     const { settings, document, self } = this.#context;
     if (settings === null)
       return new QuorateError('watching', 'This page is only an observer and has no node.');
     if (isRunSecret(run)) return createSecretRunError();
     const code = checkByzantinePermission(document.version, self, node);
-    if (code === null) return null;
+    const isAsked = (task: StudentTask) => 'strategy' in task && task.strategy === (added ?? task.strategy);
+    if (code === null) return checkLessonRules(document.version, self, node, isAsked);
     const message =
       node === self
         ? 'The host does not allow students to make their own node Byzantine.'

@@ -22,6 +22,7 @@ import {
   checkControlPermission,
   checkCrashOrRestartPermission,
   checkDocumentChangePermission,
+  checkLessonRules,
   createPermissionDeniedError,
   getRoomRole,
   isActivityChange,
@@ -45,6 +46,9 @@ const maxInProgress = 64;
  * full.
  */
 const replyRetryMs = 250;
+
+/** The remote command with which a student can do each of a lesson's tasks. */
+const taskCommands = { closeTab: 'crash', reopenTab: 'restart', becomeByzantine: null } as const;
 
 export type RemoteCommandsDependencies = {
   readonly quotas: RoomQuotas;
@@ -247,7 +251,8 @@ export class RemoteCommands {
         : typeof action === 'string'
           ? checkCrashOrRestartPermission(version, by, target)
           : checkControlPermission(version, by);
-    if (code === null) return null;
+    if (code === null)
+      return checkLessonRules(version, by, target, (task) => action === taskCommands[task.action]);
     const what = describeAction(action);
     const message =
       code === 'poll-open'

@@ -39,14 +39,7 @@ export type OwnRecordDependencies = {
   readonly roster: Roster;
   readonly reachability: Pick<
     Reachability,
-    | 'peers'
-    | 'server'
-    | 'tabCount'
-    | 'isLargeRoom'
-    | 'isPresent'
-    | 'isConfirmed'
-    | 'isInScope'
-    | 'isIsolatedMember'
+    'peers' | 'server' | 'tabCount' | 'isLargeRoom' | 'isPresent' | 'isConfirmed' | 'isInScope' | 'isSilent'
   >;
 };
 

@@ -35,7 +35,7 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
       isPresent: () => true,
       isConfirmed: () => true,
       isInScope: () => true,
-      isIsolatedMember: () => false,
+      isSilent: () => false,
     },
   });
   made.own.onPublish((own) => published.push(own));

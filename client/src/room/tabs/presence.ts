@@ -342,8 +342,7 @@ export class TabPresenceTracker {
     const isSelf = id === self;
     const chosenName = this.#nameOf(record);
     const name = displayName ?? chosenName;
-    // A group would otherwise wait for an isolated member throughout the attempts to reconnect.
-    const state = link && (reachability.isIsolatedMember(id) ? 'silent' : link.state);
+    const state = reachability.isSilent(id) ? 'silent' : link?.state;
     return {
       id,
       name,

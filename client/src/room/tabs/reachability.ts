@@ -1,10 +1,11 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
+import { isWorkingLinkState } from '../../api/link-path.js';
 import type { RoomInfo } from '../../api/types.js';
 import type { LinkInfo, Mesh } from '../../net/index.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import { maxFullMeshSize } from './link-limits.js';
-import { maxTabs, type Roster } from './roster.js';
+import { maxTabs, type Roster, type TabRecord } from './roster.js';
 
 /** The link problems caused by networks that isolate devices or block UDP. */
 const unreachableProblems: ReadonlySet<LinkInfo['problem']> = new Set([
@@ -40,6 +41,8 @@ export class Reachability {
   #joinOrder: readonly NodeId[] = [];
   /** The tabs that the server currently lists. Empty while there is no connection to it. */
   #members: readonly Member[] = [];
+  /** The records that tabs had when their links fell silent. */
+  readonly #silentRecords = new WeakSet<TabRecord>();
   /** The present tabs that are in scope, other than this one. */
   present: ReadonlySet<NodeId> = new Set();
   /** The present tabs that are reachable over links. */
@@ -145,10 +148,24 @@ export class Reachability {
     return problem === 'no-answer' || unreachableProblems.has(problem);
   }
 
-  /** Returns whether a tab works in a group and is open, but cannot be reached directly or through other tabs. */
-  isIsolatedMember(node: NodeId): boolean {
-    const isMember = this.#context.document.groupOf(node) !== null && this.isInScope(node);
-    return isMember && !this.reachable.has(node) && this.hasFailedLink(node);
+  /** Records whether the link to a tab responds. Call it whenever that link changes. */
+  followLink(node: NodeId): void {
+    const { mesh, roster } = this.#context;
+    const [state, record] = [mesh.links().get(node)?.state, roster.get(node)];
+    if (record === undefined) return;
+    if (state === 'silent') this.#silentRecords.add(record);
+    else if (isWorkingLinkState(state)) this.#silentRecords.delete(record);
+  }
+
+  /**
+   * Returns whether a present tab without a link is known not to respond. The server still lists a vanished phone
+   * after its silent link has been dropped, so only a new link or a new record ends the silence.
+   */
+  isSilent(node: NodeId): boolean {
+    if (this.peers.has(node) || !this.present.has(node)) return false;
+    const record = this.#context.roster.get(node);
+    if (record !== undefined && this.#silentRecords.has(record)) return true;
+    return !this.reachable.has(node) && this.hasFailedLink(node);
   }
 
   /** The number of present tabs, including this one. */

@@ -223,7 +223,7 @@ export function CommittedMessageCounts() {
   const own = findOwnPartition(stores)?.nodes ?? Object.keys(nodes);
   // Any tab can be an observer and report any tally, so only voters count.
   const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
-  const latest = getLatestMessageCounts(Object.fromEntries(reports), (id) => roster.isRunning(id));
+  const latest = getLatestMessageCounts(Object.fromEntries(reports), (id) => roster.isUp(id));
   const tally = latest?.tally ?? [];
   return (
     <section class="message-tally" aria-label={submit.latestChoices}>

@@ -12,7 +12,7 @@ export function findOwnPartition(
   const topology = {
     nodes: voters,
     clients: roster.clients,
-    isUp: (id: string) => roster.isRunning(id),
+    isUp: (id: string) => roster.isUp(id),
     faults,
   };
   const self = roster.self?.id ?? '';

@@ -1,5 +1,5 @@
+import { isTabResponding } from '../../api/availability.js';
 import { listExampleNames } from '../../model/membership/example-names.js';
-import { isTabResponding } from '../../model/membership/tabs.js';
 import { openExtraTab } from '../../ui/platform/extra-tabs.js';
 import type { Action } from '../actions/action.js';
 import { getInviteQuery } from './invite/invite.js';

@@ -99,7 +99,7 @@ function describeLeader(stores: Stores<'cluster' | 'viewStore' | 'roster'>): str
   const name = (id: string): string => markUpNodeName(roster.nameOf(id));
   if (own === undefined)
     return leader === null ? wording.commandsWaitForLeader : wording.elected(name(leader));
-  const there = own.nodes.filter((id) => roster.isRunning(id));
+  const there = own.nodes.filter((id) => roster.isUp(id));
   const led = findLeader(there.flatMap((id) => (nodes[id] ? [[id, nodes[id].observation]] : [])));
   const side = submit.partition(
     led === null ? wording.leaderlessPartition : submit.ledBy(name(led)),

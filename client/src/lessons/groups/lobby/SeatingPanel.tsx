@@ -1,5 +1,5 @@
+import { isTabResponding } from '../../../api/availability.js';
 import type { GroupWork, TabInfo } from '../../../api/types.js';
-import { isTabResponding } from '../../../model/membership/tabs.js';
 import { ActionButton } from '../../../screens/actions/action.js';
 import { MembersButton } from '../../../screens/lobby/members/MembersDialog.js';
 import { openTabs } from '../../../screens/lobby/open-tabs.js';

@@ -10,6 +10,7 @@ import { findStep } from '../progress.js';
 import { labsText } from '../text.js';
 import { LabPicture } from './LabPicture.js';
 import { createLabView, type LabSource, type LabViewProps } from './lab-view.js';
+import { Overdue } from './Overdue.js';
 import { Play } from './Play.js';
 import { Prediction } from './Prediction.js';
 import { Proceed } from './Proceed.js';
@@ -40,6 +41,7 @@ export function LabPage(source: LabSource) {
       <MalformedRoundBoundary revision={revision}>
         <div class="lab-task">
           <Task view={view} />
+          {phase !== 'predict' && <Overdue view={view} />}
           {error !== null && (
             <p class="error" role="alert">
               {labsText.value.retrying(formatErrorMessage(error))}

@@ -35,7 +35,9 @@ export function Play({ view }: LabViewProps) {
       <div aria-live="polite">
         <StepBody text={stepText} />
       </div>
-      {self === null && view.member !== null && <p class="lab-note">{text.latecomer}</p>}
+      {self === null && view.member !== null && (
+        <p class="lab-note">{progress.excluded?.includes(view.member) ? text.excluded : text.latecomer}</p>
+      )}
       {view.isSolo && step.View === undefined && <PlayerSwitch view={view} />}
       {self !== null && step.View === undefined && <OwnNode view={view} self={self} />}
       <StepQuestion
@@ -129,7 +131,9 @@ function Moves({ view, self }: PlayerProps) {
   const { active, progress, isSolo, act } = view;
   const control = requireControl(active.cluster);
   const { stage, answers } = active.context;
-  const isDone = ({ answer }: LabMove): boolean => answer !== undefined && answer === answers[self];
+  // A reload loses a pending request, so an overdue move can be repeated.
+  const isDone = ({ answer }: LabMove): boolean =>
+    active.awaited.value === null && answer !== undefined && answer === answers[self];
   if (!stage.isUp(self))
     return (
       <Button onClick={() => act(() => control.restart(self))}>

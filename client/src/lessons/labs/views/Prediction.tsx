@@ -5,6 +5,7 @@ import { StepQuestion } from '../../player/StepView.js';
 import { findOutcome, listAwaitedMembers } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
+import { Overdue } from './Overdue.js';
 import './lab.css';
 
 /** Shows a round's goal and its question, and lets any member start the round. */
@@ -23,7 +24,7 @@ export function Prediction({ view }: LabViewProps) {
     <>
       <p class="lab-goal">{round.text().goal}</p>
       {round.setUp !== undefined && progress.attemptId > 0 && <p class="muted">{text.newCluster}</p>}
-      {!view.isAlone && progress.attempt > 0 && <p role="status">{text.reopened}</p>}
+      <Overdue view={view} />
       <StepQuestion
         text={round.text()}
         chosen={chosen}

@@ -1,6 +1,7 @@
 import { getOwn } from '@quorate/shared/core';
 import { useEffect, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
+import { waitText } from '../../stage/text.js';
 import type { LabDriver } from '../driver.js';
 import { findOutcome, findStep, getReadiness, type Intent, isAwaitingPlayers } from '../progress.js';
 import { labsText } from '../text.js';
@@ -57,7 +58,9 @@ function ReadyButtons({ view, target, label, canReplay = false }: ReadyProps) {
       {isWaiting ? (
         <Waiting
           status={
-            isAnonymous || view.isProjector ? text.waitingForAll : text.waitingFor(view.formatNames(awaited))
+            isAnonymous || view.isProjector
+              ? text.waitingForAll
+              : waitText.value.waitingFor(view.formatNames(awaited))
           }
           onSkip={() => view.act(() => target.proceed(progress))}
         />

@@ -1,5 +1,5 @@
 import { toleratesByzantine } from '../../../cluster/cluster.js';
-import { getShownLeader, needsHostOrCoHost, needsLeader } from '../preconditions.js';
+import { needsHostOrCoHost, needsLeader } from '../preconditions.js';
 import type { Scenario } from '../scenario.js';
 import { submitPresetMessage } from '../submit.js';
 import { text } from './text.js';
@@ -14,8 +14,9 @@ export const equivocationScenario: Scenario = {
   isAvailable: ({ cluster }) => toleratesByzantine(cluster),
   disabledReason: (stores) => needsHostOrCoHost(stores) ?? needsLeader(stores),
   setUp: async (stage, stores) => {
-    const primary = getShownLeader(stores);
-    const active = stage.cluster.byzantineNodes.value.filter(({ ended, canEnd }) => !ended && canEnd);
+    const active = stage.cluster.byzantineNodes.value.filter(
+      ({ node, ended, canEnd }) => !ended && canEnd && !stage.excluded.includes(node),
+    );
     for (const node of new Set(active.map((each) => each.node)))
       await stage.control(({ byzantine }, run) => byzantine.remove(node, undefined, run));
     // The first command opens the client's session. Otherwise the primary would equivocate about that request,
@@ -24,6 +25,7 @@ export const equivocationScenario: Scenario = {
     const before = getCommitted();
     submitPresetMessage(stores);
     await stage.until(() => getCommitted() !== before);
+    const primary = await stage.untilLeader();
     await stage.control(({ byzantine }, run) => byzantine.add(primary, 'equivocating', { run }));
     submitPresetMessage(stores, 1);
   },

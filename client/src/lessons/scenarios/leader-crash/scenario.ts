@@ -12,7 +12,12 @@ export const leaderCrashScenario: Scenario = {
   disabledReason: (stores) =>
     needsLeader(stores) ?? (submitsAtOtherNode(stores) ? needsHostOrCoHost(stores) : null),
   setUp: async (stage, stores) => {
-    await stage.crash(getShownLeader(stores));
+    // To the other nodes, a leader whose links have been cut is as good as crashed.
+    if (stage.excluded.length === 0) {
+      const leader = getShownLeader(stores);
+      await stage.crash(leader);
+      if (stores.room !== null) await stage.untilEach([leader], (node) => !stores.roster.isUp(node));
+    }
     // PBFT backups suspect the primary only while a request is pending, so submit one.
     if (toleratesByzantine(stores.cluster)) submitPresetMessage(stores);
   },

@@ -1,6 +1,6 @@
 import { getClusterMembers } from '../../../screens/members.js';
 import { without } from '../../stage/nodes.js';
-import { getShownLeader, needsHostOrCoHost, needsReplaceableLeader } from '../preconditions.js';
+import { needsHostOrCoHost, needsReplaceableLeader } from '../preconditions.js';
 import type { Scenario } from '../scenario.js';
 import { pickSubmittingNode } from '../submit.js';
 import { prepareStaleRead } from './script.js';
@@ -17,8 +17,13 @@ export const staleReadScenario: Scenario = {
     getClusterMembers(stores).some(({ node }) => node?.observation?.lease !== undefined),
   disabledReason: (stores) => needsHostOrCoHost(stores) ?? needsReplaceableLeader(stores),
   setUp: async (stage, stores) => {
-    const leader = getShownLeader(stores);
-    const writer = await stage.until(() => pickSubmittingNode(stores, without(stage.status.voters, leader)));
+    const leader = await stage.untilLeader();
+    const writer = await stage.until(() =>
+      pickSubmittingNode(
+        stores,
+        without(stage.status.voters, leader).filter((node) => stage.isUp(node)),
+      ),
+    );
     const { key, before, after } = text.value;
     await prepareStaleRead(stage, { leader, writer }, { path: `/${key}`, before, after });
     await stage.sleep(readDelayMs);

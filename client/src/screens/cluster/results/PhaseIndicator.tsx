@@ -1,6 +1,6 @@
+import { isNodeUp } from '../../../api/availability.js';
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
-import { isTabRunning } from '../../../model/membership/tabs.js';
 import type { ProtocolView } from '../../../protocols/protocol-view.js';
 import { useCluster, useStores } from '../../../stores/index.js';
 import { type ClusterMember, useClusterMembers } from '../../members.js';
@@ -28,7 +28,7 @@ export function OwnPhaseIndicator({ member }: { readonly member: ClusterMember }
   if (getProtocolKind(cluster) !== 'decision')
     return <PhaseList protocol={protocol} current={protocol.phase?.ofNode(own)} />;
   // When choosing a single value, an acceptor has no phase of its own, so show the proposer's.
-  const running = roster.tabs.filter(isTabRunning).flatMap(({ id }) => nodes[id]?.observation ?? []);
+  const running = roster.tabs.filter(isNodeUp).flatMap(({ id }) => nodes[id]?.observation ?? []);
   return <PhaseList protocol={protocol} current={protocol.phase?.ofCluster([own, ...running])} />;
 }
 

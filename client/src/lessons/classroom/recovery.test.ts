@@ -1,0 +1,150 @@
+import { describe, expect, it } from 'vitest';
+import { listMethods } from '../../../testing/lesson-fuzzer/console-calls.js';
+import { loseMessages, pranks } from '../../../testing/lesson-fuzzer/pranks.js';
+import { driveGroupLesson, LessonGroup } from '../../../testing/lessons/group-lesson.js';
+import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
+import { startGroups } from '../../../testing/simulated-room/groups.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { createConsoleApi } from '../../room/index.js';
+import { findLesson } from '../curriculum.js';
+import { findWayForward, getCurrentTask, resolveClassLesson } from './class-lesson.js';
+
+const refused = { code: 'not-allowed' };
+
+async function teach(id: string, { tabs = 6, step = 1, latencyMs = 1 } = {}) {
+  const entry = findLesson(id) ?? expect.fail(`there is no lesson ${id}`);
+  const sim = createSimulatedRoom(tabs, 1, { isFast: true });
+  sim.network.latencyMs = () => latencyMs;
+  const { quorate } = sim.host;
+  const read = () => resolveClassLesson(quorate.room()) ?? expect.fail('there is no lesson');
+  return { sim, entry, quorate, read, ...(await teachLesson(sim, entry, sim.host, { step })) };
+}
+
+describe('during a lesson', () => {
+  it('a student with full permissions can only do the task of the step', async () => {
+    const { sim, quorate } = await teach('byzantine-primary');
+    await sim.waitFor(quorate.setStudentPermissions('everything'));
+    sim.advance(100);
+    const [primary, backup] = [sim.tab(1), sim.tab(2)];
+    for (const tab of [primary, backup]) {
+      await expect(sim.waitFor(tab.quorate.byzantine.add(tab.id, 'silent'))).rejects.toMatchObject(refused);
+      await expect(sim.waitFor(tab.quorate.crash())).rejects.toMatchObject(refused);
+      await expect(sim.waitFor(tab.quorate.speed.set(1))).rejects.toMatchObject({ code: 'not-host' });
+    }
+    await sim.waitFor(primary.quorate.byzantine.add(primary.id, 'equivocating'));
+    await sim.waitFor(primary.quorate.reveal(primary.id));
+  });
+
+  it('the voters ignore a command from a spectator’s modified tab', async () => {
+    const { sim, quorate, next } = await teach('leader-election', { tabs: 7 });
+    const readLog = () => quorate.status().nodes[sim.tab(1).id]?.observation.lastIndex;
+    pranks.submit(sim.tab(6));
+    await next();
+    sim.advance(1_000);
+    expect(readLog()).toBe(1);
+  });
+
+  it('the console of a group’s member changes nothing, even in the page that runs the script', async () => {
+    const group = await LessonGroup.start('three-phases', 4);
+    const tab = group.member(group.lesson.by);
+    const before = tab.room.document;
+    const api = createConsoleApi(tab.quorate);
+    await group.sim.waitFor(Promise.allSettled(listMethods(api).map(async ({ call }) => call())));
+    await expect(api.speed.set(1)).rejects.toMatchObject(refused);
+    expect(tab.room.document).toEqual(before);
+    expect(api.status().running).toBe(true);
+  });
+});
+
+describe('a step', () => {
+  it.each([
+    ['zab-synchronization', 500],
+    ['log-replication', 7_500],
+  ])('of %s keeps its run if a phone vanishes instead of closing, %i ms before Next', async (id, delayMs) => {
+    const { sim, quorate, read, next } = await teach(id);
+    const { run } = quorate.status();
+    while (getCurrentTask(read())?.action !== 'closeTab') await next();
+    for (const tab of sim.tabs) if (getCurrentTask(read())?.nodes.includes(tab.id)) tab.kill();
+    sim.advance(delayMs);
+    await next();
+    expect([read().status, quorate.status().run]).toEqual(['waiting', run]);
+  });
+
+  it.each([
+    { id: 'leader-election', step: 3, voter: 5, tabs: 6 },
+    { id: 'log-replication', step: 3, voter: 1, tabs: 6 },
+    { id: 'three-phases', step: 1, voter: 3, tabs: 6 },
+  ])(
+    'of $id names a voter that stays silent within 20 s, and continues without it',
+    async ({ id, voter, ...options }) => {
+      const { sim, entry, quorate, session, read } = await teach(id, options);
+      const prankster = sim.tab(voter);
+      pranks.silence(prankster);
+      prankster.room.onChange(() => pranks.silence(prankster));
+      let pressedAtMs = 0;
+      while (findWayForward(read()) === null) {
+        if (session.state.value === 'ready') pressedAtMs = sim.clock.now();
+        expect(sim.clock.now() - pressedAtMs).toBeLessThan(20_000);
+        expect(read().scene?.step).not.toBe('conclusion');
+        void session.next();
+        await sim.advanceWithPromises(250);
+      }
+      const offer = findWayForward(read()) ?? undefined;
+      expect(offer?.without).toEqual([prankster.id]);
+      session.end();
+      await teachLesson(sim, entry, sim.host, offer);
+      expect(read()).toMatchObject({
+        status: 'waiting',
+        isSimulated: false,
+        scenes: { length: offer?.step },
+      });
+      expect(quorate.status().voters).not.toContain(prankster.id);
+    },
+  );
+
+  it.each(['reload', 'lost message'])(
+    'survives a %s with its question, its answers and its roles',
+    async (accident) => {
+      const { sim, quorate, read, next } = await teach('election-restriction', { step: 3 });
+      const [{ scene }, { voters, run }] = [read(), quorate.status()];
+      const tab = sim.tab(3);
+      sim.advance(100);
+      await sim.waitFor(tab.quorate.polls.answer(1));
+      const shown = new Set<number | undefined>();
+      sim.host.room.onChange(() => shown.add(sim.host.room.document?.lesson?.scenes.length));
+      if (accident === 'reload') tab.close();
+      else loseMessages(tab, 8_000);
+      tab.open();
+      await next();
+      expect([...shown]).toEqual([3, 4]);
+      expect(read().result).toMatchObject({ asked: scene, poll: { counts: { last: [0, 1, 0] } } });
+      expect(quorate.status().voters).toEqual(voters);
+      expect(quorate.status().run).not.toBe(run);
+    },
+  );
+
+  it('has the same terms and indexes on a slow network', async () => {
+    const [fast, slow] = [
+      await teach('network-partition', { step: 4 }),
+      await teach('network-partition', { step: 4, latencyMs: 120 }),
+    ];
+    expect(slow.read().scenes).toEqual(fast.read().scenes);
+  });
+
+  it('is simulated if too few tabs remain without the awaited one', async () => {
+    const group = await LessonGroup.start('three-phases', 4);
+    await group.sim.waitFor(
+      group.sim.tab(2).quorate.groups.requestLesson({ step: 2, without: [group.sim.tab(3).id] }, 0),
+    );
+    await group.untilStep(2);
+    expect(group.lesson.isSimulated).toBe(true);
+  });
+
+  it('is taken over from a member’s page that responds but does not run the script', async () => {
+    const sim = createSimulatedRoom(5, 1, { isFast: true });
+    await startGroups(sim, [sim.tabs.slice(1)], { kind: 'lesson', id: 'three-phases' });
+    for (const tab of sim.tabs.slice(2)) driveGroupLesson(tab);
+    await sim.advanceWithPromises(20_000);
+    expect(sim.tab(3).quorate.room().lesson).toMatchObject({ status: 'waiting', by: sim.tab(2).id });
+  });
+});

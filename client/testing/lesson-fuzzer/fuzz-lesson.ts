@@ -1,0 +1,156 @@
+import type { LessonRequest } from '../../src/api/lessons.js';
+import { yieldToEventLoop } from '../../src/browser/event-loop.js';
+import { LiveCluster } from '../../src/cluster/live-cluster.js';
+import {
+  type ClassLesson,
+  findAbsentNodes,
+  findWayForward,
+  getCurrentTask,
+  getTargetStep,
+  isLastStep,
+  isPollOpen,
+  resolveClassLesson,
+} from '../../src/lessons/classroom/class-lesson.js';
+import { TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
+import type { CourseEntry } from '../../src/lessons/curriculum.js';
+import { driveGroupLesson } from '../lessons/group-lesson.js';
+import { followRoom } from '../lessons/teach-lesson.js';
+import { startGroups } from '../simulated-room/groups.js';
+import { deadlineMs, turnMs, UnrulyRoom } from './unruly-room.js';
+
+/** The longest playback of a simulated step. On the room's tabs, playback counts towards the deadline. */
+const playbackMs = 15_000;
+/** Time within which a step must complete, whichever offers are taken or ignored. */
+const stepLimitMs = 240_000;
+/** A simulated script takes no virtual time, but continues in new tasks. */
+const tasksPerTurn = 300;
+
+/** The screen and the buttons of the teacher or of a group's member. */
+type Controls = { read(): ClassLesson | null; press(request: LessonRequest): void };
+
+/** Plays a lesson to its end in an unruly room. Throws if a step neither completes nor offers a working way forward. */
+export async function fuzzLesson(entry: CourseEntry, mode: 'class' | 'group', seed: number): Promise<void> {
+  const count = entry.lesson.nodeCount;
+  const sizes =
+    mode === 'class' ? [count - 1, count, count + 1, count + 2, 13] : [count, Math.min(7, count + 1), 7];
+  const room = new UnrulyRoom(`${entry.id} ${mode}`, seed, sizes);
+  const controls = await (mode === 'class' ? teachClass : assignToGroup)(room, entry);
+  let lesson = await untilWaiting(room, controls, null);
+  while (!isLastStep(lesson)) {
+    await doStudentsPart(room, lesson);
+    const before = controls.read() ?? lesson;
+    lesson = await untilWaiting(room, controls, before);
+    if (mode === 'group' || before.poll === null || lesson.scenes.length === before.scenes.length) continue;
+    const total = lesson.result?.poll.counts?.last.reduce((sum, each) => sum + each) ?? -1;
+    room.check(total >= before.poll.answered, 'answers were lost');
+    room.check(JSON.stringify(lesson.result?.asked) === JSON.stringify(before.scene), 'the question changed');
+  }
+}
+
+async function teachClass(room: UnrulyRoom, entry: CourseEntry): Promise<Controls> {
+  const { sim } = room;
+  await sim.waitFor(
+    sim.host.quorate.setStudentPermissions(
+      room.choose([sim.host.quorate.room().studentPermissions, 'everything'] as const),
+    ),
+  );
+  const { room: signals, clock } = followRoom(sim.host);
+  const cluster = new LiveCluster(signals);
+  const read = () => resolveClassLesson(signals.api.room());
+  let session: TeachingSession | undefined;
+  const press = (request: LessonRequest): void => {
+    if (request === 'next') {
+      const lesson = read();
+      const task = lesson === null || lesson.isSimulated ? undefined : getCurrentTask(lesson);
+      const closed = task?.action === 'reopenTab' ? findAbsentNodes(cluster, task.nodes) : [];
+      if (lesson !== null && closed.length > 0)
+        return press({ step: getTargetStep(lesson) + 1, without: closed });
+      return room.act(() => session?.next());
+    }
+    session?.end();
+    session = new TeachingSession(signals, cluster, entry, clock);
+    room.act(() => session?.start(request));
+  };
+  press({ step: 1 });
+  return { read, press };
+}
+
+async function assignToGroup(room: UnrulyRoom, { id }: CourseEntry): Promise<Controls> {
+  await startGroups(room.sim, [room.students], { kind: 'lesson', id });
+  room.onPage = driveGroupLesson;
+  // A page that has just woken up or reloaded is behind for a moment.
+  const findLatest = () =>
+    room.awake.toSorted(
+      (a, b) =>
+        (b.room.document?.lesson?.group?.revision ?? 0) - (a.room.document?.lesson?.group?.revision ?? 0),
+    )[0];
+  const read = () => resolveClassLesson(findLatest()?.quorate.room() ?? null);
+  return {
+    read,
+    press: (request) =>
+      room.act(() => findLatest()?.quorate.groups.requestLesson(request, read()?.group?.revision ?? 0)),
+  };
+}
+
+/** Answers the poll, and does the step's task in one way or another. */
+async function doStudentsPart(room: UnrulyRoom, lesson: ClassLesson): Promise<void> {
+  if (isPollOpen(lesson)) for (const { quorate } of room.awake) room.act(() => quorate.polls.answer(0));
+  const task = getCurrentTask(lesson);
+  for (const tab of room.students.filter(({ id }) => task?.nodes.includes(id))) {
+    const ways =
+      task?.action === 'closeTab' && room.awake.includes(tab) && room.awake.length > 2
+        ? (['close', 'kill', null] as const)
+        : (['open', 'open', null] as const);
+    const way = room.choose(ways);
+    room.note(`${tab.name} responds to ${task?.action} with ${way}`);
+    if (way !== null) tab[way]();
+  }
+  for (let ms = room.choose([750, 3_500, 7_500]); ms > 0; ms -= turnMs) await room.turn();
+}
+
+/** Presses Next at `before`, and waits for its effect. It takes each offered way forward, some only after a while. */
+async function untilWaiting(
+  room: UnrulyRoom,
+  controls: Controls,
+  before: ClassLesson | null,
+): Promise<ClassLesson> {
+  const identify = (lesson: ClassLesson | null) => `${lesson?.scenes.length ?? 0} ${lesson?.poll?.phase}`;
+  const startMs = room.nowMs;
+  const patienceMs = room.choose([2_000, 10_000, 60_000]);
+  let [offeredAtMs, ignoredMs] = [startMs, 0];
+  for (;;) {
+    const lesson = controls.read();
+    const offer = lesson && findWayForward(lesson);
+    if (lesson !== null) {
+      const { status, scenes, replayTo, awaited, excluded, isSimulated, by, request } = lesson;
+      room.note(
+        JSON.stringify({
+          step: scenes.length,
+          status,
+          replayTo,
+          awaited,
+          excluded,
+          isSimulated,
+          by,
+          request,
+        }),
+      );
+      room.check(scenes.length >= (before?.scenes.length ?? 0), 'a step has left the screen');
+      if (status === 'waiting' && request === undefined) {
+        if (replayTo === undefined && identify(lesson) !== identify(before)) return lesson;
+        controls.press('next');
+      }
+      if (isSimulated) for (let i = 0; i < tasksPerTurn; i++) await yieldToEventLoop();
+    }
+    ignoredMs = offer === null ? 0 : ignoredMs + turnMs;
+    if (offer !== null) offeredAtMs = room.nowMs;
+    if (offer !== null && ignoredMs % patienceMs === 0) controls.press(offer);
+    // A simulated step plays again if the page that paces it is lost.
+    const waitedMs = lesson?.isSimulated
+      ? room.nowMs - Math.max(offeredAtMs, room.accidentAtMs) - playbackMs
+      : room.nowMs - offeredAtMs;
+    room.check(waitedMs <= deadlineMs, 'the step has neither completed nor offered a way forward');
+    room.check(room.nowMs - startMs <= stepLimitMs, 'the ways forward do not work');
+    await room.turn();
+  }
+}

@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest';
+import { fuzzCases } from './cases.js';
+
+test.each([
+  ['log-replication in a class', 1],
+  ['three-phases in a group', 1],
+  ['crash-raft in round 2', 1],
+])('%s survives seed %i', (name, seed) =>
+  (fuzzCases.find((each) => each.name === name) ?? expect.fail(`there is no case ${name}`)).run(seed),
+);

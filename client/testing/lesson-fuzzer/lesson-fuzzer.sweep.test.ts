@@ -1,0 +1,6 @@
+import { listSeeds } from '@quorate/shared/testing/seeds';
+import { test } from 'vitest';
+import { fuzzCases } from './cases.js';
+
+for (const seed of listSeeds([], 1))
+  for (const { name, run } of fuzzCases) test(`${name}, seed ${seed}`, () => run(seed));

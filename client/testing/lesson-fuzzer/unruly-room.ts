@@ -1,0 +1,116 @@
+import { assert, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
+import { QuorateError } from '../../src/api/error.js';
+import { yieldToEventLoop } from '../../src/browser/event-loop.js';
+import { createConsoleApi, type Room } from '../../src/room/index.js';
+import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import { type Choose, listMethods, sampleArguments } from './console-calls.js';
+import { loseMessages, type Prank, pranks } from './pranks.js';
+
+/** Within this time a step must complete or offer a way forward, in virtual ms. */
+export const deadlineMs = 20_000;
+export const turnMs = 250;
+/** A room has this many accidents, so that a lesson that never ends is a failure. */
+const maxAccidents = 4;
+const meanAccidentIntervalMs = 12_000;
+/** Time for a reopened page to open its disk and join. */
+const loadMs = 500;
+
+/** A simulated room in which students have accidents, and one of them uses the console and may modify their tab. */
+export class UnrulyRoom {
+  readonly sim: SimulatedRoom;
+  readonly students: readonly VirtualTab[];
+  readonly prankster: VirtualTab;
+  /** Starts whatever a page runs once it has loaded. */
+  onPage: (tab: VirtualTab) => void = () => undefined;
+  /** The time of the latest accident. */
+  accidentAtMs = 0;
+  readonly #rng: RandomState;
+  readonly #prank: Prank | null;
+  readonly #prankFromMs: number;
+  readonly #log: string[] = [];
+  readonly #errors: unknown[] = [];
+  readonly #openedAtMs = new WeakMap<Room, number>();
+  readonly #loaded = new WeakSet<Room>();
+  #accidents = 0;
+
+  constructor(name: string, seed: number, studentCounts: readonly number[]) {
+    this.#rng = seedRandom(seed, name);
+    this.sim = createSimulatedRoom(this.choose(studentCounts) + 1, seed, { isFast: true });
+    this.students = this.sim.tabs.slice(1);
+    this.prankster = this.choose(this.students.slice(0, 6));
+    this.#prank = this.choose([null, this.choose(Object.keys(pranks) as Prank[])]);
+    this.#prankFromMs = this.nowMs + this.choose([0, 6_000, 15_000]);
+    this.note(`${this.students.length} students; ${this.prankster.name} plays the prank ${this.#prank}`);
+  }
+
+  readonly choose: Choose = <Item>(items: readonly Item[]) =>
+    items[nextInt(this.#rng, 0, items.length - 1)] as Item;
+
+  get nowMs(): number {
+    return this.sim.clock.now();
+  }
+
+  /** The students whose pages have loaded and are awake. */
+  get awake(): readonly VirtualTab[] {
+    return this.students.filter((tab) => tab.isOpen && !tab.isFrozen && this.#loaded.has(tab.room));
+  }
+
+  /** Adds a line to the history that a failure prints, unless it repeats the last. */
+  note(text: string): void {
+    const named = this.sim.tabs.reduce((line, { id, name }) => line.replaceAll(id, name), text);
+    if (!this.#log.at(-1)?.endsWith(named)) this.#log.push(`${(this.nowMs / 1_000).toFixed(1)} s: ${named}`);
+  }
+
+  check(condition: boolean, message: string): void {
+    if (!condition)
+      assert(false, `${message}, at ${this.nowMs / 1_000} s\n${this.#log.slice(-50).join('\n')}`);
+  }
+
+  /** Runs a user's action in the background. It may be refused, but any other error fails the next turn. */
+  act(action: () => unknown): void {
+    (async () => action())().catch((error: unknown) => {
+      if (!(error instanceof QuorateError)) this.#errors.push(error);
+    });
+  }
+
+  /** Lets `turnMs` pass, with whatever happens in that time. */
+  async turn(): Promise<void> {
+    if (this.#accidents < maxAccidents && nextFloat(this.#rng) < turnMs / meanAccidentIntervalMs)
+      this.#haveAccident();
+    if (this.awake.includes(this.prankster)) this.#playPranks();
+    await this.sim.waitFor(new Promise<void>((resolve) => void this.sim.clock.after(turnMs, resolve)));
+    await yieldToEventLoop();
+    for (const tab of this.students.filter(({ isOpen }) => isOpen)) {
+      const openedAtMs = this.#openedAtMs.get(tab.room) ?? this.nowMs;
+      this.#openedAtMs.set(tab.room, openedAtMs);
+      if (this.#loaded.has(tab.room) || this.nowMs < openedAtMs + loadMs) continue;
+      this.#loaded.add(tab.room);
+      this.onPage(tab);
+    }
+    if (this.#errors.length > 0) throw this.#errors[0];
+  }
+
+  #playPranks(): void {
+    const api = createConsoleApi(this.prankster.quorate);
+    const { name, call } = this.choose(listMethods(api));
+    const args = sampleArguments(api, name, this.choose);
+    this.act(() => call(...args));
+    if (this.#prank !== null && this.nowMs >= this.#prankFromMs) pranks[this.#prank](this.prankster);
+  }
+
+  #haveAccident(): void {
+    if (this.awake.length < 2) return;
+    const tab = this.choose(this.awake.slice(0, 7));
+    const kind = this.choose(['reloads', 'sleeps', 'vanishes', 'loses messages'] as const);
+    const ms = this.choose(
+      kind === 'reloads' || kind === 'loses messages' ? [100, 1_000, 4_000] : [3_000, 15_000, 90_000],
+    );
+    this.#accidents += 1;
+    this.accidentAtMs = this.nowMs;
+    this.note(`${tab.name} ${kind} for ${ms} ms`);
+    if (kind === 'loses messages') return loseMessages(tab, ms);
+    tab[({ reloads: 'close', sleeps: 'freeze', vanishes: 'kill' } as const)[kind]]();
+    this.sim.clock.after(ms, () => (kind === 'sleeps' ? tab.thaw() : tab.open()));
+  }
+}
