@@ -1,10 +1,10 @@
+import { RoomSignals } from '../../src/room/index.js';
 import { assert } from '@quorate/shared/core';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { findLab } from '../../src/lessons/labs/all.js';
 import { LabDriver } from '../../src/lessons/labs/driver.js';
 import { createGroupStore } from '../../src/lessons/labs/group-store.js';
 import type { Lab } from '../../src/lessons/labs/lab.js';
-import { followRoom } from '../lessons/teach-lesson.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { getSolution } from './solutions.js';
@@ -81,7 +81,9 @@ export class RoomPlayers extends VirtualPlayers {
 
 /** Starts a driver in a tab, as the lab's page does. */
 export function driveLab(tab: VirtualTab, lab: Lab): LabDriver {
-  const { room } = followRoom(tab);
+  const room = new RoomSignals(tab.quorate);
+  room.setTraceScope('run');
+  room.follow(tab.room);
   const driver = new LabDriver(lab, createGroupStore(room), new LiveCluster(room), tab.room.page.scheduler);
   driver.run();
   return driver;

@@ -23,7 +23,7 @@ const playbackMs = 15_000;
 /** Time within which a step must complete, whichever offers are taken or ignored. */
 const stepLimitMs = 240_000;
 /** A simulated script takes no virtual time, but continues in new tasks. */
-const tasksPerTurn = 300;
+const tasksPerTurn = 30;
 
 /** The screen and the buttons of the teacher or of a group's member. */
 type Controls = { read(): ClassLesson | null; press(request: LessonRequest): void };

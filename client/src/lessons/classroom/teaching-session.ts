@@ -36,7 +36,7 @@ const simulationResetMs = 1_000;
 /** How long a running step tolerates a voter that has crashed or is silent, in real ms. */
 const disturbanceMs = 3_000;
 /** How long a replay waits for a voter's tab to come back, in real ms: if another can replace it, and if none can. */
-const returnMs = { replaceable: 2_000, needed: 10_000 };
+const returnMs = { replaceable: 3_000, needed: 10_000 };
 /** Number of times that a step is replayed on the room's tabs before it is simulated. */
 const maxReplays = 2;
 
@@ -277,6 +277,8 @@ export class TeachingSession {
     this.#awaited = awaited;
     this.#isReplaying = true;
     await this.#publish('running');
+    // A command can fail before the list of tabs shows why.
+    await this.#clock.advance(2 * watchIntervalMs);
     const getPatienceMs = (): number => returnMs[this.#lacksTabs() ? 'needed' : 'replaceable'];
     for (
       let ms = 0;

@@ -1,3 +1,4 @@
+import { type PollInfo } from '../../api/polls.js';
 import { CounterSchema, type NodeId } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
@@ -85,6 +86,6 @@ export function listGroupPollAnswers(
 }
 
 /** Returns the name under which a group stores its answers to a poll. */
-export function getPollQuestion({ topic, about }: PollContent): string {
+export function getPollQuestion({ topic, about }: Pick<PollInfo, 'topic' | 'about'>): string {
   return `${topic}/${about[0] ?? ''}`.slice(0, 80);
 }
