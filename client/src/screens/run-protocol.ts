@@ -55,8 +55,6 @@ export function getNarratedRun(stores: Stores<'cluster' | 'room' | 'viewStore' |
 export function getQuorumConfig({ cluster, roster }: Stores<'cluster' | 'roster'>): QuorumConfig {
   const displayed = getDisplayedRun(cluster);
   const voters =
-    findVoterSetWithoutMajority(cluster.status.value, (id) => roster.isUp(id)) ??
-    displayed?.voters ??
-    [];
+    findVoterSetWithoutMajority(cluster.status.value, (id) => roster.isUp(id)) ?? displayed?.voters ?? [];
   return { voters, needed: getQuorumSize(displayed?.protocol ?? null, voters.length) };
 }

@@ -1,10 +1,10 @@
-import { RoomSignals } from '../../src/room/index.js';
 import { assert } from '@quorate/shared/core';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { findLab } from '../../src/lessons/labs/all.js';
 import { LabDriver } from '../../src/lessons/labs/driver.js';
 import { createGroupStore } from '../../src/lessons/labs/group-store.js';
 import type { Lab } from '../../src/lessons/labs/lab.js';
+import { RoomSignals } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { getSolution } from './solutions.js';

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { LessonReplay } from '../../api/lessons.js';
+import { isRunActive } from '../../cluster/cluster.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { openTabs } from '../../screens/lobby/open-tabs.js';
 import { useStores } from '../../stores/index.js';
@@ -81,7 +82,7 @@ export function LessonNotices({ lesson }: Props) {
   const text = classroomText.value;
   const { entry, status, isSimulated } = lesson;
   const isTeacher = canManageRoom(room) && !navigation.isProjector;
-  const needsRun = lesson.scene === undefined || lesson.replayTo !== undefined;
+  const needsRun = !isRunActive(cluster) || lesson.replayTo !== undefined;
   const missingTabs = isSimulated !== true && needsRun ? countMissingTabs(cluster, entry.lesson) : 0;
   if (status === 'interrupted') return <Notice text={text.interrupted} />;
   if (lesson.group === undefined && status === 'running' && isTeachingTabLost(stores, lesson))

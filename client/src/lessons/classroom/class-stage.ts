@@ -23,6 +23,7 @@ export class ClassStage extends Stage {
   readonly #crashedUnexpectedly = new Set<NodeId>();
   /** The nodes that the script or a task has crashed in this run. */
   readonly #everCrashed = new Set<NodeId>();
+  /** False while the stage's observations are of an earlier run. */
   #hasStarted = false;
   /** The speed that the script set last. */
   #speed = 1;
@@ -82,12 +83,13 @@ export class ClassStage extends Stage {
     );
   }
 
-  override start(options: StartOptions): Promise<void> {
-    this.#hasStarted = true;
+  override async start(options: StartOptions): Promise<void> {
+    this.#hasStarted = false;
     this.#expected.clear();
     this.#everCrashed.clear();
     this.#crashedUnexpectedly.clear();
-    return super.start(options);
+    await super.start(options);
+    this.#hasStarted = true;
   }
 
   override async crash(...nodes: readonly NodeId[]): Promise<void> {

@@ -109,16 +109,17 @@ export class TeachingSession {
     this.#isReplaying = isContinued || step > 1;
     this.#scenes = isContinued ? shown.scenes.slice(0, step) : [];
     this.#exclude([...((isContinued && shown.excluded) || []), ...(without ?? [])]);
-    // Only a teacher who has left nobody out is asked whether to wait for more tabs.
-    this.#isSimulated =
-      isSimulated || (this.#lacksTabs() && (group !== undefined || this.#excluded.length > 0));
+    // Only a teacher who leaves nobody out is asked whether to wait for more tabs, and may need the excluded ones.
+    const mayWait = group === undefined && without === undefined && !isSimulated;
+    if (mayWait && this.#lacksTabs()) this.#excluded = [];
+    this.#isSimulated = isSimulated || (!mayWait && this.#lacksTabs());
     return this.#perform(async () => {
       if (group === undefined && this.#api.room().groupWork?.assignment) await this.#api.groups.stop();
       if (!this.#canKeepPoll()) await withdrawPoll(this.#api);
       await this.#publish('running');
       this.#stopWatching = this.#watchRoom();
       await this.#resetScript();
-      if (this.#isSimulated || !this.#lacksTabs()) return this.#reachStep(step);
+      if (!mayWait || !this.#lacksTabs()) return this.#reachStep(step);
       if (!isContinued) await this.#stage.stop();
       await this.#publish('waiting');
     });
@@ -188,7 +189,7 @@ export class TeachingSession {
       void [info.value, status.value];
       untracked(() => {
         if (!this.#isPublisher) return this.end();
-        if (this.#runner.isFinished) return;
+        if (this.#runner.isFinished || this.#isSimulated) return;
         this.#stage.supervise().catch((error: unknown) => {
           if (!this.#hasEnded && !(error instanceof StageCancelledError))
             console.warn('A reopened tab’s node could not be crashed again:', error);
