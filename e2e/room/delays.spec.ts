@@ -1,0 +1,53 @@
+import { expect } from '@playwright/test';
+import { test } from '../support/live.js';
+import { openLab } from '../support/screens/labs.js';
+import {
+  advanceTo,
+  getNextButton,
+  pickLesson,
+  requireLesson,
+  stepTimeout,
+  waitForStep,
+} from '../support/screens/lessons.js';
+import { getHostTab, getItemOrThrow, openRoom } from '../support/tabs.js';
+
+test('a lesson keeps its question and continues in a simulation when a needed tab is lost @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, ['Prof', 'Ada', 'Jun', 'Minji']);
+  const { page: teacher } = getHostTab(tabs);
+  const { page: student } = getItemOrThrow(tabs, 1);
+  await pickLesson(teacher, requireLesson('byzantine-primary'));
+  await advanceTo(teacher, 2);
+  await expect(student.evaluate(() => window.quorate.crash())).rejects.toThrow('only what the step asks for');
+  await student.locator('.step-question button').first().click();
+  await expect(teacher.getByText('1 of 3 answered')).toBeVisible();
+  const question = await teacher.locator('.step-question').innerText();
+
+  await getItemOrThrow(tabs, 3).close();
+  await getNextButton(teacher).click();
+  await expect(student.getByText('This step was waiting for Minji.')).toBeVisible(stepTimeout);
+  await expect(student.locator('.step-question')).toBeVisible();
+  await expect(student.getByText('This cluster is simulated.')).toBeVisible(stepTimeout);
+  expect(await waitForStep(teacher)).toBe(3);
+  expect(question).toContain(await teacher.locator('.distribution h2').innerText());
+  await expect(teacher.locator('.answer-count').first()).toHaveText('1');
+});
+
+test('a lab names the member that it waits for, and restarts the round without them @full', async ({
+  context,
+  server,
+}) => {
+  const { teacher, group } = await openLab(context, server.url, 'crash-raft', 3);
+  await group.startRound();
+  const { players } = await group.untilStep('atLeader');
+  const { leader } = await group.pageOf().evaluate(() => window.quorate.status());
+  await group.close(...players.filter((player) => player !== leader));
+  await group.press(leader ?? '', 'submit');
+  const page = group.pageOf();
+  await expect(page.getByText(/^Still waiting for/)).toBeVisible(stepTimeout);
+  await page.getByRole('button', { name: /^Restart round without/ }).click();
+  await expect(page.locator('.lab-heading')).toContainText('Simulated');
+  await expect(teacher.page.getByRole('alert')).toHaveCount(0);
+});
