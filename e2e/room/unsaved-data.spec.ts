@@ -8,7 +8,7 @@ test('the teacher is asked before a recording is discarded', async ({ context, s
   const runAndCommit = async (value: string): Promise<void> => {
     await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
     await page.evaluate((text) => window.quorate.broadcast(text), value);
-    await expect(page.locator('.logs').getByText(value).first()).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Replicated log' }).getByText(value).first()).toBeVisible();
   };
   const save = async (name: string): Promise<string> => {
     const download = page.waitForEvent('download');

@@ -198,7 +198,6 @@ function CorrectMember({
       <h2>{isSolo ? play.nowYouAre(roster.nameOf(node)) : role}</h2>
       {sentCount === 0 && <p>{play.ownMessagesOnly}</p>}
       <ReceivedMessages node={node} slot={getSlot(facts)} phases={manualPhases.slice(0, sentCount)} />
-      {!isSolo && <VotePrediction {...{ facts, node, sentCount, elapsedMs }} />}
       {sentCount === manualPhases.length && (
         <fieldset class="secret-options">
           <legend>
@@ -217,6 +216,7 @@ function CorrectMember({
           ))}
         </fieldset>
       )}
+      {!isSolo && <VotePrediction {...{ facts, node, sentCount, elapsedMs }} />}
     </>
   );
 }

@@ -13,7 +13,7 @@ type Props = RoundViewProps<Snapshot> & {
   readonly overwritten?: { readonly node: string; readonly value: string };
 };
 
-/** The colour of pizza in the tables of PBFT's messages. A round's first value is pizza too. */
+/** The colour of pizza in the tables of PBFT's messages. Tea has the next one. */
 const firstColour = 2;
 
 /** Draws what each node had committed or delivered when the round's snapshot was taken. */
@@ -21,7 +21,9 @@ export function DecidedValues({ players, facts, kind, roles, overwritten }: Prop
   const roster = useRoster();
   const text = labsText.value;
   const listValues = (node: string) => [facts[getValuesKey(node)] ?? []].flat().map(String);
-  const distinct = [...new Set(players.flatMap(listValues))];
+  const distinct = [
+    ...new Set([facts['pizza'] ?? 'pizza', facts['tea'] ?? 'tea', ...players.flatMap(listValues)]),
+  ];
   const drawValues = (node: string) => {
     const cells = listValues(node).map((value, i) => (
       <span key={i} style={{ background: `var(--epoch-${(firstColour + distinct.indexOf(value)) % 12})` }}>
