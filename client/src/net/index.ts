@@ -5,11 +5,13 @@ export { SignalingError, type SignalingErrorCode, transientErrorCodes } from './
 export { createSimplePeerConnectionFactory } from './browser/simple-peer-connection.js';
 export { type FrameLane, PeerProtocolViolation } from './framing/index.js';
 export type { Connection, ConnectionEvents } from './mesh/connection.js';
+export { FairTaskQueue } from './mesh/fair-task-queue.js';
 export type { MeshIdentityProvider } from './mesh/identity.js';
 export { Listeners } from './mesh/listeners.js';
 export { createMesh } from './mesh/mesh.js';
 export type { RelayPacketTransport } from './relay/ports.js';
 export type { TunnelMeshFactory } from './relay/relay-mesh.js';
+export { RelayVerifier, type Verdict } from './signaling/relay-verifier.js';
 export { parseConnectionSignal } from './signaling/signals.js';
 export type {
   AuthFailureReason,

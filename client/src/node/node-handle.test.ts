@@ -9,7 +9,6 @@ import {
   type NodeWorkerCallbacks,
   type RequestOutcome,
 } from './node-handle.js';
-import { maxCachedPublicKeys } from './node-settings.js';
 import type { FromWorkerMessage, ToWorkerMessage, WorkerRequest } from './worker/messages.js';
 
 /** A fake worker that only records the messages posted to it. */
@@ -224,41 +223,6 @@ const run = {
   faults: [],
   breakpoints: [],
 };
-
-describe('the public key cache', () => {
-  const key = new Uint8Array(32);
-  /** Returns the nodes whose keys the worker holds after all messages posted to it. */
-  const known = ({ posted }: IdleWorker): readonly string[] => {
-    const nodes = new Set<string>();
-    for (const message of posted) {
-      if (message.type === 'publicKey') nodes.add(message.node);
-      if (message.type === 'forgetKey') nodes.delete(message.node);
-    }
-    return [...nodes];
-  };
-
-  test('`forgetPublicKey` deletes the public key of a non-voter but keeps that of a voter', () => {
-    const { nodeHandle, worker } = createIdleNode();
-    nodeHandle.settings.joinRun({ ...run, voters: ['n1', 'voter'] });
-    for (const node of ['voter', 'guest']) nodeHandle.settings.addPublicKey(node, key);
-    for (const node of ['voter', 'guest']) nodeHandle.settings.forgetPublicKey(node);
-    expect(known(worker())).toEqual(['voter']);
-    nodeHandle.crash('for a test');
-    nodeHandle.restart();
-    expect(known(worker())).toEqual(['voter']);
-  });
-
-  test('evicts unused keys when full and keeps those of voters and linked tabs', () => {
-    const { nodeHandle, worker } = createIdleNode();
-    nodeHandle.settings.joinRun({ ...run, voters: ['n1', 'voter'] });
-    nodeHandle.settings.setPeerUp('linked', true);
-    for (const node of ['voter', 'linked']) nodeHandle.settings.addPublicKey(node, key);
-    for (let i = 0; i < 2 * maxCachedPublicKeys; i++) nodeHandle.settings.addPublicKey(`made-up-${i}`, key);
-    nodeHandle.settings.addPublicKey('newcomer', key);
-    expect(known(worker())).toHaveLength(maxCachedPublicKeys);
-    expect(known(worker())).toEqual(expect.arrayContaining(['voter', 'linked', 'newcomer']));
-  });
-});
 
 describe('Byzantine behaviour', () => {
   const spec = { strategies: ['silent'], plan: 1, colluders: ['n1'] } as const;

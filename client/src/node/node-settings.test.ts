@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { maxCachedPublicKeys, NodeSettings } from './node-settings.js';
+import { createFakeKeyPair, createNodeAdmission } from '../../testing/node/virtual-ports.js';
+import { NodeSettings } from './node-settings.js';
 import type { RunConfig, ToWorkerMessage } from './worker/messages.js';
 
 const config: RunConfig = {
@@ -12,7 +13,7 @@ const config: RunConfig = {
   breakpoints: [],
 };
 const spec = { strategies: ['silent'], plan: 1, colluders: [] } as const;
-const publicKey = new Uint8Array(32);
+const admission = createNodeAdmission(createFakeKeyPair('n1'));
 
 /** Creates settings. `take` returns the messages that were posted since its last call. */
 function createSettings() {
@@ -31,7 +32,7 @@ test('replays every setting to a new worker, with the runs last', () => {
   settings.setTraceLive(true);
   settings.setAdministrators(['n1']);
   settings.setMembership('a', { servers: ['n1'], retired: [], removed: [], participants: null });
-  settings.addPublicKey('n2', publicKey);
+  settings.setAdmission(admission);
   settings.setPeerUp('n2', true);
   settings.endRun('b');
   settings.setByzantine('a', spec);
@@ -60,8 +61,7 @@ test('does not post a setting that has not changed', () => {
     settings.setSpeed(0.5, false);
     settings.setTraceLive(true);
     settings.setAdministrators(null);
-    settings.addPublicKey('n2', publicKey);
-    settings.forgetPublicKey('n3');
+    settings.setAdmission(admission);
     settings.endRun('b');
     return take();
   };
@@ -100,15 +100,4 @@ test('stops every run except the given one, and reports each run that stops or e
   expect(take()).toEqual([{ type: 'stop', run: 'a' }]);
   settings.endRun('b');
   expect(stopped).toEqual(['a', 'b']);
-});
-
-test('ignores a new public key if the cache is full of keys that are in use', () => {
-  const { settings, take } = createSettings();
-  for (let i = 0; i < maxCachedPublicKeys; i += 1) {
-    settings.setPeerUp(`n${i}`, true);
-    settings.addPublicKey(`n${i}`, publicKey);
-  }
-  take();
-  settings.addPublicKey('newcomer', publicKey);
-  expect(take()).toEqual([]);
 });

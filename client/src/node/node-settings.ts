@@ -1,13 +1,7 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec } from '@quorate/shared/faults';
 import type { Membership } from '@quorate/shared/runtime';
-import type { RunConfig, ToWorkerMessage } from './worker/messages.js';
-
-/**
- * Maximum number of cached public keys. It exceeds the number of tabs in a room, so the keys in use always
- * fit.
- */
-export const maxCachedPublicKeys = 1_024;
+import type { NodeAdmission, RunConfig, ToWorkerMessage } from './worker/messages.js';
 
 /**
  * The configuration of this tab's node, which outlives its worker. Each change is posted to the current worker,
@@ -21,7 +15,7 @@ export class NodeSettings {
   readonly #ended = new Set<RunId>();
   readonly #byzantineSpecs = new Map<RunId, ByzantineSpec>();
   readonly #peers = new Set<NodeId>();
-  readonly #publicKeys = new Map<NodeId, Uint8Array>();
+  #admission: NodeAdmission | null = null;
   #playback = { speed: 1, paused: false };
   #hasTraceReaders = false;
   #administrators: readonly NodeId[] | null = [];
@@ -42,7 +36,7 @@ export class NodeSettings {
     this.#post({ type: 'traceLive', isLive: this.#hasTraceReaders });
     this.#post({ type: 'administrators', nodes: this.#administrators });
     if (this.#membership !== null) this.#post(this.#membership);
-    for (const [node, publicKey] of this.#publicKeys) this.#post({ type: 'publicKey', node, publicKey });
+    if (this.#admission !== null) this.#post({ type: 'admission', admission: this.#admission });
     for (const peer of this.#peers) this.#post({ type: 'peer', peer, up: true });
     for (const run of this.#ended) this.#post({ type: 'end', run });
     // Send the Byzantine behaviour before the run starts, so that it applies to the very first message.
@@ -128,32 +122,10 @@ export class NodeSettings {
     this.#post({ type: 'peer', peer, up });
   }
 
-  /**
-   * Registers a tab's public key for verifying its signatures. The cache is bounded, because anyone can
-   * create new keys. The keys of voters and connected tabs are never evicted.
-   */
-  addPublicKey(node: NodeId, publicKey: Uint8Array): void {
-    if (this.#publicKeys.has(node)) return;
-    if (this.#publicKeys.size >= maxCachedPublicKeys) {
-      const unused = [...this.#publicKeys.keys()].find((one) => !this.#peers.has(one) && !this.#isVoter(one));
-      if (unused === undefined) return;
-      this.#dropKey(unused);
-    }
-    this.#publicKeys.set(node, publicKey);
-    this.#post({ type: 'publicKey', node, publicKey });
-  }
-
-  /** Deletes a departed tab's public key. Voters' keys are kept, to verify their earlier signatures. */
-  forgetPublicKey(node: NodeId): void {
-    if (this.#publicKeys.has(node) && !this.#isVoter(node)) this.#dropKey(node);
-  }
-
-  #isVoter(node: NodeId): boolean {
-    return [...this.#runs.values()].some(({ voters }) => voters.includes(node));
-  }
-
-  #dropKey(node: NodeId): void {
-    this.#publicKeys.delete(node);
-    this.#post({ type: 'forgetKey', node });
+  setAdmission(admission: NodeAdmission): void {
+    // Nothing else changes while a page is open.
+    if (admission.issuers.join() === this.#admission?.issuers.join()) return;
+    this.#admission = admission;
+    this.#post({ type: 'admission', admission });
   }
 }

@@ -1,3 +1,5 @@
+import { createForwardedSignal } from '../../testing/net/virtual-identity.js';
+import { createTabRecord } from '../../testing/room/fixtures.js';
 import { createFakeTicket } from '../../testing/net/virtual-identity.js';
 import { constants, deflateRawSync } from 'node:zlib';
 import { seedRandom } from '@quorate/shared/core';
@@ -127,15 +129,7 @@ describe(`malicious input from another tab (seed ${seed})`, () => {
     });
     const relayed = [
       encodeForwardingMessage({ kind: 'find', id: 'x1', from: id, to: 'b', hops: 1 }),
-      encodeForwardingMessage({
-        kind: 'pass',
-        id: 'x1',
-        from: id,
-        to: 'b',
-        hops: 1,
-        generation: 2,
-        data: signals[0],
-      }),
+      encodeForwardingMessage(createForwardedSignal({ from: id, to: 'b', number: 1 }, signals[0])),
       encodeForwardingMessage({ kind: 'lost', from: id, to: 'b' }),
     ];
     feed(() => isAccepted(() => decodeForwardingMessage(generateMalformedBytes(random, relayed, 1)), []));
@@ -144,7 +138,7 @@ describe(`malicious input from another tab (seed ${seed})`, () => {
   test('throws only the documented errors when decoding mutated control messages and rejection notices', () => {
     const random = seedRandom(seed, 'system');
     const valid = [
-      encodeControlMessage({ type: 'hello', document: null, tabs: [] }),
+      encodeControlMessage({ type: 'hello', document: null, tab: createTabRecord(id) }),
       encodeControlMessage({ type: 'command', id: 1, command: { type: 'node', action: 'crash' } }),
       encodeControlMessage({
         type: 'command',

@@ -22,4 +22,4 @@ export { emptyStoredAnswers, StoredPollAnswersSchema } from './remote-commands/s
 export { Room } from './room.js';
 export type { PageEnvironment, PersistedRoomState } from './room-options.js';
 export { RoomSignals } from './room-signals.js';
-export { type TabRecord, TabRecordSchema } from './tabs/roster.js';
+export { type StoredTab, StoredTabSchema } from './tabs/roster.js';

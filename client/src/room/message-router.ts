@@ -9,6 +9,8 @@ import type { TabRecord } from './tabs/roster.js';
  * the room.
  */
 const recordIntervalMsPerTab = 5;
+/** After this many real ms, a new tab in a small room requests the records of the tabs that it has no link to. */
+const fullMeshSetUpMs = 1_000;
 
 /** The messages that a tab accepts from outside its group. The recipients check the sender's authority. */
 const typesAcrossGroups: ReadonlySet<ControlMessage['type']> = new Set([
@@ -50,6 +52,7 @@ export class MessageRouter {
     quotas.exceeded.add((overrun) => quotaReports.add(self, overrun));
     commands.onOverrunReport((reporter, overrun) => quotaReports.add(reporter, overrun));
     components.groupSync.onMet((peer) => this.#greetGroupPeer(peer));
+    components.presence.onRecord((tab) => this.#recordChanged(tab));
     tunnels.onMessage((from, message) => this.#receive(from, message));
     tunnels.onTunnelChange((peer) => this.#tunnelChanged(peer));
   }
@@ -59,17 +62,11 @@ export class MessageRouter {
   }
 
   #linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
-    const { dataPlane, controlPlane, presence, links, commands, trace, antiEntropy, self } = this.#components;
+    const { dataPlane, controlPlane, presence, links, commands, trace } = this.#components;
     const { reachability, groupSync } = this.#components;
     dataPlane.peers.updatePeer(peer);
     if (isUp) {
-      // In a large room, a tab requests all records on its first link, instead of receiving them on every link.
-      const shared = reachability.isLargeRoom ? [] : presence.sharedRecords(peer);
-      const tabs = presence.roster.list().filter((tab) => tab.id === self || shared.includes(tab));
-      // A removed tab learns from this document that it was removed.
-      const document = this.#components.document.version?.signed ?? null;
-      controlPlane.send(peer, { type: 'hello', document, tabs });
-      if (reachability.isLargeRoom && reachability.peers.size === 1) antiEntropy.sendDigest();
+      this.#greet(peer);
       // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
       if (reachability.peers.size === 1) controlPlane.broadcast({ type: 'requestSummaries' });
       groupSync.linkUp(peer);
@@ -87,6 +84,26 @@ export class MessageRouter {
     links.update();
     trace.follow();
     if (reachability.isInScope(peer)) presence.own.writeLazily();
+  }
+
+  /** Sends a new neighbour the room document, and the records that it cannot get from their own tabs. */
+  #greet(peer: NodeId): void {
+    const { self, scheduler, document, roster, reachability, presence, controlPlane, antiEntropy } =
+      this.#components;
+    const tab = roster.get(self);
+    // A removed tab learns from this document that it was removed.
+    if (tab !== undefined)
+      controlPlane.send(peer, { type: 'hello', document: document.version?.signed ?? null, tab });
+    // In a large room, a tab requests all records on its first link, instead of receiving them on every link.
+    const shared = reachability.isLargeRoom ? [] : presence.sharedRecords(peer).map(({ origin }) => origin);
+    const isListed = (id: NodeId): boolean => reachability.members.some(({ nodeId }) => nodeId === id);
+    antiEntropy.sendRecords(
+      peer,
+      shared.filter((id) => id === self || !isListed(id)),
+    );
+    if (reachability.peers.size > 1) return;
+    if (reachability.isLargeRoom) antiEntropy.sendDigest();
+    else scheduler.after(fullMeshSetUpMs, () => reachability.isPartial && antiEntropy.sendDigest());
   }
 
   /** Sends a group's new member or visitor the broadcasts that it did not receive while it was outside. */
@@ -137,7 +154,7 @@ export class MessageRouter {
         if (this.#components.reachability.isKnown(from)) document.room.offer(from, message.document, false);
         break;
       case 'tab':
-        if (message.tab.id === from) this.#applyTabRecords([message.tab], from);
+        this.#components.presence.receiveDirect(from, message.tab);
         break;
       case 'requestSummaries':
         return trace.repeatSummary();
@@ -155,6 +172,8 @@ export class MessageRouter {
         break;
       case 'proofs':
         return trace.receiveProofs(from, message.events);
+      case 'evidence':
+        return trace.receiveEvents(from, message.events);
       case 'summary':
         if (this.#components.reachability.isKnown(from)) trace.receiveSummary(from, message);
         return;
@@ -177,22 +196,17 @@ export class MessageRouter {
   }
 
   /** Merges a neighbour's copy of the room document and of the tabs' records. */
-  #mergeState(from: NodeId, { tabs, document }: Extract<ControlMessage, { type: 'hello' | 'sync' }>): void {
-    this.#applyTabRecords(this.#components.presence.filterAcceptable(tabs, document), from);
-    if (document !== null) this.#components.document.room.offer(from, document);
+  #mergeState(from: NodeId, message: Extract<ControlMessage, { type: 'hello' | 'sync' }>): void {
+    const { document, reachability, presence, records } = this.#components;
+    if (message.type === 'hello') presence.receiveDirect(from, message.tab, true);
+    else if (reachability.isInScope(from)) for (const signed of message.tabs) records.receive(from, signed);
+    if (message.document !== null) document.room.offer(from, message.document);
   }
 
-  #applyTabRecords(tabs: readonly TabRecord[], from: NodeId): void {
-    const { presence, dataPlane, reachability } = this.#components;
-    const updated = tabs
-      .filter(({ id }) => id === from || reachability.isInScope(from))
-      .filter((tab) => presence.receiveRecord(tab, from));
-    for (const tab of updated) {
-      if (presence.roster.get(tab.id) !== undefined) dataPlane.addPublicKey(tab);
-      this.#components.tunnels.followRecord(tab);
-      dataPlane.peers.updatePeer(tab.id);
-    }
-    if (updated.length > 0) this.#recordsChanged.request();
+  #recordChanged(tab: TabRecord): void {
+    this.#components.tunnels.followRecord(tab);
+    this.#components.dataPlane.peers.updatePeer(tab.id);
+    this.#recordsChanged.request();
   }
 }
 

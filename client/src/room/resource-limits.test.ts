@@ -18,9 +18,9 @@ const createChunk = (bytes: number) => [id, 1, 1, 0, new Uint8Array(bytes), null
 
 test('stops validating a control message at its first invalid item', () => {
   const read = vi.fn();
-  const tabs = Array(100).fill(Object.defineProperty({}, 'id', { get: read }));
-  expect(() => parseControlMessage([controlPlaneVersion, { type: 'hello', document: null, tabs }])).toThrow(
-    'tabs.0.id',
+  const tabs = Array(100).fill(Object.defineProperty({}, 'origin', { get: read }));
+  expect(() => parseControlMessage([controlPlaneVersion, { type: 'sync', document: null, tabs }])).toThrow(
+    'tabs.0.origin',
   );
   expect(read).toHaveBeenCalledOnce();
 });

@@ -4,6 +4,7 @@ import { TicketHolders } from './admission/ticket-holders.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
 import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
+import { SignedRecords } from './control-plane/signed-records.js';
 import { DataPlane } from './data-plane/data-plane.js';
 import { getRoomRole } from './document/permissions.js';
 import { RoomDocuments } from './document/room-documents.js';
@@ -32,7 +33,7 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
  * link changes, and `Room` to new versions of the document and of this tab's record.
  */
 export function createRoomComponents(options: RoomOptions) {
-  const { self, code, signer, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
+  const { self, code, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
   const { scheduler, random, verify, isHidden } = options.page;
   /** Emits when anything in `Room.info()` or the document may have changed. */
   const changed = new Listeners<[]>();
@@ -52,21 +53,20 @@ export function createRoomComponents(options: RoomOptions) {
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   const quotas = new RoomQuotas(scheduler, (member) => getRoomRole(document.version, member) !== 'student');
   /** The dependencies of most of the remaining components. */
-  const base = { self, scheduler, mesh, changed, admission, document, roster, reachability, quotas };
+  const base = { self, scheduler, mesh, changed, identity, admission, document, roster, reachability, quotas };
   const presence = new TabPresenceTracker({
     ...base,
     isHidden,
-    name: options.name,
     browser: options.browser,
     isExtra: options.isExtra === true,
-    publicKey: signer?.publicKey ?? null,
   });
   const holders = new TicketHolders(base, options.holders);
   const saver = new RoomSaver({ ...options, document, holders, presence });
 
   // Communication with other tabs.
   const controlPlane = new ControlPlane({ ...base, ...createGossipOverlayEnvironment(scheduler, random) });
-  const antiEntropy = new AntiEntropy({ ...base, presence, controlPlane });
+  const records = new SignedRecords({ ...base, presence, controlPlane });
+  const antiEntropy = new AntiEntropy({ ...base, presence, records, controlPlane });
   const trace = new TraceExchange({ ...base, room: code, verify, isHidden, controlPlane });
   const tunnels = new Tunnels({ ...base, createTunnelMesh, presence, controlPlane, trace });
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
@@ -86,8 +86,7 @@ export function createRoomComponents(options: RoomOptions) {
     controlPlane.refuse(from, { plane: 'document', code, message }),
   );
   roster.onForget((node) => trace.forget(node));
-  roster.onForget((node) => settings?.forgetPublicKey(node));
-  presence.onForgedRecord((tab) => antiEntropy.sendRecord(tab));
+  admission.onChange(() => presence.forgetRevoked(admission.policy.removed));
   controlPlane.overlay.onRequestedPeersChange(() => links.updateSoon());
   controlPlane.onTraceFrame((from, frame) => trace.receive(from, frame));
   controlPlane.onDataFrame((from, frame, isBulk) => dataPlane.receive(from, frame, isBulk));
@@ -103,6 +102,7 @@ export function createRoomComponents(options: RoomOptions) {
     holders,
     saver,
     controlPlane,
+    records,
     antiEntropy,
     trace,
     tunnels,

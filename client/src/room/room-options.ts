@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Mesh, Scheduler, TunnelMeshFactory } from '../net/index.js';
+import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
 import type { StoredHolders } from './admission/ticket-holders.js';
@@ -7,7 +7,7 @@ import type { StoredGroups } from './document/group-report.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
 import type { StoredPollAnswers } from './remote-commands/stored-answers.js';
-import type { TabRecord } from './tabs/roster.js';
+import type { StoredTab } from './tabs/roster.js';
 import type { DoneCallback } from './tools/done.js';
 
 /**
@@ -33,7 +33,7 @@ export type PageEnvironment = {
 /** The room state that a tab persists so that it can rejoin after a reload. */
 export type PersistedRoomState = {
   readonly version: RoomDocumentVersion;
-  readonly tabs: readonly TabRecord[];
+  readonly tabs: readonly StoredTab[];
   /** The secret Byzantine nodes that this tab knows about. */
   readonly byzantine: ByzantineRecords;
   /** The poll answers that this tab knows about. */
@@ -47,10 +47,11 @@ export type RoomEndReason = 'ended' | 'removed' | 'expired';
 /** The dependencies and initial state of a `Room`. */
 export type RoomOptions = {
   readonly self: NodeId;
-  readonly name: string;
   readonly code: string;
   /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
+  /** Signs this tab's broadcasts and verifies those of other tabs. Observers have one too. */
+  readonly identity: MeshIdentityProvider;
   readonly browser: string;
   /** Whether another tab opened this one only to add a node. */
   readonly isExtra?: boolean;
@@ -61,7 +62,7 @@ export type RoomOptions = {
   readonly createTunnelMesh: TunnelMeshFactory;
   /** The verified document version that this tab loaded from disk, if any. */
   readonly version: RoomDocumentVersion | null;
-  readonly tabs: readonly TabRecord[];
+  readonly tabs: readonly StoredTab[];
   /** A prefix of the host's id from the invite link, or null if this tab joined with the code alone. */
   readonly hostKey: string | null;
   /** Starts this tab's node worker. Null if the page only observes. */

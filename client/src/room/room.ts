@@ -96,8 +96,8 @@ export class Room {
 
   #begin(): void {
     const { presence } = this.#components;
-    const { tabs, mesh, page } = this.#options;
-    for (const tab of tabs) this.#components.dataPlane.addPublicKey(tab);
+    const { mesh, page } = this.#options;
+    presence.forgetRevoked(this.admission.policy.removed);
     // The tab may have closed before it could announce that it had answered.
     const answered = this.answers.lastAnswered;
     // The projector's panel is kept, so that a reload does not count as a new selection.
@@ -266,16 +266,19 @@ export class Room {
   }
 
   /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */
-  leave(): void {
+  leave(done?: () => void): void {
     const { presence, controlPlane } = this.#components;
     presence.own.write({ left: true });
     presence.own.publish();
     this.nodeHandle?.crash(leftRoomCrashReason);
-    controlPlane.overlay.stop();
-    this.#components.tunnels.close();
-    this.#options.mesh.goodbye('leave');
-    // Close the mesh, because a new link request would wake it up again.
-    this.#options.mesh.close();
+    controlPlane.broadcaster.whenSent(() => {
+      controlPlane.overlay.stop();
+      this.#components.tunnels.close();
+      this.#options.mesh.goodbye('leave');
+      // Close the mesh, because a new link request would wake it up again.
+      this.#options.mesh.close();
+      done?.();
+    });
   }
 
   /** Stops without notifying peers, because another tab has taken over this node. */
@@ -291,7 +294,7 @@ export class Room {
 
   /** Persists and applies a new document version. */
   #adopt(version: RoomDocumentVersion): void {
-    const { controlPlane, presence } = this.#components;
+    const { controlPlane } = this.#components;
     this.#components.saver.save();
     // A tab that has just been appointed co-host has not recorded the members yet.
     if (this.holders.seen.length === 0) this.addHolders(this.reachability.members);
@@ -299,7 +302,6 @@ export class Room {
     controlPlane.followScope();
     for (const peer of version.document.removed) controlPlane.overlay.peer(peer, false);
     this.links.update();
-    presence.followRemovals(version.document.removed);
     this.#followDocument();
     this.#updateSignaling();
     this.#components.changed.emit();

@@ -14,7 +14,12 @@ import {
 } from '../../src/net/signaling/forwarding-messages.js';
 import { type ConnectionSignal, parseSignal } from '../../src/net/signaling/signals.js';
 import type { SignalingTransport } from '../../src/net/types.js';
-import { createFakeTicket, createFakePublicKey, createFakeSignature } from './virtual-identity.js';
+import {
+  createFakeTicket,
+  createFakePublicKey,
+  createForwardedSignal,
+  createFakeSignature,
+} from './virtual-identity.js';
 import type { RelayedSignal, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /* Malicious peers and servers for the mesh tests. */
@@ -102,16 +107,12 @@ function withSdp(data: unknown, sdp: string): unknown {
  */
 export class MaliciousForwarder {
   readonly #scriptedPeer: ScriptedPeer;
-  readonly #asB: ScriptedPeer;
   #passed = 0;
 
   constructor(
     { relay, network }: { readonly relay: VirtualSignalingServer; readonly network: VirtualNetwork },
     page: string,
   ) {
-    this.#asB = new ScriptedPeer(network, 'b', (scriptedPeer) =>
-      scriptedPeer.sendIdentity(createFakePublicKey('c')),
-    );
     this.#scriptedPeer = new ScriptedPeer(network, 'c', (scriptedPeer) => scriptedPeer.sendIdentity());
     this.#scriptedPeer.join(relay);
     this.#scriptedPeer.onOtherFrame = (lane, frame) => {
@@ -126,24 +127,17 @@ export class MaliciousForwarder {
     this.#scriptedPeer.sendLinkMessages({ type: 'hello', wanted: true });
   }
 
-  passSignal(to: string, generation: number, data: unknown): void {
-    this.#passed += 1;
-    const id = `forged ${this.#passed}`;
-    const message = { kind: 'pass', id, from: 'b', to, hops: 1, generation, data } as const;
-    this.#scriptedPeer.send('control', encodeForwardingMessage(message));
-  }
-
   requestOfferAsB(page: string): void {
-    this.passSignal(page, 0, { kind: 'request-offer', session: 'scriptedPeer', initiatorSession: null });
+    this.#passed += 1;
+    const request = { kind: 'request-offer', session: 'scriptedPeer', initiatorSession: null };
+    const forged = createForwardedSignal({ from: 'b', to: page, number: this.#passed }, request, 'c');
+    this.#scriptedPeer.send('control', encodeForwardingMessage(forged));
   }
 
   #takeRelayed(page: string, message: ForwardingMessage): void {
     if (message.kind === 'find' && message.to === 'b')
       this.#scriptedPeer.send('control', encodeForwardingMessage({ kind: 'found', id: message.id, to: 'b' }));
-    if (message.kind !== 'pass' || message.to !== 'b') return;
-    const { generation, data } = message;
-    if (Reflect.get(Object(data), 'kind') === 'probe') this.requestOfferAsB(page);
-    this.#asB.answer(generation, data, (answer) => this.passSignal(page, generation, answer));
+    if (message.kind === 'pass' && message.to === 'b') this.requestOfferAsB(page);
   }
 }
 

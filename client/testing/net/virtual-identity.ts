@@ -1,7 +1,8 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { nextInt, seedRandom } from '@quorate/shared/core';
-import type { Ticket } from '@quorate/shared/wire';
+import { encodeValue, type Ticket } from '@quorate/shared/wire';
 import type { MeshIdentityProvider } from '../../src/net/mesh/identity.js';
+import { encodeSignalStatement, type ForwardedSignal } from '../../src/net/signaling/forwarding-messages.js';
 
 const KEY_BYTES = 32;
 
@@ -54,4 +55,16 @@ export function createFakeIdentityProvider(
       soon(() => done(expected.every((byte, index) => byte === signature[index])));
     },
   };
+}
+
+/** Creates a signal on its second hop. It is a forgery unless `signer` is its origin. */
+export function createForwardedSignal(
+  fields: Pick<ForwardedSignal, 'from' | 'to' | 'number'>,
+  data: unknown,
+  signer = fields.from,
+): ForwardedSignal {
+  const signal = { ...fields, session: 'test', body: encodeValue([9, data]) };
+  const signature = createFakeSignature(createFakePublicKey(signer), encodeSignalStatement('room', signal));
+  const credentials = { publicKey: createFakePublicKey(fields.from), ticket: createFakeTicket(fields.from) };
+  return { kind: 'pass', hops: 1, ...signal, ...credentials, signature };
 }

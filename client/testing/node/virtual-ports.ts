@@ -1,3 +1,6 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { deriveNodeId, encodeTicket } from '@quorate/shared/wire';
+import type { NodeAdmission } from '../../src/node/worker/messages.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { equalBytes } from '@quorate/shared/core';
 import type { Scheduler } from '../../src/net/index.js';
@@ -35,4 +38,13 @@ export function createFakeSignatureScheme(scheduler: Pick<Scheduler, 'soon'>): A
     verify: (publicKey, bytes, signature, done) =>
       scheduler.soon(() => done(equalBytes(createFakeSignature(publicKey, bytes), signature))),
   };
+}
+
+/** Admits a node to a test room. The ticket is valid only if `issuer` is the room's host. */
+export function createNodeAdmission({ publicKey }: StoredKeys, issuer = 'host'): NodeAdmission {
+  const room = { code: 'maple-otter-42', host: deriveNodeId(createFakeKeyPair('host').publicKey) };
+  const key = createFakeKeyPair(issuer).publicKey;
+  const ticket = { nodeId: deriveNodeId(publicKey), name: 'ada', watch: false, admittedMs: 1, epoch: 0 };
+  const signature = bytesToHex(createFakeSignature(key, encodeTicket(room, ticket)));
+  return { ...room, issuers: [room.host], ticket: { ...ticket, issuer: bytesToHex(key), signature } };
 }

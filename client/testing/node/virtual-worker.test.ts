@@ -9,7 +9,7 @@ import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from '../../s
 import type { RunConfig } from '../../src/node/worker/messages.js';
 import { VirtualClock } from '../net/virtual-network.js';
 import { VirtualDisks } from './virtual-disks.js';
-import { createFakeKeyPair } from './virtual-ports.js';
+import { createNodeAdmission, createFakeKeyPair } from './virtual-ports.js';
 import { startVirtualWorker } from './virtual-worker.js';
 
 const transitMs = 2;
@@ -43,8 +43,8 @@ class TestCluster {
       faults: [],
       breakpoints: [],
     };
-    for (const handle of this.handles.values()) {
-      for (const { publicKey } of keys) handle.settings.addPublicKey(deriveNodeId(publicKey), publicKey);
+    for (const [index, handle] of [...this.handles.values()].entries()) {
+      handle.settings.setAdmission(createNodeAdmission(keys[index] ?? expect.fail()));
       handle.settings.joinRun(run);
     }
     for (const node of nodes) this.#link(node, true);

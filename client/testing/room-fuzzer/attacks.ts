@@ -1,7 +1,9 @@
 import { nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
-import type { RoomDocumentVersion, TabRecord } from '../../src/room/index.js';
+import type { RoomDocumentVersion } from '../../src/room/index.js';
+import { createTabRecord } from '../room/fixtures.js';
+import { ForgingRelay, imitateRecord } from '../simulated-room/forging-relay.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 /** The tab name that a forged room document assigns. If any tab shows it, the forgery was accepted. */
@@ -12,14 +14,9 @@ export const uncheckedRenameTabName = 'commandReply';
  * The value of the `browser` field in a forged tab record, by which the invariant checks recognise the
  * forgery.
  */
-const forgedBrowser = 'forged';
-/**
- * Marks a forged tab record whose sender every open tab knows to be removed from the room. It is stored in
- * the record's `browser` field.
- */
-export const removedSenderForgeryMarker = 'outlawed';
-/** A timestamp later than any that a real clock produces. */
-const futureStamp = 2 ** 47;
+export const forgedBrowser = 'forged';
+/** The relay of each page that has attacked. It records broadcasts from then on. */
+const relays = new WeakMap<VirtualTab['room'], ForgingRelay>();
 
 type RemoteCommand = Extract<ControlMessage, { type: 'command' }>['command'];
 
@@ -50,38 +47,27 @@ export function sendUnauthorisedMessage(
 }
 
 /**
- * Sends a forged record which claims that `victim` has left, to every peer except the victim. Tab records
- * are unsigned, so the victim has to correct it.
+ * Relays a forged record which claims that `victim` has left, under the gossip id of the victim's next
+ * broadcast. It also replays an earlier broadcast and an earlier record.
  */
-export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[], victim: string): void {
-  const isRemoved = tabs.every(
-    ({ isOpen, version }) => !isOpen || version?.document.removed.includes(tab.id) === true,
+export function relayForgeries(tab: VirtualTab, victim: VirtualTab, random: RandomState): void {
+  const relay = relays.get(tab.room) ?? new ForgingRelay(tab);
+  relays.set(tab.room, relay);
+  if (relay.gossiped.length > 0) relay.gossip(pickRandom(random, relay.gossiped));
+  if (relay.synced.length > 0) relay.sync(pickRandom(random, relay.synced));
+  if (victim === tab) return;
+  const change = { left: true, browser: forgedBrowser, stamp: 2 ** 47 };
+  const record = victim.isOpen ? imitateRecord(victim, change) : createTabRecord(victim.id, change);
+  const { originIncarnation = 1, sequence = 0 } =
+    relay.gossiped.findLast(({ origin }) => origin === victim.id) ?? {};
+  const forged = relay.sign(
+    victim.id,
+    { type: 'tab', tab: record },
+    { originIncarnation, sequence: sequence + 1 },
   );
-  const record: TabRecord = {
-    id: victim,
-    publicKey: null,
-    name: 'nobody',
-    joinedMs: 1,
-    stamp: futureStamp + Math.floor(tab.room.page.scheduler.now()),
-    watching: false,
-    hidden: true,
-    left: true,
-    nodeState: 'idle',
-    browser: isRemoved ? removedSenderForgeryMarker : forgedBrowser,
-    answered: 0,
-    projectorReplay: null,
-    projectorOverlay: null,
-    projectorPanel: null,
-    links: [],
-  };
-  const forgedMessage = encodeControlMessage({
-    type: 'sync',
-    document: null,
-    tabs: [record],
-    wantsReply: false,
-  });
-  for (const peer of tab.mesh.links().keys())
-    if (peer !== victim) tab.mesh.send(peer, 'control', forgedMessage);
+  relay.gossip(forged);
+  relay.sync(forged);
+  relay.send({ type: 'tab', tab: record });
 }
 
 /** Builds the next document version with changed names, reusing the current version's signatures. */

@@ -3,7 +3,7 @@ import type { RoomDocumentVersion } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { ActionHistory } from './action-history.js';
-import { forgedDocumentTabName, removedSenderForgeryMarker, uncheckedRenameTabName } from './attacks.js';
+import { forgedDocumentTabName, forgedBrowser, uncheckedRenameTabName } from './attacks.js';
 
 /** Maximum time between a crash command and the crash that it causes. */
 const crashWithinMs = 60_000;
@@ -81,8 +81,8 @@ export class RoomInvariantChecker {
     if (tab.hasDuplicateNode)
       return { invariant: 'unique-nodes', reason: `a superseded page of ${name} is still running its node` };
     const { tabs } = room.info();
-    if (tabs.some(({ browser }) => browser === removedSenderForgeryMarker))
-      return { invariant: 'rights', reason: `${name} accepted a tab record from a removed tab` };
+    if (tabs.some(({ browser }) => browser === forgedBrowser))
+      return { invariant: 'rights', reason: `${name} accepted a forged tab record` };
     const ids = tabs.map((each) => each.id);
     if (new Set(ids).size < ids.length)
       return { invariant: 'unique-nodes', reason: `${name} lists a node twice` };

@@ -4,7 +4,7 @@ import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '
 import { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { ActionHistory } from './action-history.js';
-import { sendForgedTabRecord, sendUnauthorisedMessage } from './attacks.js';
+import { relayForgeries, sendUnauthorisedMessage } from './attacks.js';
 import { findLostRename, findVerifiablePuts } from './durability-checks.js';
 import { findUnconvergedState, RoomInvariantChecker, type RoomViolation } from './invariants.js';
 import { RoomNemesis } from './nemesis.js';
@@ -177,8 +177,8 @@ export class RoomFuzzer {
   }
 
   #forgeTabRecord(tab: VirtualTab, victim = pickRandom(this.#random, this.sim.tabs)): void {
-    sendForgedTabRecord(tab, this.sim.tabs, victim.id);
-    this.#logEvent(`${tab.name} forges a record saying that another tab has left`);
+    relayForgeries(tab, victim, this.#random);
+    this.#logEvent(`${tab.name} relays forged and replayed broadcasts`);
   }
 
   /**

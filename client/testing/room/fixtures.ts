@@ -12,8 +12,15 @@ import {
   signNextDocumentVersion,
 } from '../../src/room/document/signed.js';
 import type { TabRecord } from '../../src/room/tabs/roster.js';
+import {
+  encodeBroadcastStatement,
+  type SignedBroadcast,
+  toGossip,
+} from '../../src/room/tabs/signed-broadcast.js';
+import { encodeBroadcast } from '../../src/room/control-plane/broadcast-codec.js';
+import type { ControlMessage, RoomBroadcast } from '../../src/room/control-plane/messages.js';
 import type { DoneCallback } from '../../src/room/tools/done.js';
-import { createFakeSignature } from '../net/virtual-identity.js';
+import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
 
 /*
  * Test fixtures for a room and its signers. A signature is just a hash of the key and the bytes, so signing
@@ -72,11 +79,9 @@ export function runSigningSynchronously(
 export function createTabRecord(id: NodeId, overrides: Partial<TabRecord> = {}): TabRecord {
   return {
     id,
-    publicKey: null,
-    name: 'ada',
-    joinedMs: 1,
+    publicKey: createFakePublicKey(id),
+    ticket: createFakeTicket(id),
     stamp: 1,
-    watching: false,
     hidden: false,
     left: false,
     nodeState: 'idle',
@@ -97,4 +102,23 @@ export function outcomeOf(work: (done: DoneCallback) => void): string {
     outcome = error?.code ?? 'ok';
   });
   return outcome;
+}
+
+/** Signs a broadcast in the name of `origin`. It is a forgery unless `key` belongs to that tab. */
+export function signBroadcast(
+  room: string,
+  key: Uint8Array,
+  message: RoomBroadcast,
+  fields: Pick<SignedBroadcast, 'origin'> & Partial<SignedBroadcast>,
+): SignedBroadcast {
+  const stamp = message.type === 'tab' ? message.tab.stamp : 2 ** 47;
+  const broadcast = { originIncarnation: 1, sequence: 1, stamp, body: encodeBroadcast(message), ...fields };
+  return { ...broadcast, signature: createFakeSignature(key, encodeBroadcastStatement(room, broadcast)) };
+}
+
+export function createGossipMessage(signed: SignedBroadcast): ControlMessage {
+  return {
+    type: 'overlay',
+    message: { type: 'gossip', message: toGossip(signed), round: 1, isRepair: false },
+  };
 }

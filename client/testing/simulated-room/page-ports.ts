@@ -57,6 +57,8 @@ export type SimulatedInfrastructure = {
 export class VirtualPagePorts {
   readonly scheduler: SimulatedPageScheduler;
   readonly admission: Admission;
+  /** The page's signature operations so far, excluding those of its node worker. */
+  readonly signatureCounts = { signed: 0, verified: 0 };
   readonly #infrastructure: SimulatedInfrastructure;
   readonly #keys: StoredKeys;
   readonly #id: NodeId;
@@ -69,7 +71,7 @@ export class VirtualPagePorts {
     rng: RandomState,
     credentials: Credentials,
   ) {
-    this.admission = new Admission(credentials, createFakeSignatureScheme(scheduler).verify);
+    this.admission = new Admission(credentials, this.#verify);
     this.scheduler = scheduler;
     this.#infrastructure = infrastructure;
     this.#keys = keys;
@@ -82,7 +84,10 @@ export class VirtualPagePorts {
     return {
       node: this.#id,
       publicKey,
-      sign: (bytes, done) => this.#afterRandomDelay(() => done(createFakeSignature(publicKey, bytes))),
+      sign: (bytes, done) => {
+        this.signatureCounts.signed += 1;
+        this.#afterRandomDelay(() => done(createFakeSignature(publicKey, bytes)));
+      },
     };
   }
 
@@ -92,7 +97,7 @@ export class VirtualPagePorts {
     options: Pick<RelayMeshOptions, 'packets' | 'timing'>,
   ): SingleTransportMesh {
     const { scheduler } = this;
-    const identity = this.#createIdentity();
+    const identity = this.createIdentity();
     const newKeyShare: RelayMeshOptions['newKeyShare'] = (done) => {
       const publicKey = identity.randomBytes(32);
       const combine = (other: Uint8Array) => other.map((byte, i) => byte ^ (publicKey[i] ?? 0));
@@ -108,7 +113,7 @@ export class VirtualPagePorts {
     });
   }
 
-  #createIdentity(): MeshIdentityProvider {
+  createIdentity(): MeshIdentityProvider {
     const signatures = createFakeSignatureScheme(this.scheduler);
     return {
       room: this.#infrastructure.code,
@@ -116,8 +121,11 @@ export class VirtualPagePorts {
       admission: this.admission,
       nodeIdOf: deriveNodeId,
       randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#rng, 0, 255)),
-      sign: (bytes, done) => signatures.sign(this.#keys, bytes, done),
-      verify: signatures.verify,
+      sign: (bytes, done) => {
+        this.signatureCounts.signed += 1;
+        signatures.sign(this.#keys, bytes, done);
+      },
+      verify: this.#verify,
     };
   }
 
@@ -130,7 +138,7 @@ export class VirtualPagePorts {
       webrtc,
       hasRelay: () => true,
       scheduler,
-      identity: this.#createIdentity(),
+      identity: this.createIdentity(),
     });
     const onPacket: typeof port.onPacket = (handler) => port.onPacket(scheduler.guard(handler));
     mesh.addRelay(this.createRelayMesh(page, { packets: { ...port, onPacket } }));
@@ -140,7 +148,7 @@ export class VirtualPagePorts {
   #createWebRtcMesh(page: EventTarget, connections: VirtualConnection[]): SingleTransportMesh {
     const { scheduler } = this;
     const { network, relay } = this.#infrastructure;
-    const identity = this.#createIdentity();
+    const identity = this.createIdentity();
     const port = relay.join(this.#id);
     return createMesh({
       signal: {
@@ -177,9 +185,7 @@ export class VirtualPagePorts {
       random: () => this.#random(),
       ...visibility,
       verify: (key, bytes, signature, done) =>
-        this.#afterRandomDelay(() =>
-          createFakeSignatureScheme(scheduler).verify(key, bytes, signature, done),
-        ),
+        this.#afterRandomDelay(() => this.#verify(key, bytes, signature, done)),
     };
   }
 
@@ -199,6 +205,11 @@ export class VirtualPagePorts {
       random: () => this.#random(),
     });
   }
+
+  readonly #verify: PageEnvironment['verify'] = (...check) => {
+    this.signatureCounts.verified += 1;
+    createFakeSignatureScheme(this.scheduler).verify(...check);
+  };
 
   /** Runs a callback after a short random delay, to simulate work on another browser thread. */
   #afterRandomDelay(run: () => void): void {

@@ -24,7 +24,7 @@ import {
   type RoomDocumentVersion,
   type Signer,
   signFirstDocumentVersion,
-  type TabRecord,
+  type StoredTab,
 } from '../../src/room/index.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';
@@ -61,6 +61,7 @@ export type SimulationEnvironment = SimulatedInfrastructure & {
 /** The objects that exist only while a tab's page is open. */
 type OpenPage = {
   readonly scheduler: SimulatedPageScheduler;
+  readonly ports: VirtualPagePorts;
   readonly events: EventTarget;
   readonly connections: readonly VirtualConnection[];
   readonly mesh: Mesh;
@@ -101,7 +102,7 @@ export class VirtualTab {
   /** The newest room document version in this tab's storage. */
   #version: RoomDocumentVersion | null = null;
   #activeVersion: RoomDocumentVersion | null = null;
-  #tabs: readonly TabRecord[] = [];
+  #tabs: readonly StoredTab[] = [];
   #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups' | 'holders'> = noSecrets;
   #credentials: Credentials | null = null;
   #cancelApplication = (): void => undefined;
@@ -152,6 +153,10 @@ export class VirtualTab {
 
   get mesh(): Mesh {
     return this.#open.mesh;
+  }
+
+  get signatureCounts(): VirtualPagePorts['signatureCounts'] {
+    return { ...this.#open.ports.signatureCounts };
   }
 
   get #open(): OpenPage {
@@ -251,7 +256,7 @@ export class VirtualTab {
     });
     const quorate = new Quorate();
     quorate.enableMonitoring(startMonitoring);
-    this.#page = { scheduler, events, connections, mesh, room, quorate, serverConnection };
+    this.#page = { scheduler, ports, events, connections, mesh, room, quorate, serverConnection };
     room.trace.setScope(this.tracedNodes);
     relay.disconnected.delete(this.id);
     server.connect(serverConnection);
@@ -400,7 +405,7 @@ export class VirtualTab {
     });
     return new Room({
       self: this.id,
-      name: this.name,
+      identity: ports.createIdentity(),
       code,
       signer: this.isWatching ? null : ports.createSigner(),
       browser: 'Chrome/laptop',

@@ -1,4 +1,4 @@
-import type { DiskOp, Index, NodeId } from '../core/index.js';
+import type { DiskOp, Index, InstanceName, NodeId } from '../core/index.js';
 
 /** A disk operation with its value already encoded. Disks store bytes and know nothing about protocols. */
 export type EncodedDiskOp =
@@ -88,8 +88,19 @@ export interface Clock {
  * substitutes an implementation that does no real cryptography.
  */
 export interface Crypto {
-  sign(bytes: Uint8Array, done: (signature: Uint8Array) => void): void;
-  verify(signer: NodeId, bytes: Uint8Array, signature: Uint8Array, done: (valid: boolean) => void): void;
-  /** Returns a node's public key, or undefined if it is unknown. Absent in implementations without keys. */
-  publicKey?(node: NodeId): Uint8Array | undefined;
+  /** `instance` names the signing process, by default the server. A client's signature may need other credentials. */
+  sign(bytes: Uint8Array, done: (signature: Uint8Array) => void, instance?: InstanceName): void;
+  /** Every node must reach the same verdict, or a statement that one accepts could block the others. */
+  verify(
+    signer: NodeId,
+    bytes: Uint8Array,
+    signature: Uint8Array,
+    done: (valid: boolean) => void,
+    instance?: InstanceName,
+  ): void;
+  /** Returns the signer's key and the bare signature for a verified signature. Absent in implementations without keys. */
+  unpack?(
+    signer: NodeId,
+    signature: Uint8Array,
+  ): { publicKey: Uint8Array | undefined; signature: Uint8Array };
 }

@@ -167,7 +167,8 @@ export class BrowserConnection implements RoomConnection {
   }
 
   async #leaveRoom(): Promise<void> {
-    this.#room?.leave();
+    const room = this.#room;
+    if (room !== null) await new Promise<void>((done) => room.leave(done));
     await this.#signaling.leave();
   }
 

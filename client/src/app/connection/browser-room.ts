@@ -54,7 +54,7 @@ function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeLis
 
 /** Creates a `Room` that uses the browser's WebRTC, cryptography and Web Workers, starting from stored state. */
 export function createBrowserRoom(
-  { nodeId: self, identity, code, name, claim }: LocalMember,
+  { nodeId: self, identity, code, claim }: LocalMember,
   { version, tabs, byzantine, answers, groups, holders }: StoredRoom,
   signaling: SignalingClient,
   options: Pick<RoomOptions, 'admission' | 'hostKey' | 'maxFullMeshSize' | 'save' | 'onOver'>,
@@ -65,7 +65,7 @@ export function createBrowserRoom(
   return new Room({
     ...options,
     self,
-    name,
+    identity: meshIdentity,
     code,
     browser: describeBrowser(navigator.userAgent),
     isExtra: isExtraTab(),

@@ -18,7 +18,7 @@ import {
   StoredGroupsSchema,
   StoredHoldersSchema,
   StoredPollAnswersSchema,
-  TabRecordSchema,
+  StoredTabSchema,
   verifyDocumentSignatures,
 } from '../../room/index.js';
 
@@ -91,7 +91,7 @@ export class RoomStorage {
     const stored = await this.#database.use((database) => database.get('rooms', [room, node]));
     if (stored === undefined) return emptyStoredRoom;
     const version = parseStoredVersion(stored, room);
-    const tabs = v.safeParse(v.array(TabRecordSchema), stored.tabs);
+    const tabs = v.safeParse(v.array(StoredTabSchema), stored.tabs);
     const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
     const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
     const groups = v.safeParse(StoredGroupsSchema, stored.groups);

@@ -17,7 +17,7 @@ export const MAX_SIGNED_HANDSHAKE_BYTES = 512;
 const bytes: v.GenericSchema<Uint8Array> = v.instance(Uint8Array);
 const bytesOf = (length: number) => v.pipe(bytes, v.length(length));
 /** A ticket without its node id. The receiver fills in the authenticated id, so a stolen ticket fails to verify. */
-const LinkTicketSchema = v.omit(TicketSchema, ['nodeId']);
+export const LinkTicketSchema = v.omit(TicketSchema, ['nodeId']);
 const tokenSchema = v.pipe(v.number(), v.safeInteger());
 
 /**

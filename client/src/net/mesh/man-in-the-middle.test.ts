@@ -137,7 +137,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     clock.run();
     attacker.requestOfferAsB('a');
     clock.run();
-    expect(a.log).toEqual(['up c', 'auth-failed b identity-mismatch by c']);
+    expect(a.log).toEqual(['up c', 'violation c malformed']);
     const sent = relay.sent.length;
     a.mesh.want('b', 'test');
     clock.advance(6_000);
@@ -158,9 +158,9 @@ describe('the mesh under a man-in-the-middle attack', () => {
     relay.isDown = true;
     a.mesh.want('b', 'test');
     clock.run();
-    expect(a.log).toContain('auth-failed b identity-mismatch by c');
-    clock.advance(10_000);
-    expect(a.log.filter((line) => line.startsWith('auth-failed'))).toHaveLength(1);
+    expect(a.log).toContain('violation c malformed');
+    clock.advance(20_000);
+    expect(a.log.filter((line) => line.startsWith('auth-failed'))).toEqual([]);
     expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
     expect(d.log).toHaveLength(2);
   });

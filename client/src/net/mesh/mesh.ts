@@ -20,7 +20,6 @@ import type {
   SignalRoute,
   SingleTransportMesh,
 } from '../types.js';
-import { AttemptLimiter } from './attempt-limiter.js';
 import type { ConnectionFactory } from './connection.js';
 import type { MeshIdentityProvider } from './identity.js';
 import type { Link } from './link.js';
@@ -46,6 +45,8 @@ const SESSION_BYTES = 12;
  */
 const REFUSAL_LIMIT_PER_PEER = { burst: 1, perSecond: 1 } as const;
 const REFUSAL_LIMIT_TOTAL = { burst: 32, perSecond: 32 } as const;
+/** The rate limit on one peer's connection attempts. A correct peer backs off, so it never reaches the limit. */
+const ATTEMPT_LIMIT_PER_PEER = { burst: 32, perSecond: 1 } as const;
 const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignalingMessage['kind']>([
   'offer',
   'request-offer',
@@ -115,15 +116,11 @@ class PeerMesh implements SingleTransportMesh {
           this.#forwarder.send(to, generation, data, startsAttempt(data));
         else signal.send(to, generation, data);
       },
-      attemptLimiter: new AttemptLimiter(),
+      attempts: new KeyedTokenBuckets(ATTEMPT_LIMIT_PER_PEER),
       writer: new MessageWriter(),
       events: {
         ...this.#events,
         onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
-        onAuthFailed: (peer, problem, route) => {
-          if (route.by === 'tab') this.#forwarder.avoid(peer, route.tab);
-          this.#events.onAuthFailed(peer, problem, route);
-        },
       },
     };
     this.#refuse = (to) => signal.send(to, 0, invalidSignalReply);
@@ -220,12 +217,13 @@ class PeerMesh implements SingleTransportMesh {
     return new SignalForwarder({
       self,
       session,
+      identity: this.#context.identity,
+      onViolation: (neighbour, violation) => this.handleViolation(neighbour, violation),
       now: () => this.#context.scheduler.now(),
       neighbours: () => this.#neighbours(),
       send: (neighbour, frame) => this.#link(neighbour)?.send('control', frame),
       onSignal: (from, generation, data, tab) => {
-        // Any forwarding tab could have forged the signal, so ignore it while the direct link to the peer is
-        // responsive.
+        // A forwarder may have kept the signal from an earlier page load, so it must not end a working link.
         if (this.#link(from)?.isResponsive !== true)
           this.#onSignal(from, generation, data, { by: 'tab', tab });
       },

@@ -129,9 +129,8 @@ export class PeerConnector {
     const forInitiator = signal.kind === 'request-offer' || signal.kind === 'answer';
     if (signal.kind !== 'candidate' && forInitiator !== this.#initiator) return false;
     const mayOpen = signal.kind === 'offer' || signal.kind === 'request-offer';
-    const { attemptLimiter, scheduler } = this.#context;
-    if (mayOpen && !attemptLimiter.tryConsume(this.peer, route, this.#owners.size > 0, scheduler.now()))
-      return true;
+    const { attempts, scheduler } = this.#context;
+    if (mayOpen && !attempts.tryConsume(`${route.by} ${this.peer}`, scheduler.now())) return true;
     if (!this.#observeSession(signal.session)) return true;
     switch (signal.kind) {
       case 'offer':

@@ -1,7 +1,7 @@
 import type { MessageWriter } from '../framing/index.js';
 import type { MeshSignalingMessage } from '../signaling/signals.js';
 import type { MeshListener, Scheduler } from '../types.js';
-import type { AttemptLimiter } from './attempt-limiter.js';
+import type { KeyedTokenBuckets } from '@quorate/shared/core';
 import type { ConnectionFactory } from './connection.js';
 import type { MeshIdentityProvider } from './identity.js';
 
@@ -40,7 +40,7 @@ export type PeerConnectorDependencies = {
     signal: MeshSignalingMessage,
     viaPeers: boolean,
   ) => void;
-  readonly attemptLimiter: AttemptLimiter;
+  readonly attempts: KeyedTokenBuckets;
   readonly writer: MessageWriter;
   readonly events: Required<MeshListener>;
 };

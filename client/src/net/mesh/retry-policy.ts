@@ -79,7 +79,7 @@ export class RetryPolicy {
   }
 
   recordPeerReload(): void {
-    // A forwarder can forge a reload, so do not reset the backoff soon after an authentication failure.
+    // The server can forge a reload, so do not reset the backoff soon after an authentication failure.
     if (this.#now() - this.#authFailedAtMs >= MAX_BACKOFF_MS) this.#failures = 0;
   }
 

@@ -1,16 +1,14 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import { evictOldest } from '@quorate/shared/core';
-import { decodeValue, encodeValue, signalingLimits, WireError } from '@quorate/shared/wire';
-import * as v from 'valibot';
+import { encodeValue, signalingLimits } from '@quorate/shared/wire';
 import type { ConnectionFactory } from '../mesh/connection.js';
 import { createMesh, type MeshOptions } from '../mesh/mesh.js';
+import { decodeSignal } from '../signaling/signals.js';
 import type { SignalingTransport, SingleTransportMesh } from '../types.js';
 import { SIGNALING_PACKET_TYPE } from './packets.js';
 import type { EphemeralKeyPairFactory, RelayPacketTransport, SignalKeyDirectory } from './ports.js';
 import { RelayConnection } from './relay-connection.js';
 import { SignalCipher } from './signal-cipher.js';
-
-const SignalSchema = v.strictTuple([v.number(), v.unknown()]);
 
 const plaintextSignals: Pick<SignalCipher, 'seal' | 'open'> = {
   seal: (_to, signal, done) => done(signal),
@@ -91,7 +89,7 @@ function createSignalingTransport(
         if (packet[0] === SIGNALING_PACKET_TYPE)
           return cipher?.open(from, packet.subarray(1), (signal) => {
             onAuthentic?.();
-            handler(from, ...readSignal(signal));
+            handler(from, ...decodeSignal(signal));
           });
         connections.get(from)?.receive(packet, () => {
           unanswered.delete(from);
@@ -99,18 +97,4 @@ function createSignalingTransport(
         });
       }),
   };
-}
-
-/**
- * Decodes a signal. An undecodable one becomes an empty signal, which the mesh rejects like any
- * other invalid one.
- */
-function readSignal(signal: Uint8Array): [generation: number, data: unknown] {
-  try {
-    const value = decodeValue(signal);
-    return v.is(SignalSchema, value) ? value : [0, null];
-  } catch (error) {
-    if (error instanceof WireError) return [0, null];
-    throw error;
-  }
 }

@@ -3,6 +3,7 @@ import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { PeerProtocolViolation } from '../framing/index.js';
+import { LinkTicketSchema } from '../mesh/link-messages.js';
 
 /*
  * The mesh's own messages on the control lane, which let two unlinked tabs signal through other tabs. Each
@@ -22,18 +23,18 @@ export const MAX_FORWARDING_FRAME_BYTES = 40 * 1024;
 export const MAX_FORWARDING_HOPS = 8;
 
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-/** A message id: the originating page's session id plus a counter. */
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(96));
 /** The number of links that the message crossed before the current one. */
 const hops = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_FORWARDING_HOPS - 1));
-const route = { id, from: node, to: node, hops };
+const route = { from: node, to: node, hops };
+const bytes = v.instance(Uint8Array);
 
 const schema = v.variant('kind', [
   /**
    * A route request, which is flooded through the mesh to find a path to the tab `to`. Each tab remembers
    * which neighbour sent it, so that the reply can travel back.
    */
-  v.object({ kind: v.literal('find'), ...route }),
+  v.object({ kind: v.literal('find'), id, ...route }),
   /**
    * A route reply, which reports that a route to the tab `to` exists. It travels back along the path of the
    * route request (`find`) with the same id.
@@ -41,9 +42,18 @@ const schema = v.variant('kind', [
   v.object({ kind: v.literal('found'), id, to: node }),
   /**
    * A signaling message that is forwarded along a discovered route. Only the destination tab `to` interprets
-   * `data`.
+   * `body`. `number` counts the signals of the page load `session`.
    */
-  v.object({ kind: v.literal('pass'), ...route, generation: CounterSchema, data: v.unknown() }),
+  v.object({
+    kind: v.literal('pass'),
+    ...route,
+    session: id,
+    number: CounterSchema,
+    body: bytes,
+    publicKey: v.pipe(bytes, v.length(32)),
+    ticket: LinkTicketSchema,
+    signature: v.pipe(bytes, v.length(64)),
+  }),
   /**
    * A route error. It returns to `from` along the reverse path and reports that there is no longer a route to
    * `to`.
@@ -52,6 +62,15 @@ const schema = v.variant('kind', [
 ]);
 
 export type ForwardingMessage = v.InferOutput<typeof schema>;
+export type ForwardedSignal = Extract<ForwardingMessage, { kind: 'pass' }>;
+
+/** Returns the bytes that the origin of a forwarded signal signs. */
+export function encodeSignalStatement(
+  room: string,
+  { from, to, session, number, body }: Pick<ForwardedSignal, 'from' | 'to' | 'session' | 'number' | 'body'>,
+): Uint8Array {
+  return encodeValue(['quorate signal 1', room, from, to, session, number, body]);
+}
 
 export function isForwardingFrame(frame: Uint8Array): boolean {
   // A frame that starts with this byte twice is a path marker (see paths/transport-switch.ts).

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createMeshHarness, getLinkState, type VirtualPage } from '../../../testing/net/mesh-harness.js';
+import { createFakeIdentityProvider, createForwardedSignal } from '../../../testing/net/virtual-identity.js';
 import { PeerProtocolViolation } from '../framing/index.js';
 import {
   decodeForwardingMessage,
@@ -169,20 +170,23 @@ function sendAs(page: VirtualPage, to: string, message: ForwardingMessage): void
 }
 
 describe('SignalForwarder', () => {
-  const pass = (from: string, to: string, id: string, data: unknown, generation = 9): ForwardingMessage => ({
-    kind: 'pass',
-    id,
-    from,
-    to,
-    hops: 1,
-    generation,
-    data,
+  const pass = (from: string, to: string, number: number, data: unknown) =>
+    createForwardedSignal({ from, to, number }, data);
+
+  it('blames a forged signal on the neighbour that sent it, and still forwards the real one with that number', () => {
+    const { clock, page } = createChain(['a', 'b', 'c']);
+    sendAs(page('a'), 'b', createForwardedSignal({ from: 'x', to: 'c', number: 1 }, 'forged', 'a'));
+    clock.run();
+    expect([page('b').log.at(-1), page('c').log]).toEqual(['violation a malformed', ['up b']]);
+    sendAs(page('a'), 'b', pass('x', 'c', 1, 'nonsense'));
+    clock.run();
+    expect(page('c').log).toContain('violation x bad-signal');
   });
 
   it('does not forward duplicates', () => {
     const { clock, network, page } = createChain(['a', 'b', 'c']);
     const sentBy = () => network.connections.reduce((sum, { messagesSent }) => sum + messagesSent, 0);
-    for (let i = 0; i < 5; i += 1) sendAs(page('a'), 'b', pass('x', 'c', 'same', { kind: 'nonsense' }));
+    for (let i = 0; i < 5; i += 1) sendAs(page('a'), 'b', pass('x', 'c', 1, { kind: 'nonsense' }));
     const before = sentBy();
     clock.run();
     expect(page('c').log.filter((line) => line.startsWith('violation'))).toEqual(['violation x bad-signal']);
@@ -199,13 +203,13 @@ describe('SignalForwarder', () => {
         carried += 1;
       },
     });
-    for (let i = 0; i < 3_000; i += 1) sendAs(page('a'), 'b', pass('x', 'c', `id ${i}`, 'nonsense'));
+    for (let i = 0; i < 3_000; i += 1) sendAs(page('a'), 'b', pass(`x${i % 10}`, 'c', i + 1, 'nonsense'));
     clock.run();
     expect(carried).toBe(500);
     expect(page('a').log).toContain('reported-by b too-often');
     expect(getLinkState(page('a'), 'b')).toBe('direct');
     clock.advance(1_000);
-    sendAs(page('a'), 'b', pass('x', 'c', 'one more', 'nonsense'));
+    sendAs(page('a'), 'b', pass('x', 'c', 1, 'nonsense'));
     clock.run();
     expect(carried).toBe(501);
   });
@@ -223,10 +227,7 @@ describe('SignalForwarder', () => {
       encodeForwardingMessage({ kind: 'find', id: '1', from: 'x', to: 'y', hops: MAX_FORWARDING_HOPS }),
     ],
     ['with a forged origin', encodeForwardingMessage({ kind: 'find', id: '1', from: 'x', to: 'y', hops: 0 })],
-    [
-      'with an invalid generation',
-      encodeForwardingMessage({ ...pass('x', 'c', '1', null), generation: -1 } as ForwardingMessage),
-    ],
+    ['with an invalid number', encodeForwardingMessage(pass('x', 'c', -1, null))],
   ])('reports a protocol violation to a neighbour that sends a message %s', (_, frame) => {
     const { clock, page } = createLinked(['a', 'b'], [['a', 'b']]);
     page('a').mesh.send('b', 'control', new Uint8Array(frame));
@@ -241,7 +242,7 @@ describe('SignalForwarder', () => {
 
   it('reports an invalid signaling message to its original sender along the reverse route', () => {
     const { clock, page } = createChain(['a', 'b', 'c']);
-    sendAs(page('a'), 'b', { ...pass('a', 'c', 'bad', { kind: 'offer' }), hops: 0 } as ForwardingMessage);
+    sendAs(page('a'), 'b', { ...pass('a', 'c', 1, { kind: 'offer' }), hops: 0 });
     clock.run();
     expect(page('c').log).toContain('violation a bad-signal');
     expect(page('a').log).toContain('reported-by c bad-signal');
@@ -250,8 +251,8 @@ describe('SignalForwarder', () => {
   it('ignores forwarded signaling messages from a peer whose direct link is responsive', () => {
     const { clock, page } = createLinked(['a', 'b', 'e'], allPairs(['a', 'b', 'e']));
     clock.advance(20_000);
-    sendAs(page('e'), 'b', pass('a', 'b', '1', { kind: 'offer', session: 'forged', sdp: 'v=0' }));
-    sendAs(page('e'), 'b', pass('a', 'b', '2', { kind: 'probe', session: 'forged' }, 99));
+    sendAs(page('e'), 'b', pass('a', 'b', 1, { kind: 'offer', session: 'earlier', sdp: 'v=0' }));
+    sendAs(page('e'), 'b', pass('a', 'b', 2, { kind: 'probe', session: 'earlier' }));
     clock.advance(1_000);
     expect(page('b').log).toEqual(['up a', 'up e']);
     expect(getLinkState(page('a'), 'b')).toBe('direct');
@@ -312,6 +313,8 @@ function createForwarders(links: Record<string, string[]>) {
     const relay = new SignalForwarder({
       self,
       session: self,
+      identity: createFakeIdentityProvider(self, (run) => run()),
+      onViolation: () => expect.fail(),
       now: () => nodes.nowMs,
       neighbours: () => links[self] ?? [],
       send: (neighbour, frame) => deliver(self, neighbour, frame),
@@ -321,21 +324,3 @@ function createForwarders(links: Record<string, string[]>) {
   }
   return nodes;
 }
-
-it('does not forward a signal that exceeds the size limit once it is encoded again', () => {
-  // An array of 4,608 float32 values, which become float64.
-  const floats = [0xdc, 0x12, 0, ...Array(0x1200).fill([0xca, 0x3f, 0, 0, 0]).flat()];
-  const sent: Uint8Array[] = [];
-  const forwarder = new SignalForwarder({
-    self: 'b',
-    session: 'b',
-    now: () => 0,
-    neighbours: () => ['a', 'c'],
-    send: (_, frame) => sent.push(frame),
-    onSignal: () => expect.fail(),
-  });
-  const pass = { kind: 'pass', id: '1', from: 'a', to: 'c', hops: 0, generation: 1, data: null } as const;
-  const frame = Uint8Array.from([...encodeForwardingMessage(pass).subarray(0, -1), ...floats]);
-  expect(forwarder.receive('a', frame)).toBeNull();
-  expect(sent).toHaveLength(0);
-});

@@ -1,8 +1,16 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { encodeValue } from '@quorate/shared/wire';
+import { FairTaskQueue } from '../mesh/fair-task-queue.js';
+import type { MeshIdentityProvider } from '../mesh/identity.js';
+import { RelayVerifier } from './relay-verifier.js';
+import { decodeSignal } from './signals.js';
 import { evictOldest, KeyedTokenBuckets } from '@quorate/shared/core';
 import { PeerProtocolViolation } from '../framing/index.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,
+  encodeSignalStatement,
+  type ForwardedSignal,
   type ForwardingMessage,
   MAX_FORWARDING_FRAME_BYTES,
   MAX_FORWARDING_HOPS,
@@ -29,47 +37,60 @@ const FIND_TIMEOUT_MS = 4_000;
  * evicted first.
  */
 const MAX_SEEN_FINDS = 512;
-const MAX_SEEN_SIGNALS = 4_096;
+const FIND_ID_BYTES = 12;
+/** Rate limits on the signals of one origin that this tab verifies for one neighbour. */
+const ORIGIN_LIMITS = {
+  burst: 200,
+  perSecond: 10,
+  bytesBurst: 256 * 1024,
+  bytesPerSecond: 16 * 1024,
+} as const;
+/** Maximum number of origins whose signal numbers are remembered, and of numbers for each origin. */
+const MAX_TRACKED = 256;
 
 type Find = ForwardingMessage & { readonly kind: 'find' };
-type Pass = ForwardingMessage & { readonly kind: 'pass' };
 type WaitingSignal = { readonly generation: number; readonly data: unknown };
 type Search = { readonly sinceMs: number; readonly signals: WaitingSignal[] };
 
 export type SignalForwarderDependencies = {
   readonly self: string;
-  /** A random id for this page load. Message ids include it so that they stay unique across reloads. */
+  /** A random id for this page load. Signals are numbered separately for each. */
   readonly session: string;
+  readonly identity: MeshIdentityProvider;
   readonly now: () => number;
   /** Returns the peers whose links are up and responsive. */
   readonly neighbours: () => readonly string[];
   readonly send: (neighbour: string, frame: Uint8Array<ArrayBuffer>) => void;
-  /**
-   * Called with a signal for this tab that arrived through `neighbour`. `from` is not authenticated; any
-   * forwarding tab could have forged it.
-   */
+  readonly onViolation: (neighbour: string, violation: PeerProtocolViolation) => void;
+  /** Called with a signal that `from` has signed for this tab, and that arrived through `neighbour`. */
   readonly onSignal: (from: string, generation: number, data: unknown, neighbour: string) => void;
 };
 
 /**
  * Forwards signaling messages through other tabs, so that two tabs can connect without the server. Routes are
- * discovered by flooding a request, as in AODV. Delivery is best-effort, and a forwarding tab can drop or
- * forge messages (see this folder's README).
+ * discovered by flooding a request, as in AODV. Delivery is best-effort. Signals are signed, and every tab
+ * on the route verifies them.
  */
 export class SignalForwarder {
   readonly #context: SignalForwarderDependencies;
   readonly #routes = new RoutingTable();
   readonly #budgets = new KeyedTokenBuckets(FORWARDING_LIMITS);
   /** Each route request seen, with the neighbour that it came from (null if it originated here). */
-  readonly #finds = new Map<string, { readonly find: Find; readonly from: string | null }>();
-  readonly #forwardedIds = new Set<string>();
+  readonly #finds = new Map<string, { readonly from: string | null }>();
+  /** For each origin, the number of the latest signal from each of its page loads to each destination. */
+  readonly #latest = new Map<string, Map<string, number>>();
+  readonly #originBudgets = new KeyedTokenBuckets(ORIGIN_LIMITS);
+  /** Keeps signals in order while they are signed or verified. */
+  readonly #queue = new FairTaskQueue(FORWARDING_LIMITS.burst);
+  readonly #verifier: RelayVerifier;
   readonly #searches = new Map<string, Search>();
   /** Peers that have not replied since the last connection attempt started. */
   readonly #unanswered = new Set<string>();
-  #messageCount = 0;
+  #signalCount = 0;
 
   constructor(context: SignalForwarderDependencies) {
     this.#context = context;
+    this.#verifier = new RelayVerifier(context.identity, context.now);
   }
 
   /**
@@ -85,14 +106,6 @@ export class SignalForwarder {
     if (search !== undefined && now() - search.sinceMs < FIND_TIMEOUT_MS) {
       if (search.signals.length < MAX_PENDING_SIGNALS) search.signals.push({ generation, data });
     } else this.#find(to, { generation, data });
-  }
-
-  /**
-   * Drops the route through `neighbour` because it led to an impostor. The next signal uses another route if
-   * one is known.
-   */
-  avoid(to: string, neighbour: string): void {
-    this.#routes.drop(to, neighbour);
   }
 
   /**
@@ -134,17 +147,14 @@ export class SignalForwarder {
     return this.#routes.nextHop(to, this.#context.now(), (neighbour) => neighbours.includes(neighbour));
   }
 
-  #id(): string {
-    this.#messageCount += 1;
-    return `${this.#context.session}.${this.#messageCount}`;
-  }
-
   #find(to: string, signal: WaitingSignal): void {
     const { self, neighbours, now } = this.#context;
     this.#expireSearches();
     if (this.#searches.size >= MAX_PENDING_SEARCHES) return;
     this.#searches.set(to, { sinceMs: now(), signals: [signal] });
-    const find: Find = { kind: 'find', id: this.#id(), from: self, to, hops: 0 };
+    // A forwarder could use a predictable id first, so that the real request counted as a duplicate.
+    const id = bytesToHex(this.#context.identity.randomBytes(FIND_ID_BYTES));
+    const find: Find = { kind: 'find', id, from: self, to, hops: 0 };
     this.#remember(find, null);
     for (const neighbour of neighbours()) this.#send(neighbour, find);
   }
@@ -156,7 +166,7 @@ export class SignalForwarder {
   }
 
   #remember(find: Find, from: string | null): void {
-    this.#finds.set(find.id, { find, from });
+    this.#finds.set(`${find.id} ${find.to}`, { from });
     evictOldest(this.#finds, MAX_SEEN_FINDS);
   }
 
@@ -166,7 +176,7 @@ export class SignalForwarder {
     const { self, neighbours, now } = this.#context;
     const { id, from, to, hops } = find;
     if (from === self) return null;
-    const isNew = !this.#finds.has(id);
+    const isNew = !this.#finds.has(`${id} ${to}`);
     if (isNew) {
       this.#remember(find, neighbour);
       if (from !== neighbour) this.#routes.add(from, neighbour, now());
@@ -181,8 +191,8 @@ export class SignalForwarder {
   }
 
   #onFound(neighbour: string, id: string, to: string): void {
-    const request = this.#finds.get(id);
-    if (request === undefined || request.find.to !== to) return;
+    const request = this.#finds.get(`${id} ${to}`);
+    if (request === undefined) return;
     if (neighbour !== to) this.#routes.add(to, neighbour, this.#context.now());
     if (request.from !== null) this.#send(request.from, { kind: 'found', id, to });
     else this.#flushPending(to);
@@ -197,29 +207,69 @@ export class SignalForwarder {
     for (const signal of search.signals) this.#passSignal(next, to, signal);
   }
 
-  #passSignal(neighbour: string, to: string, signal: WaitingSignal): void {
-    const { self } = this.#context;
-    this.#send(neighbour, { kind: 'pass', id: this.#id(), from: self, to, hops: 0, ...signal });
+  #passSignal(neighbour: string, to: string, { generation, data }: WaitingSignal): void {
+    const { self, session, identity } = this.#context;
+    this.#signalCount += 1;
+    const signal = {
+      from: self,
+      to,
+      session,
+      number: this.#signalCount,
+      body: encodeValue([generation, data]),
+    };
+    const credentials = { publicKey: identity.publicKey.slice(), ticket: identity.admission.ticket };
+    this.#queue.add((ended) =>
+      identity.sign(encodeSignalStatement(identity.room, signal), (signature) => {
+        if (signature !== null)
+          this.#send(neighbour, {
+            kind: 'pass',
+            hops: 0,
+            ...signal,
+            ...credentials,
+            signature: signature.slice(),
+          });
+        ended();
+      }),
+    );
   }
 
-  #onPass(neighbour: string, pass: Pass): PeerProtocolViolation | null {
+  #onPass(neighbour: string, pass: ForwardedSignal): PeerProtocolViolation | null {
     const violation = this.#checkSender(neighbour, pass);
-    if (violation !== null) return violation;
-    const { id, from, to, hops, generation, data } = pass;
-    if (from === this.#context.self || this.#forwardedIds.has(id)) return null;
-    this.#forwardedIds.add(id);
-    evictOldest(this.#forwardedIds, MAX_SEEN_SIGNALS);
+    if (violation === null && pass.from !== this.#context.self)
+      this.#queue.add((ended) => this.#verify(neighbour, pass, ended), neighbour);
+    return violation;
+  }
+
+  #verify(neighbour: string, pass: ForwardedSignal, ended: () => void): void {
+    const { identity, now, onViolation } = this.#context;
+    const { from, to, session, number, body } = pass;
+    const latest = this.#latest.get(from) ?? new Map<string, number>();
+    const stream = `${session} ${to}`;
+    if (number <= (latest.get(stream) ?? 0)) return ended();
+    if (!this.#originBudgets.tryConsume(`${neighbour} ${from}`, now(), body.length)) return ended();
+    const claim = { ...pass, signer: from, ticket: { ...pass.ticket, nodeId: from }, bytes: encodeSignalStatement(identity.room, pass) };
+    this.#verifier.verify(neighbour, claim, (verdict) => {
+      if (verdict === 'valid') {
+        evictOldest(latest.set(stream, number), MAX_TRACKED);
+        evictOldest(this.#latest.set(from, latest), MAX_TRACKED);
+        this.#deliverOrForward(neighbour, pass);
+      } else if (verdict === 'forged')
+        onViolation(neighbour, new PeerProtocolViolation('malformed', 'a forwarded signal is forged'));
+      ended();
+    });
+  }
+
+  #deliverOrForward(neighbour: string, pass: ForwardedSignal): void {
+    const { from, to, hops, body } = pass;
     if (neighbour !== from) this.#routes.prefer(from, neighbour, this.#context.now());
     if (to === this.#context.self) {
       this.#unanswered.delete(from);
-      this.#context.onSignal(from, generation, data, neighbour);
-      return null;
+      return this.#context.onSignal(from, ...decodeSignal(body), neighbour);
     }
     const next = this.#nextHop(to);
     if (next === null || next === neighbour || hops + 1 >= MAX_FORWARDING_HOPS)
       this.#send(neighbour, { kind: 'lost', from, to });
     else this.#send(next, { ...pass, hops: hops + 1 });
-    return null;
   }
 
   #onLost(neighbour: string, from: string, to: string): void {
@@ -233,7 +283,7 @@ export class SignalForwarder {
    * Rejects a forged origin: a message that has not been forwarded yet must name the neighbour that sent it
    * as its origin.
    */
-  #checkSender(neighbour: string, { from, hops }: Find | Pass): PeerProtocolViolation | null {
+  #checkSender(neighbour: string, { from, hops }: Find | ForwardedSignal): PeerProtocolViolation | null {
     if (hops > 0 || from === neighbour) return null;
     return new PeerProtocolViolation(
       'malformed',

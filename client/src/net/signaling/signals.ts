@@ -1,4 +1,5 @@
 import { CounterSchema } from '@quorate/shared/core';
+import { decodeValue, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { PeerProtocolViolation } from '../framing/index.js';
 
@@ -86,4 +87,20 @@ export function parseConnectionSignal(data: unknown): ConnectionSignal | null {
   if (description.success) return description.output;
   const trickled = v.safeParse(v.object({ type: v.literal('candidate'), candidate }), data);
   return trickled.success ? trickled.output : null;
+}
+
+const EncodedSignalSchema = v.strictTuple([v.number(), v.unknown()]);
+
+/**
+ * Decodes a signal. An undecodable one becomes an empty signal, which the mesh rejects like any
+ * other invalid one.
+ */
+export function decodeSignal(signal: Uint8Array): [generation: number, data: unknown] {
+  try {
+    const value = decodeValue(signal);
+    return v.is(EncodedSignalSchema, value) ? value : [0, null];
+  } catch (error) {
+    if (error instanceof WireError) return [0, null];
+    throw error;
+  }
 }

@@ -4,37 +4,56 @@ import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import {
   createFakeKeyPair,
   createFakeSignatureScheme,
+  createNodeAdmission,
   createVirtualWorkerClock,
 } from '../../../testing/node/virtual-ports.js';
 import { NodeCrypto } from './crypto.js';
 
-test("a signature verifies only while the signer's genuine public key is registered", () => {
+const [ada, jun] = [createFakeKeyPair('ada'), createFakeKeyPair('jun')];
+const admitted = createNodeAdmission(ada);
+
+/** Returns a function that makes Ada sign a statement, and returns whether Jun accepts it. */
+function createExchange() {
   const time = new VirtualClock();
   const ports = { clock: createVirtualWorkerClock(time), signatures: createFakeSignatureScheme(time) };
-  const [theirs, ours] = [createFakeKeyPair('theirs'), createFakeKeyPair('ours')];
-  const [signer, checker] = [new NodeCrypto(theirs, ports), new NodeCrypto(ours, ports)];
-  const [name, bytes] = [deriveNodeId(theirs.publicKey), Uint8Array.of(1, 2, 3)];
-  const answers: (Uint8Array | boolean)[] = [];
-  const next = (): Uint8Array | boolean | undefined => {
-    expect(answers).toEqual([]);
+  const [sender, checker] = [new NodeCrypto(ada, ports), new NodeCrypto(jun, ports)];
+  checker.admission = createNodeAdmission(jun);
+  return (instance: string, admission: NodeCrypto['admission'], signer = ada): boolean | undefined => {
+    const bytes = Uint8Array.of(1, 2, 3);
+    const verdicts: boolean[] = [];
+    const check = (signature: Uint8Array): void =>
+      checker.verify(
+        deriveNodeId(signer.publicKey),
+        bytes,
+        signature,
+        (isValid) => verdicts.push(isValid),
+        instance,
+      );
+    sender.admission = admission;
+    sender.sign(bytes, check, instance);
     time.run();
-    return answers.pop();
+    return verdicts[0];
   };
-  // A node must verify its own statements when others forward them.
-  expect(signer.publicKey(name)).toEqual(theirs.publicKey);
-  signer.sign(bytes, (signature) => answers.push(signature));
-  const signature = next();
-  const isValid = (): unknown => {
-    checker.verify(name, bytes, signature instanceof Uint8Array ? signature : bytes, (result) =>
-      answers.push(result),
-    );
-    return next();
-  };
-  expect(isValid()).toBe(false);
-  checker.addKey(name, ours.publicKey);
-  expect([isValid(), checker.publicKey(name)]).toEqual([false, undefined]);
-  checker.addKey(name, theirs.publicKey);
-  expect(isValid()).toBe(true);
-  checker.removeKey(name);
-  expect(isValid()).toBe(false);
+}
+
+test.each(['server', 'client'])(
+  'accepts the signature of an unknown %s only under its own id',
+  (instance) => {
+    const isAccepted = createExchange();
+    expect([isAccepted(instance, admitted), isAccepted(instance, admitted, jun)]).toEqual([true, false]);
+  },
+);
+
+test.each([
+  ['missing', null],
+  ['self-signed', createNodeAdmission(ada, 'ada')],
+  ['borrowed', createNodeAdmission(jun)],
+  ['altered', { ...admitted, ticket: { ...admitted.ticket, epoch: 1 } }],
+])('rejects a client whose ticket is %s, even after it has shown a valid one', (_, admission) => {
+  const isAccepted = createExchange();
+  expect([admission, admitted, admission].map((each) => isAccepted('client', each))).toEqual([
+    false,
+    true,
+    false,
+  ]);
 });

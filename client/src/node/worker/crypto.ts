@@ -1,49 +1,100 @@
-import type { NodeId } from '@quorate/shared/core';
+import { concatBytes, hexToBytes } from '@noble/hashes/utils.js';
+import {
+  clientInstanceName,
+  equalBytes,
+  evictOldest,
+  type InstanceName,
+  type NodeId,
+} from '@quorate/shared/core';
 import type { Crypto } from '@quorate/shared/runtime';
-import { deriveNodeId } from '@quorate/shared/wire';
+import {
+  decodeValue,
+  deriveNodeId,
+  encodeValue,
+  getTicketSignature,
+  type Ticket,
+  TicketSchema,
+  WireError,
+} from '@quorate/shared/wire';
+import * as v from 'valibot';
 import type { StoredKeys } from '../keys/index.js';
+import type { NodeAdmission } from './messages.js';
 import type { NodeWorkerEnvironment } from './ports.js';
 
+const keyOffset = 64;
+const ticketOffset = keyOffset + 32;
+const maxCachedTickets = 512;
+
 /**
- * Signs with this node's key, and verifies other nodes' signatures with the public keys that their ids are
- * derived from.
+ * Signs and verifies protocol statements. Each signature is followed by its signer's public key and, for a client,
+ * by its ticket. Every node therefore reaches the same verdict, whichever tabs it has met.
+ *
+ * A revoked ticket still verifies, because nodes learn of a removal at different times. The runtime rejects the
+ * messages that a removed tab itself sends.
  */
 export class NodeCrypto implements Crypto {
+  /** The page sets this before the node joins a run. */
+  admission: NodeAdmission | null = null;
   readonly #keys: StoredKeys;
   readonly #ports: Pick<NodeWorkerEnvironment, 'clock' | 'signatures'>;
-  readonly #publicKeys = new Map<NodeId, Uint8Array>();
+  /** The encoded ticket that was last verified for each client. */
+  readonly #tickets = new Map<NodeId, Uint8Array>();
 
   constructor(keys: StoredKeys, ports: Pick<NodeWorkerEnvironment, 'clock' | 'signatures'>) {
     this.#keys = keys;
     this.#ports = ports;
-    // Other nodes forward statements that this node has signed, so it must be able to verify its own.
-    this.addKey(deriveNodeId(keys.publicKey), keys.publicKey);
   }
 
-  /**
-   * Stores a node's public key. Node ids are hashes of public keys, so a key that does not match the id is
-   * ignored. The caller must limit the number of keys.
-   */
-  addKey(node: NodeId, publicKey: Uint8Array): void {
-    if (deriveNodeId(publicKey) === node) this.#publicKeys.set(node, publicKey);
+  sign(bytes: Uint8Array, done: (signature: Uint8Array) => void, instance?: InstanceName): void {
+    const ticket =
+      instance === clientInstanceName && this.admission !== null ? [encodeValue(this.admission.ticket)] : [];
+    this.#ports.signatures.sign(this.#keys, bytes, (signature) =>
+      done(concatBytes(signature, this.#keys.publicKey, ...ticket)),
+    );
   }
 
-  removeKey(node: NodeId): void {
-    this.#publicKeys.delete(node);
+  verify(
+    signer: NodeId,
+    bytes: Uint8Array,
+    packed: Uint8Array,
+    done: (valid: boolean) => void,
+    instance?: InstanceName,
+  ): void {
+    const { signature, publicKey } = this.unpack(signer, packed);
+    const proceed = (isEntitled: boolean): void => {
+      if (isEntitled) this.#ports.signatures.verify(publicKey, bytes, signature, done);
+      // The port requires an asynchronous reply.
+      else this.#ports.clock.soon(() => done(false));
+    };
+    if (packed.length < ticketOffset || deriveNodeId(publicKey) !== signer) proceed(false);
+    else if (instance === clientInstanceName) this.#verifyTicket(signer, packed.slice(ticketOffset), proceed);
+    // The protocol checks that the signer is one of its servers.
+    else proceed(packed.length === ticketOffset);
   }
 
-  sign(bytes: Uint8Array, done: (signature: Uint8Array) => void): void {
-    this.#ports.signatures.sign(this.#keys, bytes, done);
+  unpack(_signer: NodeId, packed: Uint8Array): { signature: Uint8Array; publicKey: Uint8Array } {
+    return { signature: packed.subarray(0, keyOffset), publicKey: packed.subarray(keyOffset, ticketOffset) };
   }
 
-  verify(signer: NodeId, bytes: Uint8Array, signature: Uint8Array, done: (valid: boolean) => void): void {
-    const publicKey = this.#publicKeys.get(signer);
-    // Without the key the signature cannot be verified. Still reply asynchronously, as the port requires.
-    if (publicKey === undefined) this.#ports.clock.soon(() => done(false));
-    else this.#ports.signatures.verify(publicKey, bytes, signature, done);
+  #verifyTicket(client: NodeId, encoded: Uint8Array, done: (isValid: boolean) => void): void {
+    const known = this.#tickets.get(client);
+    if (known !== undefined && equalBytes(known, encoded)) return done(true);
+    const { admission } = this;
+    const ticket = decodeTicket(encoded);
+    if (admission === null || ticket?.nodeId !== client || ticket.watch) return done(false);
+    if (!admission.issuers.includes(deriveNodeId(hexToBytes(ticket.issuer)))) return done(false);
+    this.#ports.signatures.verify(...getTicketSignature(admission, ticket), (isValid) => {
+      if (isValid) evictOldest(this.#tickets.set(client, encoded), maxCachedTickets);
+      done(isValid);
+    });
   }
+}
 
-  publicKey(node: NodeId): Uint8Array | undefined {
-    return this.#publicKeys.get(node);
+function decodeTicket(encoded: Uint8Array): Ticket | null {
+  try {
+    return v.parse(TicketSchema, decodeValue(encoded));
+  } catch (error) {
+    if (error instanceof WireError || error instanceof v.ValiError) return null;
+    throw error;
   }
 }

@@ -6,6 +6,7 @@ import type {
   QuotaOverrun,
   RunId,
 } from '@quorate/shared/core';
+import type { Ticket } from '@quorate/shared/wire';
 import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import type {
@@ -83,8 +84,7 @@ export type ToWorkerMessage =
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
   /** Reports that an attempt to establish a requested link failed. The page keeps retrying. */
   | { readonly type: 'linkFailed'; readonly peer: NodeId }
-  | { readonly type: 'publicKey'; readonly node: NodeId; readonly publicKey: Uint8Array }
-  | { readonly type: 'forgetKey'; readonly node: NodeId }
+  | { readonly type: 'admission'; readonly admission: NodeAdmission }
   /**
    * Gives the worker a data channel to the peer's worker. If `channel` is null, the worker sends through its
    * page instead.
@@ -183,4 +183,13 @@ export type ProgramFiles = {
   readonly wasm: Uint8Array;
   /** The program's source code. Null if each node runs its own user's code and this user has written none. */
   readonly source: string | null;
+};
+
+/** This node's ticket, and what it needs to check the tickets of other nodes. */
+export type NodeAdmission = {
+  readonly ticket: Ticket;
+  readonly code: string;
+  readonly host: NodeId;
+  /** The tabs that are or were entitled to issue tickets. */
+  readonly issuers: readonly NodeId[];
 };

@@ -284,11 +284,8 @@ export class NodeWorker {
         const { id, run, step } = message;
         return post({ type: 'stepped', id, error: runtime.step(run, step) });
       }
-      case 'publicKey':
-        crypto.addKey(message.node, message.publicKey);
-        return;
-      case 'forgetKey':
-        crypto.removeKey(message.node);
+      case 'admission':
+        crypto.admission = message.admission;
         return;
       case 'requests':
         return this.#submitRequests(runtime, message.requests);

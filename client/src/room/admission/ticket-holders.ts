@@ -62,6 +62,7 @@ export class TicketHolders {
         admittedMs: 0,
         epoch,
       })),
+      ...roster.list().map(({ ticket }) => ticket),
       ...this.#seen,
       admission.ticket,
     ];

@@ -4,6 +4,7 @@ import {
   createSigner,
   createTabRecord,
   openTestRoom,
+  signBroadcast,
   signChange,
   testRoomCode,
 } from '../../../testing/room/fixtures.js';
@@ -12,11 +13,15 @@ import {
   decodeDocumentVersion,
   type RoomDocumentVersion,
 } from '../document/signed.js';
-import { Roster, type TabRecord } from '../tabs/roster.js';
+import type { SignedBroadcast } from '../tabs/signed-broadcast.js';
 import { AntiEntropy } from './anti-entropy.js';
 import type { ControlMessage } from './messages.js';
 
-const tab = (name: string, stamp: number) => createTabRecord(name.padEnd(26, 'a'), { name, stamp });
+function tab(name: string, stamp: number): SignedBroadcast {
+  const record = createTabRecord(name.padEnd(26, 'a'), { stamp });
+  return signBroadcast(testRoomCode, record.publicKey, { type: 'tab', tab: record }, { origin: record.id });
+}
+
 const host = createSigner();
 const first = openTestRoom(host);
 const second = signChange(first, host, { kind: 'speed', speed: 0.5 });
@@ -24,18 +29,19 @@ const second = signChange(first, host, { kind: 'speed', speed: 0.5 });
 /** Creates two linked tabs with different state. Messages are delivered immediately. */
 function pair(
   versions: readonly (RoomDocumentVersion | null)[],
-  tabs: readonly (readonly TabRecord[])[],
+  tabs: readonly (readonly SignedBroadcast[])[],
   isLarge = false,
 ) {
-  const records: TabRecord[] = [];
+  const records: SignedBroadcast[] = [];
   const sent: ControlMessage['type'][] = [];
   const sides = [0, 1].map((side) => {
-    const roster = new Roster(tabs[side] ?? []);
+    const roster = new Map(tabs[side]?.map((record) => [record.origin, record]));
     const state = { version: versions[side] ?? null };
     const entropy: AntiEntropy = new AntiEntropy({
       document: state,
       reachability: { peers: new Set([`${1 - side}`]), isLargeRoom: isLarge },
-      presence: { sharedRecords: () => [...roster.list()] },
+      presence: { sharedRecords: () => [...roster.values()] },
+      records: { collect: (ids, done) => done(ids.flatMap((id) => roster.get(id) ?? [])) },
       controlPlane: {
         send: (to, message) => {
           sent.push(message.type);
@@ -48,7 +54,8 @@ function pair(
       if (message.type === 'digest') return entropy.compare(from, message);
       if (message.type !== 'sync') throw new Error(`unexpected message ${message.type}`);
       records.push(...message.tabs);
-      for (const record of message.tabs) roster.merge(record);
+      for (const record of message.tabs)
+        if (record.stamp > (roster.get(record.origin)?.stamp ?? 0)) roster.set(record.origin, record);
       if (message.document !== null) {
         const version = decodeDocumentVersion(message.document, testRoomCode);
         if (state.version === null || compareDocumentVersions(version, state.version) > 0)
@@ -56,7 +63,7 @@ function pair(
       }
       if (message.wantsReply) entropy.sendState(from, false, message.buckets);
     };
-    return { entropy, take, known: () => ({ ...state, tabs: roster.list() }) };
+    return { entropy, take, known: () => ({ ...state, tabs: [...roster.values()] }) };
   });
   return { sides, sent, records };
 }
@@ -94,6 +101,7 @@ test('a tab sends its state hash to each neighbour in turn, and sends nothing if
     document: { version: null },
     reachability: { peers, isLargeRoom: false },
     presence: { sharedRecords: () => [] },
+    records: { collect: (_, done) => done([]) },
     controlPlane: {
       send: (to) => {
         asked.push(to);

@@ -2,15 +2,16 @@ import type { NodeId } from '@quorate/shared/core';
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
-import type { TabRecord } from '../tabs/roster.js';
 import { hashText } from '../tools/hash.js';
 import type { ControlPlane } from './control-plane.js';
 import { type ControlMessage, maxBuckets } from './messages.js';
+import type { SignedRecords } from './signed-records.js';
 
 export type AntiEntropyDependencies = {
   readonly document: Pick<RoomDocuments, 'version'>;
   readonly reachability: Pick<Reachability, 'peers' | 'isLargeRoom'>;
   readonly presence: Pick<TabPresenceTracker, 'sharedRecords'>;
+  readonly records: Pick<SignedRecords, 'collect'>;
   readonly controlPlane: Pick<ControlPlane, 'send'>;
 };
 
@@ -45,26 +46,33 @@ export class AntiEntropy {
 
   /** Sends this tab's document, and its tab records in the selected buckets, to a neighbour. */
   sendState(to: NodeId, wantsReply: boolean, buckets = [true]): void {
-    const { document, presence, controlPlane } = this.#context;
-    const tabs = presence.sharedRecords(to).filter(({ id }) => buckets[hashText(id) % buckets.length]);
-    controlPlane.send(to, {
-      type: 'sync',
-      document: document.version?.signed ?? null,
-      tabs,
-      wantsReply,
-      buckets,
-    });
+    const { document, presence, records, controlPlane } = this.#context;
+    const ids = presence.sharedRecords(to).map(({ origin }) => origin);
+    records.collect(
+      ids.filter((id) => buckets[hashText(id) % buckets.length]),
+      (tabs) =>
+        controlPlane.send(to, {
+          type: 'sync',
+          document: document.version?.signed ?? null,
+          tabs,
+          wantsReply,
+          buckets,
+        }),
+    );
   }
 
-  /** Sends a neighbour the status record that this tab has stored about that neighbour. */
-  sendRecord(tab: TabRecord): void {
-    this.#context.controlPlane.send(tab.id, { type: 'sync', document: null, tabs: [tab], wantsReply: false });
+  /** Sends the signed records of these tabs to a neighbour. */
+  sendRecords(to: NodeId, ids: readonly NodeId[]): void {
+    const { records, controlPlane } = this.#context;
+    records.collect(ids, (tabs) => {
+      if (tabs.length > 0) controlPlane.send(to, { type: 'sync', document: null, tabs, wantsReply: false });
+    });
   }
 
   #digest(peer: NodeId, bucketCount: number): { readonly document: number; readonly tabs: number[] } {
     const { version } = this.#context.document;
     const tabs = new Array<number>(bucketCount).fill(0);
-    for (const { id, stamp } of this.#context.presence.sharedRecords(peer)) {
+    for (const { origin: id, stamp } of this.#context.presence.sharedRecords(peer)) {
       const bucket = hashText(id) % bucketCount;
       tabs[bucket] = ((tabs[bucket] ?? 0) ^ hashText(`${id}/${stamp}`)) >>> 0;
     }

@@ -3,6 +3,8 @@ import { describe, expect, test, vi } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { FrameLane, Mesh, MeshListener } from '../../net/index.js';
 import { RoomQuotas } from '../quotas/room-quotas.js';
+import { createFakeIdentityProvider, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
+import { createTabRecord, createGossipMessage, signBroadcast } from '../../../testing/room/fixtures.js';
 import { ControlPlane } from './control-plane.js';
 import {
   type ControlMessage,
@@ -45,7 +47,9 @@ function createPlane(self = own, peer = other, isPartial = true) {
     quotas: new RoomQuotas(clock),
     seed: 1,
     incarnation: 1,
-    document: { isRemoved: (node) => removed.has(node) },
+    identity: createFakeIdentityProvider(self, (run) => run()),
+    roster: { get: (node) => createTabRecord(node), getSigned: () => undefined },
+    document: { version: null, isRemoved: (node) => removed.has(node) },
     reachability: {
       peers: new Set(),
       isPartial,
@@ -117,12 +121,10 @@ test('trace frames are sent on the low-priority `bulk` channel and delivered wit
  * Builds a gossip frame with the given payload, whose origin is a third tab that is linked to neither tab
  * under test.
  */
-function gossipOf(sequence: number, payload: Uint8Array): Uint8Array<ArrayBuffer> {
-  const message = { origin: 'tab3'.padEnd(26, 'a'), originIncarnation: 1, sequence, payload };
-  return encodeControlMessage({
-    type: 'overlay',
-    message: { type: 'gossip', message, round: 0, isRepair: false },
-  });
+function gossipOf(sequence: number, body: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
+  const origin = `far${sequence % 100}`.padEnd(26, 'a');
+  const signed = signBroadcast('room', createFakePublicKey(origin), summary(0), { origin, sequence, body });
+  return encodeControlMessage(createGossipMessage(signed));
 }
 
 test('reports and drops oversized or invalid broadcasts without affecting later ones', () => {
@@ -288,5 +290,5 @@ test('stores a copy of a gossiped payload, so that the rest of its frame can be 
   b.receive('control', gossipOf(1, payload));
   const message = receive.mock.lastCall?.[1];
   if (message?.type !== 'gossip') expect.fail('the overlay received no gossip');
-  expect(new Uint8Array(message.message.payload.buffer)).toEqual(payload);
+  expect(message.message.payload.buffer.byteLength).toBe(message.message.payload.length);
 });

@@ -5,6 +5,7 @@ import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../ne
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomQuotas } from '../quotas/room-quotas.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
+import type { BroadcastVerifierDependencies } from './broadcast-verifier.js';
 import {
   type ControlMessage,
   ControlMessageError,
@@ -35,11 +36,12 @@ const overQuota = {
   message: 'this tab has exceeded its quota of messages; wait a few seconds',
 };
 
-export type ControlPlaneDependencies = GossipOverlayRoomServices & {
-  readonly quotas: RoomQuotas;
-  readonly mesh: Pick<Mesh, 'send' | 'on'>;
-  readonly document: Pick<RoomDocuments, 'isRemoved'>;
-};
+export type ControlPlaneDependencies = GossipOverlayRoomServices &
+  Omit<BroadcastVerifierDependencies, 'onInvalid'> & {
+    readonly quotas: RoomQuotas;
+    readonly mesh: Pick<Mesh, 'send' | 'on'>;
+    readonly document: Pick<RoomDocuments, 'isRemoved'>;
+  };
 
 /**
  * Sends and receives a tab's messages over its links to other tabs. It carries both the room's control
@@ -52,10 +54,7 @@ export class ControlPlane {
   readonly #linkChanged = new Listeners<[peer: NodeId, isUp: boolean, hasLeft: boolean]>();
   readonly #messageDropped = new Listeners<[from: NodeId, refusal: RejectionNotice]>();
   readonly #refusalReceived = new Listeners<[by: NodeId, refusal: RejectionNotice]>();
-  /**
-   * Subscribes to control messages. `from` is the tab that created the message. It is authenticated only if
-   * that tab has a direct link to this one; the origin of a gossiped message can be forged.
-   */
+  /** Subscribes to control messages. A link or a signature has shown that `from` created the message. */
   readonly onMessage = this.#messageReceived.add;
   readonly onDataFrame = this.#dataReceived.add;
   readonly onTraceFrame = this.#traceReceived.add;
@@ -64,7 +63,7 @@ export class ControlPlane {
   readonly onBadMessage = this.#messageDropped.add;
   /** Subscribes to peers' reports that they dropped a message from this tab. Rate-limited per peer. */
   readonly onRefused = this.#refusalReceived.add;
-  readonly #broadcaster: RoomBroadcaster;
+  readonly broadcaster: RoomBroadcaster;
   readonly #context: ControlPlaneDependencies;
   /** The linked tabs that take no part in this tab's gossip, because they work in another group. */
   readonly #outOfScope = new Set<NodeId>();
@@ -74,11 +73,11 @@ export class ControlPlane {
   constructor(context: ControlPlaneDependencies) {
     const { mesh, document, reachability } = context;
     this.#context = context;
-    this.#broadcaster = new RoomBroadcaster({
+    this.broadcaster = new RoomBroadcaster({
       ...context,
       send: (to, message) => this.send(to, { type: 'overlay', message }),
-      sendToPeers: (payload, type) => this.#sendToPeers(payload, type),
-      onInvalid: (from, error) => this.refuse(from, refusalOf(error)),
+      sendToPeers: (message, type) => this.#sendToPeers(message, type),
+      onInvalid: (from, error) => this.refuseInvalid(from, error),
       onBroadcast: (origin, update) => this.#messageReceived.emit(origin, update),
     });
     mesh.on({
@@ -88,7 +87,7 @@ export class ControlPlane {
         if (document.isRemoved(peer)) return;
         if (!reachability.isInScope(peer)) return void this.#outOfScope.add(peer);
         // Now that it is linked, the peer will ignore the gossiped copies of these.
-        for (const payload of this.overlay.queued) this.send(peer, { type: 'broadcast', payload });
+        for (const { body: payload } of this.overlay.queued) this.send(peer, { type: 'broadcast', payload });
         this.overlay.peer(peer, true);
       },
       onDown: (peer, reason) => {
@@ -105,7 +104,7 @@ export class ControlPlane {
   }
 
   get overlay(): RoomGossipOverlay {
-    return this.#broadcaster.overlay;
+    return this.broadcaster.overlay;
   }
 
   /** Confines gossip to the tabs that are in scope. Call it when the groups may have changed. */
@@ -122,6 +121,11 @@ export class ControlPlane {
   /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
   refuse(to: NodeId, refusal: RejectionNotice): void {
     if (this.#report(to, refusal)) this.#context.mesh.send(to, 'control', encodeRejectionNotice(refusal));
+  }
+
+  /** Refuses a control message because decoding or validating it failed with `error`. */
+  refuseInvalid(from: NodeId, error: unknown): void {
+    this.refuse(from, refusalOf(error));
   }
 
   #report(peer: NodeId, refusal: RejectionNotice): boolean {
@@ -142,11 +146,11 @@ export class ControlPlane {
 
   /** Broadcasts a message to every other tab in the room, over multiple hops if necessary. */
   broadcast(message: RoomBroadcast): void {
-    this.#broadcaster.broadcast(message);
+    this.broadcaster.broadcast(message);
   }
 
-  #sendToPeers(payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']): void {
-    const frame = encodeControlMessage({ type: 'broadcast', payload });
+  #sendToPeers(message: ControlMessage, type: RoomBroadcast['type']): void {
+    const frame = encodeControlMessage(message);
     const { reachability, document, mesh } = this.#context;
     // Other groups and removed tabs receive only the room document.
     for (const peer of reachability.peers)
@@ -181,7 +185,7 @@ export class ControlPlane {
     if (!quotas.admitFrame(peer)) return this.refuse(peer, overQuota);
     const read = readFrame(encoded);
     quotas.chargeFrame(peer, encoded.length, 'message' in read ? read.message : null);
-    if ('error' in read) this.refuse(peer, refusalOf(read.error));
+    if ('error' in read) this.refuseInvalid(peer, read.error);
     else if ('refusal' in read) this.#onRefusal(peer, read.refusal);
     else this.#dispatch(peer, read.message);
   }
@@ -190,8 +194,8 @@ export class ControlPlane {
     if (message.type !== 'overlay' && message.type !== 'broadcast')
       return this.#messageReceived.emit(peer, message);
     if (this.#context.document.isRemoved(peer)) return;
-    if (message.type === 'broadcast') this.#broadcaster.receiveDirect(peer, message.payload);
-    else if (!this.#outOfScope.has(peer)) this.#broadcaster.receive(peer, message.message);
+    if (message.type === 'broadcast') this.broadcaster.receiveDirect(peer, message.payload);
+    else if (!this.#outOfScope.has(peer)) this.broadcaster.receive(peer, message.message);
   }
 }
 

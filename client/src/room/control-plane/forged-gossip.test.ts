@@ -1,83 +1,16 @@
 import { deflate, traceCompressionDictionary } from '@quorate/shared/wire';
-import { expect, test, vi } from 'vitest';
-import { createTabRecord } from '../../../testing/room/fixtures.js';
-import { getTabByIndex } from '../../../testing/simulated-room/room-helpers.js';
+import { encodeControlMessage } from './messages.js';
+import { afterEach, expect, test, vi } from 'vitest';
+import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { getLatestMessageCounts } from '../../model/membership/summaries.js';
-import { type ControlMessage, encodeControlMessage } from './messages.js';
+import { ControlPlane } from './control-plane.js';
 
-function forge(attacker: VirtualTab, to: VirtualTab, origin: VirtualTab, broadcast: ControlMessage): void {
-  const payload = deflate(encodeControlMessage(broadcast), traceCompressionDictionary);
-  const message = { origin: origin.id, originIncarnation: 2 ** 47, sequence: 1, payload };
-  const gossip = { type: 'gossip', message, round: 1, isRepair: false };
-  attacker.mesh.send(to.id, 'control', encodeControlMessage({ type: 'overlay', message: gossip }));
-}
+afterEach(() => vi.restoreAllMocks());
 
-async function startRaft() {
-  const sim = createSimulatedRoom(4, 1, { isFast: true });
-  const voters = sim.tabs.slice(0, 3).map(({ id }) => id);
-  const run = await sim.waitFor(sim.host.quorate.start({ protocol: 'raft', voters }));
-  sim.advance(1_500);
-  return { sim, run, host: sim.host, ada: sim.tab(1), eve: sim.tab(3) };
-}
-
-test('in a full mesh, a tab cannot forge a voter’s state summary through gossip', async () => {
-  const { sim, host, ada, eve } = await startRaft();
-  await sim.waitFor(host.quorate.broadcast('pizza'));
-  sim.advance(1_000);
-  const before = getLatestMessageCounts(host.quorate.status().nodes);
-  const state = host.room.trace.summaries.events().findLast(({ node }) => node === ada.id);
-  if (state?.type !== 'state') expect.fail();
-  const observation = { ...state.observation, commitIndex: 999, lastIndex: 999 };
-  const events = [{ ...state, tally: [['broccoli', 100]], observation }];
-  forge(eve, host, ada, { type: 'summary', events, faultCounts: {} });
-  sim.advance(100);
-  expect(getLatestMessageCounts(host.quorate.status().nodes)).toEqual(before);
-});
-
-test.each(['open', 'closed'])(
-  'forged gossip cannot pause a run on behalf of a voter whose tab is %s',
-  async (state) => {
-    const { sim, run, host, ada, eve } = await startRaft();
-    const own = eve.room.info().tabs.find(({ self }) => self);
-    if (state === 'closed') ada.close();
-    host.room.change({ kind: 'pause', run, paused: false, until: 'commit', committed: 1_000 }, (error) =>
-      expect(error).toBeNull(),
-    );
-    sim.advance(15_000);
-    // The attacker claims that it still has a link to the voter.
-    const tab = createTabRecord(eve.id, {
-      name: eve.name,
-      joinedMs: 0,
-      stamp: 2 ** 47,
-      links: [...(own?.links ?? []), ada.id],
-    });
-    eve.mesh.send(host.id, 'control', encodeControlMessage({ type: 'tab', tab }));
-    const breakpoint = host.room.run?.breakpoints[0]?.id ?? '';
-    forge(eve, host, ada, { type: 'breakpointHit', run, breakpoint });
-    sim.advance(500);
-    expect(host.room.run).toMatchObject({ paused: false, breakpoints: [{ id: breakpoint, hitBy: null }] });
-  },
-);
-
-test('in a partial mesh, a tab receives the real broadcasts of a linked tab once and no forged ones', () => {
-  const sim = createSimulatedRoom(10, 9, { maxFullMeshTabs: 4, isFast: true });
-  sim.advance(30_000);
-  const target = getTabByIndex(
-    sim.tabs.filter(({ room }) => room.reachability.isPartial),
-    0,
-  );
-  const links = target.room.info().tabs.find(({ self }) => self)?.links ?? [];
-  const linked = sim.tabs.filter(({ id }) => links.includes(id));
-  const [ada, eve] = [getTabByIndex(linked, 0), getTabByIndex(linked, 1)];
-  const serials: number[] = [];
-  target.room.onFlash((_node, serial) => serials.push(serial));
-  forge(eve, target, ada, { type: 'flash', node: ada.id, serial: 666 });
-  ada.room.flash(1);
-  sim.advance(3_000);
-  expect(serials).toEqual([1]);
-});
+const seenBy = ({ quorate }: VirtualTab, { id }: VirtualTab) =>
+  quorate.room().tabs.find((tab) => tab.id === id);
 
 /** Opens a room that is not a full mesh. `ada` has no link to the host, and `eve` has a link to both. */
 function openLargeRoom() {
@@ -87,11 +20,114 @@ function openLargeRoom() {
   const ada = sim.tabs.slice(1).find(({ mesh }) => !mesh.links().has(host.id)) ?? expect.fail();
   const eve =
     sim.tabs.find(({ mesh }) => mesh.links().has(host.id) && mesh.links().has(ada.id)) ?? expect.fail();
-  return { sim, host, ada, eve };
+  const refusals = vi.spyOn(ControlPlane.prototype, 'refuse').mock.calls;
+  const listBlamed = () => [...new Set(refusals.map(([to]) => to))];
+  const flashes: number[] = [];
+  ada.room.onFlash((_node, serial) => flashes.push(serial));
+  return { sim, host, ada, eve, relay: new ForgingRelay(eve), listBlamed, flashes };
 }
 
-test('the host ignores a breakpoint hit forged on behalf of a voter that it has no link to', async () => {
-  const { sim, host, ada, eve } = openLargeRoom();
+test('a relay cannot forge a voter’s tally or a document in another tab’s name, and is blamed for trying', async () => {
+  const { sim, host, ada, eve, relay, listBlamed } = openLargeRoom();
+  await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: [host.id] }));
+  await sim.waitFor(host.quorate.broadcast('pizza'));
+  sim.advance(3_000);
+  const before = getLatestMessageCounts(ada.quorate.status().nodes);
+  const state = ada.room.trace.summaries.events().findLast(({ node }) => node === host.id);
+  if (state?.type !== 'state' || host.version === null) expect.fail();
+  const observation = { ...state.observation, commitIndex: 999, lastIndex: 999 };
+  const events = [{ ...state, tally: [['broccoli', 100]], observation }];
+  relay.gossip(relay.sign(host.id, { type: 'summary', events, faultCounts: {} }));
+  const document = { ...host.version.signed, body: Uint8Array.of(1) };
+  relay.gossip(relay.sign(host.id, { type: 'document', document }, { sequence: 2 }));
+  sim.advance(100);
+  expect(getLatestMessageCounts(ada.quorate.status().nodes)).toEqual(before);
+  expect(listBlamed()).toEqual([eve.id]);
+});
+
+test('a tab without a link to the host receives its real projector settings and presence, and no forged ones', () => {
+  const { sim, host, ada, relay } = openLargeRoom();
+  const tab = imitateRecord(host, { projectorOverlay: 'code', nodeState: 'crashed' });
+  const forged = relay.sign(host.id, { type: 'tab', tab });
+  relay.gossip(forged);
+  relay.sync(forged);
+  relay.send({ type: 'tab', tab });
+  sim.advance(100);
+  expect([ada.room.info().projectorOverlay, seenBy(ada, host)?.nodeState]).toEqual([null, 'idle']);
+  host.room.projector.setProjectorOverlay('evidence');
+  sim.advanceUntil(() => ada.room.info().projectorOverlay === 'evidence', 3_000);
+});
+
+test('a relay cannot suppress a broadcast by using its id first', () => {
+  const { sim, host, relay, flashes } = openLargeRoom();
+  host.room.flash(1);
+  sim.advance(3_000);
+  const real = relay.gossiped.findLast(({ origin }) => origin === host.id) ?? expect.fail();
+  for (const ahead of [1, 2, 3]) relay.gossip({ ...real, sequence: real.sequence + ahead });
+  sim.advance(100);
+  host.room.flash(2);
+  sim.advance(3_000);
+  expect(flashes).toEqual([1, 2]);
+});
+
+test('replayed broadcasts do not replace later ones, even at a tab that has reloaded since', async () => {
+  const { sim, host, ada, eve, relay, listBlamed } = openLargeRoom();
+  await sim.waitFor(host.quorate.crash());
+  host.room.flash(1);
+  sim.advance(3_000);
+  const recorded = relay.gossiped.filter(({ origin }) => origin === host.id);
+  expect(recorded.length).toBeGreaterThan(1);
+  for (const tab of [host, ada]) tab.close();
+  sim.network.isCut = (...ends) => ends.includes(host.id) && ends.includes(ada.id);
+  for (const tab of [host, ada]) tab.open();
+  eve.mesh.want(ada.id, 'test');
+  sim.advance(10_000);
+  const flashed = vi.fn();
+  ada.room.onFlash(flashed);
+  for (const signed of recorded) relay.gossip(signed);
+  sim.advance(100);
+  expect(flashed).not.toHaveBeenCalled();
+  expect(seenBy(ada, host)?.nodeState).toBe('idle');
+  expect(listBlamed()).toEqual([]);
+});
+
+test.each([
+  ['forged', 15],
+  ['authentic', 200],
+])('a flood of 1,000 %s broadcasts costs a neighbour fewer than %i verifications', (kind, limit) => {
+  const { sim, host, ada, eve, relay, listBlamed, flashes } = openLargeRoom();
+  sim.advance(20_000);
+  const before = ada.signatureCounts.verified;
+  const node = kind === 'forged' ? host.id : eve.id;
+  for (let sequence = 1; sequence <= 1_000; sequence++) {
+    relay.gossip(relay.sign(node, { type: 'flash', node, serial: 666 }, { sequence }));
+    sim.advance(2);
+  }
+  expect(ada.signatureCounts.verified - before).toBeLessThan(limit);
+  host.room.flash(1);
+  sim.advanceUntil(() => flashes.includes(1), 5_000);
+  expect(listBlamed().filter((id) => id !== eve.id)).toEqual([]);
+});
+
+test('a tab that signs its own record wrongly does not get the neighbours that store it blamed', () => {
+  const { sim, eve, relay, listBlamed } = openLargeRoom();
+  const tab = imitateRecord(eve);
+  relay.send({ type: 'tab', tab });
+  relay.sync({ ...relay.sign(eve.id, { type: 'tab', tab }), signature: new Uint8Array(64) });
+  sim.advance(20_000);
+  expect(listBlamed()).toEqual([eve.id]);
+});
+
+test('a tab that leaves is shown as having left by tabs that had no link to it', () => {
+  const { sim, host, ada } = openLargeRoom();
+  ada.room.leave();
+  sim.advance(100);
+  ada.close();
+  sim.advanceUntil(() => seenBy(host, ada)?.presence === 'left', 15_000);
+});
+
+test('the host ignores a breakpoint hit that is reported on behalf of another voter', async () => {
+  const { sim, host, ada, relay } = openLargeRoom();
   const run = await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: [ada.id] }));
   sim.advanceUntil(() => host.quorate.status().leader === ada.id);
   const committed = ada.quorate.status().commitIndex + 1;
@@ -100,13 +136,13 @@ test('the host ignores a breakpoint hit forged on behalf of a voter that it has 
   );
   sim.advance(500);
   const breakpoint = host.room.run?.breakpoints[0]?.id ?? expect.fail();
-  forge(eve, host, ada, { type: 'breakpointHit', run, breakpoint });
-  const change = { kind: 'breakpointHit', run, breakpoint, node: ada.id } as const;
-  eve.mesh.send(
-    host.id,
-    'control',
-    encodeControlMessage({ type: 'command', id: 1, command: { type: 'change', change } }),
+  const body = deflate(
+    encodeControlMessage({ type: 'breakpointHit', run, breakpoint }),
+    traceCompressionDictionary,
   );
+  relay.gossip(relay.sign(ada.id, { type: 'requestSummaries' }, { body }));
+  const change = { kind: 'breakpointHit', run, breakpoint, node: ada.id } as const;
+  relay.send({ type: 'command', id: 1, command: { type: 'change', change } });
   sim.advance(500);
   expect(sim.tabs.filter(({ room }) => room.nodeHandle?.settings.isPaused).length).toBe(0);
 
@@ -114,20 +150,4 @@ test('the host ignores a breakpoint hit forged on behalf of a voter that it has 
   void Promise.allSettled(['pizza', 'tea'].map((word) => ada.quorate.broadcast(word)));
   sim.advanceUntil(() => host.room.run?.breakpoints[0]?.hitBy === ada.id, 1_000);
   expect(want).not.toHaveBeenCalledWith(host.id, expect.anything());
-});
-
-test('forged projector settings are not shown, and do not hide the real ones', async () => {
-  const { sim, host, ada, eve } = openLargeRoom();
-  host.room.projector.setProjectorOverlay('evidence');
-  sim.advance(500);
-  const tab = createTabRecord(host.id, { publicKey: null, stamp: 2 ** 47, projectorOverlay: 'code' });
-  forge(eve, ada, host, { type: 'tab', tab });
-  sim.advance(100);
-  expect(ada.room.info().projectorOverlay).toBeNull();
-
-  await sim.waitFor(host.quorate.members.appoint(ada.id));
-  sim.advanceUntil(() => ada.room.info().projectorOverlay !== null, 1_000);
-  expect(ada.room.info().projectorOverlay).toBe('evidence');
-  const projector = sim.openWatcher();
-  sim.advanceUntil(() => projector.room.info().projectorOverlay === 'evidence', 5_000);
 });

@@ -1,7 +1,7 @@
 import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
-import { createTabRecord } from '../../../testing/room/fixtures.js';
+import { createTabRecord, signBroadcast } from '../../../testing/room/fixtures.js';
 import type { SignedDocument } from '../document/signed.js';
 import {
   type ControlMessage,
@@ -25,12 +25,17 @@ const tooMuch = maxCounter + 1;
 
 describe('control messages', () => {
   const messages: readonly ControlMessage[] = [
-    { type: 'hello', document, tabs: [tab] },
-    { type: 'hello', document: null, tabs: [] },
+    { type: 'hello', document, tab },
+    { type: 'hello', document: null, tab },
     command,
     { type: 'requestSummaries' },
     { type: 'digest', document: 3, tabs: [0xffff_ffff] },
-    { type: 'sync', document, tabs: [tab], wantsReply: true },
+    {
+      type: 'sync',
+      document,
+      tabs: [signBroadcast('room', tab.publicKey, { type: 'tab', tab }, { origin: host })],
+      wantsReply: true,
+    },
     { type: 'overlay', message: { type: 'keepalive' } },
     { type: 'commandReply', id: 1, error: { code: 'not-host', message: 'Only the host may order that.' } },
     { type: 'summary', events: [{ type: 'stopped' }], faultCounts: { 'fault-1': 3 } },
@@ -65,8 +70,8 @@ describe('control messages', () => {
 
   test.each([
     ['a stamp', { type: 'tab', tab: { ...tab, stamp: tooMuch } }],
-    ['a stamp in a hello', { ...messages[1], tabs: [{ ...tab, stamp: tooMuch }] }],
-    ['a join time', { type: 'tab', tab: { ...tab, joinedMs: tooMuch } }],
+    ['a stamp in a hello', { ...messages[1], tab: { ...tab, stamp: tooMuch } }],
+    ['an admission time', { type: 'tab', tab: { ...tab, ticket: { ...tab.ticket, admittedMs: 2 ** 53 } } }],
     ['a command id', { ...command, id: tooMuch }],
     ['a reply id', { type: 'commandReply', id: tooMuch, error: null }],
     ['a document digest', { ...messages[4], document: tooMuch }],

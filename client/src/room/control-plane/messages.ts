@@ -10,10 +10,11 @@ import { GroupReportSchema } from '../document/group-report.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';
 import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
+import { SignedBroadcastSchema } from '../tabs/signed-broadcast.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 20;
+export const controlPlaneVersion = 21;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;
@@ -31,8 +32,6 @@ const CommandErrorSchema = v.object({
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const commandId = v.pipe(CounterSchema, v.minValue(1));
 
-const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
-
 /**
  * The messages that tabs exchange on the control plane.
  *
@@ -40,7 +39,7 @@ const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
  * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `sync` repairs them.
  * - `command` is a remote command to the linked tab, and `commandReply` is its reply.
  * - `breakpointHit` reports that a breakpoint has paused or crashed the sender's node.
- * - `summary` reports a node's state, and `proofs` passes on evidence of equivocation.
+ * - `summary` reports a node's state, and `evidence` the equivocation that it has found. `proofs` passes evidence on.
  * - `broadcast` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
  * - `group` exchanges a group's document, and `groupReport` carries its state to the teacher.
  * - `tunnel` carries a packet between two tabs that have no link.
@@ -49,7 +48,7 @@ const ControlMessageSchema = v.variant('type', [
   v.object({
     type: v.literal('hello'),
     document: v.nullable(SignedDocumentSchema),
-    tabs,
+    tab: TabRecordSchema,
   }),
   /** A room-wide broadcast that its author sends directly to a connected tab, rather than by gossip. */
   v.object({ type: v.literal('broadcast'), payload: v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024)) }),
@@ -74,7 +73,7 @@ const ControlMessageSchema = v.variant('type', [
   v.object({
     type: v.literal('sync'),
     document: v.nullable(SignedDocumentSchema),
-    tabs,
+    tabs: v.pipe(v.array(SignedBroadcastSchema), v.maxLength(maxTabs)),
     /** True if the receiver should reply with its own state. */
     wantsReply: v.boolean(),
     /** For each bucket of tab records, whether it is being exchanged. By default, all are. */
@@ -119,13 +118,11 @@ const ControlMessageSchema = v.variant('type', [
     type: v.literal('proofs'),
     events: v.pipe(v.array(v.unknown()), v.maxLength(maxEvidencePerMessage)),
   }),
+  v.object({ type: v.literal('evidence'), events: v.pipe(v.array(v.unknown()), v.maxLength(64)) }),
   v.object({ type: v.literal('flash'), node: NodeIdSchema, serial: CounterSchema }),
   v.object({
     type: v.literal('summary'),
-    /**
-     * The node's latest `state` trace event, or evidence of equivocation that it has found. The events are
-     * validated later, by the code that uses them.
-     */
+    /** The node's latest `state` trace event. It is validated later, by the code that uses it. */
     events: v.pipe(v.array(v.unknown()), v.maxLength(64)),
     faultCounts: v.pipe(
       v.record(v.pipe(v.string(), v.maxLength(64)), CounterSchema),
@@ -141,18 +138,18 @@ export type ControlMessage = v.InferOutput<typeof ControlMessageSchema>;
  * which authenticates the sender.
  */
 export type RoomBroadcast = Extract<ControlMessage, { type: (typeof broadcastTypes)[number] }>;
-const broadcastTypes = ['document', 'tab', 'requestSummaries', 'flash', 'summary'] as const;
+const broadcastTypes = ['document', 'tab', 'requestSummaries', 'flash', 'summary', 'evidence'] as const;
 
 export function isRoomBroadcast(message: ControlMessage): message is RoomBroadcast {
   return broadcastTypes.some((type) => type === message.type);
 }
 
-/** Thrown for a control message that is malformed, from another version, or over the rate limit. */
+/** Thrown for a control message that is malformed, forged, from another version, or over the rate limit. */
 export class ControlMessageError extends Error {
   override readonly name = 'ControlMessageError';
 
   constructor(
-    readonly code: 'malformed' | 'wrong-version' | 'too-often',
+    readonly code: 'malformed' | 'forged' | 'wrong-version' | 'too-often',
     message: string,
   ) {
     super(message);

@@ -1,78 +1,93 @@
-import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
+import { evictOldest, type NodeId } from '@quorate/shared/core';
 import {
   type GossipMessage,
   type PlumtreeGossipMessage,
   parseGossipMessage,
 } from '@quorate/shared/protocols/gossip';
-import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/shared/wire';
+import { FairTaskQueue, Listeners } from '../../net/index.js';
+import { maxTabs, type TabRecord } from '../tabs/roster.js';
 import {
-  ControlMessageError,
-  decodeControlMessage,
-  encodeControlMessage,
-  isRoomBroadcast,
-  type RoomBroadcast,
-} from './messages.js';
+  type BroadcastPosition,
+  encodeBroadcastStatement,
+  fromGossip,
+  isLaterBroadcast,
+  type SignedBroadcast,
+  toGossip,
+} from '../tabs/signed-broadcast.js';
+import { BroadcastDecoder, encodeBroadcast } from './broadcast-codec.js';
+import { BroadcastVerifier, type BroadcastVerifierDependencies } from './broadcast-verifier.js';
+import { type ControlMessage, ControlMessageError, type RoomBroadcast } from './messages.js';
 import { type GossipOverlayRoomServices, maxBroadcastBytes, RoomGossipOverlay } from './room-overlay.js';
 
-const maxInflatedBytes = 1024 * 1024;
+/** Maximum size of a compressed broadcast. It leaves space for the signature in a gossip payload. */
+const maxBodyBytes = maxBroadcastBytes - 128;
+const maxUnsignedBroadcasts = 256;
+/** Maximum number of topics whose latest broadcast is remembered. It covers every topic of a full room. */
+const maxTopics = 8 * maxTabs;
+
+export type RoomBroadcasterDependencies = GossipOverlayRoomServices &
+  BroadcastVerifierDependencies & {
+    readonly send: (to: NodeId, message: GossipMessage) => void;
+    /** Sends a message to every linked tab that may receive this type of broadcast. */
+    readonly sendToPeers: (message: ControlMessage, type: RoomBroadcast['type']) => void;
+    readonly onBroadcast: (origin: NodeId, update: RoomBroadcast) => void;
+  };
 
 /**
- * Rate limits on the broadcasts that one neighbour may forward. They allow for the burst of a few hundred per
- * second when forty tabs join at once. Bytes are counted after decompression.
- */
-const budgetLimits = {
-  burst: 2_000,
-  perSecond: 500,
-  bytesBurst: 8 * 1024 * 1024,
-  bytesPerSecond: 1024 * 1024,
-} as const;
-
-export type RoomBroadcasterDependencies = GossipOverlayRoomServices & {
-  readonly send: (to: NodeId, message: GossipMessage) => void;
-  /** Sends an encoded broadcast to every directly connected tab. */
-  readonly sendToPeers: (payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']) => void;
-  /** Called when a message that a neighbour sent or forwarded is dropped. */
-  readonly onInvalid: (from: NodeId, error: unknown) => void;
-  readonly onBroadcast: (origin: NodeId, update: RoomBroadcast) => void;
-};
-
-/**
- * Broadcasts messages to every tab in the room: directly to connected tabs, and by gossip to the others.
- *
- * The author of a gossiped message can be forged, so gossip is ignored if its author is directly connected.
- * Every tab validates a message before forwarding it, so an invalid one is blamed on the neighbour that sent
- * it.
+ * Broadcasts messages to every tab in the room. Linked tabs receive an unsigned copy at once, because the link
+ * authenticates it. The others receive a signed copy by gossip. A tab verifies that copy before it forwards it or
+ * marks it as received, so a forgery suppresses nothing and is blamed on the neighbour that sent it.
  */
 export class RoomBroadcaster {
   readonly overlay: RoomGossipOverlay;
+  readonly decoder = new BroadcastDecoder();
+  readonly verifier: BroadcastVerifier;
+  readonly #recordSigned = new Listeners<[record: TabRecord, signed: SignedBroadcast]>();
+  /** Subscribes to the records that this tab has signed, or has received by gossip and verified. */
+  readonly onSignedRecord = this.#recordSigned.add;
   readonly #context: RoomBroadcasterDependencies;
-  readonly #budgets = new KeyedTokenBuckets(budgetLimits);
-  /** Decoded broadcasts by payload, cached so that delivery need not decode them again. */
-  readonly #decoded = new WeakMap<Uint8Array, RoomBroadcast>();
+  readonly #signing = new FairTaskQueue(maxUnsignedBroadcasts);
+  /** The latest verified broadcast on each topic. */
+  readonly #latest = new Map<string, BroadcastPosition>();
+  /** The latest broadcast that awaits verification, by neighbour and topic. */
+  readonly #queued = new Map<string, SignedBroadcast>();
+  #stamp: number | undefined;
+  #sequence = 0;
 
   constructor(context: RoomBroadcasterDependencies) {
     this.#context = context;
-    this.overlay = new RoomGossipOverlay({
-      ...context,
-      onDelivery: ({ origin, payload }) => {
-        const update = this.#decoded.get(payload);
-        const { reachability } = context;
-        if (update !== undefined && reachability.isPartial && !reachability.peers.has(origin))
-          context.onBroadcast(origin, update);
-      },
-    });
+    this.overlay = new RoomGossipOverlay(context);
+    this.verifier = new BroadcastVerifier(context);
   }
 
   /** Broadcasts a message to every other tab in the room. */
   broadcast(update: RoomBroadcast): void {
-    const payload = deflate(encodeControlMessage(update), traceCompressionDictionary);
+    const body = encodeBroadcast(update);
     // Anti-entropy later detects an update that is dropped here.
-    if (payload.length > maxBroadcastBytes)
-      return console.warn(`A room broadcast of ${payload.length} bytes is too large to send.`);
+    if (body.length > maxBodyBytes)
+      return console.warn(`A room broadcast of ${body.length} bytes is too large to send.`);
     const { sendToPeers, reachability } = this.#context;
-    sendToPeers(payload, update.type);
-    // Without any link, the overlay queues the payload for the first neighbour.
-    if (reachability.peers.size === 0 || reachability.isPartial) this.overlay.broadcast(payload);
+    sendToPeers({ type: 'broadcast', payload: body }, update.type);
+    // Without any link, the overlay queues the broadcast for the first neighbour.
+    const needsGossip = (): boolean => reachability.peers.size === 0 || reachability.isPartial;
+    if (update.type === 'tab') {
+      this.#stamp = update.tab.stamp;
+      this.#sign(body, (signed) => {
+        this.#recordSigned.emit(update.tab, signed);
+        if (needsGossip()) this.overlay.broadcast(signed);
+        // Even in a full mesh, the neighbours must be able to pass the record on after this tab has closed.
+        else sendToPeers({ type: 'sync', document: null, tabs: [signed], wantsReply: false }, 'tab');
+      });
+    } else if (needsGossip()) this.#sign(body, (signed) => this.overlay.broadcast(signed));
+  }
+
+  /** Calls `done` once the broadcasts so far have been signed and sent. */
+  whenSent(done: () => void): void {
+    const isQueued = this.#signing.add((ended) => {
+      ended();
+      done();
+    });
+    if (!isQueued) done();
   }
 
   /** Handles a gossip message from a neighbour. */
@@ -80,9 +95,9 @@ export class RoomBroadcaster {
     try {
       const message = parseGossipMessage(body, 'server');
       // The room has its own anti-entropy and never requests repairs, whose payloads would be forwarded
-      // unvalidated.
+      // unverified.
       if (message.type === 'repair') throw new ControlMessageError('malformed', 'unsolicited repair message');
-      if (message.type === 'gossip') this.#receiveGossip(from, message);
+      if (message.type === 'gossip' && !this.overlay.has(message)) this.#receiveGossip(from, message);
       else this.overlay.receive(from, message);
     } catch (error) {
       this.#context.onInvalid(from, error);
@@ -92,26 +107,71 @@ export class RoomBroadcaster {
   /** Handles a broadcast that arrived directly from its origin. */
   receiveDirect(from: NodeId, payload: Uint8Array): void {
     try {
-      this.#context.onBroadcast(from, this.#read(from, payload));
+      this.#context.onBroadcast(from, this.decoder.decode(from, payload, this.#context.scheduler.now()));
     } catch (error) {
       this.#context.onInvalid(from, error);
     }
   }
 
-  #receiveGossip(from: NodeId, message: PlumtreeGossipMessage): void {
-    if (this.overlay.has(message)) return this.overlay.receive(from, message);
-    // The overlay stores the payload, and a view would keep the whole frame in memory.
-    const payload = message.message.payload.slice();
-    this.#decoded.set(payload, this.#read(from, payload));
-    this.overlay.receive(from, { ...message, message: { ...message.message, payload } });
+  #sign(body: Uint8Array<ArrayBuffer>, done: (signed: SignedBroadcast) => void): void {
+    const { self: origin, incarnation: originIncarnation, identity, roster } = this.#context;
+    this.#sequence += 1;
+    const stamp = this.#stamp ?? roster.get(origin)?.stamp ?? 0;
+    const broadcast = { origin, originIncarnation, sequence: this.#sequence, stamp, body };
+    this.#signing.add((ended) =>
+      identity.sign(encodeBroadcastStatement(identity.room, broadcast), (signature) => {
+        if (signature !== null) done({ ...broadcast, signature: signature.slice() });
+        ended();
+      }),
+    );
   }
 
-  #read(from: NodeId, payload: Uint8Array): RoomBroadcast {
-    const bytes = Math.max(payload.length, Math.min(maxInflatedBytes, readInflatedLength(payload)));
-    if (!this.#budgets.tryConsume(from, this.#context.scheduler.now(), bytes))
-      throw new ControlMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
-    const update = decodeControlMessage(inflate(payload, maxInflatedBytes, traceCompressionDictionary));
-    if (isRoomBroadcast(update)) return update;
-    throw new ControlMessageError('malformed', `${update.type} cannot be broadcast`);
+  #receiveGossip(from: NodeId, gossip: PlumtreeGossipMessage): void {
+    const signed = fromGossip(gossip.message);
+    if (signed.origin === this.#context.self) return;
+    if (signed.body.length > maxBodyBytes) throw new RangeError('the broadcast is too large');
+    const update = this.decoder.decodeSigned(from, signed, this.#context.scheduler.now());
+    const topic = getTopic(signed.origin, update);
+    // An unverified broadcast may supersede only those from the same neighbour, who could withhold them anyway.
+    const slot = `${from} ${topic}`;
+    if (isLaterBroadcast(signed, this.#queued.get(slot))) this.#queued.set(slot, signed);
+    const isLatest = (): boolean =>
+      topic === null ||
+      (this.#queued.get(slot) === signed && isLaterBroadcast(signed, this.#latest.get(topic)));
+    const isNeeded = (): boolean =>
+      !this.overlay.has(gossip) && isLatest() && !this.#isFromEarlierPage(signed);
+    const record = update.type === 'tab' ? update.tab : undefined;
+    const lane = update.type === 'document' ? 'document' : 'gossip';
+    this.verifier.verify({ from, lane, signed, record, isNeeded }, (verdict) => {
+      if (this.#queued.get(slot) === signed) this.#queued.delete(slot);
+      // Plumtree also needs the duplicates, to prune its tree.
+      if (verdict === 'valid' || this.overlay.has(gossip))
+        this.overlay.receive(from, { ...gossip, message: toGossip(signed) });
+      if (verdict !== 'valid') return;
+      const { stamp, sequence } = signed;
+      if (topic !== null) evictOldest(this.#latest.set(topic, { stamp, sequence }), maxTopics);
+      this.#deliver(signed, update);
+    });
   }
+
+  #isFromEarlierPage({ origin, originIncarnation, stamp }: SignedBroadcast): boolean {
+    const current = this.#context.roster.getSigned(origin)?.signed;
+    return current !== undefined && originIncarnation !== current.originIncarnation && stamp < current.stamp;
+  }
+
+  #deliver(signed: SignedBroadcast, update: RoomBroadcast): void {
+    const { reachability, onBroadcast } = this.#context;
+    if (update.type === 'tab') this.#recordSigned.emit(update.tab, signed);
+    // A linked origin has also sent the broadcast directly.
+    else if (reachability.isPartial && !reachability.peers.has(signed.origin))
+      onBroadcast(signed.origin, update);
+  }
+}
+
+/**
+ * Returns the topic of a broadcast. A later broadcast on the same topic makes it obsolete. Evidence has no topic,
+ * because it never becomes obsolete.
+ */
+function getTopic(origin: NodeId, update: RoomBroadcast): string | null {
+  return update.type === 'evidence' ? null : `${origin} ${update.type}`;
 }

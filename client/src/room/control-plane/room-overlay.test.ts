@@ -6,6 +6,8 @@ import { RoomTopology } from '../links/room-topology.js';
 import { RoomQuotas } from '../quotas/room-quotas.js';
 import { maxFullMeshSize, minLinksPerTab } from '../tabs/link-limits.js';
 import { Reachability } from '../tabs/reachability.js';
+import { createFakeIdentityProvider } from '../../../testing/net/virtual-identity.js';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { ControlPlane } from './control-plane.js';
 
 const idOf = (i: number): NodeId => `tab${i}`.padEnd(26, 'a');
@@ -46,10 +48,12 @@ function createRoom(fullMax = maxFullMeshSize) {
       isRemoved: (node: NodeId) => removed.has(node),
     };
     const roster = {
-      get: () => undefined,
+      get: (node: NodeId) => createTabRecord(node),
+      getSigned: () => undefined,
       linksOf: (node: NodeId) => (closed.has(node) ? [] : [...(tabs.get(node)?.reachability.peers ?? [])]),
     };
-    const base = { self: id, scheduler: world.clock, mesh: page.mesh, document, roster };
+    const identity = createFakeIdentityProvider(id, (run) => world.clock.soon(run));
+    const base = { self: id, identity, scheduler: world.clock, mesh: page.mesh, document, roster };
     const reachability = new Reachability({ ...base, maxFullMeshSize: fullMax });
     const isPresent = reachability.isPresent.bind(reachability);
     reachability.isPresent = (node) => {

@@ -1,10 +1,4 @@
-import {
-  type DeliveredBroadcast,
-  type Effect,
-  isDeliveredBroadcast,
-  type NodeId,
-  type ProcessEvent,
-} from '@quorate/shared/core';
+import { type Effect, type NodeId, type ProcessEvent } from '@quorate/shared/core';
 import {
   type GossipMessage,
   gossipServer,
@@ -15,6 +9,7 @@ import {
 import type { Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { Reachability } from '../tabs/reachability.js';
+import { type SignedBroadcast, toGossip } from '../tabs/signed-broadcast.js';
 
 /** Maximum payload size of one room broadcast, in bytes. */
 export const maxBroadcastBytes = 64 * 1024;
@@ -95,8 +90,6 @@ export type GossipOverlayRoomServices = GossipOverlayEnvironment & {
 
 export type RoomGossipOverlayDependencies = GossipOverlayRoomServices & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
-  /** Called once for each broadcast from another tab. */
-  readonly onDelivery: (delivery: DeliveredBroadcast) => void;
 };
 
 /**
@@ -114,7 +107,7 @@ export class RoomGossipOverlay {
   readonly #timers = new Map<string, () => void>();
   readonly #events: ProcessEvent<GossipMessage>[] = [];
   /** Broadcasts queued until there is a neighbour. */
-  readonly #waiting: Uint8Array<ArrayBuffer>[] = [];
+  readonly #waiting: SignedBroadcast[] = [];
   #isStepping = false;
   #isStopped = false;
 
@@ -132,18 +125,14 @@ export class RoomGossipOverlay {
     return this.#state.kind === 'overlay' && this.#state.membership.active.length === 0;
   }
 
-  /** Payloads that are queued until there is a neighbour, oldest first. */
-  get queued(): readonly Uint8Array<ArrayBuffer>[] {
+  /** Broadcasts that are queued until there is a neighbour, oldest first. */
+  get queued(): readonly SignedBroadcast[] {
     return this.#waiting;
   }
 
-  /**
-   * Broadcasts a payload to every tab once there is a neighbour. Throws if it exceeds `maxBroadcastBytes`.
-   */
-  broadcast(payload: Uint8Array<ArrayBuffer>): void {
-    if (payload.length > maxBroadcastBytes)
-      throw new RangeError(`a payload of ${payload.length} bytes is too large`);
-    this.#waiting.push(payload);
+  /** Sends one of this tab's broadcasts to every tab once there is a neighbour. */
+  broadcast(signed: SignedBroadcast): void {
+    this.#waiting.push(signed);
     if (this.#waiting.length > maxQueuedBroadcasts) this.#waiting.shift();
     this.#flushQueued();
   }
@@ -164,8 +153,13 @@ export class RoomGossipOverlay {
 
   #flushQueued(): void {
     if (this.isAlone) return;
-    for (const payload of this.#waiting.splice(0))
-      this.#dispatch({ type: 'propose', now: this.#now(), request: 0, operation: payload });
+    for (const signed of this.#waiting.splice(0))
+      this.#dispatch({
+        type: 'propose',
+        now: this.#now(),
+        request: signed.sequence,
+        operation: toGossip(signed).payload,
+      });
   }
 
   /**
@@ -202,8 +196,11 @@ export class RoomGossipOverlay {
     if (this.#isStepping) return;
     this.#isStepping = true;
     try {
-      for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift())
+      for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift()) {
+        // The signature covers the sequence number, so the protocol must not assign another.
+        if (next.type === 'propose') this.#state.origin.nextSequence = next.request;
         for (const effect of gossipServer.step(this.#state, next)) this.#execute(effect);
+      }
     } finally {
       this.#isStepping = false;
     }
@@ -211,7 +208,7 @@ export class RoomGossipOverlay {
   }
 
   #execute(effect: Effect<GossipMessage>): void {
-    const { send, onDelivery, reachability, self } = this.#context;
+    const { send, reachability } = this.#context;
     switch (effect.type) {
       case 'send':
         return send(effect.to, effect.message);
@@ -233,11 +230,8 @@ export class RoomGossipOverlay {
       case 'disconnect':
         this.requestedPeers.delete(effect.peer);
         return this.#requestsChanged.emit();
-      case 'indicate':
-        if (isDeliveredBroadcast(effect.output) && effect.output.origin !== self) onDelivery(effect.output);
-        return;
       default:
-        // Replies to `broadcast` and trace notes are not needed here.
+        // `RoomBroadcaster` delivers the broadcasts. Replies and trace notes are not needed.
         return;
     }
   }

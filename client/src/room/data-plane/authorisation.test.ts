@@ -1,8 +1,8 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
-import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/shared/wire';
 import { describe, expect, test, vi } from 'vitest';
-import { createTabRecord } from '../../../testing/room/fixtures.js';
+import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import {
@@ -16,7 +16,7 @@ import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-r
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import type { Json } from '../../api/types.js';
 import { changeRoomDocument } from '../api/async-commands.js';
-import { type ControlMessage, encodeControlMessage } from '../control-plane/messages.js';
+import { encodeControlMessage } from '../control-plane/messages.js';
 
 const heartbeat = {
   type: 'appendEntries',
@@ -172,19 +172,9 @@ test.each(['anti-entropy', 'gossip'])(
     const sim = createSimulatedRoom(3, 1);
     const [host, ada, eve] = [sim.host, sim.tab(1), sim.tab(2)];
     sim.advance(1_000);
-    const tab = createTabRecord(ada.id, {
-      name: 'Forged',
-      joinedMs: 0,
-      stamp: 2 ** 47,
-      nodeState: 'crashed',
-    });
-    const payload = deflate(encodeControlMessage({ type: 'tab', tab }), traceCompressionDictionary);
-    const relayed = { origin: ada.id, originIncarnation: 2 ** 47, sequence: 1, payload };
-    const message: ControlMessage =
-      way === 'gossip'
-        ? { type: 'overlay', message: { type: 'gossip', message: relayed, round: 1, isRepair: false } }
-        : { type: 'sync', document: null, tabs: [tab], wantsReply: false };
-    eve.mesh.send(host.id, 'control', encodeControlMessage(message));
+    const relay = new ForgingRelay(eve);
+    const forged = relay.sign(ada.id, { type: 'tab', tab: imitateRecord(ada, { nodeState: 'crashed' }) });
+    relay[way === 'gossip' ? 'gossip' : 'sync'](forged);
     sim.advance(100);
     expect(host.quorate.room().tabs.find(({ id }) => id === ada.id)).toMatchObject({
       name: ada.name,

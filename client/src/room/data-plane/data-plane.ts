@@ -20,7 +20,8 @@ import type { RoomLinks } from '../links/room-links.js';
 import type { RoomQuotas } from '../quotas/room-quotas.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
-import type { TabRecord } from '../tabs/roster.js';
+import { listIssuers } from '@quorate/shared/wire';
+import type { Admission } from '../admission/admission.js';
 import type { DoneCallback } from '../tools/done.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
@@ -47,6 +48,7 @@ export type DataPlaneDependencies = {
   readonly scheduler: Pick<Scheduler, 'after'>;
   /** Starts this tab's node worker. Null if the page only observes. */
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
+  readonly admission: Admission;
   readonly document: RoomDocuments;
   readonly reachability: Reachability;
   readonly presence: TabPresenceTracker;
@@ -87,7 +89,7 @@ export class DataPlane {
       linked: reachability.peers,
       hasNoRunningNode: (peer) => {
         const tab = context.presence.roster.get(peer);
-        return tab?.watching === true || tab?.nodeState === 'crashed';
+        return tab?.ticket.watch === true || tab?.nodeState === 'crashed';
       },
       isRemoved: (peer) => document.isRemoved(peer),
       isInSameRun: (peer) => reachability.isInScope(peer),
@@ -122,6 +124,13 @@ export class DataPlane {
     // Update peers first, so that a new run does not start by contacting members of another group.
     this.peers.updateAll();
     if (this.nodeHandle === null) return;
+    const { ticket, policy } = this.#context.admission;
+    this.nodeHandle.settings.setAdmission({
+      ticket,
+      code: policy.code,
+      host: policy.host,
+      issuers: listIssuers(policy),
+    });
     this.nodeHandle.settings.setAdministrators(listNodesWithControlPermission(version));
     for (const id of this.#context.document.replacedRuns) this.nodeHandle.settings.endRun(id);
     this.#followedReports.clear();
@@ -144,10 +153,6 @@ export class DataPlane {
     presence.own.write({ nodeState: document.ownRun === null ? 'idle' : 'running' });
     // Broadcast now, or a run that starts next would show this node as crashed.
     presence.own.publish();
-  }
-
-  addPublicKey({ id, publicKey }: TabRecord): void {
-    if (publicKey !== null) this.nodeHandle?.settings.addPublicKey(id, publicKey);
   }
 
   receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void {

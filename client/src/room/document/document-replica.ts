@@ -1,10 +1,9 @@
 import { equalBytes, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { RejectedRoomUpdate } from '../../api/types.js';
-import { Listeners } from '../../net/index.js';
+import { FairTaskQueue, Listeners } from '../../net/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
-import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import { type AppliedChange, applyDocumentChange } from './apply-change.js';
 import type { DocumentChange } from './changes.js';

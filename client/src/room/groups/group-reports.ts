@@ -241,7 +241,7 @@ export class GroupReports {
   #listProjectors(): readonly NodeId[] {
     const { self, roster, reachability } = this.#context;
     if (!this.#teachers.includes(self)) return [];
-    return [...reachability.peers].filter((peer) => roster.get(peer)?.watching === true);
+    return [...reachability.peers].filter((peer) => roster.get(peer)?.ticket.watch === true);
   }
 }
 

@@ -168,7 +168,7 @@ export class GroupSync {
   #admit(peer: NodeId): boolean {
     const { document, roster, reachability, scheduler } = this.#context;
     if (this.#members.includes(peer)) return true;
-    const isObserver = roster.get(peer)?.watching === true && document.groupOf(peer) === null;
+    const isObserver = roster.get(peer)?.ticket.watch === true && document.groupOf(peer) === null;
     if (!isObserver && getRoomRole(document.version, peer) === 'student') return false;
     reachability.visitors.set(peer, scheduler.now());
     return true;

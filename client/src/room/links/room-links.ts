@@ -121,8 +121,8 @@ export class RoomLinks {
   }
 
   /**
-   * Returns the host and co-hosts if this tab needs direct links to them. A projector page does, because gossiped
-   * projector settings can be forged.
+   * Returns the host and co-hosts if this tab needs direct links to them. A projector page does, so that no
+   * student can delay or alter what it shows.
    */
   #listTeachers(): readonly NodeId[] {
     const { self, document, isObserver } = this.#context;

@@ -19,7 +19,7 @@ import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { createFailureLogger, type DoneCallback } from '../tools/done.js';
-import { FairTaskQueue } from '../tools/fair-task-queue.js';
+import { FairTaskQueue } from '../../net/index.js';
 import { ByzantineEndAnnouncer } from './byzantine-end-announcer.js';
 import { type ByzantineRecord, ByzantineRecordStore } from './byzantine-records.js';
 import {

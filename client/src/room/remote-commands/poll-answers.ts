@@ -197,7 +197,7 @@ export class PollAnswers {
     if (refusal !== null) return done(refusal);
     if (poll?.by !== this.#context.self || this.#group !== undefined)
       return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
-    if (this.#context.roster.get(from)?.watching !== false)
+    if (this.#context.roster.get(from)?.ticket.watch !== false)
       return done(new QuorateError('watching', 'An observer cannot answer.'));
     const isRecorded = this.#put(from, answer.choice);
     done(isRecorded ? null : new QuorateError('room-full', `A poll accepts at most ${maxTabs} answers.`));
@@ -238,7 +238,7 @@ export class PollAnswers {
     const { document, roster, reachability } = this.#context;
     const tabs = roster.list().filter(({ id }) => !document.isRemoved(id));
     const eligible = tabs.filter(
-      (tab) => this.#group?.members.includes(tab.id) ?? (!tab.watching && tab.id !== poll.by),
+      (tab) => this.#group?.members.includes(tab.id) ?? (!tab.ticket.watch && tab.id !== poll.by),
     );
     const participants = eligible.filter(
       (tab) => hasAnswered(tab) || (reachability.isPresent(tab.id) && tab.extra !== true),

@@ -170,7 +170,7 @@ export class RemoteCommands {
 
   #receiveOffer(node: NodeId, submission: Submission, done: DoneCallback): void {
     const { self, document, roster, changed } = this.#context;
-    if (getRoomRole(document.version, self) !== 'host' || roster.get(node)?.watching !== false)
+    if (getRoomRole(document.version, self) !== 'host' || roster.get(node)?.ticket.watch !== false)
       return done(new QuorateError('not-allowed', 'Only participants can offer code, and only to the host.'));
     this.#offers.set(node, { ...submission, node });
     evictOldest(this.#offers, maxTabs);

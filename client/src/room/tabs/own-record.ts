@@ -1,10 +1,10 @@
 import { type NodeId, nextCounterValue } from '@quorate/shared/core';
-import type { Mesh, Scheduler } from '../../net/index.js';
+import type { Mesh, MeshIdentityProvider, Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import { minLinksPerTab, unusedLinkLingerMs } from './link-limits.js';
 import type { Reachability } from './reachability.js';
-import { type ProjectorField, pickProjectorFields, type Roster, type TabRecord } from './roster.js';
+import { type ProjectorField, type Roster, type TabRecord } from './roster.js';
 
 /** Changes to this tab's status record within this many real ms are broadcast together. */
 const recordBatchMs = 150;
@@ -25,9 +25,7 @@ export type RecordChange = Partial<
 
 export type OwnRecordDependencies = {
   readonly self: NodeId;
-  readonly name: string;
-  /** This tab's public key, or null if the page only observes. */
-  readonly publicKey: Uint8Array<ArrayBuffer> | null;
+  readonly identity: Pick<MeshIdentityProvider, 'publicKey' | 'admission'>;
   readonly browser: string;
   readonly isExtra?: boolean;
   readonly scheduler: Scheduler;
@@ -39,7 +37,15 @@ export type OwnRecordDependencies = {
   readonly roster: Roster;
   readonly reachability: Pick<
     Reachability,
-    'peers' | 'server' | 'tabCount' | 'isLargeRoom' | 'isPresent' | 'isConfirmed' | 'isInScope' | 'isSilent'
+    | 'peers'
+    | 'reachable'
+    | 'server'
+    | 'tabCount'
+    | 'isLargeRoom'
+    | 'isPresent'
+    | 'isConfirmed'
+    | 'isInScope'
+    | 'isSilent'
   >;
 };
 
@@ -64,7 +70,7 @@ export class OwnRecord {
 
   /** Updates the record and schedules a broadcast of it. */
   write(given: RecordChange, stampAbove = 0): void {
-    const { self, name, publicKey, browser, scheduler } = this.#context;
+    const { self, identity, browser, scheduler } = this.#context;
     const change = { ...this.#deferred, ...given };
     this.#deferred = null;
     this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
@@ -72,22 +78,27 @@ export class OwnRecord {
     const indirectLinks = this.#indirectLinks();
     const answerCount = change.answerCount ?? before?.answerCount;
     this.#tunnelKey ??= change.tunnelKey;
-    this.#context.roster.merge({
+    const {
+      projectorReplay = null,
+      projectorOverlay = null,
+      projectorPanel = null,
+    } = { ...before, ...change };
+    this.#context.roster.set({
       id: self,
-      publicKey,
-      name,
-      joinedMs: before?.joinedMs ?? scheduler.dateMs(),
+      publicKey: identity.publicKey.slice(),
+      ticket: identity.admission.ticket,
       stamp: Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove)),
-      watching: !this.#canTakePart,
       hidden: this.#context.isHidden(),
       left: change.left ?? before?.left ?? false,
-      nodeState: change.nodeState ?? (publicKey === null ? 'idle' : (before?.nodeState ?? 'idle')),
+      nodeState: change.nodeState ?? before?.nodeState ?? 'idle',
       browser,
       ...(this.#context.isExtra === true ? { extra: true } : {}),
       answered: change.answered ?? before?.answered ?? 0,
       ...(answerCount === undefined ? {} : { answerCount }),
       ...(this.#tunnelKey === undefined ? {} : { tunnelKey: this.#tunnelKey }),
-      ...pickProjectorFields({ ...before, ...change }),
+      projectorReplay,
+      projectorOverlay,
+      projectorPanel,
       links: [...this.#links].sort(),
       ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
     });
@@ -146,11 +157,6 @@ export class OwnRecord {
     return new Set([...reachability.peers].filter((peer) => reachability.isInScope(peer)));
   }
 
-  /** False if this page only observes. */
-  get #canTakePart(): boolean {
-    return this.#context.publicKey !== null;
-  }
-
   /** True if other tabs depend on learning of each new link promptly. */
   get #areLinksUrgent(): boolean {
     const { self, document, reachability } = this.#context;
@@ -162,7 +168,7 @@ export class OwnRecord {
     const { self, scheduler } = this.#context;
     const peers = this.#links;
     const own = this.#context.roster.get(self);
-    if (own === undefined || own.watching === this.#canTakePart || this.#havePathsChanged()) return true;
+    if (own === undefined || this.#havePathsChanged()) return true;
     // Routes and presence must not rely on a link that has closed.
     if (own.links.some((peer) => !peers.has(peer))) return true;
     const isDue =

@@ -1,7 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
+import { createFakeAdmission } from '../../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
-import { createSigner } from '../../../testing/room/fixtures.js';
+import { createSigner, createTabRecord, signBroadcast } from '../../../testing/room/fixtures.js';
 import { Listeners } from '../../net/index.js';
 import { TabPresenceTracker } from './presence.js';
 import { Roster, type TabRecord } from './roster.js';
@@ -13,8 +14,7 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
   const clock = new VirtualClock();
   const made = new TabPresenceTracker({
     self,
-    name: 'ada',
-    publicKey,
+    identity: { publicKey, admission: createFakeAdmission(self) },
     browser: 'Chromium',
     scheduler: clock,
     isHidden: () => false,
@@ -29,6 +29,7 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
     roster: new Roster(),
     reachability: {
       peers,
+      reachable: peers,
       server: 'online',
       tabCount,
       isLargeRoom: tabCount > 12,
@@ -39,39 +40,31 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
     },
   });
   made.own.onPublish((own) => published.push(own));
-  return { made, published, clock };
+  const receive = (tab: TabRecord): void =>
+    made.receiveVerified(tab, signBroadcast('room', tab.publicKey, { type: 'tab', tab }, { origin: tab.id }));
+  return { made, published, clock, receive };
 }
 
 test('a tab republishes its status when a peer holds a higher-numbered copy from before a reload', () => {
-  const { made, published, clock } = presence();
+  const { made, published, clock, receive } = presence();
   made.own.write({});
   clock.advance(10_000);
   expect(published).toHaveLength(1);
   const [own] = published;
   if (own === undefined) expect.fail();
-  expect(made.receiveRecord(own, 'b')).toBe(false);
+  receive(own);
   clock.advance(10_000);
   expect(published).toHaveLength(1);
-  made.receiveRecord({ ...own, stamp: own.stamp + 60_000 }, 'b');
+  receive({ ...own, stamp: own.stamp + 60_000 });
   clock.advance(10_000);
   expect(published).toHaveLength(2);
   expect(published[1]?.stamp).toBeGreaterThan(own.stamp + 60_000);
 });
 
-test("a tab's instructions for the projector screen are ignored if another tab forwards them", () => {
-  const { made } = presence(2, new Set(['host']));
-  made.own.write({});
-  const [own] = made.sharedRecords('peer');
-  if (own === undefined) expect.fail();
-  const projectorReplay = { serial: 1, run: 'raft-1-a', from: 1, to: 1, durationMs: 1 };
-  const host = { ...own, id: 'host', publicKey: null, stamp: 5 };
-  const shown = (): unknown => made.roster.get('host')?.projectorReplay;
-  made.receiveRecord({ ...host, projectorReplay }, 'joker');
-  expect(shown()).toBeNull();
-  made.receiveRecord({ ...host, stamp: 4, projectorReplay }, 'host');
-  expect(shown()).toEqual(projectorReplay);
-  made.receiveRecord({ ...host, stamp: 7, projectorReplay: null }, 'joker');
-  expect(shown()).toEqual(projectorReplay);
+test('keeps the newest record of each tab regardless of arrival order', () => {
+  const { made, receive } = presence();
+  for (const stamp of [5, 6, 4]) receive(createTabRecord('jun', { stamp }));
+  expect(made.roster.get('jun')?.stamp).toBe(6);
 });
 
 test("changes to a tab's status record are batched for longer in a large room", () => {

@@ -1,4 +1,4 @@
-import { equalBytes, type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { KeyedTokenBuckets, type NodeId, nextCounterValue } from '@quorate/shared/core';
 import { getAvailability } from '../../api/availability.js';
 import type {
   NodeAvailability,
@@ -11,48 +11,31 @@ import type {
 import type { LinkInfo } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import { deriveNodeId } from '../../node/index.js';
-import { findActiveRunForNode, listActiveRuns } from '../document/document.js';
+import { findActiveRunForNode } from '../document/document.js';
 import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
-import type { SignedDocument } from '../document/signed.js';
+import type { SignedBroadcast } from './signed-broadcast.js';
 import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
   maxProjectorDataLength,
-  maxTabs,
   type ProjectorField,
-  pickProjectorFields,
+  type StoredTab,
   type Roster,
   type TabRecord,
 } from './roster.js';
 import { assignUniqueNames } from './unique-names.js';
 
-/** Maximum number of links kept from a tab record that may be forged. A correct tab rarely has more. */
-const maxUnverifiedLinks = 64;
-
-/**
- * Truncates the link lists of a tab record, so that even a roster full of forged records fits in one message.
- */
-function truncateLinks({ links, indirectLinks, ...tab }: TabRecord): TabRecord {
-  return {
-    ...tab,
-    links: links.slice(0, maxUnverifiedLinks),
-    ...(indirectLinks && { indirectLinks: indirectLinks.slice(0, maxUnverifiedLinks) }),
-  };
-}
+/** Rate limits on the new tickets that a linked tab may present, because each costs a verification. */
+const newTicketLimits = { burst: 4, perSecond: 0.5 } as const;
 
 /** Tracks the room's tabs and their state, and maintains this tab's own record. */
 export class TabPresenceTracker {
   readonly roster: Roster;
   readonly own: OwnRecord;
-  readonly #forged = new Listeners<[tab: TabRecord]>();
-  /** Subscribes to records about a linked tab that are newer than any that the tab itself has sent. */
-  readonly onForgedRecord = this.#forged.add;
+  readonly #updated = new Listeners<[tab: TabRecord]>();
+  /** Subscribes to changes of other tabs' records. */
+  readonly onRecord = this.#updated.add;
   readonly #context: OwnRecordDependencies;
-  /**
-   * The tabs whose existence a direct link or the signaling server has confirmed at some time. The record of
-   * any other tab may be forged.
-   */
-  readonly #verified: Set<NodeId>;
-  #removedBefore: readonly NodeId[];
+  readonly #newTickets = new KeyedTokenBuckets(newTicketLimits);
   /** The cached result of `#displayNames`, which is costly in a large room, and what it was computed from. */
   #named: { readonly inputs: readonly unknown[]; readonly names: ReadonlyMap<NodeId, string> } = {
     inputs: [],
@@ -62,9 +45,6 @@ export class TabPresenceTracker {
   constructor(context: OwnRecordDependencies) {
     this.#context = context;
     this.roster = context.roster;
-    this.#removedBefore = context.document.version?.document.removed ?? [];
-    this.#verified = new Set(this.roster.list().map(({ id }) => id));
-    this.roster.onForget((id) => this.#verified.delete(id));
     this.own = new OwnRecord(context);
   }
 
@@ -119,127 +99,88 @@ export class TabPresenceTracker {
     const { version } = this.#context.document;
     return this.roster
       .list()
-      .filter(({ id, watching }) => !watching && isRemovedFromRoom(version, id))
-      .map((record) => ({ id: record.id, name: names.get(record.id) ?? record.name }));
+      .filter(({ id, ticket }) => !ticket.watch && isRemovedFromRoom(version, id))
+      .map((record) => ({ id: record.id, name: names.get(record.id) ?? record.ticket.name }));
   }
 
   /**
-   * Returns the records that this tab shares with a peer. Observers' records are shared only while they are
+   * Returns the signed records that this tab shares with a peer. Observers' records are shared only while they are
    * present. While groups work, a member shares only its own group's records, and only within that group.
    */
-  sharedRecords(peer: NodeId): TabRecord[] {
-    const { self, document, reachability } = this.#context;
+  sharedRecords(peer: NodeId): SignedBroadcast[] {
+    const { self, identity, document, reachability } = this.#context;
     const group = document.groupOf(self);
     if (document.groupOf(peer) !== group) return [];
     return this.roster
       .list()
       .filter(({ id }) => group === null || document.groupOf(id) === group)
-      .filter((record) => !record.watching || reachability.isPresent(record.id));
+      .filter(
+        ({ id, ticket }) =>
+          !identity.admission.isRevoked(ticket) && (!ticket.watch || reachability.isPresent(id)),
+      )
+      .flatMap(({ id }) => this.roster.getSigned(id)?.signed ?? []);
+  }
+
+  /** Returns the tab records to store on disk: all except those of pages that only observe. */
+  recordsToStore(): StoredTab[] {
+    return this.roster
+      .list()
+      .filter(({ ticket }) => !ticket.watch)
+      .map((record) => ({ ...record, copy: this.roster.getSigned(record.id) }));
+  }
+
+  /** Discards the records with revoked tickets. Those of removed tabs stay, so that the host can readmit them by name. */
+  forgetRevoked(removed: readonly NodeId[]): void {
+    const { self, identity } = this.#context;
+    for (const { id, ticket } of this.roster.list())
+      if (id !== self && identity.admission.isRevoked(ticket) && !removed.includes(id))
+        this.roster.forget(id);
   }
 
   /**
-   * Returns the tab records to store on disk: those of tabs that are known to exist, except pages that only
-   * observe.
+   * Handles a record that a tab has sent over its own link. The first one on a link replaces even a record with a
+   * higher stamp, which an earlier page with another clock may have sent.
    */
-  recordsToStore(): TabRecord[] {
-    return this.roster.list().filter(({ id, watching }) => !watching && this.isVerified(id));
+  receiveDirect(from: NodeId, tab: TabRecord, isFirst = false): void {
+    const { identity, scheduler } = this.#context;
+    if (tab.id !== from || tab.ticket.nodeId !== from || deriveNodeId(tab.publicKey) !== from) return;
+    const isKnownTicket = JSON.stringify(tab.ticket) === JSON.stringify(this.roster.get(from)?.ticket);
+    if (!isKnownTicket && !this.#newTickets.tryConsume(from, scheduler.now())) return;
+    identity.admission.verify(tab.ticket, (isValid) => {
+      if (isValid && (isFirst || this.#isNewer(tab)) && this.#store(tab)) this.#updated.emit(tab);
+    });
   }
 
-  /**
-   * Handles an update of the list of tabs removed from the room. A removed tab may have invented other tabs,
-   * so a new removal discards the records of absent, unverified tabs. Anti-entropy later restores the real
-   * ones.
-   */
-  followRemovals(removed: readonly NodeId[]): void {
-    const hasNew = removed.some((node) => !this.#removedBefore.includes(node));
-    this.#removedBefore = removed;
-    if (!hasNew) return;
-    for (const { id } of this.roster.list())
-      if (!this.isVerified(id) && !this.#context.reachability.isPresent(id)) this.roster.forget(id);
+  /** Handles a record whose signature and ticket are valid. */
+  receiveVerified(tab: TabRecord, signed: SignedBroadcast): void {
+    const { self, reachability } = this.#context;
+    if (tab.stamp < (this.roster.getSigned(tab.id)?.signed.stamp ?? 0)) return;
+    // Without a link, the newest signed record counts, so that all tabs agree on it.
+    const isCurrent = this.#isNewer(tab) || !reachability.peers.has(tab.id);
+    const isStored = tab.id !== self && isCurrent && this.#store(tab);
+    this.roster.setSigned(tab.id, { signed, isVerified: true });
+    if (isStored) this.#updated.emit(tab);
+    // An earlier page of this tab had a higher stamp.
+    else if (tab.id === self && this.#isNewer(tab)) this.own.write({}, tab.stamp);
   }
 
-  /**
-   * Returns the tab records from a neighbour that are safe to accept. If the neighbour's room `document`
-   * differs from this tab's, only records of present tabs are kept. That neighbour may still hold records
-   * forged by a tab that has since been removed.
-   */
-  filterAcceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
-    const { reachability } = this.#context;
-    const { version } = this.#context.document;
-    if (version === null || version.document.removed.length === 0) return tabs;
-    if (document !== null && equalBytes(document.signature, version.signed.signature)) return tabs;
-    return tabs.filter(({ id }) => reachability.isPresent(id) || reachability.isConfirmed(id));
+  #isNewer({ id, stamp }: TabRecord): boolean {
+    return stamp > (this.roster.get(id)?.stamp ?? -1);
   }
 
-  /**
-   * Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it.
-   */
-  isVerified(id: NodeId): boolean {
-    const { version } = this.#context.document;
+  /** Stores a record and returns whether there was space. A full roster evicts removed tabs before absent ones. */
+  #store(tab: TabRecord): boolean {
+    const { document, reachability } = this.#context;
     return (
-      this.#verified.has(id) ||
-      this.#context.reachability.isConfirmed(id) ||
-      isRemovedFromRoom(version, id) ||
-      this.#context.document.groupOf(id) !== null ||
-      getRoomRole(version, id) !== 'student' ||
-      listActiveRuns(version?.document ?? null).some(({ servers }) => servers.includes(id))
+      this.roster.set(tab, (id) => !document.isRemoved(id)) ||
+      this.roster.set(tab, (id) => reachability.isConfirmed(id))
     );
   }
 
-  /**
-   * Stores another tab's status record if it is newer than the stored one. If the list is full, a verified
-   * tab replaces an unverified one.
-   */
-  #merge(tab: TabRecord): boolean {
-    const { reachability } = this.#context;
-    if (this.roster.get(tab.id) === undefined && this.roster.size >= maxTabs) {
-      // Invented records must not displace real ones, even those of closed tabs.
-      if (!this.isVerified(tab.id))
-        return this.roster.merge(tab, (id) => reachability.isPresent(id) || this.isVerified(id));
-      const unverified = this.roster.list().findLast(({ id }) => !this.isVerified(id));
-      if (unverified !== undefined) this.roster.forget(unverified.id);
-    }
-    const isNewer = this.roster.merge(tab, (id) => reachability.isConfirmed(id));
-    if (reachability.isConfirmed(tab.id) && this.roster.get(tab.id) !== undefined) this.#verified.add(tab.id);
-    return isNewer;
-  }
-
-  /**
-   * Merges a received status record. Returns true if it updated another tab's record.
-   *
-   * A record about this tab is never stored. If it has a higher version, left from before a reload, this tab
-   * republishes its own record to supersede it.
-   */
-  receiveRecord(tab: TabRecord, from: NodeId): boolean {
-    const { self } = this.#context;
-    const { peers } = this.#context.reachability;
-    const current = this.roster.get(tab.id);
-    const isKnownKey = tab.publicKey && current?.publicKey && equalBytes(tab.publicKey, current.publicKey);
-    if (tab.publicKey !== null && !isKnownKey && deriveNodeId(tab.publicKey) !== tab.id) return false;
-    // Records are not signed, so only a linked tab's own link can update its record.
-    if (tab.id !== from && peers.has(tab.id) && current !== undefined) {
-      // The sender would keep a forged record for ever, unless its owner learns of the stamp and exceeds it.
-      if (tab.stamp > current.stamp) this.#forged.emit(tab);
-      return false;
-    }
-    // Any tab can forward a forged record, so accept projector settings only over the tab's own link.
-    const isAuthentic = tab.id === from && peers.has(from);
-    if (isAuthentic) this.roster.setProjectorFields(tab);
-    const settings = pickProjectorFields(isAuthentic ? tab : current);
-    if (tab.id !== self)
-      return this.#merge({ ...(peers.has(tab.id) ? tab : truncateLinks(tab)), ...settings });
-    const own = this.roster.get(self);
-    // This tab's own record comes back in every anti-entropy exchange. React only to a stamp that it did not
-    // publish.
-    if (own !== undefined && tab.stamp > own.stamp) this.own.write({}, tab.stamp);
-    return false;
-  }
-
-  /** Marks a tab as having left the room permanently. */
+  /** Marks a linked tab as having left the room permanently. */
   markLeft(node: NodeId): void {
     const record = this.roster.get(node);
-    if (record !== undefined)
-      this.roster.merge({ ...record, left: true, stamp: nextCounterValue(record.stamp) });
+    if (record !== undefined) this.roster.set({ ...record, left: true });
   }
 
   /** Makes the classroom's projector screens show a replay. Null returns them to the live run. */
@@ -288,14 +229,15 @@ export class TabPresenceTracker {
     return by?.projectorReplay ? { ...by.projectorReplay, by: by.id } : null;
   }
 
-  /** Returns the records of the host and co-hosts, except unlinked ones, whose projector settings may be stale. */
+  /** Returns the records of the host and co-hosts, except those whose updates do not reach this tab. */
   #hosts(): readonly TabRecord[] {
     const { self, document, reachability } = this.#context;
     return this.roster
       .list()
       .filter(
         ({ id }) =>
-          (id === self || reachability.peers.has(id)) && getRoomRole(document.version, id) !== 'student',
+          (id === self || reachability.peers.has(id) || reachability.reachable.has(id)) &&
+          getRoomRole(document.version, id) !== 'student',
       );
   }
 
@@ -305,7 +247,7 @@ export class TabPresenceTracker {
    */
   #displayNames(): ReadonlyMap<NodeId, string> {
     const { version } = this.#context.document;
-    // A tab reports its own join time and could claim to have been earlier, so whatever the host has signed comes first.
+    // Teachers and the names that they have assigned come first, then the order of admission.
     const rank = ({ id, left }: TabRecord): number => {
       const role = getRoomRole(version, id);
       if (role === 'host') return 0;
@@ -314,30 +256,32 @@ export class TabPresenceTracker {
     };
     const nodes = this.roster
       .list()
-      .filter(({ watching }) => !watching)
+      .filter(({ ticket }) => !ticket.watch)
       .sort((a, b) => rank(a) - rank(b));
     return assignUniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
   }
 
   /** Returns a tab's name, or the one that the host or a co-host has assigned to it. */
-  #nameOf({ id, name }: TabRecord): string {
-    return this.#context.document.version?.document.names.find(({ node }) => node === id)?.name ?? name;
+  #nameOf({ id, ticket }: TabRecord): string {
+    return (
+      this.#context.document.version?.document.names.find(({ node }) => node === id)?.name ?? ticket.name
+    );
   }
 
   /**
    * Returns the state of a tab's node. In a large room, tabs do not broadcast changes between `idle` and
    * `running`, so those states are derived from the room document.
    */
-  #nodeStateOf({ id, nodeState, watching }: TabRecord): TabRecord['nodeState'] {
+  #nodeStateOf({ id, nodeState, ticket }: TabRecord): TabRecord['nodeState'] {
     const { document, reachability } = this.#context;
-    if (!reachability.isLargeRoom || nodeState === 'crashed' || watching) return nodeState;
+    if (!reachability.isLargeRoom || nodeState === 'crashed' || ticket.watch) return nodeState;
     return findActiveRunForNode(document.version?.document ?? null, id) === null ? 'idle' : 'running';
   }
 
   /** Builds a `TabInfo` from the tab's own record and this tab's view of it. */
   #tabInfo(record: TabRecord, displayName: string | undefined, link: LinkInfo | undefined): TabInfo {
     const { self, document, reachability } = this.#context;
-    const { id, watching, hidden, browser, links, indirectLinks } = record;
+    const { id, ticket, hidden, browser, links, indirectLinks } = record;
     const role = getRoomRole(document.version, id);
     const isSelf = id === self;
     const chosenName = this.#nameOf(record);
@@ -350,7 +294,7 @@ export class TabPresenceTracker {
       self: isSelf,
       host: role === 'host',
       coHost: role === 'co-host',
-      watching,
+      watching: ticket.watch,
       link: isSelf ? 'self' : (state ?? (reachability.isPresent(id) ? 'indirect' : 'closed')),
       presence: reachability.isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
       nodeState: this.#nodeStateOf(record),

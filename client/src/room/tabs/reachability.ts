@@ -102,7 +102,7 @@ export class Reachability {
     this.present = this.#reachableFrom(known, !this.#isFullMesh());
   }
 
-  /** Returns true if the id belongs to a connected or listed tab. Unknown ids in gossip may be forged. */
+  /** Returns true if the id belongs to a connected or listed tab. */
   isKnown(node: NodeId): boolean {
     return this.peers.has(node) || this.#context.roster.get(node) !== undefined;
   }
@@ -170,7 +170,6 @@ export class Reachability {
 
   /** The number of present tabs, including this one. */
   get tabCount(): number {
-    // Reported links can be invented, and timers grow with this number.
     return Math.min(maxTabs, this.present.size + 1);
   }
 
@@ -221,11 +220,14 @@ export class Reachability {
   #reachableFrom(nodes: Iterable<NodeId>, usesReports = true): ReadonlySet<NodeId> {
     const { self, roster } = this.#context;
     const present = new Set<NodeId>([...nodes].filter((node) => this.#isTracked(node)));
+    // A tab can list any id, so the server or the other end's own record must support the report.
+    const isCredible = (node: NodeId, next: NodeId): boolean =>
+      roster.linksOf(next).includes(node) || this.isConfirmed(next);
     for (const node of present) {
       // Skip this tab's own record, which is older than its actual links.
       if (usesReports && node !== self)
         for (const next of roster.linksOf(node))
-          if (!present.has(next) && this.#isTracked(next)) present.add(next);
+          if (!present.has(next) && this.#isTracked(next) && isCredible(node, next)) present.add(next);
     }
     present.delete(self);
     return present;

@@ -1,8 +1,9 @@
-import { CounterSchema, compareIds, maxCounter, type NodeId } from '@quorate/shared/core';
-import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema, compareIds, type NodeId } from '@quorate/shared/core';
+import { NodeIdSchema, TicketSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { Listeners } from '../../net/index.js';
 import { RunIdSchema } from '../document/run-id.js';
+import { CopiedBytesSchema, SignedBroadcastSchema } from './signed-broadcast.js';
 
 /** Maximum number of tabs remembered in a room, including closed ones. Tabs that left are evicted first. */
 export const maxTabs = 256;
@@ -34,19 +35,11 @@ const ProjectorPanelSchema = v.object({
  */
 export const TabRecordSchema = v.object({
   id: NodeIdSchema,
-  /** The Ed25519 public key from which the tab's id is derived. Null for an observer. */
-  publicKey: v.nullable(
-    v.pipe(
-      v.instance(Uint8Array),
-      v.length(32),
-      v.transform((key) => key.slice()),
-    ),
-  ),
-  name: DisplayNameSchema,
-  /** When the tab first joined, in ms since the Unix epoch. */
-  joinedMs: CounterSchema,
+  /** The Ed25519 public key from which the tab's id is derived. */
+  publicKey: v.pipe(CopiedBytesSchema, v.length(32)),
+  /** The host's statement of the tab's name, when it was admitted, and whether it only observes. */
+  ticket: TicketSchema,
   stamp: CounterSchema,
-  watching: v.boolean(),
   hidden: v.boolean(),
   left: v.boolean(),
   nodeState: v.picklist(['idle', 'running', 'crashed']),
@@ -93,28 +86,27 @@ export const TabRecordSchema = v.object({
 
 export type TabRecord = v.InferOutput<typeof TabRecordSchema>;
 
-/**
- * Returns true if `record` has a higher version (`stamp`) than `current`. Once the version has reached its
- * maximum, the record received last wins, so that a tab can still publish updates.
- */
-function isNewer(record: TabRecord, current: TabRecord): boolean {
-  return record.stamp > current.stamp || (record.stamp === maxCounter && current.stamp === maxCounter);
-}
+const SignedCopySchema = v.object({ signed: SignedBroadcastSchema, isVerified: v.boolean() });
+/** The newest version of a record that its tab has signed. A newer, unsigned one may have arrived over a link. */
+export type SignedCopy = v.InferOutput<typeof SignedCopySchema>;
+
+export const StoredTabSchema = v.object({ ...TabRecordSchema.entries, copy: v.optional(SignedCopySchema) });
+export type StoredTab = v.InferOutput<typeof StoredTabSchema>;
 
 /** Stores the newest known record of each tab in the room. */
 export class Roster {
   readonly #records = new Map<NodeId, TabRecord>();
+  readonly #signed = new Map<NodeId, SignedCopy>();
   /** The result of `list`, or null if the records have changed since. */
   #sorted: readonly TabRecord[] | null = null;
   readonly #forgotten = new Listeners<[id: NodeId]>();
   readonly onForget = this.#forgotten.add;
 
-  constructor(records: readonly TabRecord[] = []) {
-    for (const record of records) this.merge(record);
-  }
-
-  get size(): number {
-    return this.#records.size;
+  constructor(records: readonly StoredTab[] = []) {
+    for (const { copy, ...record } of records) {
+      this.set(record);
+      this.setSigned(record.id, copy);
+    }
   }
 
   get(id: NodeId): TabRecord | undefined {
@@ -127,39 +119,37 @@ export class Roster {
   }
 
   /**
-   * Stores a record if it is newer than the current one, and returns whether it was stored. A full roster
-   * first evicts tabs that left, then the one absent the longest. Tabs for which `isLinked` is true are never
-   * evicted.
+   * Stores a record and returns whether there was space. A full roster first evicts tabs that left, then the one
+   * absent the longest. Tabs for which `isLinked` is true are never evicted.
    */
-  merge(record: TabRecord, isLinked: (id: NodeId) => boolean = () => false): boolean {
-    const current = this.#records.get(record.id);
-    if (current !== undefined && !isNewer(record, current)) return false;
-    if (current === undefined && this.#records.size >= maxTabs && !this.#forgetOne(isLinked)) return false;
+  set(record: TabRecord, isLinked: (id: NodeId) => boolean = () => false): boolean {
+    if (!this.#records.has(record.id) && this.#records.size >= maxTabs && !this.#forgetOne(isLinked))
+      return false;
     this.#records.set(record.id, record);
     this.#sorted = null;
     return true;
   }
 
-  /**
-   * Copies the projector settings from `record` to the stored record of the same tab. It does so even if the
-   * stored record has a newer `stamp`, because that may be forged.
-   */
-  setProjectorFields(record: TabRecord): void {
-    const current = this.#records.get(record.id);
-    if (current === undefined) return;
-    this.#records.set(record.id, { ...current, ...pickProjectorFields(record) });
-    this.#sorted = null;
+  getSigned(id: NodeId): SignedCopy | undefined {
+    return this.#signed.get(id);
+  }
+
+  /** Stores or deletes the signed copy of a record. It is kept only as long as the record. */
+  setSigned(id: NodeId, copy: SignedCopy | undefined): void {
+    if (copy !== undefined && this.#records.has(id)) this.#signed.set(id, copy);
+    else this.#signed.delete(id);
   }
 
   forget(id: NodeId): void {
     this.#sorted = null;
+    this.#signed.delete(id);
     if (this.#records.delete(id)) this.#forgotten.emit(id);
   }
 
-  /** Returns all records in join order. */
+  /** Returns all records in the order of admission. */
   list(): readonly TabRecord[] {
     this.#sorted ??= [...this.#records.values()].sort(
-      (a, b) => a.joinedMs - b.joinedMs || compareIds(a.id, b.id),
+      (a, b) => a.ticket.admittedMs - b.ticket.admittedMs || compareIds(a.id, b.id),
     );
     return this.#sorted;
   }
@@ -176,9 +166,3 @@ export class Roster {
 
 /** The fields of a tab's record that control the projector views. */
 export type ProjectorField = 'projectorReplay' | 'projectorOverlay' | 'projectorPanel';
-
-/** Returns a record's projector fields. Missing ones are null. */
-export function pickProjectorFields(record: Partial<TabRecord> = {}): Pick<TabRecord, ProjectorField> {
-  const { projectorReplay = null, projectorOverlay = null, projectorPanel = null } = record;
-  return { projectorReplay, projectorOverlay, projectorPanel };
-}

@@ -18,6 +18,7 @@ import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import { FaultedMessageCounter } from './fault-counts.js';
 import { selectNodesToSubscribeTo } from './subscriptions.js';
+import { getSummaryIntervals } from './summary-intervals.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';
 import { TraceFetcher } from './trace-fetcher.js';
 import { TraceReader } from './trace-reader.js';
@@ -38,11 +39,6 @@ const maxSummariesWeight = 512;
  * live events.
  */
 const backlogThresholdMs = 2_000;
-/**
- * The minimum interval, in real ms, between broadcasts of this node's state summary. Many tabs that join at
- * once thus share one broadcast.
- */
-const summaryIntervalMs = (): number => 400;
 /** A node's summary is overdue after this many real ms. During a run, it is repeated every five seconds. */
 const summaryOverdueMs = 6_500;
 /** The delay between trace requests, in real ms, for a page that is not showing those traces. */
@@ -102,6 +98,7 @@ export class TraceExchange {
   /** The run that the state in `#summary` belongs to. */
   #summaryRun: RunId | null = null;
   readonly #summaryBroadcast: Throttle;
+  readonly #summaryRepeat: Throttle;
   readonly #summaryReceivedAtMs = new Map<NodeId, number>();
   /** This tab's node, or null if the page only observes. */
   #nodeHandle: NodeHandle | null = null;
@@ -114,8 +111,6 @@ export class TraceExchange {
   constructor(context: TraceExchangeDependencies) {
     const { self, scheduler, document, roster, reachability, controlPlane } = context;
     this.#context = context;
-    const refuse = (peer: NodeId, message: string): void =>
-      controlPlane.refuse(peer, { plane: 'control', code: 'malformed', message });
     this.#fetcher = new TraceFetcher({
       self,
       scheduler,
@@ -146,7 +141,7 @@ export class TraceExchange {
         const times = chunks.map(({ chunk }) => chunk.wallMs);
         this.#reader.readNew(Math.max(...times) - Math.min(...times) > backlogThresholdMs);
       },
-      onInvalid: refuse,
+      onInvalid: (peer, reason) => this.#refuse(peer, reason),
       // A correct node's trace also grows with the load that others put on it.
       onFlood: (member) => context.quotas.exceeded.emit({ member, quota: 'trace', isCertain: false }),
     });
@@ -154,11 +149,8 @@ export class TraceExchange {
       traces: this.#traces,
       scheduler,
       shown: () => this.#followed(() => false),
-      onEvents: (node, events) => {
-        const error = this.buffer.receive(node, events);
-        if (error !== null) refuse(node, error);
-      },
-      onInvalid: refuse,
+      onEvents: (node, events) => this.#refuseTrace(node, this.buffer.receive(node, events)),
+      onInvalid: (node, reason) => this.#refuseTrace(node, reason),
     });
     this.evidence = new EvidenceLog({
       ...context,
@@ -172,7 +164,12 @@ export class TraceExchange {
       source.on((events) => this.evidence.addEvents(events));
     this.#summaryBroadcast = new Throttle(
       () => this.#summary !== null && controlPlane.broadcast(this.#isSecret ? emptySummary : this.#summary),
-      summaryIntervalMs,
+      () => getSummaryIntervals(context).changeMs,
+      scheduler,
+    );
+    this.#summaryRepeat = new Throttle(
+      () => this.#summaryBroadcast.request(),
+      () => getSummaryIntervals(context).repeatMs,
       scheduler,
     );
   }
@@ -180,6 +177,15 @@ export class TraceExchange {
   /** Sets the node whose trace this tab serves. */
   attachNode(nodeHandle: NodeHandle): void {
     this.#nodeHandle = nodeHandle;
+  }
+
+  #refuse(peer: NodeId, message: string): void {
+    this.#context.controlPlane.refuse(peer, { plane: 'control', code: 'malformed', message });
+  }
+
+  /** Blames a node for an error in its trace, unless a forwarder may have caused it. The events count as missing. */
+  #refuseTrace(node: NodeId, error: string | null): void {
+    if (error !== null && !this.#fetcher.forwarded.has(node)) this.#refuse(node, error);
   }
 
   get #isSecret(): boolean {
@@ -212,7 +218,12 @@ export class TraceExchange {
    * nodes or the peer connections change.
    */
   follow(): void {
-    for (const node of this.#context.document.version?.document.removed ?? []) this.faultCounts.forget(node);
+    const removed = this.#context.document.version?.document.removed ?? [];
+    for (const node of removed) this.faultCounts.forget(node);
+    this.#fetcher.followRemovals(removed, (node) => {
+      this.#reader.rewind(node);
+      this.#traces.forget(node);
+    });
     if (this.#wasSecret && !this.#isSecret) {
       this.#fetcher.notifyOwnChunk();
       this.repeatSummary();
@@ -244,7 +255,7 @@ export class TraceExchange {
     const summary: Summary = { type: 'summary', events: [...events], faultCounts: { ...faultCounts } };
     // Evidence of equivocation is broadcast without delay.
     if (events.some(({ type }) => type === 'evidence')) {
-      if (!this.#isSecret) controlPlane.broadcast(summary);
+      if (!this.#isSecret) controlPlane.broadcast({ type: 'evidence', events: summary.events });
       return;
     }
     this.#summary = summary;
@@ -256,9 +267,13 @@ export class TraceExchange {
   receiveSummary(from: NodeId, { events, faultCounts }: Summary): void {
     this.#summaryReceivedAtMs.set(from, this.#context.scheduler.now());
     this.faultCounts.setCounts(from, faultCounts);
+    this.receiveEvents(from, events);
+  }
+
+  /** Handles the events that a node has broadcast about itself. */
+  receiveEvents(from: NodeId, events: readonly unknown[]): void {
     const error = this.summaries.receive(from, events);
-    if (error !== null)
-      this.#context.controlPlane.refuse(from, { plane: 'control', code: 'malformed', message: error });
+    if (error !== null) this.#refuse(from, error);
   }
 
   /** Returns true if a node has sent summaries before, but has missed its periodic one. */
@@ -272,7 +287,7 @@ export class TraceExchange {
     const runs = listActiveRuns(this.#context.document.version?.document ?? null);
     const isCurrent = ({ id, faults }: RunEntry): boolean =>
       id === this.#summaryRun || faults.some((fault) => (this.#summary?.faultCounts[fault.id] ?? 0) > 0);
-    if (runs.some(isCurrent)) this.#summaryBroadcast.request();
+    if (runs.some(isCurrent)) this.#summaryRepeat.request();
   }
 
   /** Sends this node's summary and all known proofs of equivocation to a new neighbour. */
@@ -320,6 +335,7 @@ export class TraceExchange {
   forget(node: NodeId): void {
     this.#summaryReceivedAtMs.delete(node);
     this.#traces.forget(node);
+    this.#fetcher.forwarded.delete(node);
     this.#reader.forget(node);
     this.faultCounts.forget(node);
   }

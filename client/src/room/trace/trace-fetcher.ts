@@ -1,5 +1,6 @@
 import { KeyedTokenBuckets, type NodeId, Throttle } from '@quorate/shared/core';
 import type { Scheduler } from '../../net/index.js';
+import { hashText } from '../tools/hash.js';
 import {
   encodeChunksAfter,
   encodeTraceRequest,
@@ -83,6 +84,9 @@ export class TraceFetcher {
   #hasOwnHistory = false;
   #historyCursor: TraceCursor = initialTraceCursor;
   #hasAsked = false;
+  /** The nodes of whose trace this tab stores chunks that another tab has forwarded, and so may have altered. */
+  readonly forwarded = new Set<NodeId>();
+  #removals = 0;
   readonly #asking: Throttle;
 
   constructor(context: TraceFetcherDependencies) {
@@ -140,6 +144,24 @@ export class TraceFetcher {
     return Math.min(pollDelayMs(), ...first, ...others.map((subscription) => subscription.pollDelayMs));
   }
 
+  /**
+   * Calls `discard` for each forwarded trace if the removed members have changed, and fetches those traces again.
+   * A forged chunk with a high number would otherwise hide all real ones, in every later run.
+   */
+  followRemovals(removed: readonly NodeId[], discard: (node: NodeId) => void): void {
+    const { self } = this.#context;
+    const removals = removed.length === 0 ? 0 : hashText(removed.join());
+    if (removals === this.#removals) return;
+    this.#removals = removals;
+    for (const node of this.forwarded) if (node !== self) discard(node);
+    this.forwarded.clear();
+    this.#requests.clear();
+    // A subscriber that learned of the removal first has ignored what this tab has forwarded since.
+    for (const subscription of this.#subscriptions.values())
+      subscription.after = new Map([...subscription.after].map(([node, cursor]) => [node, node === self ? cursor : initialTraceCursor]));
+    this.#requestAll();
+  }
+
   repeatRequest(peer: NodeId): void {
     this.#requests.delete(peer);
     this.followNow();
@@ -191,7 +213,7 @@ export class TraceFetcher {
       subscription.credit > 0 &&
       this.#budget.available(peer, scheduler.now()) >= 1
     ) {
-      const update = encodeChunksAfter(traces, subscription.after);
+      const update = encodeChunksAfter(traces, subscription.after, this.#removals);
       // Chunks that cannot be sent now go out with the next response.
       if (update === null || !this.#budget.tryConsume(peer, scheduler.now()) || !send(peer, update.frame))
         return;
@@ -221,6 +243,7 @@ export class TraceFetcher {
       .map((each) => this.#applyQuota(from, each))
       .filter(({ node, chunk }) => traces.add(node, chunk));
     for (const each of update) this.#rewindSubscribers(each);
+    for (const { node } of update) if (node !== from) this.forwarded.add(node);
     for (const node of new Set(update.map((each) => each.node))) this.#notifySubscribers(node);
     if (update.length > 0) onChunks(update);
     this.follow();

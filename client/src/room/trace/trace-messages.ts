@@ -41,7 +41,9 @@ const TraceMessageSchema = v.variant('type', [
     after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(maxNodes)),
   }),
   /** The response to a trace request (`follow`), sent as soon as there are new chunks of trace events. */
-  v.object({ type: v.literal('chunks'), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(maxChunks)) }),
+  v.object({ type: v.literal('chunks'),
+/** A hash of the removed members, whose forgeries the sender has discarded. */
+removals: v.optional(CounterSchema, 0), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(maxChunks)) }),
 ]);
 const FrameSchema = v.tuple([v.literal(controlPlaneVersion), TraceMessageSchema]);
 
@@ -49,7 +51,7 @@ export type TraceCursors = ReadonlyMap<NodeId, TraceCursor>;
 export type NodeTraceChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
 export type TraceMessage =
   | { readonly type: 'follow'; readonly pollDelayMs: number; readonly after: TraceCursors }
-  | { readonly type: 'chunks'; readonly chunks: readonly NodeTraceChunk[] };
+  | { readonly type: 'chunks'; readonly removals: number; readonly chunks: readonly NodeTraceChunk[] };
 
 export function encodeTraceRequest(after: TraceCursors, pollDelayMs: number): Uint8Array {
   const places = [...after]
@@ -64,7 +66,7 @@ export type TraceChunkResponse = { readonly frame: Uint8Array; readonly upTo: Tr
  * Encodes a response with the next trace chunks after the reader's positions, and returns it with the new
  * positions. Returns null if there are no new chunks.
  */
-export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): TraceChunkResponse | null {
+export function encodeChunksAfter(traces: TraceStore, after: TraceCursors, removals = 0): TraceChunkResponse | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;
@@ -75,7 +77,7 @@ export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): Trac
     upTo.set(node, [chunk.incarnation, chunk.number]);
   }
   if (chunks.length === 0) return null;
-  return { frame: encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]), upTo };
+  return { frame: encodeValue([controlPlaneVersion, { type: 'chunks', removals, chunks }]), upTo };
 }
 
 /**
@@ -119,7 +121,7 @@ export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
     }));
     const bytesBeforeLast = chunks.slice(0, -1).reduce((sum, { chunk }) => sum + getChunkBytes(chunk), 0);
     if (bytesBeforeLast > responseBytes) return new WireError('oversized', 'the trace response is too large');
-    return { type: 'chunks', chunks };
+    return { ...message, chunks };
   } catch (error) {
     if (error instanceof v.ValiError || error instanceof WireError) return error;
     throw error;

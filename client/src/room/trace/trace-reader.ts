@@ -44,6 +44,8 @@ export class TraceReader {
   readonly #context: TraceReaderDependencies;
   readonly #read = new Map<NodeId, TraceCursor>();
   readonly #pauses = new TokenBucket(pauseLimits, 0);
+  /** For each rewound trace, the chunks that were decoded before. */
+  readonly #decoded = new Map<NodeId, ReadonlySet<string>>();
   #isDue = false;
   #backlogArrivedMs = Number.NEGATIVE_INFINITY;
   /** When decoding was first postponed to wait for older trace chunks, or null if it is not postponed. */
@@ -81,6 +83,15 @@ export class TraceReader {
 
   /** Discards the read position in the trace of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
+    this.#read.delete(node);
+    this.#decoded.delete(node);
+  }
+
+  /** Prepares to read a new copy of a node's stored trace, without repeating the chunks that were already decoded. */
+  rewind(node: NodeId): void {
+    const [incarnation, number] = this.#read.get(node) ?? initialTraceCursor;
+    const read = this.#context.traces.after(node, initialTraceCursor).filter((chunk) => !isAfterCursor(chunk, { incarnation, number }));
+    this.#decoded.set(node, new Set([...(this.#decoded.get(node) ?? []), ...read.map(identifyChunk)]));
     this.#read.delete(node);
   }
 
@@ -124,6 +135,7 @@ export class TraceReader {
   }
 
   #readChunk({ node, chunk }: NodeTraceChunk): void {
+    if (this.#decoded.get(node)?.has(identifyChunk(chunk)) === true) return;
     const { onEvents, onInvalid } = this.#context;
     const parts = [chunk.essential, chunk.detail].map((part) => (part === null ? [] : eventsIn(part)));
     const bad = parts.find((part) => part instanceof Error);
@@ -134,6 +146,11 @@ export class TraceReader {
       events.sort((a, b) => seqOf(a) - seqOf(b)),
     );
   }
+}
+
+/** Includes the time, because a forwarder can predict the numbers of future chunks. */
+function identifyChunk({ incarnation, number, wallMs }: NodeTraceChunk['chunk']): string {
+  return `${incarnation} ${number} ${wallMs}`;
 }
 
 /** Decodes serialized trace events, without validating them. */

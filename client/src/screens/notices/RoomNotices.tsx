@@ -84,7 +84,7 @@ function AuthenticationWarning() {
   if (entry === undefined) return null;
   const text = authFailuresText.value;
   const who = markUpNodeName(roster.nameOf(entry.node));
-  const by = entry.via === null ? text.server : markUpNodeName(roster.nameOf(entry.via));
+  const by = entry.via === null ? text.server : text.forwarder;
   const { problem } = entry;
   const sentences =
     problem === 'changed' || problem === 'late' || problem === 'misdirected'

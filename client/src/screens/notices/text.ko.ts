@@ -17,6 +17,7 @@ export const serverOffline: typeof serverOfflineText.value = {
 
 export const authFailures: typeof authFailuresText.value = {
   server: '시그널링 서버',
+  forwarder: '다른 탭',
   kinds: {
     'identity-mismatch': (who) => `상대가 ${appendKoreanParticle(who, '을/를')} 자처했지만 키가 다릅니다.`,
     'proof-invalid': (who) => `상대는 자신이 ${who}임을 증명하지 못했습니다.`,

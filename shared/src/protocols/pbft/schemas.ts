@@ -23,8 +23,8 @@ import {
 
 /** Maximum size of an operation: the largest allowed command plus room for its headers. */
 const maxOperationBytes = 257 * 1024;
-/** Maximum size of a signature. Real signatures have 64 bytes. */
-const maxSignatureBytes = 128;
+/** Maximum size of a signature. A replica's has 96 bytes with its key, and a client's also includes its ticket. */
+const maxSignatureBytes = { replica: 128, client: 768 } as const;
 
 const nonNegativeInteger = createWholeNumberSchema(maxCounter);
 /**
@@ -40,24 +40,24 @@ const operation = v.pipe(
   bytes,
   v.check((value) => value.length <= maxOperationBytes, 'an operation is too large'),
 );
-const signature = v.nullable(
-  v.pipe(
-    bytes,
-    v.check((value) => value.length <= maxSignatureBytes, 'a signature is too long'),
-  ),
-);
 
 function signed<Statement extends string, Body extends v.GenericSchema>(
   statement: Statement,
   instance: InstanceName,
   body: Body,
 ) {
+  const maxBytes = maxSignatureBytes[instance === clientInstanceName ? 'client' : 'replica'];
   return v.strictObject({
     signer: nodeId,
     instance: v.literal(instance),
     statement: v.literal(statement),
     body,
-    signature,
+    signature: v.nullable(
+      v.pipe(
+        bytes,
+        v.check((value) => value.length <= maxBytes, 'a signature is too long'),
+      ),
+    ),
   });
 }
 

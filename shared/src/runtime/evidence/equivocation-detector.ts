@@ -91,8 +91,12 @@ export class EquivocationDetector {
   private reportEvidence(contradiction: EquivocationProof): void {
     const { node, spec, tracer } = this.run;
     const { signer, slot, statements } = contradiction;
-    const [first, second] = statements;
-    const publicKey = bytesToHex(node.options.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
+    const unpack = (statement: SignedStatement) => ({
+      ...statement,
+      ...node.options.ports.crypto.unpack?.(signer, statement.signature),
+    });
+    const [first, second] = [unpack(statements[0]), unpack(statements[1])];
+    const publicKey = bytesToHex(first.publicKey ?? new Uint8Array());
     tracer.trace(serverInstanceName, {
       type: 'evidence',
       signer,

@@ -115,10 +115,16 @@ export class MessageSigner {
     if (signature === null) return done(false);
     const bytes = this.bytesOf(part);
     if (this.verified.has(bytes, signature)) return done(true);
-    this.options.crypto.verify(signer, bytes, signature, (isValid) => {
-      if (isValid) this.verified.add(bytes, signature);
-      done(isValid);
-    });
+    this.options.crypto.verify(
+      signer,
+      bytes,
+      signature,
+      (isValid) => {
+        if (isValid) this.verified.add(bytes, signature);
+        done(isValid);
+      },
+      part.instance,
+    );
   }
 
   private partsOf(message: unknown): readonly Part[] {
@@ -140,13 +146,17 @@ export class MessageSigner {
     const waiting = [done];
     this.pendingSignatures.set(original, waiting);
     const bytes = this.bytesOf(copy);
-    this.options.crypto.sign(bytes, (signature) => {
-      this.pendingSignatures.delete(original);
-      this.signatures.set(original, signature);
-      // Cache it, because other nodes' certificates will include this statement.
-      this.verified.add(bytes, signature);
-      for (const answer of waiting) answer(signature);
-    });
+    this.options.crypto.sign(
+      bytes,
+      (signature) => {
+        this.pendingSignatures.delete(original);
+        this.signatures.set(original, signature);
+        // Cache it, because other nodes' certificates will include this statement.
+        this.verified.add(bytes, signature);
+        for (const answer of waiting) answer(signature);
+      },
+      copy.instance,
+    );
   }
 
   private bytesOf(part: Part): Uint8Array {

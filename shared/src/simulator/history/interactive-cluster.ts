@@ -68,7 +68,10 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
   ) {
     const { seed, voters, servers = voters } = options;
     const nodes = identities.map(({ id }) => id);
-    const publicKey = (node: NodeId) => identities.find(({ id }) => id === node)?.publicKey;
+    const unpack = (node: NodeId, signature: Uint8Array) => ({
+      publicKey: identities.find(({ id }) => id === node)?.publicKey,
+      signature,
+    });
     const wallMs = (): number => startWallMs + this.scheduler.nowMs;
     super({
       ...options,
@@ -93,7 +96,7 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
         ...runtime,
         room,
         wallMs,
-        ports: { ...ports, crypto: { ...createIdealisedCrypto(runtime.self), publicKey } },
+        ports: { ...ports, crypto: { ...createIdealisedCrypto(runtime.self), unpack } },
       }),
     });
     this.network.conditions = { ...perfectNetwork, isOrdered: true };

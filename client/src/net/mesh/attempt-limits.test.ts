@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { createMeshHarness, getLinkState } from '../../../testing/net/mesh-harness.js';
+import { createForwardedSignal } from '../../../testing/net/virtual-identity.js';
 import { encodeForwardingMessage } from '../signaling/forwarding-messages.js';
 
 const request = { kind: 'request-offer', session: 's', initiatorSession: null };
@@ -17,12 +18,8 @@ function setUp() {
   const flood = (forwarder: string): void => {
     const { mesh } = join(forwarder);
     for (let i = 0; i < 300; i += 1) {
-      const route = { id: `${forwarder}.${i}`, from: `z${forwarder}${i}`, to: 'm', hops: 1 };
-      mesh.send(
-        'm',
-        'control',
-        encodeForwardingMessage({ kind: 'pass', ...route, generation: 0, data: request }),
-      );
+      const route = { from: `z${forwarder}${i}`, to: 'm', number: 1 };
+      mesh.send('m', 'control', encodeForwardingMessage(createForwardedSignal(route, request, forwarder)));
     }
     clock.run();
   };
@@ -35,11 +32,11 @@ it('still accepts a link signaled through the server after all neighbours flood 
   expect(getLinkState(join('a'), 'm')).toBe('direct');
 });
 
-it('accepts 32 simultaneous links signaled through one neighbour after another floods it with fake peers', () => {
+it('accepts 32 simultaneous links signaled through one neighbour after others flood it with fake peers', () => {
   const { clock, relay, join, flood } = setUp();
   join('b');
   const pages = Array.from({ length: 32 }, (_, i) => join(`a${i}`, 'b'));
-  flood('e');
+  for (const forwarder of 'efg') flood(forwarder);
   relay.isDown = true;
   for (const { mesh } of pages) mesh.want('m', 'test');
   clock.run();

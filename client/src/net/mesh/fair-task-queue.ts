@@ -12,6 +12,7 @@ export class FairTaskQueue {
    */
   readonly #queues = new Map<string, Task[]>();
   #isRunning = false;
+  #isDraining = false;
 
   constructor(maxTasksPerSender: number) {
     this.#maxTasksPerSender = maxTasksPerSender;
@@ -23,13 +24,24 @@ export class FairTaskQueue {
     if (queue.length >= this.#maxTasksPerSender) return false;
     queue.push(task);
     this.#queues.set(sender, queue);
-    this.#runNext();
+    this.#drain();
     return true;
+  }
+
+  /** Runs tasks in a loop, because thousands that end synchronously would overflow the stack. */
+  #drain(): void {
+    if (this.#isDraining) return;
+    this.#isDraining = true;
+    try {
+      while (!this.#isRunning && this.#queues.size > 0) this.#runNext();
+    } finally {
+      this.#isDraining = false;
+    }
   }
 
   #runNext(): void {
     const [next] = this.#queues;
-    if (this.#isRunning || next === undefined) return;
+    if (next === undefined) return;
     const [sender, queue] = next;
     this.#isRunning = true;
     queue[0]?.(() => {
@@ -37,7 +49,7 @@ export class FairTaskQueue {
       this.#queues.delete(sender);
       if (queue.length > 0) this.#queues.set(sender, queue);
       this.#isRunning = false;
-      this.#runNext();
+      this.#drain();
     });
   }
 }
