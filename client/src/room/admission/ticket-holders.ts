@@ -51,7 +51,7 @@ export class TicketHolders {
 
   /** Returns the holders in order of admission. A holder that only the room document names has `admittedMs` 0. */
   list(): Member[] {
-    const { admission, document } = this.#context;
+    const { admission, document, roster } = this.#context;
     const { listed, epoch } = admission.policy.admission;
     const seated = document.version?.document.groupWork?.groups.flatMap(({ members }) => members) ?? [];
     const all = [

@@ -178,7 +178,7 @@ export class TraceFetcher {
     if (!isKnown(from)) return [];
     const message = readTraceMessage(frame);
     if (message instanceof Error) onInvalid(from, message.message);
-    else if (message.type === 'chunks') this.#onChunks(from, message.chunks);
+    else if (message.type === 'chunks') this.#onChunks(from, message.chunks.filter(({ node }) => node === from || message.removals === this.#removals));
     else this.#subscribe(from, message);
     return 'chunks' in message ? message.chunks : [];
   }
