@@ -1,6 +1,3 @@
-import { createForwardedSignal } from '../../testing/net/virtual-identity.js';
-import { createTabRecord } from '../../testing/room/fixtures.js';
-import { createFakeTicket } from '../../testing/net/virtual-identity.js';
 import { constants, deflateRawSync } from 'node:zlib';
 import { seedRandom } from '@quorate/shared/core';
 import { generateMalformedBytes, mutateBytes, mutateValue } from '@quorate/shared/fuzz';
@@ -8,9 +5,11 @@ import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { parseTraceEvent } from '@quorate/shared/trace';
 import { decodeValue, encodeValue, inflate, WireError } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
+import { createFakeTicket, createForwardedSignal } from '../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../testing/net/virtual-network.js';
 import {
   createSigner,
+  createTabRecord,
   openTestRoom,
   testRoomCode,
   verifyFakeSignature,

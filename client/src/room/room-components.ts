@@ -53,7 +53,18 @@ export function createRoomComponents(options: RoomOptions) {
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   const quotas = new RoomQuotas(scheduler, (member) => getRoomRole(document.version, member) !== 'student');
   /** The dependencies of most of the remaining components. */
-  const base = { self, scheduler, mesh, changed, identity, admission, document, roster, reachability, quotas };
+  const base = {
+    self,
+    scheduler,
+    mesh,
+    changed,
+    identity,
+    admission,
+    document,
+    roster,
+    reachability,
+    quotas,
+  };
   const presence = new TabPresenceTracker({
     ...base,
     isHidden,

@@ -15,10 +15,10 @@ import {
 import { type ConnectionSignal, parseSignal } from '../../src/net/signaling/signals.js';
 import type { SignalingTransport } from '../../src/net/types.js';
 import {
-  createFakeTicket,
   createFakePublicKey,
-  createForwardedSignal,
   createFakeSignature,
+  createFakeTicket,
+  createForwardedSignal,
 } from './virtual-identity.js';
 import type { RelayedSignal, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 

@@ -1,10 +1,10 @@
-import { bytesToHex } from '@noble/hashes/utils.js';
-import { deriveNodeId, encodeTicket } from '@quorate/shared/wire';
-import type { NodeAdmission } from '../../src/node/worker/messages.js';
 import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { equalBytes } from '@quorate/shared/core';
+import { deriveNodeId, encodeTicket } from '@quorate/shared/wire';
 import type { Scheduler } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
+import type { NodeAdmission } from '../../src/node/worker/messages.js';
 import type { AsyncSignatureScheme, WorkerClock } from '../../src/node/worker/ports.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 

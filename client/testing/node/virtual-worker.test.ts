@@ -9,7 +9,7 @@ import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from '../../s
 import type { RunConfig } from '../../src/node/worker/messages.js';
 import { VirtualClock } from '../net/virtual-network.js';
 import { VirtualDisks } from './virtual-disks.js';
-import { createNodeAdmission, createFakeKeyPair } from './virtual-ports.js';
+import { createFakeKeyPair, createNodeAdmission } from './virtual-ports.js';
 import { startVirtualWorker } from './virtual-worker.js';
 
 const transitMs = 2;

@@ -3,7 +3,7 @@ import type { RoomDocumentVersion } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { ActionHistory } from './action-history.js';
-import { forgedDocumentTabName, forgedBrowser, uncheckedRenameTabName } from './attacks.js';
+import { forgedBrowser, forgedDocumentTabName, uncheckedRenameTabName } from './attacks.js';
 
 /** Maximum time between a crash command and the crash that it causes. */
 const crashWithinMs = 60_000;

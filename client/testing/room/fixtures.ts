@@ -1,6 +1,8 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { equalBytes, type NodeId } from '@quorate/shared/core';
 import { deriveNodeId } from '../../src/node/index.js';
+import { encodeBroadcast } from '../../src/room/control-plane/broadcast-codec.js';
+import type { ControlMessage, RoomBroadcast } from '../../src/room/control-plane/messages.js';
 import { applyDocumentChange } from '../../src/room/document/apply-change.js';
 import type { DocumentChange } from '../../src/room/document/changes.js';
 import { createRoomDocument } from '../../src/room/document/document.js';
@@ -17,8 +19,6 @@ import {
   type SignedBroadcast,
   toGossip,
 } from '../../src/room/tabs/signed-broadcast.js';
-import { encodeBroadcast } from '../../src/room/control-plane/broadcast-codec.js';
-import type { ControlMessage, RoomBroadcast } from '../../src/room/control-plane/messages.js';
 import type { DoneCallback } from '../../src/room/tools/done.js';
 import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
 

@@ -23,8 +23,8 @@ import {
   Room,
   type RoomDocumentVersion,
   type Signer,
-  signFirstDocumentVersion,
   type StoredTab,
+  signFirstDocumentVersion,
 } from '../../src/room/index.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';

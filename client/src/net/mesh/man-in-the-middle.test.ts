@@ -10,7 +10,7 @@ import {
   getLinkInfo,
   getLinkState,
 } from '../../../testing/net/mesh-harness.js';
-import { createFakeTicket, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
+import { createFakePublicKey, createFakeTicket } from '../../../testing/net/virtual-identity.js';
 import { encodeLinkMessage } from './link-messages.js';
 
 const other32 = new Uint8Array(32).fill(0x55);

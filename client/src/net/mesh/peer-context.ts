@@ -1,7 +1,7 @@
+import type { KeyedTokenBuckets } from '@quorate/shared/core';
 import type { MessageWriter } from '../framing/index.js';
 import type { MeshSignalingMessage } from '../signaling/signals.js';
 import type { MeshListener, Scheduler } from '../types.js';
-import type { KeyedTokenBuckets } from '@quorate/shared/core';
 import type { ConnectionFactory } from './connection.js';
 import type { MeshIdentityProvider } from './identity.js';
 

@@ -1,11 +1,9 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { evictOldest, KeyedTokenBuckets } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
+import { PeerProtocolViolation } from '../framing/index.js';
 import { FairTaskQueue } from '../mesh/fair-task-queue.js';
 import type { MeshIdentityProvider } from '../mesh/identity.js';
-import { RelayVerifier } from './relay-verifier.js';
-import { decodeSignal } from './signals.js';
-import { evictOldest, KeyedTokenBuckets } from '@quorate/shared/core';
-import { PeerProtocolViolation } from '../framing/index.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,
@@ -15,7 +13,9 @@ import {
   MAX_FORWARDING_FRAME_BYTES,
   MAX_FORWARDING_HOPS,
 } from './forwarding-messages.js';
+import { RelayVerifier } from './relay-verifier.js';
 import { RoutingTable } from './routing-table.js';
+import { decodeSignal } from './signals.js';
 
 /**
  * Rate limits on what one neighbour can ask this tab to forward. They allow a few dozen links to be set up at
@@ -247,7 +247,12 @@ export class SignalForwarder {
     const stream = `${session} ${to}`;
     if (number <= (latest.get(stream) ?? 0)) return ended();
     if (!this.#originBudgets.tryConsume(`${neighbour} ${from}`, now(), body.length)) return ended();
-    const claim = { ...pass, signer: from, ticket: { ...pass.ticket, nodeId: from }, bytes: encodeSignalStatement(identity.room, pass) };
+    const claim = {
+      ...pass,
+      signer: from,
+      ticket: { ...pass.ticket, nodeId: from },
+      bytes: encodeSignalStatement(identity.room, pass),
+    };
     this.#verifier.verify(neighbour, claim, (verdict) => {
       if (verdict === 'valid') {
         evictOldest(latest.set(stream, number), MAX_TRACKED);

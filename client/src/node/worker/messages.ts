@@ -6,7 +6,6 @@ import type {
   QuotaOverrun,
   RunId,
 } from '@quorate/shared/core';
-import type { Ticket } from '@quorate/shared/wire';
 import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import type {
@@ -19,7 +18,7 @@ import type {
   RequestResult,
 } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { WireErrorCode } from '@quorate/shared/wire';
+import type { Ticket, WireErrorCode } from '@quorate/shared/wire';
 import type { DiskFence } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
 import type { TraceChunk } from './trace-writer.js';

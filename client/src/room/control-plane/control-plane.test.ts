@@ -1,10 +1,10 @@
 import { deflate, encodedValueLimits, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
 import { describe, expect, test, vi } from 'vitest';
+import { createFakeIdentityProvider, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
+import { createGossipMessage, createTabRecord, signBroadcast } from '../../../testing/room/fixtures.js';
 import type { FrameLane, Mesh, MeshListener } from '../../net/index.js';
 import { RoomQuotas } from '../quotas/room-quotas.js';
-import { createFakeIdentityProvider, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
-import { createTabRecord, createGossipMessage, signBroadcast } from '../../../testing/room/fixtures.js';
 import { ControlPlane } from './control-plane.js';
 import {
   type ControlMessage,

@@ -1,11 +1,11 @@
 import { deflate, traceCompressionDictionary } from '@quorate/shared/wire';
-import { encodeControlMessage } from './messages.js';
 import { afterEach, expect, test, vi } from 'vitest';
 import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { getLatestMessageCounts } from '../../model/membership/summaries.js';
 import { ControlPlane } from './control-plane.js';
+import { encodeControlMessage } from './messages.js';
 
 afterEach(() => vi.restoreAllMocks());
 

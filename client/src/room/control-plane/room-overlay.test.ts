@@ -1,13 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { createMeshHarness, type VirtualPage } from '../../../testing/net/mesh-harness.js';
+import { createFakeIdentityProvider } from '../../../testing/net/virtual-identity.js';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { RoomLinks } from '../links/room-links.js';
 import { RoomTopology } from '../links/room-topology.js';
 import { RoomQuotas } from '../quotas/room-quotas.js';
 import { maxFullMeshSize, minLinksPerTab } from '../tabs/link-limits.js';
 import { Reachability } from '../tabs/reachability.js';
-import { createFakeIdentityProvider } from '../../../testing/net/virtual-identity.js';
-import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { ControlPlane } from './control-plane.js';
 
 const idOf = (i: number): NodeId => `tab${i}`.padEnd(26, 'a');

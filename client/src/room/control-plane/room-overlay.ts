@@ -1,4 +1,4 @@
-import { type Effect, type NodeId, type ProcessEvent } from '@quorate/shared/core';
+import type { Effect, NodeId, ProcessEvent } from '@quorate/shared/core';
 import {
   type GossipMessage,
   gossipServer,

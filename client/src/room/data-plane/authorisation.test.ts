@@ -2,8 +2,8 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
 import { encodeValue } from '@quorate/shared/wire';
 import { describe, expect, test, vi } from 'vitest';
-import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import {
   getTabByIndex,

@@ -23,7 +23,8 @@ async function startWithHiddenClient(target: number) {
   eve.ignoresRemoval = true;
   eve.open();
   sim.advanceUntil(() => eve.room.run !== null);
-  const readLogs = () => replicas.map(({ id, quorate }) => quorate.status().nodes[id]?.observation ?? expect.fail());
+  const readLogs = () =>
+    replicas.map(({ id, quorate }) => quorate.status().nodes[id]?.observation ?? expect.fail());
   return { sim, eve, hiding, readLogs };
 }
 

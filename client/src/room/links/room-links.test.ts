@@ -96,7 +96,9 @@ describe('presence', () => {
     const { links, reachability, linked, reportedLinks } = roomLinks();
     linked.add(id(1));
     reportedLinks.set(id(1), [id(2)]);
-    reportedLinks.set(id(2), [id(3), id('self')]);
+    reportedLinks.set(id(2), [id(1), id(3), id(8), id('self')]);
+    reportedLinks.set(id(3), [id(2)]);
+    // Tab 8 does not confirm the link that tab 2 reports.
     reportedLinks.set(id(8), [id(9)]);
     links.update();
     expect([1, 2, 3, 8, 9].filter((name) => reachability.isPresent(id(name)))).toEqual([1, 2, 3]);
@@ -110,7 +112,7 @@ describe('presence', () => {
 test("a tab known only from a peer's report is ignored when the signaling server confirms a full mesh", () => {
   const { reachability, setMembers, linked, reportedLinks, self } = roomLinks();
   for (const node of others(3)) linked.add(node);
-  reportedLinks.set(id(0), [id(9)]);
+  reportedLinks.set(id(0), [id(9)]).set(id(9), [id(0)]);
   const isHereWith = (listed: readonly NodeId[]): boolean => {
     setMembers([self, ...listed].map(member));
     return reachability.isPresent(id(9));

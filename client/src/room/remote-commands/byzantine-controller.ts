@@ -10,6 +10,7 @@ import type { StudentTask } from '../../api/lessons.js';
 import type { ByzantineNodeInfo } from '../../api/types.js';
 import { createNotPlayerError } from '../../api/validation.js';
 import type { Listeners } from '../../net/index.js';
+import { FairTaskQueue } from '../../net/index.js';
 import type { NodeSettings } from '../../node/index.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
@@ -19,7 +20,6 @@ import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { createFailureLogger, type DoneCallback } from '../tools/done.js';
-import { FairTaskQueue } from '../../net/index.js';
 import { ByzantineEndAnnouncer } from './byzantine-end-announcer.js';
 import { type ByzantineRecord, ByzantineRecordStore } from './byzantine-records.js';
 import {

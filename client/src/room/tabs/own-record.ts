@@ -4,7 +4,7 @@ import { Listeners } from '../../net/index.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import { minLinksPerTab, unusedLinkLingerMs } from './link-limits.js';
 import type { Reachability } from './reachability.js';
-import { type ProjectorField, type Roster, type TabRecord } from './roster.js';
+import type { ProjectorField, Roster, TabRecord } from './roster.js';
 
 /** Changes to this tab's status record within this many real ms are broadcast together. */
 const recordBatchMs = 150;

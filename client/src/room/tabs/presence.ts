@@ -13,15 +13,15 @@ import { Listeners } from '../../net/index.js';
 import { deriveNodeId } from '../../node/index.js';
 import { findActiveRunForNode } from '../document/document.js';
 import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
-import type { SignedBroadcast } from './signed-broadcast.js';
 import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
   maxProjectorDataLength,
   type ProjectorField,
-  type StoredTab,
   type Roster,
+  type StoredTab,
   type TabRecord,
 } from './roster.js';
+import type { SignedBroadcast } from './signed-broadcast.js';
 import { assignUniqueNames } from './unique-names.js';
 
 /** Rate limits on the new tickets that a linked tab may present, because each costs a verification. */

@@ -1,5 +1,5 @@
-import { createFakeTicket } from '../../../testing/net/virtual-identity.js';
 import { describe, expect, test } from 'vitest';
+import { createFakeTicket } from '../../../testing/net/virtual-identity.js';
 import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { maxTabs, Roster, type TabRecord } from './roster.js';
 

@@ -33,7 +33,9 @@ test('a trace that a forwarder has blocked with a forged chunk resumes once the 
   const send = forwarder.mesh.send.bind(forwarder.mesh);
   const chunks = [[host.id, 2 ** 47, 1, 0, Uint8Array.of(1, 2, 3), null]];
   const forged = Uint8Array.of(0, ...encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]));
-  vi.spyOn(forwarder.mesh, 'send').mockImplementation((to, lane, frame) => send(to, lane, lane === 'bulk' && to === ada.id ? forged : frame));
+  vi.spyOn(forwarder.mesh, 'send').mockImplementation((to, lane, frame) =>
+    send(to, lane, lane === 'bulk' && to === ada.id ? forged : frame),
+  );
   expect(await countNewEvents()).toBe(0);
   expect(refuse).not.toHaveBeenCalledWith(host.id, expect.anything());
 

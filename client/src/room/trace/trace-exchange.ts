@@ -1,4 +1,3 @@
-import { computeTraceFrameCost } from './trace-quota.js';
 import { type NodeId, type RunId, Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { parseTraceEvent } from '@quorate/shared/trace';
@@ -21,6 +20,7 @@ import { selectNodesToSubscribeTo } from './subscriptions.js';
 import { getSummaryIntervals } from './summary-intervals.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';
 import { TraceFetcher } from './trace-fetcher.js';
+import { computeTraceFrameCost } from './trace-quota.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 

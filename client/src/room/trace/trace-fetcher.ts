@@ -158,7 +158,9 @@ export class TraceFetcher {
     this.#requests.clear();
     // A subscriber that learned of the removal first has ignored what this tab has forwarded since.
     for (const subscription of this.#subscriptions.values())
-      subscription.after = new Map([...subscription.after].map(([node, cursor]) => [node, node === self ? cursor : initialTraceCursor]));
+      subscription.after = new Map(
+        [...subscription.after].map(([node, cursor]) => [node, node === self ? cursor : initialTraceCursor]),
+      );
     this.#requestAll();
   }
 
@@ -178,7 +180,11 @@ export class TraceFetcher {
     if (!isKnown(from)) return [];
     const message = readTraceMessage(frame);
     if (message instanceof Error) onInvalid(from, message.message);
-    else if (message.type === 'chunks') this.#onChunks(from, message.chunks.filter(({ node }) => node === from || message.removals === this.#removals));
+    else if (message.type === 'chunks')
+      this.#onChunks(
+        from,
+        message.chunks.filter(({ node }) => node === from || message.removals === this.#removals),
+      );
     else this.#subscribe(from, message);
     return 'chunks' in message ? message.chunks : [];
   }

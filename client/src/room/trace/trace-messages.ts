@@ -41,9 +41,12 @@ const TraceMessageSchema = v.variant('type', [
     after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(maxNodes)),
   }),
   /** The response to a trace request (`follow`), sent as soon as there are new chunks of trace events. */
-  v.object({ type: v.literal('chunks'),
-/** A hash of the removed members, whose forgeries the sender has discarded. */
-removals: v.optional(CounterSchema, 0), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(maxChunks)) }),
+  v.object({
+    type: v.literal('chunks'),
+    /** A hash of the removed members, whose forgeries the sender has discarded. */
+    removals: v.optional(CounterSchema, 0),
+    chunks: v.pipe(v.array(ChunkSchema), v.maxLength(maxChunks)),
+  }),
 ]);
 const FrameSchema = v.tuple([v.literal(controlPlaneVersion), TraceMessageSchema]);
 
@@ -66,7 +69,11 @@ export type TraceChunkResponse = { readonly frame: Uint8Array; readonly upTo: Tr
  * Encodes a response with the next trace chunks after the reader's positions, and returns it with the new
  * positions. Returns null if there are no new chunks.
  */
-export function encodeChunksAfter(traces: TraceStore, after: TraceCursors, removals = 0): TraceChunkResponse | null {
+export function encodeChunksAfter(
+  traces: TraceStore,
+  after: TraceCursors,
+  removals = 0,
+): TraceChunkResponse | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;

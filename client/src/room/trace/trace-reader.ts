@@ -90,7 +90,9 @@ export class TraceReader {
   /** Prepares to read a new copy of a node's stored trace, without repeating the chunks that were already decoded. */
   rewind(node: NodeId): void {
     const [incarnation, number] = this.#read.get(node) ?? initialTraceCursor;
-    const read = this.#context.traces.after(node, initialTraceCursor).filter((chunk) => !isAfterCursor(chunk, { incarnation, number }));
+    const read = this.#context.traces
+      .after(node, initialTraceCursor)
+      .filter((chunk) => !isAfterCursor(chunk, { incarnation, number }));
     this.#decoded.set(node, new Set([...(this.#decoded.get(node) ?? []), ...read.map(identifyChunk)]));
     this.#read.delete(node);
   }
