@@ -46,5 +46,7 @@ test('rejects compressed trace events that inflate to a hundred times their size
 });
 
 test('accepts a member whose name is invalid in this browser', () => {
-  expect(v.parse(MemberJoinedSchema, { nodeId: id, name: '\u0301', watch: false }).name).toBe('?');
+  expect(v.parse(MemberJoinedSchema, { nodeId: id, name: '\u0301', watch: false, admittedMs: 1 }).name).toBe(
+    '?',
+  );
 });

@@ -52,19 +52,9 @@ export function createRoomComponents(options: RoomOptions) {
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   const quotas = new RoomQuotas(scheduler, (member) => getRoomRole(document.version, member) !== 'student');
+  const ports = { self, scheduler, mesh, identity };
   /** The dependencies of most of the remaining components. */
-  const base = {
-    self,
-    scheduler,
-    mesh,
-    changed,
-    identity,
-    admission,
-    document,
-    roster,
-    reachability,
-    quotas,
-  };
+  const base = { ...ports, changed, admission, document, roster, reachability, quotas };
   const presence = new TabPresenceTracker({
     ...base,
     isHidden,
