@@ -52,5 +52,6 @@ test('extra links are released once the tab has enough gossip neighbours, unless
   expect(spare).toEqual([tabs[5], tabs[6]]);
   for (const node of [...spare, ...tabs.slice(2, 5)]) linked.add(node);
   counts[6] = 5;
-  expect(after(1)).toEqual([tabs[5]]);
+  expect(after(1)).toEqual(spare);
+  expect(after(30_000)).toEqual([tabs[5]]);
 });

@@ -9,6 +9,8 @@ const fullViewSize = 5;
  */
 const graceMs = 10_000;
 const graceMsPerTab = 1_000;
+/** How long a tab must have a full set of other links before it releases its extra ones, in real ms. */
+const releaseAfterMs = 30_000;
 
 export type TabConnectivitySnapshot = {
   /** All present tabs except this one. */
@@ -27,6 +29,7 @@ export type TabConnectivitySnapshot = {
 export class SpareLinkSelector {
   #held: ReadonlySet<NodeId> = new Set();
   #shortSinceMs: number | null = null;
+  #fullSinceMs: number | null = null;
 
   /** Returns the tabs to link to in addition to the overlay's neighbours. */
   choose(seen: TabConnectivitySnapshot): ReadonlySet<NodeId> {
@@ -37,8 +40,10 @@ export class SpareLinkSelector {
     const others = [...linked].filter((node) => !this.#held.has(node));
     if (isEnough) this.#shortSinceMs = null;
     else this.#shortSinceMs ??= nowMs;
+    // The links of refused neighbour requests linger for a while, and must not displace the spare ones.
+    this.#fullSinceMs = others.length >= fullViewSize ? (this.#fullSinceMs ?? nowMs) : null;
     // Keep a spare link if the other end would have too few links without it.
-    if (others.length >= fullViewSize)
+    if (this.#fullSinceMs !== null && nowMs - this.#fullSinceMs >= releaseAfterMs)
       this.#held = new Set([...this.#held].filter((node) => countOf(node) <= minLinksPerTab));
     else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= waitMs) {
       this.#shortSinceMs = nowMs;
