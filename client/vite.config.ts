@@ -23,7 +23,8 @@ const gzip: Plugin = {
     // Importing it installs process-wide error handlers, which other users of this file do not want.
     const { default: zopfli } = await import('@gfx/zopfli');
     const firstDownload = Object.values(bundle).flatMap((chunk) =>
-      chunk.type === 'chunk' && chunk.moduleIds.some((id) => id.endsWith('/src/app/main.tsx'))
+      chunk.type === 'chunk' &&
+      chunk.moduleIds.some((id) => /\/(?:app\/main|worker\/main|joining-translations)\.tsx?$/.test(id))
         ? [chunk.fileName, ...chunk.imports].map(path.normalize)
         : [],
     );

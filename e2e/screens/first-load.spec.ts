@@ -9,12 +9,17 @@ import { openTab, waitForJoin } from '../support/tabs.js';
 const maxFirstLoadBytes = 200_000;
 /** Matches the lazily loaded chunks and their stylesheets. Joining must work even if they fail to load. */
 const lazyChunks =
-  /\/assets\/(?:(?:registry|browser-relay|run-screens|fonts|translations|qr-drawing)-|(?!index-).*\.css$)/;
+  /\/assets\/(?:(?:registry|browser-relay|room-overlay|run-screens|fonts|translations|qr-drawing)-|(?!index-).*\.css$)/;
 
 /** Returns the source files of a built script, according to its source map. */
 function listSources(url: string): readonly string[] {
   const map = path.join(repositoryRoot, 'client/dist', `${new URL(url).pathname}.map`);
   return existsSync(map) ? JSON.parse(readFileSync(map, 'utf8')).sources : [];
+}
+
+/** The page and the node worker share the gossip protocol's chunk, which therefore has no name of its own. */
+function isLazy({ href }: URL): boolean {
+  return lazyChunks.test(href) || listSources(href).some((file) => file.endsWith('/gossip/gossip.ts'));
 }
 
 for (const { locale, joined, reload, cluster, failure, leave } of [
@@ -44,7 +49,7 @@ for (const { locale, joined, reload, cluster, failure, leave } of [
     }) => {
       const host = await openTab(context, `${server.url}/?host=1&name=Ada`);
       const page = await context.newPage();
-      await page.route(lazyChunks, (route) => route.abort());
+      await page.route(isLazy, (route) => route.abort());
       const sizes = new Map<string, number>();
       page.on('response', (response) => {
         if (response.url().includes('/assets/'))
@@ -75,7 +80,7 @@ for (const { locale, joined, reload, cluster, failure, leave } of [
       // The node cannot load its runtime either.
       await expect(page.getByRole('alert').filter({ hasText: failure })).toBeVisible();
       await expect(page.getByRole('button', { name: leave, exact: true })).toBeVisible();
-      await page.unroute(lazyChunks);
+      await page.unroute(isLazy);
       await page.reload();
       await page.getByRole('button', { name: cluster, exact: true }).click();
       await expect(page.getByRole('heading', { name: cluster, exact: true })).toBeVisible();

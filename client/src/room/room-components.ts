@@ -3,7 +3,7 @@ import { Listeners } from '../net/index.js';
 import { TicketHolders } from './admission/ticket-holders.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
-import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
+import { createGossipOverlayEnvironment } from './control-plane/lazy-overlay.js';
 import { SignedRecords } from './control-plane/signed-records.js';
 import { DataPlane } from './data-plane/data-plane.js';
 import { getRoomRole } from './document/permissions.js';
@@ -34,7 +34,7 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
  */
 export function createRoomComponents(options: RoomOptions) {
   const { self, code, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
-  const { scheduler, random, verify, isHidden } = options.page;
+  const { scheduler, verify, isHidden } = options.page;
   /** Emits when anything in `Room.info()` or the document may have changed. */
   const changed = new Listeners<[]>();
   const flashed = new Listeners<[node: NodeId, serial: number]>();
@@ -65,7 +65,7 @@ export function createRoomComponents(options: RoomOptions) {
   const saver = new RoomSaver({ ...options, document, holders, presence });
 
   // Communication with other tabs.
-  const controlPlane = new ControlPlane({ ...base, ...createGossipOverlayEnvironment(scheduler, random) });
+  const controlPlane = new ControlPlane({ ...base, ...createGossipOverlayEnvironment(options) });
   const records = new SignedRecords({ ...base, presence, controlPlane });
   const antiEntropy = new AntiEntropy({ ...base, presence, records, controlPlane });
   const trace = new TraceExchange({ ...base, room: code, verify, isHidden, controlPlane });

@@ -3,6 +3,7 @@ import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '.
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
 import type { StoredHolders } from './admission/ticket-holders.js';
+import type { OverlayLoader } from './control-plane/lazy-overlay.js';
 import type { StoredGroups } from './document/group-report.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
@@ -60,6 +61,7 @@ export type RoomOptions = {
   readonly holders: StoredHolders;
   readonly mesh: Mesh;
   readonly createTunnelMesh: TunnelMeshFactory;
+  readonly loadOverlay: OverlayLoader;
   /** The verified document version that this tab loaded from disk, if any. */
   readonly version: RoomDocumentVersion | null;
   readonly tabs: readonly StoredTab[];

@@ -12,6 +12,7 @@ import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';
 import { startMonitoring } from '../../src/room/api/monitoring.js';
+import { RoomGossipOverlay } from '../../src/room/control-plane/room-overlay.js';
 import {
   compareDocumentVersions,
   createRoomDocument,
@@ -413,6 +414,7 @@ export class VirtualTab {
       page,
       admission: ports.admission,
       mesh,
+      loadOverlay: (done) => done(RoomGossipOverlay),
       createTunnelMesh: (options, done) => scheduler.soon(() => done(ports.createRelayMesh(events, options))),
       version: this.#version,
       tabs: this.#tabs,

@@ -52,6 +52,13 @@ function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeLis
   });
 }
 
+const loadOverlay: RoomOptions['loadOverlay'] = (done) => {
+  import('../../room/control-plane/room-overlay.js').then(
+    ({ RoomGossipOverlay }) => done(RoomGossipOverlay),
+    (error: unknown) => console.warn('The gossip code failed to load. Reload this tab.', error),
+  );
+};
+
 /** Creates a `Room` that uses the browser's WebRTC, cryptography and Web Workers, starting from stored state. */
 export function createBrowserRoom(
   { nodeId: self, identity, code, claim }: LocalMember,
@@ -71,6 +78,7 @@ export function createBrowserRoom(
     isExtra: isExtraTab(),
     page: browserPageEnvironment,
     mesh: createWebRtcMeshWithRelayFallback(signaling, meshIdentity, ports),
+    loadOverlay,
     createTunnelMesh: (tunnel, done) => loadRelayMesh({ ...ports, ...tunnel, identity: meshIdentity }, done),
     version,
     tabs,

@@ -14,6 +14,7 @@ import {
   type RejectionNotice,
   type RoomBroadcast,
 } from './messages.js';
+import { RoomGossipOverlay } from './room-overlay.js';
 
 type Sent = { readonly lane: FrameLane; readonly frame: Uint8Array };
 
@@ -41,6 +42,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
     },
   };
   const controlPlane = new ControlPlane({
+    loadOverlay: (done) => done(RoomGossipOverlay),
     self,
     mesh,
     scheduler: clock,
@@ -51,6 +53,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
     roster: { get: (node) => createTabRecord(node), getSigned: () => undefined },
     document: { version: null, isRemoved: (node) => removed.has(node) },
     reachability: {
+      present: new Set(),
       peers: new Set(),
       isPartial,
       isPresent: () => true,
@@ -285,7 +288,7 @@ test('does not decode a frame of more than 1 KiB from a removed tab', () => {
 
 test('stores a copy of a gossiped payload, so that the rest of its frame can be freed', () => {
   const { b } = createNeighbours();
-  const receive = vi.spyOn(b.controlPlane.overlay, 'receive');
+  const receive = vi.spyOn(RoomGossipOverlay.prototype, 'receive');
   const payload = deflate(encodeControlMessage(summary(1)), traceCompressionDictionary);
   b.receive('control', gossipOf(1, payload));
   const message = receive.mock.lastCall?.[1];

@@ -6,6 +6,7 @@ import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomQuotas } from '../quotas/room-quotas.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import type { BroadcastVerifierDependencies } from './broadcast-verifier.js';
+import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
 import {
   type ControlMessage,
   ControlMessageError,
@@ -17,7 +18,6 @@ import {
   readRejectionNotice,
 } from './messages.js';
 import { RoomBroadcaster } from './room-broadcaster.js';
-import type { GossipOverlayRoomServices, RoomGossipOverlay } from './room-overlay.js';
 
 /**
  * The first byte of a frame that carries trace events. It distinguishes them from snapshots, which use the
@@ -103,7 +103,7 @@ export class ControlPlane {
     });
   }
 
-  get overlay(): RoomGossipOverlay {
+  get overlay(): LazyOverlay {
     return this.broadcaster.overlay;
   }
 

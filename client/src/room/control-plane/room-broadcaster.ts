@@ -1,9 +1,5 @@
 import { evictOldest, type NodeId } from '@quorate/shared/core';
-import {
-  type GossipMessage,
-  type PlumtreeGossipMessage,
-  parseGossipMessage,
-} from '@quorate/shared/protocols/gossip';
+import type { GossipMessage, PlumtreeGossipMessage } from '@quorate/shared/protocols/gossip';
 import { FairTaskQueue, Listeners } from '../../net/index.js';
 import { maxTabs, type TabRecord } from '../tabs/roster.js';
 import {
@@ -16,8 +12,9 @@ import {
 } from '../tabs/signed-broadcast.js';
 import { BroadcastDecoder, encodeBroadcast } from './broadcast-codec.js';
 import { BroadcastVerifier, type BroadcastVerifierDependencies } from './broadcast-verifier.js';
+import { type GossipOverlayRoomServices, LazyOverlay, maxBroadcastBytes } from './lazy-overlay.js';
 import { type ControlMessage, ControlMessageError, type RoomBroadcast } from './messages.js';
-import { type GossipOverlayRoomServices, maxBroadcastBytes, RoomGossipOverlay } from './room-overlay.js';
+import type { RoomGossipOverlay } from './room-overlay.js';
 
 /** Maximum size of a compressed broadcast. It leaves space for the signature in a gossip payload. */
 const maxBodyBytes = maxBroadcastBytes - 128;
@@ -39,7 +36,7 @@ export type RoomBroadcasterDependencies = GossipOverlayRoomServices &
  * marks it as received, so a forgery suppresses nothing and is blamed on the neighbour that sent it.
  */
 export class RoomBroadcaster {
-  readonly overlay: RoomGossipOverlay;
+  readonly overlay: LazyOverlay;
   readonly decoder = new BroadcastDecoder();
   readonly verifier: BroadcastVerifier;
   readonly #recordSigned = new Listeners<[record: TabRecord, signed: SignedBroadcast]>();
@@ -56,7 +53,7 @@ export class RoomBroadcaster {
 
   constructor(context: RoomBroadcasterDependencies) {
     this.#context = context;
-    this.overlay = new RoomGossipOverlay(context);
+    this.overlay = new LazyOverlay(context);
     this.verifier = new BroadcastVerifier(context);
   }
 
@@ -92,13 +89,17 @@ export class RoomBroadcaster {
 
   /** Handles a gossip message from a neighbour. */
   receive(from: NodeId, body: unknown): void {
+    this.overlay.whenLoaded((overlay) => this.#receive(overlay, from, body));
+  }
+
+  #receive(overlay: RoomGossipOverlay, from: NodeId, body: unknown): void {
     try {
-      const message = parseGossipMessage(body, 'server');
+      const message = overlay.parse(body);
       // The room has its own anti-entropy and never requests repairs, whose payloads would be forwarded
       // unverified.
       if (message.type === 'repair') throw new ControlMessageError('malformed', 'unsolicited repair message');
-      if (message.type === 'gossip' && !this.overlay.has(message)) this.#receiveGossip(from, message);
-      else this.overlay.receive(from, message);
+      if (message.type === 'gossip' && !overlay.has(message)) this.#receiveGossip(overlay, from, message);
+      else overlay.receive(from, message);
     } catch (error) {
       this.#context.onInvalid(from, error);
     }
@@ -126,7 +127,7 @@ export class RoomBroadcaster {
     );
   }
 
-  #receiveGossip(from: NodeId, gossip: PlumtreeGossipMessage): void {
+  #receiveGossip(overlay: RoomGossipOverlay, from: NodeId, gossip: PlumtreeGossipMessage): void {
     const signed = fromGossip(gossip.message);
     if (signed.origin === this.#context.self) return;
     if (signed.body.length > maxBodyBytes) throw new RangeError('the broadcast is too large');
@@ -138,15 +139,14 @@ export class RoomBroadcaster {
     const isLatest = (): boolean =>
       topic === null ||
       (this.#queued.get(slot) === signed && isLaterBroadcast(signed, this.#latest.get(topic)));
-    const isNeeded = (): boolean =>
-      !this.overlay.has(gossip) && isLatest() && !this.#isFromEarlierPage(signed);
+    const isNeeded = (): boolean => !overlay.has(gossip) && isLatest() && !this.#isFromEarlierPage(signed);
     const record = update.type === 'tab' ? update.tab : undefined;
     const lane = update.type === 'document' ? 'document' : 'gossip';
     this.verifier.verify({ from, lane, signed, record, isNeeded }, (verdict) => {
       if (this.#queued.get(slot) === signed) this.#queued.delete(slot);
       // Plumtree also needs the duplicates, to prune its tree.
-      if (verdict === 'valid' || this.overlay.has(gossip))
-        this.overlay.receive(from, { ...gossip, message: toGossip(signed) });
+      if (verdict === 'valid' || overlay.has(gossip))
+        overlay.receive(from, { ...gossip, message: toGossip(signed) });
       if (verdict !== 'valid') return;
       const { stamp, sequence } = signed;
       if (topic !== null) evictOldest(this.#latest.set(topic, { stamp, sequence }), maxTopics);

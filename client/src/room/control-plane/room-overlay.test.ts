@@ -9,6 +9,7 @@ import { RoomQuotas } from '../quotas/room-quotas.js';
 import { maxFullMeshSize, minLinksPerTab } from '../tabs/link-limits.js';
 import { Reachability } from '../tabs/reachability.js';
 import { ControlPlane } from './control-plane.js';
+import { RoomGossipOverlay } from './room-overlay.js';
 
 const idOf = (i: number): NodeId => `tab${i}`.padEnd(26, 'a');
 
@@ -63,6 +64,8 @@ function createRoom(fullMax = maxFullMeshSize) {
       return isPresent(node);
     };
     const plane = new ControlPlane({
+      // Some tabs have links before their gossip code has loaded.
+      loadOverlay: (done) => void world.clock.after((tabs.size % 3) * 700, () => done(RoomGossipOverlay)),
       ...base,
       quotas: new RoomQuotas(world.clock),
       reachability,

@@ -4,18 +4,17 @@ import {
   gossipServer,
   hasReceived,
   type PlumtreeGossipMessage,
+  parseGossipMessage,
   parseGossipOptions,
 } from '@quorate/shared/protocols/gossip';
-import type { Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
-import type { Reachability } from '../tabs/reachability.js';
 import { type SignedBroadcast, toGossip } from '../tabs/signed-broadcast.js';
+import {
+  maxBroadcastBytes,
+  maxQueuedBroadcasts,
+  type RoomGossipOverlayDependencies,
+} from './lazy-overlay.js';
 
-/** Maximum payload size of one room broadcast, in bytes. */
-export const maxBroadcastBytes = 64 * 1024;
-
-/** Maximum number of broadcasts queued while there is no neighbour. The oldest is dropped first. */
-const maxQueuedBroadcasts = 64;
 /**
  * Only one broadcast in this many may prune links from the Plumtree spanning tree. In the paper, every
  * duplicate message prunes a link. With forty tabs broadcasting at once, that would repeatedly cut some tabs
@@ -53,46 +52,6 @@ const options = parseGossipOptions({
 });
 
 /**
- * The range of the random number that is combined with a page's start time to form its incarnation number. It
- * distinguishes page loads that start in the same millisecond.
- */
-const incarnationsPerMs = 64;
-
-/** What the gossip overlay needs from its page: a scheduler, a random seed and an incarnation number. */
-type GossipOverlayEnvironment = {
-  readonly scheduler: Scheduler;
-  /** The seed for the overlay's random choices. */
-  readonly seed: number;
-  /**
-   * A number that distinguishes the page loads of one tab, so that their broadcast ids do not collide. It is
-   * derived from the wall clock and need only be unique, not increasing.
-   */
-  readonly incarnation: number;
-};
-
-/** Creates the seed and incarnation number for a page that is starting now. */
-export function createGossipOverlayEnvironment(
-  scheduler: Scheduler,
-  random: () => number,
-): GossipOverlayEnvironment {
-  const incarnation = scheduler.dateMs() * incarnationsPerMs + Math.floor(random() * incarnationsPerMs);
-  return { scheduler, seed: Math.floor(random() * 2 ** 32), incarnation };
-}
-
-/** What the gossip overlay needs from its room. */
-export type GossipOverlayRoomServices = GossipOverlayEnvironment & {
-  readonly self: NodeId;
-  readonly reachability: Pick<
-    Reachability,
-    'peers' | 'isPresent' | 'isPartial' | 'isInScope' | 'isInAudience'
-  >;
-};
-
-export type RoomGossipOverlayDependencies = GossipOverlayRoomServices & {
-  readonly send: (to: NodeId, message: GossipMessage) => void;
-};
-
-/**
  * The room's gossip overlay: Plumtree over HyParView. It runs the same gossip protocol code that students
  * study, but in the page, in real time and without a disk.
  */
@@ -114,7 +73,9 @@ export class RoomGossipOverlay {
   constructor(context: RoomGossipOverlayDependencies) {
     const { self, seed, incarnation, scheduler } = context;
     this.#context = context;
-    this.#state = gossipServer.create({ self, run: 'room', voters: [], options, seed });
+    // These seed the passive view. Tabs that start late would otherwise cluster around their first links.
+    const voters = [...context.reachability.present];
+    this.#state = gossipServer.create({ self, run: 'room', voters, options, seed });
     if (this.#state.kind === 'overlay') this.#state.membership.spareSlots = spareSlots;
     const disk = { values: { incarnation: incarnation - 1 }, log: [], snapshot: null };
     this.#dispatch({ type: 'start', now: scheduler.now(), disk });
@@ -135,6 +96,11 @@ export class RoomGossipOverlay {
     this.#waiting.push(signed);
     if (this.#waiting.length > maxQueuedBroadcasts) this.#waiting.shift();
     this.#flushQueued();
+  }
+
+  /** Validates a message from a neighbour. Throws if it is malformed. */
+  parse(body: unknown): GossipMessage {
+    return parseGossipMessage(body, 'server');
   }
 
   /** Returns true if this broadcast has already been received, so that it need not be decoded again. */

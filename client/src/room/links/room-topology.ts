@@ -1,5 +1,5 @@
 import { compareIds, type NodeId } from '@quorate/shared/core';
-import type { RoomGossipOverlay } from '../control-plane/room-overlay.js';
+import type { LazyOverlay } from '../control-plane/lazy-overlay.js';
 import { maxFullMeshSize } from '../tabs/link-limits.js';
 import { hashText } from '../tools/hash.js';
 
@@ -10,7 +10,7 @@ import { hashText } from '../tools/hash.js';
 const fullMeshHysteresis = 3 / 4;
 
 /** The part of the HyParView overlay that determines which links a tab needs. */
-type GossipOverlayView = Pick<RoomGossipOverlay, 'requestedPeers' | 'isAlone' | 'lookFor' | 'invite'>;
+type GossipOverlayView = Pick<LazyOverlay, 'requestedPeers' | 'isAlone' | 'lookFor' | 'invite'>;
 
 /**
  * Chooses which tabs this tab connects to, so that broadcasts reach the whole room. A small room is a full
