@@ -28,7 +28,9 @@ test('the teacher locks a room that a script has filled, and frees its places fo
     await late.goto(`${server.url}/?room=${code}&name=Jun`);
     await expect(late.getByRole('alert')).toContainText('The room is full.');
 
-    await kim.page.getByRole('button', { name: 'Members…' }).click();
+    const bar = kim.page.locator('.top-bar');
+    await bar.getByText('⋯').click();
+    await bar.getByRole('button', { name: 'Members…' }).click();
     const dialog = kim.page.getByRole('dialog');
     await dialog.getByRole('button', { name: 'Lock the room' }).click();
     await dialog.getByRole('button', { name: 'Never appeared' }).click();

@@ -285,14 +285,10 @@ export const roomMutants: readonly BaseMutant[] = [
     foundBy: ['roster-converges', 'unique-nodes'],
   },
   {
-    name: 'accept-removed-tabs',
-    description: 'Messages from a removed tab are ignored.',
+    name: 'removed-tabs-stay-linked',
+    description: 'A link closes when the ticket of its peer is revoked.',
     edits: [
-      {
-        file: 'room/message-router',
-        find: 'if (document.isRemoved(from)) return this.#notifyRemoved(from, message); switch',
-        replace: 'switch',
-      },
+      { file: 'net/mesh/link', find: 'if (!this.#handshake.isPeerRevoked) return;', replace: 'return;' },
     ],
     maxSeeds: 2000,
     foundBy: ['no-unauthorised-crash', 'rights', 'roster-converges'],

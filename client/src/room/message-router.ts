@@ -124,7 +124,7 @@ export class MessageRouter {
   #receive(from: NodeId, message: ControlMessage): void {
     const { byzantine, trace, answers, antiEntropy, document, dataPlane, commands } = this.#components;
     if (!this.#components.reachability.isInScope(from) && !typesAcrossGroups.has(message.type)) return;
-    if (document.isRemoved(from)) return this.#notifyRemoved(from, message);
+    if (document.isRemoved(from)) return;
     switch (message.type) {
       case 'hello':
         byzantine.linkUp(from);
@@ -179,13 +179,6 @@ export class MessageRouter {
         return;
     }
     this.#components.changed.emit();
-  }
-
-  /** Sends the room document to a removed tab that still sends messages, so it learns of its removal. */
-  #notifyRemoved(node: NodeId, { type }: ControlMessage): void {
-    const document = this.#components.document.version?.signed ?? null;
-    if (type === 'digest')
-      this.#components.controlPlane.send(node, { type: 'sync', document, tabs: [], wantsReply: false });
   }
 
   #receiveRefusal(by: NodeId, { plane, code, message }: RejectionNotice): void {

@@ -300,7 +300,12 @@ export class Room {
     if (this.holders.seen.length === 0) this.addHolders(this.reachability.members);
     this.admission.adopt(version.policy);
     controlPlane.followScope();
-    for (const peer of version.document.removed) controlPlane.overlay.peer(peer, false);
+    for (const peer of version.document.removed) {
+      controlPlane.overlay.peer(peer, false);
+      // The link is about to close, and the server may not be there to notify the removed tab.
+      if (this.reachability.peers.has(peer))
+        controlPlane.send(peer, { type: 'sync', document: version.signed, tabs: [], wantsReply: false });
+    }
     this.links.update();
     this.#followDocument();
     this.#updateSignaling();

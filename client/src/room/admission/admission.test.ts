@@ -105,10 +105,16 @@ describe('a hoarded ticket', () => {
   });
 
   test('stays revoked however many keys are removed after it', async () => {
-    const { sim, kim, ada } = openClass();
-    const tickets: Ticket[] = [];
-    for (let round = 0; round < 3; round++) {
-      const batch = Array.from({ length: signalingLimits.maxMembers - 3 }, (_, i) =>
+    const { sim, kim, ada, eve } = openClass();
+    await sim.waitFor(
+      kim.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'broccoli'] }),
+    );
+    sim.advance(1_000);
+    for (const [choice, tab] of [ada, eve].entries()) await sim.waitFor(tab.quorate.polls.answer(choice));
+    const tickets = [eve.room.admission.ticket];
+    await sim.waitFor(kim.quorate.members.remove(eve.id));
+    for (let round = 0; round < 2; round++) {
+      const batch = Array.from({ length: signalingLimits.maxMembers - 2 }, (_, i) =>
         hoard(sim, `r${round}k${i}`),
       );
       expect(() => hoard(sim, 'surplus')).toThrow('room-full');
@@ -117,7 +123,8 @@ describe('a hoarded ticket', () => {
     }
     reload(sim, ada);
     expect(tickets.filter((ticket) => !ada.room.admission.isRevoked(ticket))).toEqual([]);
-    expect(listNames(kim)).toEqual(['Kim', 'Ada', 'Eve']);
+    expect(listNames(kim)).toEqual(['Kim', 'Ada']);
+    expect(kim.room.answers.counts()?.last).toEqual([1, 0]);
     expect(areLinked(kim, ada)).toBe(true);
   });
 });
@@ -175,6 +182,16 @@ describe.each([
     sim.advance(10_000);
     expect(areLinked(ada, jun)).toBe(false);
   });
+});
+
+test('a tab without a link to the host learns of its removal while the server is down', async () => {
+  const sim = createSimulatedRoom(10, 9, { maxFullMeshTabs: 4, isFast: true });
+  sim.advance(30_000);
+  const eve = sim.tabs.slice(1).find((tab) => !areLinked(sim.host, tab)) ?? expect.unreachable();
+  sim.server.stop();
+  await sim.waitFor(sim.host.quorate.members.remove(eve.id));
+  sim.advance(5_000);
+  expect(eve.endReason).toBe('removed');
 });
 
 test('a policy that the server has forged removes nobody', () => {

@@ -277,11 +277,12 @@ test('broadcasts directly, without forwarding, when a tab is linked to all other
   expect(b.sent).toEqual([]);
 });
 
-test('does not decode a frame of more than 1 KiB from a removed tab', () => {
+test('does not decode a frame from a removed tab', () => {
   const { receive, removed, bad } = createPlane();
   removed.add(other);
-  receive('control', new Uint8Array(1_025).fill(0xc1));
+  receive('control', new Uint8Array(1_024).fill(0xc1));
   expect(bad).toEqual([]);
+  removed.clear();
   receive('control', new Uint8Array(1_024).fill(0xc1));
   expect(bad).toMatchObject([{ code: 'malformed' }]);
 });

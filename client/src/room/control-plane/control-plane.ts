@@ -25,11 +25,6 @@ import { RoomBroadcaster } from './room-broadcaster.js';
  */
 const traceFrameTag = 0;
 const dataFrameTag = 1;
-/**
- * Maximum size of a frame accepted from a tab that was removed from the room. Only its anti-entropy digests
- * get a reply, and those are small.
- */
-const maxRemovedPeerFrameBytes = 1_024;
 const overQuota = {
   plane: 'control',
   code: 'too-often',
@@ -180,7 +175,7 @@ export class ControlPlane {
   }
 
   #decode(peer: NodeId, encoded: Uint8Array): void {
-    if (encoded.length > maxRemovedPeerFrameBytes && this.#context.document.isRemoved(peer)) return;
+    if (this.#context.document.isRemoved(peer)) return;
     const { quotas } = this.#context;
     if (!quotas.admitFrame(peer)) return this.refuse(peer, overQuota);
     const read = readFrame(encoded);
@@ -193,7 +188,6 @@ export class ControlPlane {
   #dispatch(peer: NodeId, message: ControlMessage): void {
     if (message.type !== 'overlay' && message.type !== 'broadcast')
       return this.#messageReceived.emit(peer, message);
-    if (this.#context.document.isRemoved(peer)) return;
     if (message.type === 'broadcast') this.broadcaster.receiveDirect(peer, message.payload);
     else if (!this.#outOfScope.has(peer)) this.broadcaster.receive(peer, message.message);
   }

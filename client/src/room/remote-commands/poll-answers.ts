@@ -93,7 +93,7 @@ export class PollAnswers {
     if (poll === null || !this.hasAllAnswers) return null;
     const { choices, beforeDiscussion } = this.#current() ?? emptyStoredAnswers;
     const count = (answers: StoredPollAnswers['choices']): number[] => {
-      const valid = answers.filter(({ node }) => !this.#context.document.isRemoved(node));
+      const valid = answers.filter(({ node }) => this.#isMember(node));
       return poll.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
     };
     return { first: beforeDiscussion && count(beforeDiscussion), last: count(choices) };
@@ -265,10 +265,20 @@ export class PollAnswers {
     const stored = this.#current() ?? this.#empty();
     const before = stored.choices.find((answer) => answer.node === node);
     if (before?.choice === choice) return true;
-    if (before === undefined && stored.choices.length >= maxTabs) return false;
-    const choices = [...stored.choices.filter((answer) => answer.node !== node), { node, choice }];
+    const isFull = stored.choices.length >= maxTabs;
+    const others = stored.choices.filter(
+      (answer) => answer.node !== node && (!isFull || this.#isMember(answer.node)),
+    );
+    if (others.length >= maxTabs) return false;
+    const choices = [...others, { node, choice }];
     this.#save({ ...stored, choices }, reportSaveError);
     return true;
+  }
+
+  /** The document lists only the latest removals. The roster has no record of a tab that was removed before those. */
+  #isMember(node: NodeId): boolean {
+    const { document, roster } = this.#context;
+    return !document.isRemoved(node) && (this.#group !== undefined || roster.get(node) !== undefined);
   }
 
   #save(stored: StoredPollAnswers, done: DoneCallback): void {

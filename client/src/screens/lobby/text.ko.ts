@@ -11,6 +11,7 @@ import type {
 } from './text.js';
 
 export const lobby: typeof lobbyText.value = {
+  locked: '잠긴 방',
   scan: '스캔해서 들어오세요',
   orOpen: '또는 이 주소에서',
   andType: '이 코드를 입력하세요',

@@ -2,6 +2,7 @@ import { defineText } from '../../ui/text/language.js';
 import { formatCount, formatNumber } from '../../ui/text/sentence.js';
 
 export const lobbyText = defineText('lobby', {
+  locked: 'Room locked',
   scan: 'Scan to join',
   orOpen: 'or open',
   andType: 'and enter',

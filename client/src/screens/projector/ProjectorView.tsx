@@ -1,7 +1,7 @@
 import { findGroupOf } from '../../api/seating.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { useStores } from '../../stores/index.js';
-import { getGroups } from '../../stores/room.js';
+import { getGroups, getRoomInfo } from '../../stores/room.js';
 import { tabName } from '../../stores/roster.js';
 import { groupText } from '../../stores/text.js';
 import { QrCode } from '../../ui/QrCode.js';
@@ -64,7 +64,7 @@ function ProjectorLobby() {
   return (
     <main class="projector-lobby">
       <section>
-        <h1>{text.scan}</h1>
+        <h1>{getRoomInfo(room)?.locked ? text.locked : text.scan}</h1>
         <QrCode text={invite.link} label={invite.link} />
       </section>
       <section>

@@ -27,6 +27,7 @@ export const toggleSignaling: Action = {
 
 /** Shows the room's QR code, address and room code, large enough to read from ten metres. */
 export function InvitePanel() {
+  const room = useRoom();
   const commands = useCommands();
   const text = lobbyText.value;
   const invite = useInvite();
@@ -41,7 +42,7 @@ export function InvitePanel() {
   const [host, scheme] = invite.address.split('//').reverse();
   return (
     <section class="invite" aria-label={text.scan}>
-      <h1>{text.scan}</h1>
+      <h1>{getRoomInfo(room)?.locked ? text.locked : text.scan}</h1>
       <p class="muted">{text.orOpen}</p>
       <p class="address">
         {scheme && `${scheme}//`}

@@ -29,13 +29,15 @@ function listRows(room: Stores['room']): Row[] {
   // The signals lag behind the room, in which this tab may just have been dismissed.
   const info = room?.api.room();
   if (room === null || !(info?.host || info?.coHost)) return [];
+  const seated = info.groupWork?.groups.flatMap(({ members }) => members) ?? [];
   return room.api.members
     .list()
     .toReversed()
     .map((member) => {
       const tab = tabs.get(member.id);
-      // Tabs do not store the records of watch-only pages.
-      const isUnseen = tab === undefined && (member.connected || !member.watching);
+      // Tabs do not store the records of watch-only pages, and a late co-host lacks those of working groups.
+      const isUnseen =
+        tab === undefined && !seated.includes(member.id) && (member.connected || !member.watching);
       const role = tab?.host ? commonText.value.host : tab?.coHost ? roomControlText.value.coHost : null;
       return { ...member, role, state: isUnseen ? 'unseen' : member.connected ? 'here' : 'away' };
     });
@@ -47,16 +49,17 @@ export const openMembersDialog: Action = {
   perform: ({ navigation }) => navigation.toggleOverlay('members'),
 };
 
-/** The lobby's button for the dialog, with what the lobby's list of tabs does not show. */
+/** Offers the dialog in the lobby if there is something that the lobby's list of tabs does not show. */
 export function MembersButton() {
   const room = useRoom();
   const text = membersText.value;
   const unseen = listRows(room).filter(({ state }) => state === 'unseen').length;
   const hasUnseen = useSustainedCondition(unseen > 0, arrivalGraceMs);
+  const info = getRoomInfo(room);
+  if (!hasUnseen && !info?.locked && !info?.removed.length) return null;
   return (
     <>
       <ActionButton action={openMembersDialog} />
-      {getRoomInfo(room)?.locked && <strong>{text.lockedShort}</strong>}
       {hasUnseen && <strong>{text.unseen(unseen)}</strong>}
     </>
   );
@@ -87,7 +90,7 @@ export function MembersDialog() {
   return (
     <div class="members-dialog">
       <h2>
-        {text.title} <span class="muted">{rows.length}</span>
+        {text.title} <span class="muted">({rows.length})</span>
       </h2>
       <div class="members-lock">
         <p role="status">{isLocked ? text.locked : text.open}</p>

@@ -4,7 +4,6 @@ export const members: typeof membersText.value = {
   title: '참가자 관리',
   open: '코드만 알면 누구나 들어올 수 있습니다.',
   locked: '방이 잠겨 있어 아래 참가자만 들어올 수 있습니다.',
-  lockedShort: '방이 잠겨 있습니다.',
   lock: '방 잠그기',
   unlock: '잠금 풀기',
   select: '선택',

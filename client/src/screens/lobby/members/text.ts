@@ -5,11 +5,10 @@ export const membersText = defineText('members', {
   title: 'Members',
   open: 'Anyone with the code can join.',
   locked: 'Locked. Only the members below can join.',
-  lockedShort: 'The room is locked.',
   lock: 'Lock the room',
   unlock: 'Unlock',
-  select: 'Select',
-  recent: (minutes: number) => `Joined in the last ${minutes} min`,
+  select: 'Select by arrival or status',
+  recent: (minutes: number) => `Last ${minutes} min`,
   states: { here: 'Connected', away: 'Away', unseen: 'Never appeared' },
   nobody: 'Nobody matches.',
   unseen: (count: number) =>
