@@ -197,8 +197,9 @@ export class MessageRouter {
   }
 
   #recordChanged(tab: TabRecord): void {
-    this.#components.tunnels.followRecord(tab);
-    this.#components.dataPlane.peers.updatePeer(tab.id);
+    const { tunnels, dataPlane } = this.#components;
+    if (tunnels.followRecord(tab)) dataPlane.peers.reportReload(tab.id);
+    dataPlane.peers.updatePeer(tab.id);
     this.#recordsChanged.request();
   }
 }

@@ -3,10 +3,12 @@ import {
   deflate,
   encodeValue,
   MemberJoinedSchema,
+  TicketSchema,
   traceCompressionDictionary,
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
+import { createFakeTicket } from '../../testing/net/virtual-identity.js';
 import { createTabRecord } from '../../testing/room/fixtures.js';
 import { controlPlaneVersion, decodeControlMessage, parseControlMessage } from './control-plane/messages.js';
 import { readTraceMessage } from './trace/trace-messages.js';
@@ -49,4 +51,9 @@ test('accepts a member whose name is invalid in this browser', () => {
   expect(v.parse(MemberJoinedSchema, { nodeId: id, name: '\u0301', watch: false, admittedMs: 1 }).name).toBe(
     '?',
   );
+});
+
+test('leaves a signed ticket unchanged even if its name is invalid in this browser', () => {
+  const ticket = createFakeTicket(id, { name: '\u0301' });
+  expect(v.parse(TicketSchema, ticket)).toEqual(ticket);
 });

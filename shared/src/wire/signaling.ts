@@ -129,6 +129,12 @@ export const MemberSchema = fields({
 /** The host's or a co-host's signed statement that a key is admitted to a room. The node id is that key's hash. */
 export const TicketSchema = fields({
   ...ApplicantSchema.entries,
+  // The issuer has validated the name. Browsers have different Unicode tables, but must agree on a ticket.
+  name: v.pipe(
+    text(),
+    v.maxLength(2 * signalingLimits.maxNameCodePoints, 'is too long'),
+    v.check((name) => !invisible.test(name), 'has control characters'),
+  ),
   admittedMs: counter,
   epoch: counter,
   /** The issuer's public key. */

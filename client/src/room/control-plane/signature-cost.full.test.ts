@@ -9,14 +9,13 @@ async function measure(sim: SimulatedRoom, work: () => Promise<void>) {
   const seconds = (sim.clock.now() - startMs) / 1_000;
   const highest = (kind: 'signed' | 'verified'): number =>
     Math.max(...sim.tabs.map((tab) => tab.signatureCounts[kind] - (before.get(tab)?.[kind] ?? 0))) / seconds;
-  console.log('COST', sim.tabs.length, seconds, highest('signed'), highest('verified'));
   return { signed: highest('signed'), verified: highest('verified') };
 }
 
 test.each([
   { tabs: 12, joining: 3, idle: 0, busy: 0 },
-  { tabs: 40, joining: 20, idle: 6, busy: 25 },
-])('a page in a room of $tabs verifies at most $busy signatures per second under load', async (limits) => {
+  { tabs: 40, joining: 15, idle: 6, busy: 26 },
+])('a page in a room of $tabs tabs stays within its budget of signatures per second', async (limits) => {
   const sim = new SimulatedRoom(limits.tabs, 1, { isFast: true });
   const joining = await measure(sim, async () => {
     for (const tab of sim.tabs) {

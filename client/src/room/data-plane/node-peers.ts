@@ -76,6 +76,16 @@ export class NodePeerTracker {
     this.checkLinkRequest(peer);
   }
 
+  /**
+   * Notifies the node of an outage that it has missed, because a link to the peer's new page opened before the
+   * old page's tunnel was known to be dead. The node can then resend what it sent into that tunnel.
+   */
+  reportReload(peer: NodeId): void {
+    if (!this.#upOnLink.has(peer)) return;
+    for (const isUp of [false, true]) this.#context.nodeHandle()?.settings.setPeerUp(peer, isUp);
+    this.channels.restarted(peer);
+  }
+
   /** Re-evaluates all peers, for example after the membership of runs has changed. */
   updateAll(): void {
     const { linked, tunnels } = this.#context;

@@ -170,6 +170,21 @@ test('a client soon replaces its tunnel to a crashed voter whose page has reload
   await sim.waitFor(client.quorate.broadcast('pizza'), 20_000);
 });
 
+test.each(['tunnel', 'link'])(
+  'an idle client notices within 2 s that a voter has reloaded and has a new %s',
+  async (way) => {
+    const { sim, host, client } = await startRoom();
+    await submit(sim, client);
+    const { mock } = vi.spyOn(client.room.nodeHandle?.settings ?? expect.fail(), 'setPeerUp');
+    host.close();
+    host.open();
+    if (way === 'link') host.mesh.want(client.id, 'test');
+    else sim.network.isCut = (...ends) => ends.includes(host.id) && ends.includes(client.id);
+    sim.advance(2_000);
+    expect(mock.calls.flatMap(([peer, isUp]) => (peer === host.id ? isUp : []))).toEqual([false, true]);
+  },
+);
+
 test('clients keep reaching the voters when the room shrinks below the size that needs tunnels', async () => {
   const sim = createSimulatedRoom(13, 1, { isFast: true });
   sim.advance(20_000);

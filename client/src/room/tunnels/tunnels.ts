@@ -181,12 +181,14 @@ export class Tunnels {
     return this.#tunnelMesh?.send(to, lane, frame) ?? 'no-link';
   }
 
-  /** Handles a tab's new record. A different key shows that the tab has reloaded, which ended its tunnels. */
-  followRecord({ id, tunnelKey }: TabRecord): void {
+  /** Handles a tab's new record. Returns true if a different key shows that a reload has ended its tunnel. */
+  followRecord({ id, tunnelKey }: TabRecord): boolean {
     // Tabs can disagree on whether the room is large, and the other tab needs this one's key.
     if (tunnelKey !== undefined) this.start();
-    if (this.#open.has(id) && this.#open.get(id) !== tunnelKey) this.#tunnelMesh?.drop(id, 'replaced');
+    const isDead = this.#open.has(id) && this.#open.get(id) !== tunnelKey;
+    if (isDead) this.#tunnelMesh?.drop(id, 'replaced');
     else if (this.isOpening(id)) this.#resendSignal?.(id);
+    return isDead;
   }
 
   #attach(mesh: SingleTransportMesh): void {
