@@ -239,7 +239,7 @@ test('a room that the host has ended stays ended for all tabs, including those t
   await expectRoomEnded(again);
   const stranger = await context.newPage();
   await stranger.goto(`${server.url}/?room=${code}&name=lea`);
-  await expectRoomEnded(stranger);
+  await expect(stranger.getByRole('alert')).toContainText('The host has ended this room.');
   await again.getByRole('link', { name: 'Open a new room' }).click();
   await expect(again.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   expect(await again.evaluate(() => window.quorate.room().code)).not.toBe(code);
@@ -274,6 +274,18 @@ test('a removed tab shows a notice, leaves the room and can rejoin once the host
 });
 
 test.describe('a room saved in the browser', () => {
+  test('is restored from a student if the host has lost everything but its key @full', async ({
+    context,
+    server,
+  }) => {
+    const ada = getHostTab(await openRoom(context, server.url, ['ada', 'jun']));
+    const address = ada.page.url();
+    await ada.page.goto(server.url);
+    await clearStoredRooms(ada.page);
+    const back = await openTab(context, address);
+    await expect.poll(async () => (await back.room()).host).toBe(true);
+  });
+
   test('shows its date when reopened with no other tab present, and offers to open a new room @full', async ({
     context,
     server,

@@ -67,6 +67,11 @@ export class TestMember {
     return this.admit(policy, this.applicant);
   }
 
+  /** Returns the credentials that result from an accepted application. */
+  accept({ ticket, policy }: { readonly ticket: Ticket | null; readonly policy: RoomPolicy }): Credentials {
+    return ticket === null ? this.admit(policy, this.applicant) : { ticket, policy };
+  }
+
   signCharter(code: string, version: number, coHosts: string[]): RoomPolicy['charter'] {
     return {
       version,

@@ -83,7 +83,7 @@ describe('rooms', () => {
     const { code, tabs } = await openRoom(await startServer(), 'ann');
     const [ann] = tabs;
     await ann.request('leave', {});
-    expect(await ann.apply(code)).toEqual(refusal('host-away'));
+    expect(await ann.apply(code)).toMatchObject({ ok: true });
   });
 
   it('deletes an empty room after the grace period', async () => {

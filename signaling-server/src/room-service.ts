@@ -106,6 +106,7 @@ export class RoomService {
     if (rival !== undefined) return refuse('ambiguous-code');
     const refusal = findAdmissionRefusal(room.policy, applicant.nodeId);
     if (refusal !== null) return refuse(refusal);
+    if (applicant.nodeId === room.host) return { ok: true, ticket: null, policy: room.policy };
     if (!this.#hasPlaceFor(room, applicant.nodeId)) return refuse('room-full');
     if (await this.#applicationLimiter.consume(room.host, 1)) return refuse('member-busy');
     const decision = await this.applications.ask(room, applicant);

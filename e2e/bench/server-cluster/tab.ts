@@ -84,7 +84,7 @@ export class SimulatedTab {
       'apply',
       this.keys.createApplication(code, this.socket.id),
     );
-    const answer = applied.ok ? await this.joinWith(applied) : applied;
+    const answer = applied.ok ? await this.joinWith(this.keys.accept(applied)) : applied;
     return answer.ok ? 'ok' : answer.error.code;
   }
 

@@ -288,8 +288,10 @@ export const ApplyRequestSchema = fields({
 
 /** What a tab presents in order to join: its ticket, and the newest policy that it knows. */
 export const CredentialsSchema = fields({ ticket: TicketSchema, policy: RoomPolicySchema });
+
+/** The response to `apply`. The ticket is null for the host, which signs its own. */
 export const ApplyResponseSchema = v.variant('ok', [
-  v.object({ ok: v.literal(true), ...CredentialsSchema.entries }),
+  v.object({ ok: v.literal(true), ticket: v.nullable(TicketSchema), policy: RoomPolicySchema }),
   refused,
 ]);
 

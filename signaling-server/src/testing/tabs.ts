@@ -124,7 +124,7 @@ export async function openTab(
     join: async (code, fields) => {
       if (credentials?.policy.code === code) return tab.joinWith(credentials);
       const applied = await tab.apply(code, fields);
-      return applied.ok ? tab.joinWith(applied) : applied;
+      return applied.ok ? tab.joinWith(key.accept(applied)) : applied;
     },
     joinWith: ({ ticket, policy }) => {
       credentials = { ticket, policy };

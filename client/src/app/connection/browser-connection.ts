@@ -29,7 +29,7 @@ import type { JoinObstacle, RoomConnection, RoomError, StoredIdentity } from '..
 import { errorsText } from '../../stores/text.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { createBrowserRoom, type LocalMember, memberFromClaim } from './browser-room.js';
-import { joinServer, openOwnPagesChannel } from './join-server.js';
+import { joinServer, loadHosting, openOwnPagesChannel } from './join-server.js';
 import { ConnectionNotices } from './notices.js';
 import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './page-route.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
@@ -44,12 +44,6 @@ const watcherName = 'Watching';
 const slowStartMs = 5_000;
 
 const serverRetryMs = 1_000;
-
-function loadHosting() {
-  return import('./hosting.js').catch((cause: unknown) => {
-    throw new QuorateError('load-failed', String(cause));
-  });
-}
 
 /** Connects this tab to a real room, with WebRTC links and a node running in a Web Worker. */
 export class BrowserConnection implements RoomConnection {

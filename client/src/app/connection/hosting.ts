@@ -1,4 +1,4 @@
-import { NodeIdSchema, type Ticket } from '@quorate/shared/wire';
+import { NodeIdSchema, type RoomPolicy, type Ticket } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { type SignalingClient, SignalingError } from '../../net/index.js';
@@ -37,11 +37,21 @@ export async function signNewRoom(
   document: RoomDocument,
 ): Promise<{ readonly version: RoomDocumentVersion; readonly ticket: Ticket }> {
   const signer = createSigner(identity);
-  const member = { nodeId: identity.nodeId, name, watch: false, admittedMs: document.changedAtMs };
   const version = await requireSigned<RoomDocumentVersion>((done) =>
     signFirstDocumentVersion(signer, document, done),
   );
-  return { version, ticket: await requireSigned((done) => signTicket(signer, version.policy, member, done)) };
+  return { version, ticket: await signHostTicket(identity, name, version.policy, document.changedAtMs) };
+}
+
+/** Signs the host's own ticket. `admittedMs` is 0 if the host has lost the first one, so that it still ranks first. */
+export function signHostTicket(
+  identity: UnclaimedIdentity,
+  name: string,
+  policy: RoomPolicy,
+  admittedMs: number,
+): Promise<Ticket> {
+  const member = { nodeId: identity.nodeId, name, watch: false, admittedMs };
+  return requireSigned((done) => signTicket(createSigner(identity), policy, member, done));
 }
 
 async function requireSigned<Signed>(sign: (done: (signed: Signed | null) => void) => void): Promise<Signed> {

@@ -1,4 +1,5 @@
 import type { Credentials, RoomPolicy, Ticket } from '@quorate/shared/wire';
+import { QuorateError } from '../../api/error.js';
 import { type SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
 import { createNodeIdOwnershipProver, verifySignatureWithCallback } from '../../room/browser/signatures.js';
 import { Admission, verifyPolicy } from '../../room/index.js';
@@ -19,12 +20,23 @@ type JoinOptions = {
   readonly onWaiting: (obstacle: JoinObstacle) => void;
 };
 
+export function loadHosting() {
+  return import('./hosting.js').catch((cause: unknown) => {
+    throw new QuorateError('load-failed', String(cause));
+  });
+}
+
 /**
  * Opens the channel on which the pages that a teacher has opened ask to be let into a locked room. Only pages of the
- * same browser profile can use it. Returns null if the browser has no such channels.
+ * same browser profile can use it. Returns null if the browser refuses.
  */
 export function openOwnPagesChannel(code: string): BroadcastChannel | null {
-  return typeof BroadcastChannel === 'undefined' ? null : new BroadcastChannel(`quorate own pages ${code}`);
+  try {
+    return new BroadcastChannel(`quorate own pages ${code}`);
+  } catch (cause) {
+    console.warn('Pages of this browser cannot enter a locked room:', cause);
+    return null;
+  }
 }
 
 /**
@@ -83,10 +95,18 @@ async function apply({ signaling, member, ...known }: JoinOptions): Promise<Cred
   const { code, nodeId, name, claim } = member;
   const hostKey = known.policy?.host ?? known.hostKey;
   const { ticket, policy } = await signaling.apply({ code, hostKey, nodeId, name, watch: claim === null });
-  const isExpected =
-    ticket.nodeId === nodeId && policy.code === code && policy.host.startsWith(hostKey ?? '');
-  if (isExpected && (await isAuthentic(policy))) return { ticket, policy };
-  throw new SignalingError('other-host', 'The server offered the room of another host.');
+  const isOwnTicket = (ticket?.nodeId ?? policy.host) === nodeId;
+  if (
+    !isOwnTicket ||
+    policy.code !== code ||
+    !policy.host.startsWith(hostKey ?? '') ||
+    !(await isAuthentic(policy))
+  )
+    throw new SignalingError('other-host', 'The server offered the room of another host.');
+  return {
+    policy,
+    ticket: ticket ?? (await (await loadHosting()).signHostTicket(member.identity, name, policy, 0)),
+  };
 }
 
 async function join(

@@ -63,14 +63,15 @@ export class PhoneNetworkCheck {
 
   async #join(code: string): Promise<void> {
     const { signaling } = this;
-    const credentials = await signaling.apply({
+    const { ticket, policy } = await signaling.apply({
       code,
       hostKey: null,
       name: networkCheckMemberNames.phone,
       nodeId: this.phone.nodeId,
       watch: true,
     });
-    const { members } = await signaling.join(credentials);
+    if (ticket === null) throw new Error('The server sent no ticket.');
+    const { members } = await signaling.join({ ticket, policy });
     const host = members.find(({ name }) => name === networkCheckMemberNames.host)?.nodeId;
     if (host === undefined) {
       // The code may belong to a normal room, where this page would appear as a tab that never connects.

@@ -61,8 +61,9 @@ async function host(signaling: SignalingClient) {
 }
 
 async function join(signaling: SignalingClient, code: string, name: string, change = {}) {
+  const key = useKey(signaling, name);
   return signaling.join(
-    await signaling.apply({ code, hostKey: null, ...useKey(signaling, name).applicant, ...change }),
+    key.accept(await signaling.apply({ code, hostKey: null, ...key.applicant, ...change })),
   );
 }
 

@@ -3,6 +3,7 @@ import {
   type Applicant,
   ApplicantSchema,
   type ApplyRequest,
+  type ApplyResponse,
   ApplyResponseSchema,
   type Credentials,
   comparePolicies,
@@ -158,7 +159,7 @@ export class SignalingClient {
    *
    * @throws SignalingError `unreachable`, `unknown-room`, `room-locked`, `host-away`, `room-full`, `removed`, ...
    */
-  async apply(application: Omit<ApplyRequest, 'proof'>): Promise<Credentials> {
+  async apply(application: Omit<ApplyRequest, 'proof'>): Promise<Extract<ApplyResponse, { ok: true }>> {
     await this.#connection.connect();
     const request = { ...application, proof: await this.#prove() };
     return this.#connection.request('ticket', ApplyResponseSchema, (socket) =>
