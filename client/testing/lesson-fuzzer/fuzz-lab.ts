@@ -48,11 +48,7 @@ export async function fuzzLabRound(id: string, lab: Lab, round: number, seed: nu
       }),
     );
     if (phase === 'result') return;
-    if (isSimulated)
-      return room.check(
-        (await playSoloRound(lab, { round }, getSolution(id, round))).isSolved,
-        'the simulation failed',
-      );
+    if (isSimulated) return room.check(await solveAlone(id, lab, round), 'the simulated round was lost');
     if (phase === 'play' && players?.attemptId !== attemptId) {
       players = new AttemptPlayers(room, drivers, attemptId);
       getSolution(
@@ -70,6 +66,17 @@ export async function fuzzLabRound(id: string, lab: Lab, round: number, seed: nu
       if (waitedMs > 0 && waitedMs % reactionMs === 0) room.act(() => takeWayForward(page));
     }
   }
+}
+
+async function solveAlone(id: string, lab: Lab, round: number): Promise<boolean> {
+  const { isSolved } = await playSoloRound(lab, { round }, async (players) => {
+    await getSolution(id, round)(players);
+    // In a simulation, the last phase of a secret round ends with a button instead of a timer.
+    if (players.progress.step?.name !== 'accuse') return;
+    await players.sleep(reactionMs);
+    await players.proceed();
+  });
+  return isSolved;
 }
 
 /** Returns the drivers of the pages that are awake, with the latest progress first. */

@@ -73,7 +73,7 @@ function useSimulation(lesson: ClassLesson): LessonSimulation | null {
     if (!isSimulated) return setLatest(null);
     stores.commands.actInBackground(async () => {
       if (simulation !== null) return simulation.session.follow(played, status === 'running');
-      setLatest((await import('./simulation.js')).createLessonSimulation(entry, stores));
+      setLatest((await import('./simulation.js')).createLessonSimulation(lesson, stores));
     });
   }, [simulation, isSimulated, entry, played, status]);
   // The page's selection outlives the simulation whose nodes and entries it refers to.

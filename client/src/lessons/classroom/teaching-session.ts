@@ -66,6 +66,7 @@ export class TeachingSession {
   #awaited: readonly NodeId[] | undefined;
   #excluded: readonly NodeId[] = [];
   #runner: LessonRunner;
+  #formerVoters: readonly NodeId[] = [];
   #step = 1;
   #isSimulated = false;
   #playback: PlaybackClock | null = null;
@@ -108,6 +109,7 @@ export class TeachingSession {
     this.#group = group;
     this.#isReplaying = isContinued || step > 1;
     this.#scenes = isContinued ? shown.scenes.slice(0, step) : [];
+    if (isContinued) this.#formerVoters = shown.formerVoters ?? this.#api.status().voters;
     this.#exclude([...((isContinued && shown.excluded) || []), ...(without ?? [])]);
     // Only a teacher who leaves nobody out is asked whether to wait for more tabs, and may need the excluded ones.
     const mayWait = group === undefined && without === undefined && !isSimulated;
@@ -275,6 +277,8 @@ export class TeachingSession {
     // The first time may have been a reload or a lost message, so the node keeps its role.
     this.#exclude(awaited.filter((node) => this.#awaitedBefore.has(node)));
     for (const node of awaited) this.#awaitedBefore.add(node);
+    const { voters } = this.#api.status();
+    if (voters.length > 0) this.#formerVoters = voters;
     this.#awaited = awaited;
     this.#isReplaying = true;
     await this.#publish('running');
@@ -300,7 +304,7 @@ export class TeachingSession {
     this.#throwIfEnded();
     const stage = simulation?.stage ?? new ClassStage(this.#cluster, this.#clock);
     stage.excluded = this.#excluded;
-    if (this.#isReplaying) stage.formerVoters = stage.status.voters;
+    stage.formerVoters = this.#formerVoters;
     this.#playback = simulation?.playback ?? null;
     this.#runner = new LessonRunner(this.#entry.lesson, stage);
     this.#currentStage.value = stage;
@@ -349,6 +353,7 @@ export class TeachingSession {
       scenes: this.#scenes,
       isSimulated: this.#isSimulated,
       excluded: this.#excluded,
+      ...(this.#isSimulated && { formerVoters: this.#formerVoters }),
       ...(this.#isReplaying && { replayTo: this.#step }),
       ...(this.#awaited && { awaited: this.#awaited.slice(0, maxVoters) }),
       ...group,

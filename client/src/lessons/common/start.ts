@@ -73,7 +73,7 @@ function keepPositions(ranked: readonly NodeId[], former: readonly NodeId[]): re
  * last, because they cannot be asked to close their tabs. In a large room, tabs connected to this one are
  * preferred, because it notices within seconds if they fall asleep.
  */
-function rankTabs(tabs: readonly NodeInfo[], previous: readonly NodeId[]): readonly NodeId[] {
+export function rankTabs(tabs: readonly NodeInfo[], previous: readonly NodeId[]): readonly NodeId[] {
   const isLinked = ({ link }: NodeInfo): boolean => ['direct', 'turn', 'relayed'].includes(link);
   const rankOf = (tab: NodeInfo): number => {
     if (isTeacher(tab)) return previous.length + 2;

@@ -47,6 +47,7 @@ export const LessonProgressSchema = v.object({
   isSimulated: v.exactOptional(v.boolean()),
   replayTo: v.exactOptional(StepNumberSchema),
   awaited: OptionalNodesSchema,
+  formerVoters: OptionalNodesSchema,
   excluded: OptionalNodesSchema,
   group: v.exactOptional(v.object({ revision: CounterSchema, step: StepNumberSchema, move: CounterSchema })),
 });
