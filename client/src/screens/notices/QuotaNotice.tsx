@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { QuotaReport } from '../../api/types.js';
 import { useStores } from '../../stores/index.js';
-import { getRoomInfo, getTabs } from '../../stores/room.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
@@ -16,9 +16,11 @@ import './notices.css';
 export function QuotaNotice() {
   const { room, roster, navigation } = useStores();
   const closed = useSignal<readonly string[]>([]);
-  const reports = (getRoomInfo(room)?.quotaReports ?? []).filter(
-    (each) => !closed.value.includes(caseOf(each)) && getTabs(room).some(({ id }) => id === each.member),
-  );
+  const open = (getRoomInfo(room)?.quotaReports ?? []).filter((each) => !closed.value.includes(caseOf(each)));
+  // This includes members that withhold their presence record, and excludes invented ones.
+  const admitted = open.length === 0 ? [] : (room?.api.members.list() ?? []);
+  const names = new Map(admitted.map(({ id, name }) => [id, name]));
+  const reports = open.filter(({ member }) => names.has(member));
   // A newer report must not replace the name just before the teacher presses Remove.
   const shown = useRef<string | null>(null);
   const report = reports.find(({ member }) => member === shown.current) ?? reports[0];
@@ -26,7 +28,7 @@ export function QuotaNotice() {
   if (report === undefined || navigation.isProjector) return null;
   const { member, quota, isCertain, reporters } = report;
   const text = quotaText.value;
-  const nameOf = (node: string): string => markUpNodeName(roster.nameOf(node));
+  const nameOf = (node: string): string => markUpNodeName(names.get(node) ?? roster.nameOf(node));
   const remove: Action = {
     label: () => roomControlText.value.remove,
     title: () => roomControlText.value.removeTitle,

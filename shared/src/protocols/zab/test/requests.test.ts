@@ -14,8 +14,8 @@ import {
 } from './index.js';
 
 /** Returns the `[request, status]` pairs of the responses sent to client `z`. */
-const statuses = (effects: readonly Effect<ZabMessage>[]): unknown =>
-  messagesSentTo(effects, 'z').flatMap((message) =>
+const statuses = (effects: readonly Effect<ZabMessage>[], client = 'z'): readonly unknown[] =>
+  messagesSentTo(effects, client).flatMap((message) =>
     message.type === 'clientResponses'
       ? message.responses.map(({ request, status }) => [request, status])
       : [],
@@ -133,13 +133,14 @@ describe('a leader', () => {
       ...writeRequest(0),
       requests: [{ request, mode: 'write', body: new Uint8Array(256 * 1024) }],
     });
-    const writes = Array.from({ length: 40 }, (_, i) => large(i + 1));
-    // One client may use half of the 16 MiB limit.
-    const refused = Array.from({ length: 8 }, (_, i) => [33 + i, 'busy']);
-    expect(statuses(a.deliver('z', together(...writes)))).toEqual(refused);
+    const writes = together(...Array.from({ length: 10 }, (_, i) => large(i + 1)));
+    const countRefused = (client: string) =>
+      statuses(a.deliver(client, { ...writes, client }), client).length;
+    // Each client may use 2 MiB of the 16 MiB, and the last quarter is reserved.
+    expect([...'ztuvwxy'].map(countRefused)).toEqual([2, 2, 2, 2, 2, 2, 9]);
     a.flush();
     a.deliver('b', makeAck({ index: 32, next: 33 }));
-    expect(statuses(a.deliver('z', large(33)))).toEqual([]);
+    expect(countRefused('s')).toBe(2);
   });
 
   test('confirms its leadership for all waiting reads with a single round of pings', () => {
