@@ -50,6 +50,11 @@ export class MessageRouter {
     controlPlane.onBadMessage(logBadMessage);
     const { self, quotas, commands, quotaReports } = components;
     quotas.exceeded.add((overrun) => quotaReports.add(self, overrun));
+    // Gossip and tunnels have their own limits for each neighbour.
+    controlPlane.onBadMessage((member, { plane, code }) => {
+      if (plane === 'control' && code === 'too-often')
+        quotaReports.add(self, { member, quota: 'messages', isCertain: false });
+    });
     commands.onOverrunReport((reporter, overrun) => quotaReports.add(reporter, overrun));
     components.groupSync.onMet((peer) => this.#greetGroupPeer(peer));
     components.presence.onRecord((tab) => this.#recordChanged(tab));

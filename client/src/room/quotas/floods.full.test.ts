@@ -1,3 +1,5 @@
+import { encodeTraceEvents } from '@quorate/shared/wire';
+import { describe, expect, test, vi } from 'vitest';
 import {
   fillStore,
   lunch,
@@ -6,8 +8,6 @@ import {
   startRoom,
   waitForReports,
 } from '../../../testing/simulated-room/floods.js';
-import { encodeTraceEvents } from '@quorate/shared/wire';
-import { describe, expect, test, vi } from 'vitest';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { getTabByIndex, tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { sendForgedMessage } from '../../../testing/simulated-room/send-message.js';

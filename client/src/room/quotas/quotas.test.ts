@@ -1,3 +1,5 @@
+import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
+import { describe, expect, test } from 'vitest';
 import {
   fillStore,
   lunch,
@@ -5,8 +7,6 @@ import {
   startRoom,
   waitForReports,
 } from '../../../testing/simulated-room/floods.js';
-import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
-import { describe, expect, test } from 'vitest';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { type ControlMessage, controlPlaneVersion, encodeControlMessage } from '../control-plane/messages.js';
 

@@ -63,7 +63,8 @@ function useSession({ cluster, commands, roster }: Stores<'cluster' | 'commands'
       ? getRunId(cluster)
       : undefined;
   useEffect(() => {
-    if (run === undefined) return;
+    // A tab that has just been removed is no longer listed.
+    if (run === undefined || roster.self === undefined) return;
     commands
       .client()
       .openSession()

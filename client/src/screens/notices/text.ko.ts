@@ -69,5 +69,5 @@ export const quota: typeof quotaText.value = {
   reported: (who, what) => `${who}의 탭이 ${what} 할당량을 초과했다는 보고가 있습니다.`,
   contained: '해당 탭만 제한되므로 수업은 그대로 진행할 수 있습니다.',
   sources: (who) =>
-    `보고한 탭: ${summarizeNames(who)}. 변조된 탭이 꾸며 낸 것일 수도 있으니, 내보내기 전에 본인에게 확인하세요.`,
+    `보고 출처: ${summarizeNames(who)}. 변조된 탭이 꾸며 낸 것일 수도 있으니, 내보내기 전에 본인에게 확인하세요.`,
 };
