@@ -2,8 +2,8 @@ import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { Namespace } from 'socket.io';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
-  openTab,
   openRoom,
+  openTab,
   pauseReading,
   readMetric,
   retryUntilPasses,

@@ -1,12 +1,12 @@
-import { TestMember } from '@quorate/shared/testing/member';
 import { seedRandom } from '@quorate/shared/core';
 import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
+import { TestMember } from '@quorate/shared/testing/member';
 import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import {
   ApplyRequestSchema,
-  RoomPolicySchema,
   JoinRequestSchema,
   OpenRequestSchema,
+  RoomPolicySchema,
   SignalRequestSchema,
   signalingVersion,
 } from '@quorate/shared/wire';

@@ -1,4 +1,3 @@
-import { TestMember } from '@quorate/shared/testing/member';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -9,6 +8,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { TestMember } from '@quorate/shared/testing/member';
 import { isFull } from '@quorate/shared/testing/suite';
 import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';

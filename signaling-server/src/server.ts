@@ -225,16 +225,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   };
   if (redis !== undefined) {
     const link = await connectRedis(io, redis, log).catch(closeAndThrow);
-    cluster = new RedisServerCluster(
-      io,
-      link,
-      rooms,
-      {
-        routed: (routed, from) => router.receive(routed, from),
-        application: (message) => roomService.applications.receive(message),
-      },
-      log,
-    );
+    cluster = new RedisServerCluster(io, link, rooms, () => ({ router, roomService }), log);
   }
   const roomService = new RoomService(rooms, cluster, limits, ice, relay, log);
   const router = new MessageRouter(rooms, cluster, new RelayLimiter(limits, relay));

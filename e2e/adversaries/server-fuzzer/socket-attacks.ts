@@ -1,6 +1,6 @@
-import { TestMember } from '@quorate/shared/testing/member';
 import { nextBoolean, nextInt, nextUint32, pickRandom, type RandomState } from '@quorate/shared/core';
 import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
+import { TestMember } from '@quorate/shared/testing/member';
 import { type Credentials, signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { type AttackContext, type FuzzAttack, generateOneOf, generateSeveral } from './attack.js';
 import { generateUnusualHeaders, sendRawHttpRequest } from './http-attacks.js';

@@ -2,9 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { DefaultEventsMap, Server } from 'socket.io';
+import type { MessageRouter } from '../message-router.js';
+import type { RoomService } from '../room-service.js';
 import type { RoomRegistry } from '../rooms/rooms.js';
 import type { Room } from '../rooms/state.js';
-import type { ApplicationMessage, ClusterMessage, RoutedMessage, ServerCluster } from './cluster-messages.js';
+import type { ClusterMessage, ServerCluster } from './cluster-messages.js';
 import type { RedisLink } from './redis.js';
 
 export type InterServerEvents = {
@@ -39,11 +41,8 @@ const batchBytes = 256 * 1024;
 /** Maximum size of the policies that are resent at once. Redis disconnects a subscriber that is 32 MiB behind. */
 const maxResentBytes = 4 * 1024 * 1024;
 
-/** The handlers of the messages that do not change a room's membership. */
-type Receivers = {
-  readonly routed: (routed: RoutedMessage, server: string) => void;
-  readonly application: (message: ApplicationMessage) => void;
-};
+/** The handlers of messages for a local client. They depend on the cluster, so they are created after it. */
+type Receivers = { readonly router: MessageRouter; readonly roomService: RoomService };
 
 function sizeOf(message: ClusterMessage): number {
   if (message.kind === 'policy') return JSON.stringify(message.policy).length;
@@ -72,7 +71,7 @@ export class RedisServerCluster implements ServerCluster {
     private readonly io: Server<DefaultEventsMap, DefaultEventsMap, InterServerEvents>,
     private readonly redis: RedisLink,
     private readonly rooms: RoomRegistry,
-    private readonly receive: Receivers,
+    private readonly receivers: () => Receivers,
     private readonly log: Logger,
   ) {
     io.on('batch', (server, sequence, messages) => {
@@ -172,8 +171,10 @@ export class RedisServerCluster implements ServerCluster {
   }
 
   #apply(server: string, message: ClusterMessage): void {
-    if (message.kind === 'routed' && message.server === this.#id) this.receive.routed(message.routed, server);
-    else if (message.kind === 'application' || message.kind === 'decision') this.receive.application(message);
+    if (message.kind === 'routed' && message.server === this.#id)
+      this.receivers().router.receive(message.routed, server);
+    else if (message.kind === 'application' || message.kind === 'decision')
+      this.receivers().roomService.applications.receive(message);
     else if (message.kind === 'policy') this.rooms.applyPolicy(message.policy);
     else if (message.kind === 'displaced') this.rooms.evict(message.host, message.nodeId);
     else if (message.kind === 'joined') this.rooms.applyClaim(message.claim, server);

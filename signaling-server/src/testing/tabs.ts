@@ -1,15 +1,15 @@
 import { TestMember } from '@quorate/shared/testing/member';
 import {
-  type ClientToServerEvents,
   type Applicant,
   type ApplyResponse,
+  type ClientToServerEvents,
   type Credentials,
-  type RoomPolicy,
-  type RoomResponse,
   type IceServer,
   type Member,
   type MemberLeftEvent,
   type Refusal,
+  type RoomPolicy,
+  type RoomResponse,
   type ServerToClientEvents,
   type SignalEvent,
   signalingVersion,

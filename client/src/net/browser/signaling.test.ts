@@ -1,6 +1,6 @@
+import { type AddressInfo, createServer } from 'node:net';
 import { TestMember } from '@quorate/shared/testing/member';
 import type { Credentials } from '@quorate/shared/wire';
-import { type AddressInfo, createServer } from 'node:net';
 import {
   createSignalingServer,
   type SignalingServer,

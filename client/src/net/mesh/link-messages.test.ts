@@ -1,7 +1,7 @@
-import { createFakeTicket } from '../../../testing/net/virtual-identity.js';
 import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createFakeTicket } from '../../../testing/net/virtual-identity.js';
 import { PeerProtocolViolation } from '../framing/index.js';
 import {
   decodeLinkMessage,

@@ -10,9 +10,9 @@ import {
   getLinkState,
 } from '../../../testing/net/mesh-harness.js';
 import {
-  createFakeTicket,
   createFakeIdentityProvider,
   createFakePublicKey,
+  createFakeTicket,
 } from '../../../testing/net/virtual-identity.js';
 import { authFailureReasons } from '../types.js';
 import { encodeLinkMessage, LINK_PROTOCOL_VERSION, type LinkMessage } from './link-messages.js';

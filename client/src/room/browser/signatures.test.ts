@@ -1,5 +1,5 @@
-import { createFakeAdmission } from '../../../testing/net/virtual-identity.js';
 import { describe, expect, it } from 'vitest';
+import { createFakeAdmission } from '../../../testing/net/virtual-identity.js';
 import { deriveNodeId, generateKeys, signWithKeys } from '../../node/keys/index.js';
 import { createMeshIdentityProvider, createSigner } from './signatures.js';
 
