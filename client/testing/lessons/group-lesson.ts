@@ -2,12 +2,14 @@ import { assert } from '@quorate/shared/core';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { type ClassLesson, resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
 import { GroupLessonDriver } from '../../src/lessons/classroom/group-lesson-driver.js';
-// Loading this lazily would take real time, during which virtual time would run on.
-import '../../src/lessons/classroom/simulation.js';
 import { startGroups } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { followRoom } from './teach-lesson.js';
+
+// Loading this lazily would take real time, during which virtual time would run on.
+// The bundler would remove a static import that binds nothing.
+await import('../../src/lessons/classroom/simulation.js');
 
 /** Virtual time after which a group would consider a step stalled. It includes a new run. */
 const stepTimeoutMs = 90_000;
