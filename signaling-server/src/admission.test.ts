@@ -209,3 +209,46 @@ describe('after a restart with the host away', () => {
     expect(squatter.applicants).toEqual([]);
   });
 });
+
+describe('a script on another address', () => {
+  const trustedProxies = ['127.0.0.1'];
+  const elsewhere = { extraHeaders: { 'x-forwarded-for': '192.0.2.66' } };
+
+  /** Applies under new keys, and returns those that were admitted. */
+  async function hoard({ socket }: TestTab, code: string, prefix: string): Promise<string[]> {
+    const admitted: string[] = [];
+    for (let i = 0; i < 20; i++) {
+      const key = new TestMember(`${prefix}${i}`);
+      if ((await socket.emitWithAck('apply', key.createApplication(code, socket.id))).ok)
+        admitted.push(key.nodeId);
+    }
+    return admitted;
+  }
+
+  it('cannot use up the applications of a room', async () => {
+    const limits = { maxApplications: 5, messageWindowMs: 600_000 };
+    const { server, code, jun } = await openClass({ trustedProxies, limits });
+    await hoard(await openTab(server, 'mal', elsewhere), code, 'key');
+    expect(await jun.join(code)).toMatchObject(ok);
+  });
+
+  it('cannot refill the room at once after its keys have been removed', async () => {
+    const { server, code, kim, jun } = await openClass({
+      trustedProxies,
+      limits: { messageWindowMs: 600_000 },
+    });
+    await kim.changePolicy({ removed: await hoard(await openTab(server, 'mal', elsewhere), code, 'first') });
+    expect(await hoard(await openTab(server, 'mal', elsewhere), code, 'second')).toHaveLength(10);
+    expect(await jun.join(code)).toMatchObject(ok);
+  });
+
+  it('cannot keep a member from returning by holding every connection', async () => {
+    const { server, kim, ada } = await openClass({ trustedProxies, limits: { maxConnections: 12 } });
+    for (let i = 0; i < 8; i++) await (await openTab(server, `mal${i}`, elsewhere)).open();
+    // A connection that never completes the handshake counts too.
+    for (let i = 0; i < 40; i++)
+      await fetch(`${server.url}/socket.io/?EIO=4&transport=polling`, { headers: elsewhere.extraHeaders });
+    expect(await (await openTab(server, 'ada')).joinWith(ada.credentials)).toMatchObject(ok);
+    expect(kim.socket.connected).toBe(true);
+  });
+});

@@ -27,7 +27,7 @@ export type ServerLimits = {
    * must stay below the client's request timeout of 8 seconds.
    */
   readonly attemptDelayMs: number;
-  /** Maximum number of applications per room and `messageWindowMs` that this server forwards to the host's tab. */
+  /** Maximum number of applications to a room per address and `messageWindowMs`. All addresses together get twice that. */
   readonly maxApplications: number;
   /** Maximum number of refusals per IP address and window that are logged as warnings. */
   readonly maxRefusalWarnings: number;

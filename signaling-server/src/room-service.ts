@@ -18,8 +18,8 @@ import {
 } from '@quorate/shared/wire';
 import type { Logger } from 'pino';
 import { ApplicationRouter } from './application-router.js';
+import { ApplicationLimiter } from './bounds/application-limiter.js';
 import { JoinAttemptLimiter } from './bounds/attempt-limiter.js';
-import { RateLimiter } from './bounds/rate-limiter.js';
 import type { IceServerProvider } from './ice/ice.js';
 import type { ServerLimits } from './limits.js';
 import { createRefusal, notInRoomRefusal } from './refuse.js';
@@ -61,7 +61,7 @@ const tooManyRooms = createRefusal(
 export class RoomService {
   readonly attempts: JoinAttemptLimiter;
   readonly applications: ApplicationRouter;
-  readonly #applicationLimiter: RateLimiter;
+  readonly #applicationLimiter: ApplicationLimiter;
 
   constructor(
     private readonly rooms: RoomRegistry,
@@ -73,7 +73,7 @@ export class RoomService {
   ) {
     this.attempts = new JoinAttemptLimiter(limits);
     this.applications = new ApplicationRouter(rooms, cluster);
-    this.#applicationLimiter = new RateLimiter(limits.maxApplications, limits.messageWindowMs);
+    this.#applicationLimiter = new ApplicationLimiter(limits);
   }
 
   async open(client: ConnectedClient, { host }: OpenRequest): Promise<OpenResponse> {
@@ -108,7 +108,8 @@ export class RoomService {
     if (refusal !== null) return refuse(refusal);
     if (applicant.nodeId === room.host) return { ok: true, ticket: null, policy: room.policy };
     if (!this.#hasPlaceFor(room, applicant.nodeId)) return refuse('room-full');
-    if (await this.#applicationLimiter.consume(room.host, 1)) return refuse('member-busy');
+    if (!(await this.#applicationLimiter.admit(room.policy, applicant.nodeId, client.address)))
+      return refuse('member-busy');
     const decision = await this.applications.ask(room, applicant);
     return typeof decision === 'string'
       ? refuse(decision)

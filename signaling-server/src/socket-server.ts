@@ -6,6 +6,7 @@ import {
   signalingLimits,
 } from '@quorate/shared/wire';
 import { Server, type Socket } from 'socket.io';
+import { ConnectionShares } from './bounds/connection-shares.js';
 import type { RefusalLog } from './bounds/refusal-log.js';
 import { BoundedWebSocketServer, rejectUnsupportedPackets } from './bounds/transport.js';
 import { checkOrigin, checkProtocolVersion } from './handshake-checks.js';
@@ -42,6 +43,7 @@ export function createSocketServer(
   http: HttpServer,
   { limits, origins, refusals, identifyCaller, isLoadBalanced }: SocketServerOptions,
 ): SocketServer {
+  const shares = new ConnectionShares(limits.maxConnections);
   const io: SocketServer = new Server(http, {
     serveClient: false,
     wsEngine: BoundedWebSocketServer,
@@ -56,6 +58,7 @@ export function createSocketServer(
       // Node goes on parsing pipelined requests after their connection was destroyed.
       if (request.socket.destroyed) return decide('The connection is closed.', false);
       const { address, host } = identifyCaller(request);
+      shares.makeSpaceFor(address, io.engine.clientsCount);
       const reason =
         checkOrigin(originOf(request), host, origins) ??
         checkConnectionLimit(io.engine.clientsCount, limits.maxConnections + spareConnections);
@@ -65,14 +68,17 @@ export function createSocketServer(
   });
   io.engine.on('connection', (connection: Socket['conn']) => {
     const { address } = identifyCaller(connection.request);
+    shares.track(address, connection);
     rejectUnsupportedPackets(connection, () => refusals.record(address, malformedPacketReason));
   });
   io.use((socket, next) => {
+    const { address } = identifyCaller(socket.request);
+    shares.makeSpaceFor(address, io.engine.clientsCount);
     const refusal =
       checkProtocolVersion(socket.handshake.auth) ??
       checkConnectionLimit(io.engine.clientsCount, limits.maxConnections);
     if (!refusal) return next();
-    refusals.record(identifyCaller(socket.request).address, { code: refusal.code, message: refusal.message });
+    refusals.record(address, { code: refusal.code, message: refusal.message });
     next(Object.assign(new Error(refusal.message), { data: refusal }));
   });
   // With long polling, the 413 status is the only sign of an oversized packet.
