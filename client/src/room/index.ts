@@ -23,3 +23,4 @@ export { Room } from './room.js';
 export type { PageEnvironment, PersistedRoomState } from './room-options.js';
 export { RoomSignals } from './room-signals.js';
 export { type StoredTab, StoredTabSchema } from './tabs/roster.js';
+export { assignUniqueNames } from './tabs/unique-names.js';

@@ -4,23 +4,26 @@ import type { QuotaReport } from '../../api/types.js';
 import { useStores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, ActionButton, controlRoom } from '../actions/action.js';
+import { listNamedMembers } from '../lobby/members/member-names.js';
 import { roomControlText } from '../lobby/text.js';
 import { quotaText } from './text.js';
 import './notices.css';
 
 /** Shows the teacher one member who has exceeded a quota. A report that could be false names its sources. */
 export function QuotaNotice() {
-  const { room, roster, navigation } = useStores();
+  const { room, navigation } = useStores();
   const closed = useSignal<readonly string[]>([]);
-  const open = (getRoomInfo(room)?.quotaReports ?? []).filter((each) => !closed.value.includes(caseOf(each)));
-  // This includes members that withhold their presence record, and excludes invented ones.
-  const admitted = open.length === 0 ? [] : (room?.api.members.list() ?? []);
-  const names = new Map(admitted.map(({ id, name }) => [id, name]));
-  const reports = open.filter(({ member }) => names.has(member));
+  const all = getRoomInfo(room)?.quotaReports ?? [];
+  // A member that has sent no record is not among the room's tabs.
+  const names = new Map(
+    (all.length === 0 ? [] : listNamedMembers(room)).map(({ id, name }) => [id, redact(name)]),
+  );
+  const reports = all.filter((each) => !closed.value.includes(caseOf(each)) && names.has(each.member));
   // A newer report must not replace the name just before the teacher presses Remove.
   const shown = useRef<string | null>(null);
   const report = reports.find(({ member }) => member === shown.current) ?? reports[0];
@@ -28,7 +31,7 @@ export function QuotaNotice() {
   if (report === undefined || navigation.isProjector) return null;
   const { member, quota, isCertain, reporters } = report;
   const text = quotaText.value;
-  const nameOf = (node: string): string => markUpNodeName(names.get(node) ?? roster.nameOf(node));
+  const nameOf = (node: string): string => markUpNodeName(names.get(node) ?? node.slice(0, 6));
   const remove: Action = {
     label: () => roomControlText.value.remove,
     title: () => roomControlText.value.removeTitle,

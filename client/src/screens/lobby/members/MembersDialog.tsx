@@ -9,6 +9,7 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatTimeOfDay } from '../../../ui/text/format-time.js';
 import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
 import { roomControlText } from '../text.js';
+import { listNamedMembers } from './member-names.js';
 import { membersText } from './text.js';
 import './members.css';
 
@@ -26,12 +27,8 @@ type Row = MemberInfo & {
 /** Returns the ticket holders, latest first. */
 function listRows(room: Stores['room']): Row[] {
   const tabs = new Map(getTabs(room).map((tab) => [tab.id, tab]));
-  // The signals lag behind the room, in which this tab may just have been dismissed.
-  const info = room?.api.room();
-  if (room === null || !(info?.host || info?.coHost)) return [];
-  const seated = info.groupWork?.groups.flatMap(({ members }) => members) ?? [];
-  return room.api.members
-    .list()
+  const seated = getRoomInfo(room)?.groupWork?.groups.flatMap(({ members }) => members) ?? [];
+  return listNamedMembers(room)
     .toReversed()
     .map((member) => {
       const tab = tabs.get(member.id);
@@ -156,12 +153,12 @@ function QuickSelection({ rows, selected, select }: SelectionProps) {
 type RowProps = { readonly row: Row; readonly isSelected: boolean; readonly toggle: (id: string) => void };
 
 function MemberRow({ row, isSelected, toggle }: RowProps) {
-  const { id, name, watching, role, state, admittedMs } = row;
+  const { id, name, role, state, admittedMs } = row;
   return (
     <li>
       <label>
         <input type="checkbox" checked={isSelected} disabled={role !== null} onChange={() => toggle(id)} />
-        <span>{watching ? commonText.value.watcher : redact(name)}</span>
+        <span>{redact(name)}</span>
         <small>{role ?? membersText.value.states[state]}</small>
         <small>{admittedMs !== null && formatTimeOfDay(admittedMs)}</small>
       </label>
