@@ -17,6 +17,10 @@ export type GroupAssignment = {
   readonly paused: boolean;
   /** The round or step, from 1, to which the teacher last moved every group. `serial` increases each time. */
   readonly move: { readonly serial: number; readonly round: number } | null;
+  /** How often the removal of a member has restarted each group's document. The default is 0. */
+  readonly generations?: readonly { readonly number: number; readonly generation: number }[];
+  /** The groups that tabs have most recently been moved out of. */
+  readonly formerSeats?: readonly { readonly node: string; readonly number: number }[];
 };
 
 export type Group = { readonly number: number; readonly members: readonly string[] };

@@ -41,3 +41,26 @@ export type LabProgress = {
   /** The name of each round's latest verdict, or null if it has none. A lost replay leaves a round solved. */
   readonly verdicts: readonly (string | null)[];
 };
+
+/** The fields of a `LabProgress` between attempts. */
+export const noAttempt = {
+  players: [],
+  isSimulated: false,
+  run: null,
+  step: null,
+  facts: {},
+  pause: null,
+  verdict: null,
+} as const;
+
+/** The progress of a group that has recorded none. */
+export const initialProgress: LabProgress = {
+  ...noAttempt,
+  revision: 0,
+  round: 1,
+  phase: 'predict',
+  attempt: 0,
+  attemptId: 0,
+  move: 0,
+  verdicts: [],
+};

@@ -36,7 +36,7 @@ export class RoomSaver {
     const { version } = document.room;
     if (version === null || this.#isStopped) return done(null);
     const ownGroup = document.groupOf(self) === null ? null : document.group;
-    const groups = { document: ownGroup?.version?.signed ?? null, reports: this.#reports };
+    const groups = { document: ownGroup?.lastSigned ?? null, reports: this.#reports };
     save({ version, groups, holders: holders.seen, tabs: presence.recordsToStore(), ...this.#secrets }, done);
   }
 

@@ -4,6 +4,7 @@ import type { RemoteCommand } from '../../src/room/control-plane/remote-command.
 import type { DocumentChange } from '../../src/room/document/changes.js';
 import { stopRuns } from '../../src/room/document/document.js';
 import { signGroupDocument } from '../../src/room/document/group-document.js';
+import { getGeneration } from '../../src/room/document/group-generation.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 /**
@@ -32,9 +33,10 @@ function listAttacks(
   random: RandomState,
 ): readonly ControlMessage[] {
   const { document, run } = victim.room;
-  const assignment = document?.groupWork?.assignment?.serial;
-  if (document?.group === undefined || run === null || assignment === undefined) return [];
-  const key = { assignment, number: document.group.number };
+  const assignment = document?.groupWork?.assignment;
+  if (document?.group === undefined || run === null || !assignment) return [];
+  const { number } = document.group;
+  const key = { assignment: assignment.serial, number, generation: getGeneration(assignment, number) };
   const changes: readonly DocumentChange[] = [
     { kind: 'stop', run: run.id },
     { kind: 'answer', node: attacker.id, question: 'lunch', choice: 'tea' },

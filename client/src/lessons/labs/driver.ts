@@ -251,6 +251,8 @@ export class LabDriver {
         move: move.serial,
         setback: { cause: 'moved', nodes: [] },
       };
+    // Only a modified tab records a round that does not exist.
+    if (progress.round > this.lab.rounds.length) return openRound(this.lab, progress, 1);
     if (progress.phase !== 'setUp') return null;
     const absent = this.#listAbsent(progress);
     if (absent.length > 0 && this.#hasLasted('absent', returnMs))

@@ -1,32 +1,12 @@
 import { getOwn, type NodeId } from '@quorate/shared/core';
 import type { GroupAnswer } from '../../api/groups.js';
-import type { LabProgress, LabSetback } from '../../api/labs.js';
+import { initialProgress, type LabProgress, type LabSetback, noAttempt } from '../../api/labs.js';
 import { without } from '../stage/nodes.js';
 import type { Lab, LabStep, Round, StepResult } from './lab.js';
 
 /* Pure queries and transitions of a `LabProgress`. The transitions leave its revision unchanged. */
 
-const noAttempt = {
-  players: [],
-  isSimulated: false,
-  run: null,
-  step: null,
-  facts: {},
-  pause: null,
-  verdict: null,
-} as const;
-
-/** The progress of a group that has recorded none. */
-export const initialProgress: LabProgress = {
-  ...noAttempt,
-  revision: 0,
-  round: 1,
-  phase: 'predict',
-  attempt: 0,
-  attemptId: 0,
-  move: 0,
-  verdicts: [],
-};
+export { initialProgress };
 
 /** Returns the current round, or the last one if the lab has fewer rounds. */
 export function getRound({ rounds }: Lab, { round }: LabProgress): Round {

@@ -1,3 +1,5 @@
+import { assert } from '@quorate/shared/core';
+import { maxFaults, parseFault } from '@quorate/shared/faults';
 import { signalingLimits, type Ticket } from '@quorate/shared/wire';
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
@@ -209,4 +211,23 @@ test('a member that never answers is not blamed on the network', () => {
   sim.server.setMemberListMutator((members) => [...members, ...ghosts]);
   sim.advance(40_000);
   expect(sim.host.room.info().unreachable).toEqual([]);
+});
+
+test('a student with full permissions leaves no padding in the room document after a restart', async () => {
+  const { sim, kim, eve } = openClass();
+  await sim.waitFor(kim.quorate.setStudentPermissions('everything'));
+  await sim.waitFor(kim.quorate.start({ protocol: 'raft' }));
+  sim.advance(1_000);
+  const { run } = eve.room;
+  assert(run !== null, 'no run is active');
+  const fault = parseFault({ kind: 'cut', from: eve.id, to: kim.id });
+  const add = Array.from({ length: maxFaults }, (_, i) => ({ id: `${i}`, fault }));
+  const padded = { ...run, id: 'padded', options: { padding: new Uint8Array(200_000) } };
+  eve.room.change({ kind: 'faults', run: run.id, end: [], add }, vi.fn());
+  eve.room.change({ kind: 'start', run: padded, replaces: true }, vi.fn());
+  sim.advance(2_000);
+  await sim.waitFor(kim.quorate.members.remove(eve.id));
+  await sim.waitFor(kim.quorate.stop());
+  await sim.waitFor(kim.quorate.start({ protocol: 'raft', voters: [kim.id] }));
+  expect(kim.version?.signed.body.length).toBeLessThan(4_000);
 });

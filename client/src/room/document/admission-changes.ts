@@ -4,6 +4,7 @@ import { QuorateError } from '../../api/error.js';
 import type { DocumentChange } from './changes.js';
 import { listActiveRuns, type RoomDocument } from './document.js';
 import { seat } from './group-changes.js';
+import { startGenerations } from './group-generation.js';
 import type { RoomDocumentVersion } from './signed.js';
 
 const { maxMembers, maxFormerCoHosts } = signalingLimits;
@@ -60,7 +61,11 @@ function removeMembers(
   const { admission } = document;
   const removed = union(document.removed, nodes);
   const groupWork =
-    document.groupWork && nodes.reduce((work, node) => seat(work, { node, group: null }), document.groupWork);
+    document.groupWork &&
+    nodes.reduce(
+      (work, node) => seat(work, { node, group: null }),
+      startGenerations(document.groupWork, nodes),
+    );
   if (removed.length <= maxMembers)
     return { groupWork, removed, admission: { ...admission, listed: without(admission.listed, nodes) } };
   // The new epoch keeps the forgotten members' tickets revoked. The active run must still discount its servers.

@@ -1,5 +1,6 @@
 import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
 import { maxFaults } from '@quorate/shared/faults';
+import { computeEncodedLength } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { applyAdmissionChange } from './admission-changes.js';
@@ -24,6 +25,9 @@ import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
 import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
+
+/** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
+const maxNewRunBytes = 4 * 1024;
 
 type Runs = RoomDocument['runs'];
 type ChangeOf<Kind extends DocumentChangeKind> = Extract<DocumentChange, { kind: Kind }>;
@@ -182,6 +186,8 @@ export function assertNothingRunning(document: RoomDocument): void {
 }
 
 function startRun(document: RoomDocument, { run, replaces }: ChangeOf<'start'>): Runs {
+  if (run.protocol !== 'custom' && computeEncodedLength(run) > maxNewRunBytes)
+    throw new QuorateError('too-large', 'The options of the run are too large.');
   const runs = replaces === true ? stopRuns(document.runs) : document.runs;
   assertNothingRunning({ ...document, runs });
   return upsertRun(runs, run);

@@ -31,6 +31,8 @@ const maxQueuedChanges = 64;
  * every change is broadcast to the whole room.
  */
 const ownNodeChangeLimits = { burst: 32, perSecond: 1 } as const;
+/** The rate limit on reapplying changes that one signer has overwritten. It could otherwise make this tab flood its peers. */
+const reapplicationLimits = { burst: 2 * maxOwnChanges, perSecond: 10 } as const;
 /**
  * Maximum number of attempts to make a document change. A change is retried if another version arrives while
  * it is being signed.
@@ -102,6 +104,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   /** Subscribes to versions that take effect. `mustBroadcast` is true if other tabs may not have received one. */
   readonly onVersion = this.#adopted.add;
   readonly onRejected = this.#rejected.add;
+  protected readonly maxBytes: number = maxDocumentBytes;
   readonly #options: DocumentReplicaOptions;
   readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(
     maxRejections,
@@ -118,6 +121,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   #own: readonly OwnChange[] = [];
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
   readonly #ownNodeChanges = new KeyedTokenBuckets(ownNodeChangeLimits);
+  readonly #reapplications = new KeyedTokenBuckets(reapplicationLimits);
 
   constructor(options: DocumentReplicaOptions, version: Version | null) {
     this.#options = options;
@@ -240,7 +244,10 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
           new QuorateError('internal', 'The change could not be signed. If this continues, reload this tab.'),
         );
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
-      if (version.signed.body.length > (by === self ? maxDocumentBytes : maxDocumentBytesForStudents))
+      if (
+        version.signed.body.length >
+        Math.min(this.maxBytes, by === self ? Infinity : maxDocumentBytesForStudents)
+      )
         return done(new QuorateError('too-large', 'The room document would be too large.'));
       if (this.compare(version, base) <= 0)
         return done(
@@ -343,6 +350,10 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       this.#note('lost', version.signer, `${what} made here before this page was opened`);
     }
     for (const { change } of lost) {
+      if (!this.#reapplications.tryConsume(version.signer, this.#options.dateMs())) {
+        this.#note('conflict', version.signer, `${change.kind}: It was overwritten too often.`);
+        continue;
+      }
       this.change(change, self, (error) => {
         if (error !== null) this.#note('conflict', version.signer, `${change.kind}: ${error.message}`);
       });

@@ -262,8 +262,10 @@ export function upsertRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[
     const oldest = replaced.findIndex((run) => !run.running);
     replaced.splice(oldest === -1 ? 0 : oldest, 1);
   }
-  // Every version of the document goes to every tab, so it does not keep the source code of earlier runs.
-  return replaced.map((run) => (run.protocol === 'custom' && !run.running ? { ...run, options: {} } : run));
+  // Every version of the document goes to every tab, so it does not keep the faults or the source code of earlier runs.
+  return replaced.map((run) =>
+    run.running ? run : { ...run, faults: [], options: run.protocol === 'custom' ? {} : run.options },
+  );
 }
 
 export function updateRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {

@@ -4,7 +4,7 @@ import { findGroupOf, maxGroupMembers, moveToGroup } from '../../api/seating.js'
 import type { GroupAnswer, GroupAssignment, GroupWork, LabProgress } from '../../api/types.js';
 import type { DocumentChange } from './changes.js';
 import { type GroupState, type RoomDocument, stopRuns } from './document.js';
-import { maxGroupAnswers } from './group-work.js';
+import { maxFormerSeats, maxGroupAnswers } from './group-work.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 
 type GroupChange = Extract<
@@ -61,7 +61,11 @@ export function seat(work: GroupWork, { node, group }: Seat): GroupWork {
   const groups = moveToGroup(work.groups, node, group);
   if (groups.some(({ members }) => members.length > maxGroupMembers))
     throw new QuorateError('group-full', `Group ${group} is full. Choose another.`);
-  return { ...work, groups };
+  const { assignment } = work;
+  const number = findGroupOf(work.groups, node)?.number;
+  if (assignment === null || number === undefined || group === null) return { ...work, groups };
+  const formerSeats = [...(assignment.formerSeats ?? []), { node, number }].slice(-maxFormerSeats);
+  return { ...work, groups, assignment: { ...assignment, formerSeats } };
 }
 
 function join(work: GroupWork, chosen: Seat): GroupWork {

@@ -6,12 +6,17 @@ import * as v from 'valibot';
 import type { GroupAssignment, LabProgress } from '../../api/types.js';
 import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
+import { inheritProgress } from './group-generation.js';
 import { GroupAnswersSchema, GroupNumberSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
 import { parsePart, type SignatureVerifier, SignedDocumentSchema, type Signer } from './signed.js';
 
-/** Identifies a group's document: the serial number of the assignment, and the number of the group. */
-export const GroupKeySchema = v.object({ assignment: CounterSchema, number: GroupNumberSchema });
+/** Identifies a group's document: the serial number of the assignment, and the group's number and generation. */
+export const GroupKeySchema = v.object({
+  assignment: CounterSchema,
+  number: GroupNumberSchema,
+  generation: v.optional(CounterSchema, 0),
+});
 export type GroupKey = v.InferOutput<typeof GroupKeySchema>;
 
 /**
@@ -26,7 +31,7 @@ const GroupDocumentSchema = v.object({
   lab: v.nullable(LabProgressSchema),
   answers: GroupAnswersSchema,
 });
-type GroupDocument = Omit<v.InferOutput<typeof GroupDocumentSchema>, 'lab'> & {
+export type GroupDocument = Omit<v.InferOutput<typeof GroupDocumentSchema>, 'lab'> & {
   readonly lab: LabProgress | null;
 };
 
@@ -34,7 +39,7 @@ export const SignedGroupDocumentSchema = v.pick(SignedDocumentSchema, ['body', '
 export type SignedGroupDocument = v.InferOutput<typeof SignedGroupDocumentSchema>;
 
 export type GroupDocumentVersion = {
-  /** Null for the empty first version, which every member derives from the room document. */
+  /** Null for a generation's first version, which every member derives for itself. */
   readonly signed: SignedGroupDocument | null;
   readonly document: GroupDocument;
   readonly signer: NodeId;
@@ -48,16 +53,23 @@ const tag = new TextEncoder().encode('quorate group document 1\n');
 const maxRunsInGroup = 4;
 
 export function isSameGroup(a: GroupKey | null, b: GroupKey | null): boolean {
-  return a?.assignment === b?.assignment && a?.number === b?.number;
+  return a?.assignment === b?.assignment && a?.number === b?.number && a?.generation === b?.generation;
 }
 
-export function createGroupVersion({ host, speed }: RoomDocument, key: GroupKey): GroupDocumentVersion {
+/** Returns the first version of a generation. `earlier` is the last known version of an earlier one. */
+export function createGroupVersion(
+  room: RoomDocument,
+  key: GroupKey,
+  earlier?: GroupDocument,
+): GroupDocumentVersion {
+  const { host, speed } = room;
+  const inherited = earlier && inheritProgress(room, earlier);
   const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [] };
   return {
     signed: null,
     signer: host,
     digest: '',
-    document: { ...key, ...activity, host, version: 0, progress: 0, changes: [] },
+    document: { ...key, ...activity, host, version: 0, progress: 0, changes: [], ...inherited },
   };
 }
 

@@ -16,14 +16,19 @@ import {
 import { isController } from './permissions.js';
 import { InvalidDocumentVersionError, type RoomDocumentVersion, type Signer } from './signed.js';
 
+/** Every change sends the whole document, so a padded one would make correct members exceed their quotas. */
+const maxGroupDocumentBytes = 64 * 1024;
+
 /** This tab's replica of one group's document. */
 export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> {
   readonly key: GroupKey;
   /** The room's current version, which determines who may sign. The owner keeps it up to date. */
   room: RoomDocumentVersion;
+  protected override readonly maxBytes = maxGroupDocumentBytes;
+  readonly #stored: SignedGroupDocument | null;
   readonly #dateMs: () => number;
 
-  /** `stored` comes from this tab's disk. It is ignored if it belongs to another group. */
+  /** `stored` comes from this tab's disk or its previous replica. It is ignored if it belongs to another group. */
   constructor(
     options: DocumentReplicaOptions,
     room: RoomDocumentVersion,
@@ -31,14 +36,22 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     stored: SignedGroupDocument | null,
   ) {
     const version = stored && decodeOrWarn(stored);
+    const isOwn = version?.document.assignment === key.assignment && version.document.number === key.number;
+    const own = isOwn ? version.document : undefined;
     super(
       options,
-      isSameGroup(version?.document ?? null, key) ? version : createGroupVersion(room.document, key),
+      own?.generation === key.generation ? version : createGroupVersion(room.document, key, own),
     );
+    this.#stored = isOwn ? stored : null;
     this.key = key;
     this.#dateMs = options.dateMs;
 
     this.room = room;
+  }
+
+  /** The newest signed version, which may belong to an earlier generation. */
+  get lastSigned(): SignedGroupDocument | null {
+    return this.version?.signed ?? this.#stored;
   }
 
   override combine({ document }: GroupDocumentVersion): RoomDocumentVersion {
@@ -49,6 +62,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   protected override verify = verifyGroupSignature;
 
   protected override decode(_from: NodeId, signed: SignedGroupDocument): GroupDocumentVersion | null {
+    if (signed.body.length > this.maxBytes) throw new InvalidDocumentVersionError('it is too large');
     const version = decodeGroupVersion(signed);
     if (!isSameGroup(version.document, this.key) || version.document.host !== this.room.document.host)
       throw new InvalidDocumentVersionError('it belongs to another group');

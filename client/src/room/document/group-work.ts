@@ -5,6 +5,7 @@ import { maxGroupMembers, maxGroups } from '../../api/seating.js';
 
 /** Maximum number of answers that a group keeps. The oldest is dropped first. */
 export const maxGroupAnswers = 16 * maxGroupMembers;
+export const maxFormerSeats = 32;
 
 const NameSchema = v.pipe(v.string(), v.maxLength(80));
 const countUpTo = (max: number) => v.pipe(CounterSchema, v.minValue(1), v.maxValue(max));
@@ -48,6 +49,20 @@ export const GroupWorkSchema = v.object({
       activity: GroupActivitySchema,
       paused: v.boolean(),
       move: v.nullable(v.object({ serial: CounterSchema, round: RoundSchema })),
+      generations: v.exactOptional(
+        v.pipe(
+          v.array(v.object({ number: GroupNumberSchema, generation: CounterSchema })),
+          v.maxLength(maxGroups),
+          v.readonly(),
+        ),
+      ),
+      formerSeats: v.exactOptional(
+        v.pipe(
+          v.array(v.object({ node: NodeIdSchema, number: GroupNumberSchema })),
+          v.maxLength(maxFormerSeats),
+          v.readonly(),
+        ),
+      ),
     }),
   ),
 });

@@ -6,6 +6,7 @@ import type { DoneCallback } from '../tools/done.js';
 import type { DocumentChange } from './changes.js';
 import { findActiveRunForNode, type RunEntry } from './document.js';
 import { isSameGroup, type SignedGroupDocument } from './group-document.js';
+import { getGeneration } from './group-generation.js';
 import { GroupDocumentReplica } from './group-replica.js';
 import { isActivityChange, isRemovedFromRoom } from './permissions.js';
 import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
@@ -101,7 +102,7 @@ export class RoomDocuments {
     this.group?.forget(peer);
   }
 
-  #selectGroup(stored: SignedGroupDocument | null = null): void {
+  #selectGroup(stored = this.group?.lastSigned ?? null): void {
     const room = this.room.version;
     if (room === null) return;
     const { assignment = null, groups = [] } = room.document.groupWork ?? {};
@@ -115,7 +116,16 @@ export class RoomDocuments {
     }
     const shown =
       findGroupOf(groups, this.#options.self) ?? groups.find(({ number }) => number === this.#opened);
-    const key = assignment && shown ? { assignment: assignment.serial, number: shown.number } : null;
+    const key =
+      assignment && shown
+        ? {
+            assignment: assignment.serial,
+            number: shown.number,
+            generation: getGeneration(assignment, shown.number),
+          }
+        : null;
+    if (key !== null && key.number === this.group?.key.number && key.generation !== this.group.key.generation)
+      this.#previousGroupRuns = this.group.version?.document.runs ?? [];
     if (!isSameGroup(key, this.group?.key ?? null))
       this.group = key && this.#follow(new GroupDocumentReplica(this.#options, room, key, stored));
     if (this.group !== null) this.group.room = room;

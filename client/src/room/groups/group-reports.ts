@@ -4,6 +4,7 @@ import type { Listeners, Scheduler } from '../../net/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { GroupKey } from '../document/group-document.js';
+import { getGeneration } from '../document/group-generation.js';
 import { listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomLinks } from '../links/room-links.js';
@@ -133,6 +134,9 @@ export class GroupReports {
     const { document, scheduler, controlPlane, changed } = this.#context;
     if (!this.#isCurrent(key) || !(document.groupOf(from) === key.number || this.#teachers.includes(from)))
       return;
+    const assignment = document.version?.document.groupWork?.assignment;
+    // A report for a future generation would outlast its sender's removal.
+    if (assignment && key.generation > getGeneration(assignment, key.number)) return;
     const before = this.#received.get(key.number);
     if (content.kind === 'request') {
       this.#sent.delete(from);
@@ -140,7 +144,7 @@ export class GroupReports {
     }
     if (content.kind === 'unchanged') {
       // The stored report may be another member's, from the moment in which two of them were reporting.
-      if (before?.source === from) this.#confirm(before);
+      if (before?.source === from && before.key.generation === key.generation) this.#confirm(before);
       else if (from === this.#context.self) this.#sent.delete(from);
       else controlPlane.send(from, { type: 'groupReport', key, content: { kind: 'request' } });
       return;
@@ -152,7 +156,7 @@ export class GroupReports {
         : content.report;
     const received = {
       key,
-      report: before === undefined ? report : keepLatestProgress(before.report, report),
+      report: before?.key.generation === key.generation ? keepLatestProgress(before.report, report) : report,
       atMs: scheduler.now() - content.ageMs,
       source: content.kind === 'current' ? from : null,
     };

@@ -195,11 +195,13 @@ export class GroupSync {
     if (this.#isCaughtUp) changed.emit();
   }
 
-  /** Signs the document again if its signer has left the group, because other tabs no longer accept that version. */
+  /** Signs a version that other tabs would not accept, because it is inherited or its signer has left the group. */
   #replaceFormerSigner(): void {
     const { self, document } = this.#context;
     const version = this.#replica?.version;
-    if (!version || this.#isResigning || isController(document.version, version.signer)) return;
+    if (!version || this.#isResigning) return;
+    const isInherited = version.signed === null && version.document.version > 0;
+    if (!isInherited && isController(document.version, version.signer)) return;
     if (!this.#isCaughtUp || this.isCutOff || !this.#members.includes(self)) return;
     this.#isResigning = true;
     document.change({ kind: 'speed', speed: version.document.speed }, self, (error) => {

@@ -1,0 +1,72 @@
+import { type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { computeEncodedLength } from '@quorate/shared/wire';
+import { initialProgress } from '../../api/labs.js';
+import { findGroupOf } from '../../api/seating.js';
+import type { GroupAssignment, GroupWork } from '../../api/types.js';
+import type { RoomDocument } from './document.js';
+import type { GroupDocument } from './group-document.js';
+
+/* A member can sign anything into its group's document, so its removal starts a new generation of that document. */
+
+/** Correct members never reach this version or revision number. */
+const maxInheritedCounter = 1_000_000;
+/** Correct answers are shorter than this. Longer ones could fill the new document. */
+const maxInheritedAnswerBytes = 160;
+
+export function getGeneration({ generations }: GroupAssignment, group: number): number {
+  return generations?.find(({ number }) => number === group)?.generation ?? 0;
+}
+
+/** Starts a new generation in every group in which one of these tabs has worked. */
+export function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWork {
+  const { assignment, groups } = work;
+  if (assignment === null) return work;
+  const { generations = [], formerSeats = [] } = assignment;
+  const affected = new Set([
+    ...removed.flatMap((node) => findGroupOf(groups, node)?.number ?? []),
+    ...formerSeats.flatMap(({ node, number }) => (removed.includes(node) ? number : [])),
+  ]);
+  const started = [...affected].map((number) => ({
+    number,
+    generation: nextCounterValue(getGeneration(assignment, number)),
+  }));
+  const kept = generations.filter(({ number }) => !affected.has(number));
+  return { ...work, assignment: { ...assignment, generations: [...kept, ...started] } };
+}
+
+/** Returns what a generation takes from an earlier one: the round or step, the verdicts and the members' answers. */
+export function inheritProgress(
+  { host, groupWork }: RoomDocument,
+  { number, version, lab, lesson, answers }: GroupDocument,
+): Partial<GroupDocument> {
+  const { activity, move } = groupWork?.assignment ?? {};
+  const members = groupWork?.groups.find((group) => group.number === number)?.members ?? [];
+  const advance = (counter: number): number => Math.min(counter, maxInheritedCounter) + 1;
+  const inheritCounters = (before: { readonly revision: number; readonly move: number }) => ({
+    revision: advance(before.revision),
+    move: Math.min(before.move, move?.serial ?? 0),
+  });
+  const common = {
+    version: advance(version),
+    answers: answers.filter(
+      (answer) => members.includes(answer.node) && computeEncodedLength(answer) <= maxInheritedAnswerBytes,
+    ),
+  };
+  if (activity?.kind === 'lesson' && lesson?.group !== undefined) {
+    const { step } = lesson.group;
+    const group = { ...inheritCounters(lesson.group), step };
+    return {
+      ...common,
+      progress: step,
+      lesson: { id: activity.id, status: 'running', scenes: [], by: host, group, request: { step } },
+    };
+  }
+  if (activity?.kind !== 'lab' || lab === null) return common;
+  const { round, verdicts } = lab;
+  const phase = lab.phase === 'finished' && verdicts[round - 1] ? 'finished' : 'predict';
+  return {
+    ...common,
+    progress: round,
+    lab: { ...initialProgress, ...inheritCounters(lab), round, phase, verdicts },
+  };
+}

@@ -1,0 +1,152 @@
+import { assert, maxCounter } from '@quorate/shared/core';
+import { describe, expect, test } from 'vitest';
+import { startRoomLab } from '../../../testing/labs/room-lab.js';
+import { LessonGroup } from '../../../testing/lessons/group-lesson.js';
+import { lunch, repeat } from '../../../testing/simulated-room/floods.js';
+import { raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
+import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
+import type { LabProgress } from '../../api/types.js';
+import { initialProgress } from '../../lessons/labs/progress.js';
+import { encodeControlMessage } from '../control-plane/messages.js';
+import type { RoomDocument } from '../document/document.js';
+import { requireGroup } from '../document/group-changes.js';
+import { signGroupDocument } from '../document/group-document.js';
+
+const lab = { kind: 'lab', id: 'crash-raft' } as const;
+
+/** Eve has the first seat, so her tab coordinates the group and is its only link to the teacher. */
+async function startGroup(activity = raftActivity) {
+  const sim = createSimulatedRoom(5, 1, { isFast: true });
+  await startGroups(sim, 4, activity);
+  return { sim, teacher: sim.host.quorate, eve: sim.tab(1), ada: sim.tab(2), jun: sim.tab(3) };
+}
+
+function getKey({ room }: VirtualTab) {
+  return { assignment: room.document?.groupWork?.assignment?.serial ?? 0, number: 1, generation: 0 };
+}
+
+/** Sends the other members a version of the group's document that supersedes theirs. */
+function forge(eve: VirtualTab, change: (document: RoomDocument) => Partial<RoomDocument>): void {
+  const [{ document, page }, key] = [eve.room, getKey(eve)];
+  assert(document !== null, 'the tab has no document');
+  const header = { ...key, progress: Math.floor(page.scheduler.dateMs()) };
+  signGroupDocument(eve.signer, header, { ...document, ...change(document) }, (signed) => {
+    const message = { type: 'group', key, purpose: 'version', digest: 0, canReport: true } as const;
+    for (const member of requireGroup(document).members.slice(1))
+      eve.mesh.send(member, 'control', encodeControlMessage({ ...message, document: signed }));
+  });
+}
+
+function forgeLab(eve: VirtualTab, fields: Partial<LabProgress>): void {
+  forge(eve, (document) => ({
+    version: document.version + 1,
+    group: { ...requireGroup(document), lab: { ...initialProgress, ...fields } },
+  }));
+}
+
+async function expel(sim: SimulatedRoom, eve: VirtualTab): Promise<void> {
+  sim.advance(500);
+  eve.ignoresRemoval = true;
+  await sim.waitFor(sim.host.quorate.members.lock());
+  await sim.waitFor(sim.host.quorate.members.remove(eve.id));
+  sim.advance(8_000);
+}
+
+describe('after the removal of a member', () => {
+  test.each([
+    ['used up its attempts', { attempt: maxCounter }],
+    ['finished it in a round that does not exist', { round: 8, phase: 'finished' }],
+  ] as const)('who has %s, the lab can be played', async (_, fields) => {
+    const sim = createSimulatedRoom(5, 1, { isFast: true });
+    await sim.waitFor(sim.host.quorate.groups.split(4));
+    const [players] = await startRoomLab(sim, lab.id);
+    assert(players !== undefined, 'there is no group');
+    forgeLab(sim.tab(1), fields);
+    sim.advance(500);
+    expect(sim.tab(2).quorate.room().group?.lab).toMatchObject(fields);
+    await expel(sim, sim.tab(1));
+    const driver = players.driverOf(sim.tab(2).id);
+    expect(driver.progress).toMatchObject({ round: 1, phase: 'predict' });
+    await sim.waitFor(driver.start());
+    await sim.waitFor(players.until(() => driver.progress.phase === 'play'));
+  });
+
+  test('who has used up its revisions and moves, the lesson continues and follows the teacher', async () => {
+    const group = await LessonGroup.start('leader-election', 4);
+    const { sim } = group;
+    const exhausted = { revision: maxCounter, move: maxCounter, step: 1 };
+    forge(sim.tab(1), ({ lesson }) => ({ lesson: lesson && { ...lesson, group: exhausted } }));
+    await group.sleep(500);
+    expect(sim.tab(2).quorate.room().lesson?.group).toEqual(exhausted);
+    await expel(sim, sim.tab(1));
+    sim.tab(1).close();
+    await group.untilStep(1);
+    await sim.waitFor(sim.host.quorate.groups.moveTo(2));
+    await group.untilStep(2);
+  });
+
+  test.each([false, true])(
+    'who has invented a lesson, free experiments work (moved first: %s)',
+    async (isMoved) => {
+      const { sim, teacher, eve, ada } = await startGroup();
+      forge(eve, () => ({ lesson: { id: 'leader-election', status: 'running', scenes: [], by: eve.id } }));
+      sim.advance(500);
+      if (isMoved) await sim.waitFor(teacher.groups.join(2, eve.id));
+      await expel(sim, eve);
+      expect(ada.quorate.room().lesson).toBeNull();
+      expect(ada.room.run?.voters).toEqual(sim.tabs.slice(2).map(({ id }) => id));
+      expect(await sim.waitFor(ada.quorate.submit(lunch))).toMatchObject({ ok: true });
+    },
+  );
+
+  test('who has reported the highest revision, the teacher sees the group’s real progress', async () => {
+    const { sim, teacher, eve } = await startGroup(lab);
+    const honest = eve.room.groupReports.buildReport()?.report;
+    assert(honest !== undefined, 'the group has no report');
+    const report = { ...honest, lab: { ...initialProgress, round: 3, revision: maxCounter } };
+    eve.room.groupReports.buildReport = () => ({ report, fingerprint: 'forged' });
+    sim.advanceUntil(() => teacher.groups.list()[0]?.report?.lab?.round === 3);
+    await expel(sim, eve);
+    expect(teacher.groups.list()).toMatchObject([{ isReporting: true, report: { lab: null } }]);
+  });
+
+  test('the group keeps its round, its verdicts and the others’ answers, even if their tabs were closed', async () => {
+    const { sim, eve, ada, jun } = await startGroup(lab);
+    const progress = { round: 2, verdicts: ['survived'] };
+    await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, ...progress, revision: 1 }));
+    for (const { quorate } of [ada, eve]) await sim.waitFor(quorate.groups.answer('lunch', 'pizza'));
+    sim.advance(500);
+    for (const tab of sim.tabs.slice(2)) tab.close();
+    await expel(sim, eve);
+    jun.open();
+    sim.advanceUntil(() => jun.room.document?.removed.length === 1);
+    jun.close();
+    jun.open();
+    sim.advance(8_000);
+    expect(jun.quorate.room().group).toMatchObject({ lab: progress, answers: [{ node: ada.id }] });
+  });
+});
+
+describe('a member cannot get a classmate reported', () => {
+  test('by overwriting the changes that the classmate then reapplies', async () => {
+    const { sim, teacher, eve, ada } = await startGroup(lab);
+    for (let i = 0; i < 64; i++) await sim.waitFor(ada.quorate.groups.answer('lunch', `${i}`));
+    repeat(sim, 30, 100, () => forge(eve, () => ({ changes: [] })));
+    sim.advance(6_000);
+    expect(teacher.room().quotaReports).toEqual([]);
+  });
+
+  test('by padding the document that the classmate then sends', async () => {
+    const { sim, teacher, eve, ada } = await startGroup();
+    const options = { padding: new Uint8Array(700_000) };
+    forge(eve, ({ runs }) => ({ runs: runs.map((run) => ({ ...run, options, running: false })) }));
+    sim.advance(500);
+    for (let i = 0; i < 70; i++) {
+      await sim.waitFor(ada.quorate.groups.answer('lunch', `${i}`));
+      sim.advance(20);
+    }
+    sim.advance(6_000);
+    expect(teacher.room().quotaReports).toEqual([]);
+  });
+});
