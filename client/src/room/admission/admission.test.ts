@@ -231,3 +231,17 @@ test('a student with full permissions leaves no padding in the room document aft
   await sim.waitFor(kim.quorate.start({ protocol: 'raft', voters: [kim.id] }));
   expect(kim.version?.signed.body.length).toBeLessThan(4_000);
 });
+
+test('a removed member’s vote stays discounted after the room has forgotten the removal', async () => {
+  const { sim, kim, ada, eve } = openClass();
+  const { polls, members } = kim.quorate;
+  await sim.waitFor(polls.open({ topic: 'lesson', about: ['step'], choices: ['a', 'b'] }));
+  sim.advance(500);
+  await sim.waitFor(Promise.all([ada, eve].map(({ quorate }, i) => quorate.polls.answer(i))));
+  await sim.waitFor(polls.reveal(0));
+  await sim.waitFor(members.remove(eve.id));
+  for (const wave of ['a', 'b'])
+    await sim.waitFor(members.remove(Array.from({ length: 128 }, (_, i) => hoard(sim, wave + i).nodeId)));
+  sim.advance(1_000);
+  expect(ada.quorate.room().poll?.counts?.last).toEqual([1, 0]);
+});

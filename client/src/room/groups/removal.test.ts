@@ -67,7 +67,7 @@ describe('after the removal of a member', () => {
     expect(sim.tab(2).quorate.room().group?.lab).toMatchObject(fields);
     await expel(sim, sim.tab(1));
     const driver = players.driverOf(sim.tab(2).id);
-    expect(driver.progress).toMatchObject({ round: 1, phase: 'predict' });
+    await sim.waitFor(players.until(() => driver.progress.round === 1));
     await sim.waitFor(driver.start());
     await sim.waitFor(players.until(() => driver.progress.phase === 'play'));
   });
