@@ -243,7 +243,8 @@ export class MessageDispatcher {
     if (acknowledge) acknowledge(answer);
     else if (!answer.ok) socket.emit('refused', answer.error);
     // A join notifies every other member.
-    if ('members' in answer) await this.#messages.penalise(socket.id, answer.members.length - 1);
+    if ('members' in answer && Array.isArray(answer.members))
+      await this.#messages.penalise(socket.id, answer.members.length - 1);
     if (exceeded && exceeded.pointsUsed > rateLimitDisconnectFactor * this.limits.maxMessagePoints)
       this.#disconnectFlooder(client);
   }
