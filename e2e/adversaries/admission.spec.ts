@@ -1,14 +1,17 @@
 import { expect, type Page } from '@playwright/test';
+import { TestMember } from '@quorate/shared/testing/member';
 import { SimulatedTab } from '../bench/server-cluster/tab.js';
 import { test } from '../support/live.js';
 import { startServer } from '../support/server.js';
 import {
   getHostTab,
   getItemOrThrow,
+  getOtherTabs,
   openRoom,
   openTab,
   waitForFullMesh,
   waitForJoin,
+  waitForLeader,
 } from '../support/tabs.js';
 
 const countMembers = (page: Page) => page.evaluate(() => window.quorate.members.list().length);
@@ -90,5 +93,48 @@ test('after the server is killed with the host away, students return and a newco
     await waitForFullMesh([await openTab(context, address), ada, mia, await waitForJoin(late)]);
   } finally {
     await server.stop();
+  }
+});
+
+test('a group recovers by itself once the teacher has removed a saboteur and her impostor @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, ['Kim', 'Eve', 'Ada', 'Jun']);
+  const [kim, eve, ada] = [getHostTab(tabs), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
+  const impostor = new SimulatedTab(server.url, 'websocket', new TestMember('Ada'));
+  try {
+    await kim.page.evaluate(async () => {
+      await window.quorate.groups.split(4, { includesHost: true });
+      await window.quorate.groups.start({ kind: 'protocol', protocol: 'raft' });
+    });
+    await waitForLeader(tabs);
+    expect(await impostor.join(await kim.code())).toBe('ok');
+    await eve.page.evaluate(async () => {
+      await window.quorate.pause();
+      await window.quorate.setLesson({ id: 'leader-election', status: 'running', scenes: [] });
+    });
+    await expect.poll(async () => (await kim.room()).lesson).not.toBeNull();
+
+    await kim.page.locator('.top-bar').getByText('⋯').click();
+    await kim.page.getByRole('button', { name: 'Members…' }).click();
+    const dialog = kim.page.getByRole('dialog');
+    await dialog.getByRole('button', { name: 'Lock the room' }).click();
+    for (const name of ['Eve Connected', 'Ada (2) Never appeared'])
+      await dialog.getByRole('checkbox', { name }).check();
+    await dialog.getByRole('button', { name: 'Remove 2 selected' }).click();
+    await expect(eve.page.getByRole('alert')).toContainText('The host removed this tab');
+    await eve.page.goto(`${server.url}/?room=${await kim.code()}&name=Mal`);
+    await expect(eve.page.getByRole('heading', { name: 'This room is locked' })).toBeVisible();
+
+    await ada.page.reload();
+    await waitForJoin(ada.page);
+    await waitForLeader(getOtherTabs(tabs, eve));
+    const result = await ada.page.evaluate(() =>
+      window.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }),
+    );
+    expect(result).toMatchObject({ ok: true });
+  } finally {
+    impostor.socket.disconnect();
   }
 });
