@@ -10,7 +10,7 @@ import { loseMessages, type Prank, pranks } from './pranks.js';
 /** Within this time a step must complete or offer a way forward, in virtual ms. */
 export const deadlineMs = 20_000;
 export const turnMs = 250;
-/** A room has this many accidents, so that a lesson that never ends is a failure. */
+/** A room has at most this many accidents, so that a lesson that never ends is a failure. */
 const maxAccidents = 4;
 const meanAccidentIntervalMs = 12_000;
 /** Time for a reopened page to open its disk and join. */
@@ -32,11 +32,13 @@ export class UnrulyRoom {
   readonly #errors: unknown[] = [];
   readonly #openedAtMs = new WeakMap<Room, number>();
   readonly #loaded = new WeakSet<Room>();
-  #accidents = 0;
+  #accidentsLeft: number;
 
   constructor(name: string, seed: number, studentCounts: readonly number[]) {
     this.#rng = seedRandom(seed, name);
     this.sim = createSimulatedRoom(this.choose(studentCounts) + 1, seed, { isFast: true });
+    // Many accidents move a lesson to a simulation, where a prank has no effect.
+    this.#accidentsLeft = seed % (maxAccidents + 1);
     this.students = this.sim.tabs.slice(1);
     this.prankster = this.choose(this.students.slice(0, 6));
     this.#prank = this.choose([null, this.choose(Object.keys(pranks) as Prank[])]);
@@ -76,7 +78,7 @@ export class UnrulyRoom {
 
   /** Lets `turnMs` pass, with whatever happens in that time. */
   async turn(): Promise<void> {
-    if (this.#accidents < maxAccidents && nextFloat(this.#rng) < turnMs / meanAccidentIntervalMs)
+    if (this.#accidentsLeft > 0 && nextFloat(this.#rng) < turnMs / meanAccidentIntervalMs)
       this.#haveAccident();
     if (this.awake.includes(this.prankster)) this.#playPranks();
     await this.sim.waitFor(new Promise<void>((resolve) => void this.sim.clock.after(turnMs, resolve)));
@@ -106,7 +108,7 @@ export class UnrulyRoom {
     const ms = this.choose(
       kind === 'reloads' || kind === 'loses messages' ? [100, 1_000, 4_000] : [3_000, 15_000, 90_000],
     );
-    this.#accidents += 1;
+    this.#accidentsLeft -= 1;
     this.accidentAtMs = this.nowMs;
     this.note(`${tab.name} ${kind} for ${ms} ms`);
     if (kind === 'loses messages') return loseMessages(tab, ms);
