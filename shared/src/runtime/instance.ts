@@ -2,6 +2,7 @@ import {
   assert,
   type Effect,
   type InstanceName,
+  isDeliveredBroadcast,
   type NodeId,
   nextUint32,
   type Observation,
@@ -10,7 +11,6 @@ import {
   serverInstanceName,
   unreachable,
   type WriteId,
-  isDeliveredBroadcast,
 } from '../core/index.js';
 import type { RunningTimer, TraceEventBody } from '../trace/index.js';
 import type { BreakpointTable } from './breakpoints/breakpoint-table.js';

@@ -2,7 +2,7 @@ import { CounterSchema, type NodeId } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import { type PollInfo } from '../../api/polls.js';
+import type { PollInfo } from '../../api/polls.js';
 import type { CurrentGroup } from '../../api/types.js';
 import { RunIdSchema } from './run-id.js';
 
