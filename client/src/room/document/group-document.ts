@@ -6,7 +6,6 @@ import * as v from 'valibot';
 import type { GroupAssignment, LabProgress } from '../../api/types.js';
 import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
-import { inheritProgress } from './group-generation.js';
 import { GroupAnswersSchema, GroupNumberSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
 import { parsePart, type SignatureVerifier, SignedDocumentSchema, type Signer } from './signed.js';
@@ -56,14 +55,12 @@ export function isSameGroup(a: GroupKey | null, b: GroupKey | null): boolean {
   return a?.assignment === b?.assignment && a?.number === b?.number && a?.generation === b?.generation;
 }
 
-/** Returns the first version of a generation. `earlier` is the last known version of an earlier one. */
+/** Returns the first version of a generation. See `inheritProgress`. */
 export function createGroupVersion(
-  room: RoomDocument,
+  { host, speed }: RoomDocument,
   key: GroupKey,
-  earlier?: GroupDocument,
+  inherited?: Partial<GroupDocument>,
 ): GroupDocumentVersion {
-  const { host, speed } = room;
-  const inherited = earlier && inheritProgress(room, earlier);
   const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [] };
   return {
     signed: null,

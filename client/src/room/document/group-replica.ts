@@ -13,6 +13,7 @@ import {
   signGroupDocument,
   verifyGroupSignature,
 } from './group-document.js';
+import { inheritProgress } from './group-generation.js';
 import { isController } from './permissions.js';
 import { InvalidDocumentVersionError, type RoomDocumentVersion, type Signer } from './signed.js';
 
@@ -40,7 +41,9 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const own = isOwn ? version.document : undefined;
     super(
       options,
-      own?.generation === key.generation ? version : createGroupVersion(room.document, key, own),
+      own?.generation === key.generation
+        ? version
+        : createGroupVersion(room.document, key, own && inheritProgress(room.document, own)),
     );
     this.#stored = isOwn ? stored : null;
     this.key = key;
