@@ -9,8 +9,8 @@ import type { TabRecord } from './tabs/roster.js';
  * the room.
  */
 const recordIntervalMsPerTab = 5;
-/** After this many real ms, a new tab in a small room requests the records of the tabs that it has no link to. */
-const fullMeshSetUpMs = 1_000;
+/** After a link opens, a tab that lacks records requests them at this interval in real ms, this many times. */
+const catchUp = { intervalMs: 1_000, rounds: 8 } as const;
 
 /** The messages that a tab accepts from outside its group. The recipients check the sender's authority. */
 const typesAcrossGroups: ReadonlySet<ControlMessage['type']> = new Set([
@@ -31,6 +31,7 @@ export class MessageRouter {
   /** Linked tabs that run another version and cannot read this tab's messages. */
   readonly #otherVersions = new Set<NodeId>();
   readonly #recordsChanged: Throttle;
+  #catchUpRounds = 0;
 
   constructor(components: RoomComponents) {
     const { scheduler, changed, reachability, saver, controlPlane, tunnels, links } = components;
@@ -93,8 +94,7 @@ export class MessageRouter {
 
   /** Sends a new neighbour the room document, and the records that it cannot get from their own tabs. */
   #greet(peer: NodeId): void {
-    const { self, scheduler, document, roster, reachability, presence, controlPlane, antiEntropy } =
-      this.#components;
+    const { self, document, roster, reachability, presence, controlPlane, antiEntropy } = this.#components;
     const tab = roster.get(self);
     // A removed tab learns from this document that it was removed.
     if (tab !== undefined)
@@ -106,9 +106,19 @@ export class MessageRouter {
       peer,
       shared.filter((id) => id === self || !isListed(id)),
     );
-    if (reachability.peers.size > 1) return;
-    if (reachability.isLargeRoom) antiEntropy.sendDigest();
-    else scheduler.after(fullMeshSetUpMs, () => reachability.isPartial && antiEntropy.sendDigest());
+    if (reachability.isLargeRoom && reachability.peers.size === 1) antiEntropy.sendDigest();
+    if (this.#catchUpRounds === 0) this.#scheduleCatchUp();
+    this.#catchUpRounds = catchUp.rounds;
+  }
+
+  /** Gossip misses some tabs while many join at once, and periodic anti-entropy advances only one hop per round. */
+  #scheduleCatchUp(): void {
+    const { scheduler, reachability, antiEntropy } = this.#components;
+    scheduler.after(catchUp.intervalMs, () => {
+      if (reachability.isAnyoneArriving) antiEntropy.sendDigest();
+      this.#catchUpRounds -= 1;
+      if (this.#catchUpRounds > 0) this.#scheduleCatchUp();
+    });
   }
 
   /** Sends a group's new member or visitor the broadcasts that it did not receive while it was outside. */
