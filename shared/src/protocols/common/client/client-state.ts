@@ -83,6 +83,8 @@ export type ClientState = CounterJumpGuard & {
   seen: Index;
   /** True if this node also runs a server. */
   hasLocalServer: boolean;
+  /** The server to which the latest batch was sent. The rotation does not show it once the links have changed. */
+  lastAsked: NodeId | null;
   /** The nodes to which this node currently has a link. */
   readonly connectedPeers: NodeId[];
   /** All unanswered requests, in ascending id order. */

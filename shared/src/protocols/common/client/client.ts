@@ -80,6 +80,7 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     rotation: Math.max(0, voters.indexOf(self)),
     seen: 0,
     hasLocalServer: voters.includes(self),
+    lastAsked: null,
     connectedPeers: [],
     requests: [],
     batches: [],
@@ -320,6 +321,12 @@ function onPeerUp(step: ClientStepContext, peer: NodeId): void {
   if (connectedPeers.includes(peer)) return;
   const wasIsolated = !servers.some((server) => server === self || connectedPeers.includes(server));
   connectedPeers.push(peer);
+  // A batch is lost if it was sent without a link, or to this node although it runs no server.
+  const isLost = state.lastAsked === peer || (state.lastAsked === self && !state.hasLocalServer);
+  if (isLost && servers.includes(peer)) {
+    state.rotation = getServersToTry(state).indexOf(peer);
+    resendInFlight(step);
+  }
   if (!wasIsolated || !servers.includes(peer)) return;
   const timedOut = state.requests.filter(({ timeouts }) => timeouts > 0);
   if (timedOut.length === 0) return;
@@ -334,11 +341,14 @@ function onPeerDown(step: ClientStepContext, peer: NodeId): void {
   const wasAsked = targetServer(state) === peer;
   const at = state.connectedPeers.indexOf(peer);
   if (at >= 0) state.connectedPeers.splice(at, 1);
-  if (!wasAsked) return;
-  rotateServer(state);
+  if (wasAsked) rotateServer(state);
+  if (wasAsked || state.lastAsked === peer) resendInFlight(step);
+}
+
+function resendInFlight(step: ClientStepContext): void {
   scheduleImmediateResend(
     step,
-    state.requests.filter(({ batch }) => batch !== 0),
+    step.state.requests.filter(({ batch }) => batch !== 0),
   );
 }
 

@@ -56,6 +56,7 @@ function sendBatch(step: ClientStepContext, requests: readonly PendingClientRequ
     if (bytes > maxRequestBytesPerMessage && sent.length > 0) break;
     sent.push(toMessage(step, request, batch));
   }
+  state.lastAsked = targetServer(state);
   state.batches.push({ batch, open: sent.length });
   const { self: client, configuration } = state;
   sendToServer(step, { type: 'clientRequests', client, hops: 0, configuration, requests: sent });

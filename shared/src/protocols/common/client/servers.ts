@@ -69,11 +69,14 @@ export function getServersToTry({
   formerServers,
   self,
   connectedPeers,
+  hasLocalServer,
 }: ClientState): readonly NodeId[] {
   const all = servers.includes(self) ? servers : [...servers, self];
   const isReachable = (node: NodeId): boolean => node === self || connectedPeers.includes(node);
   const reachable = all.filter(isReachable);
   const others = servers.filter((node) => node !== self);
+  // Asking this node would cost a whole timeout if it runs no server. A local server announces each leader.
+  if (!hasLocalServer && others.some(isReachable)) return servers.filter(isReachable);
   if (others.length === 0 || others.some(isReachable)) return reachable;
   const past = formerServers.filter((node) => node !== self && isReachable(node));
   if (past.length > 0) return [...reachable, ...past];

@@ -130,6 +130,7 @@ describe('a client’s control request (an administrator’s change of voters or
 
 it('is sent to each server in turn even if the local server keeps naming an unreachable leader', () => {
   const client = new Client();
+  client.state.hasLocalServer = true;
   for (const peer of voters) client.peerUp(peer);
   const to = new Set<string>();
   let sent = controlRequestsIn(client.control(action));

@@ -94,7 +94,7 @@ test('a client keeps a command’s sequence number when the link to the leader i
   for (const peer of ['s1', 's2']) peerUpAction(peer)(z);
   z.write(2);
   z.write(3);
-  expect(peerDownAction('s1')(z)).toEqual(['z <- 3 write 2 from 2, 4 write 3 from 2']);
+  expect(peerDownAction('s1')(z)).toEqual(['s2 <- 3 write 2 from 2, 4 write 3 from 2']);
 });
 
 test('a client that could reach no server resends a timed-out command to the first server that connects', () => {
@@ -219,4 +219,10 @@ test('a client keeps its leader when its first link comes up and no request has 
   z.write(2);
   expect(peerUpAction('s2')(z)).toEqual([]);
   expect(z.state.leader).toBe('s1');
+});
+
+test('a client resends a command as soon as the link to the server that it was sent to comes up', () => {
+  const z = createClientWithSession();
+  z.write(2);
+  expect(peerUpAction('s1')(z)).toEqual(['s1 <- 3 write 2 from 2']);
 });

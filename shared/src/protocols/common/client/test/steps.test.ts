@@ -111,7 +111,9 @@ test('a client keeps its presumed leader until a response contradicts it', () =>
 });
 
 test('a client resends requests immediately when the link to their server goes down, but not for other links', () => {
-  runCases(createClientWithSession(), [
+  const client = createClientWithSession();
+  client.state.hasLocalServer = true;
+  runCases(client, [
     [peerUpAction('s1'), []],
     [peerUpAction('s1'), []],
     [peerUpAction('s2'), []],
@@ -361,7 +363,7 @@ test('a client treats a link as down after one `peerDown` event, even after dupl
   for (const peer of ['s2', 's3']) peerDownAction(peer)(z);
   z.read(2);
   const asked = [100, 200, 400, 400].flatMap((ms) => z.wake(ms)).filter((line) => line.includes('<-'));
-  expect(asked).toEqual(['z <- 3 read', 's1 <- 3 read', 'z <- 3 read', 's1 <- 3 read']);
+  expect(asked).toEqual(Array(4).fill('s1 <- 3 read'));
 });
 
 test('a client ignores a message that is meant for servers', () => {
