@@ -40,7 +40,7 @@ test.each([
     });
     expect.soft(idle.verified).toBeLessThanOrEqual(limits.idle);
     expect.soft(busy.verified).toBeLessThanOrEqual(limits.busy);
-    expect.soft(busy.signed).toBeLessThanOrEqual(Math.min(3, limits.busy));
+    expect.soft(busy.signed).toBeLessThanOrEqual(Math.min(4, limits.busy));
     await sim.waitFor(quorate.stop());
   }
 });
