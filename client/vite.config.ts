@@ -10,10 +10,12 @@ const conditions = ['source', ...defaultClientConditions];
 
 const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-parts.ts');
 const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
+const commonModules =
+  /node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/src\/(?:core|wire)\//;
 
 /**
  * Writes gzipped copies of the built files for the server to send. Size matters because a whole class loads
- * the page at once over one Wi-Fi access point. The scripts that a tab needs to join are compressed with Zopfli,
+ * the page at once over one Wi-Fi access point. The files that a tab needs to join are compressed with Zopfli,
  * which is slow but saves 4%. Brotli would save more, but browsers do not accept it over plain HTTP.
  */
 const gzip: Plugin = {
@@ -25,7 +27,7 @@ const gzip: Plugin = {
     const firstDownload = Object.values(bundle).flatMap((chunk) =>
       chunk.type === 'chunk' &&
       chunk.moduleIds.some((id) => /\/(?:app\/main|worker\/main|joining-translations)\.tsx?$/.test(id))
-        ? [chunk.fileName, ...chunk.imports].map(path.normalize)
+        ? [chunk.fileName, ...chunk.imports, ...(chunk.viteMetadata?.importedCss ?? [])].map(path.normalize)
         : [],
     );
     for (const name of readdirSync(dir, { recursive: true, encoding: 'utf8' })) {
@@ -117,6 +119,19 @@ const singleWasmCopy: Plugin = {
   },
 };
 
+/** Removes library code that never runs from the first download: simple-peer's debug messages, and WebTransport. */
+const withoutUnusedCode: Plugin = {
+  name: 'without-unused-code',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /simple-peer\/index\.js$|engine\.io-client\/build\/esm\/transports\/index\.js$/ },
+    handler: (code) => ({
+      code: code.replaceAll('this._debug(', 'false && this._debug(').replace('webtransport: WT,', ''),
+      map: null,
+    }),
+  },
+};
+
 export default defineConfig({
   // Relative URLs let a copy of the client work in any directory of any web server.
   base: './',
@@ -126,6 +141,7 @@ export default defineConfig({
     nodeWorkerPlugin('node-worker', 'main.ts'),
     nodeWorkerPlugin('node-program', 'program.ts'),
     singleWasmCopy,
+    withoutUnusedCode,
   ],
   resolve: {
     conditions,
@@ -146,6 +162,10 @@ export default defineConfig({
       polyfill: false,
       resolveDependencies: (_file, parts, { hostType }) =>
         hostType === 'html' ? parts : parts.filter((part) => part.endsWith('.css')),
+    },
+    // The page and the node worker both need these libraries to join, and one chunk compresses better than seven.
+    rolldownOptions: {
+      output: { codeSplitting: { groups: [{ name: 'common', tags: ['$initial'], test: commonModules }] } },
     },
     sourcemap: true,
     license: { fileName: licenses },
