@@ -44,9 +44,11 @@ test('the teacher locks a room that a script has filled, and frees its places fo
 
     await late.reload();
     await expect(late.getByRole('heading', { name: 'This room is locked' })).toBeVisible();
-    await dialog.getByRole('button', { name: 'Unlock' }).click();
+    await dialog.getByRole('button', { name: 'Admit Jun' }).click();
     await waitForFullMesh([kim, await waitForJoin(late)]);
     expect(await countMembers(kim.page)).toBe(2);
+    await dialog.getByRole('button', { name: 'Unlock' }).click();
+    await openTab(context, `${server.url}/?room=${code}&name=Mia`);
   } finally {
     for (const { socket } of ghosts) socket.disconnect();
     await server.stop();

@@ -87,12 +87,12 @@ describe('an applicant', () => {
     expect(ada.applicants).toEqual([]);
   });
 
-  it('does not reach the host of a locked room, and is admitted once it is unlocked', async () => {
+  it('is shown to the host of a locked room, and is admitted only once it is unlocked', async () => {
     const { code, kim, ada, eve, jun } = await openClass();
     const listed = [ada.nodeId, eve.nodeId];
     await kim.changePolicy(rules({ locked: true, listed }));
     expect(await jun.join(code)).toMatchObject(refusal('room-locked'));
-    expect(kim.applicants).toHaveLength(2);
+    await expect.poll(() => kim.applicants.at(-1)?.nodeId).toBe(jun.nodeId);
     await kim.changePolicy(rules({ listed }));
     expect(await jun.join(code)).toMatchObject({ members: { length: 4 } });
   });

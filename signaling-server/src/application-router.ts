@@ -23,8 +23,8 @@ export class ApplicationRouter {
   ) {}
 
   /** Resolves to the first decision of an issuer, or to `host-away` if there is none in time. */
-  ask({ host, policy, memberships }: Room, applicant: Applicant): Promise<AdmissionDecision> {
-    const [first, ...others] = [host, ...policy.charter.coHosts].filter((issuer) => memberships.has(issuer));
+  ask(room: Room, applicant: Applicant): Promise<AdmissionDecision> {
+    const [first, ...others] = listPresentIssuers(room);
     if (first === undefined) return Promise.resolve('host-away');
     const id = randomUUID();
     return new Promise((resolve) => {
@@ -33,11 +33,7 @@ export class ApplicationRouter {
         this.#pending.delete(id);
         resolve(decision);
       };
-      const send = (issuer: string): void => {
-        const location = memberships.get(issuer)?.location;
-        if (typeof location === 'object') askIssuer(location, applicant, decide);
-        else this.cluster.broadcast({ kind: 'application', id, host, issuer, applicant });
-      };
+      const send = (issuer: string): void => this.#send(room, { id, issuer, applicant }, decide);
       const timers = [
         setTimeout(() => others.forEach(send), headStartMs).unref(),
         setTimeout(() => decide('host-away'), decisionTimeoutMs).unref(),
@@ -45,6 +41,22 @@ export class ApplicationRouter {
       this.#pending.set(id, decide);
       send(first);
     });
+  }
+
+  /** Shows every issuer an application that the server has refused itself. Their replies are ignored. */
+  announce(room: Room, applicant: Applicant): void {
+    for (const issuer of listPresentIssuers(room))
+      this.#send(room, { id: randomUUID(), issuer, applicant }, () => undefined);
+  }
+
+  #send(
+    { host, memberships }: Room,
+    application: { readonly id: string; readonly issuer: string; readonly applicant: Applicant },
+    done: OnDecision,
+  ): void {
+    const location = memberships.get(application.issuer)?.location;
+    if (typeof location === 'object') askIssuer(location, application.applicant, done);
+    else this.cluster.broadcast({ kind: 'application', host, ...application });
   }
 
   /** Handles an application or a decision from another server. */
@@ -57,6 +69,10 @@ export class ApplicationRouter {
         this.cluster.broadcast({ kind: 'decision', id, decision }),
       );
   }
+}
+
+function listPresentIssuers({ host, policy, memberships }: Room): string[] {
+  return [host, ...policy.charter.coHosts].filter((issuer) => memberships.has(issuer));
 }
 
 /** Calls `done` only if the issuer replies in time with a well-formed decision. */

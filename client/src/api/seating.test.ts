@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { completeSeating } from './seating.js';
+import { completeSeating, dealToGroups, findGroupOf } from './seating.js';
 
 const listStudents = (count: number): string[] => Array.from({ length: count }, (_, i) => `student ${i}`);
 const deal = (count: number, size: number) =>
@@ -29,4 +29,13 @@ test('keeps a chosen table of three, drops absent students, and moves one who si
   const groups = ['abc', 'defx', 'g'].map((members, i) => ({ number: i + 1, members: [...members] }));
   const seated = completeSeating({ size: 4, seating: 'choice', groups }, [...'abcdefg']);
   expect(seated.map(({ members }) => members.join(''))).toEqual(['abcg', 'def']);
+});
+
+test.each([
+  ['the group that has lost members', 'gh', 2],
+  ['a group in which somebody is left', 'defgh', 1],
+])('deals a latecomer to %s', (_, absent, number) => {
+  const groups = ['abc', 'efgh'].map((members, i) => ({ number: i + 1, members: [...members] }));
+  const dealt = dealToGroups({ size: 6, groups }, ['z'], (node) => !absent.includes(node));
+  expect(findGroupOf(dealt, 'z')?.number).toBe(number);
 });

@@ -32,12 +32,21 @@ export function moveToGroup(groups: readonly Group[], node: string, number: numb
     .sort((a, b) => a.number - b.number);
 }
 
-/** Adds each node to the smallest group that has fewer than `size` members, or else to a new group. */
-export function dealToGroups({ size, groups }: Seating, nodes: readonly string[]): readonly Group[] {
+/**
+ * Adds each node to a group that has fewer than `size` members, or else to a new group. It chooses the group with the
+ * fewest members present, but avoids one in which the node would be alone.
+ */
+export function dealToGroups(
+  { size, groups }: Seating,
+  nodes: readonly string[],
+  isPresent: (node: string) => boolean = () => true,
+): readonly Group[] {
+  const rank = ({ members }: Group): number => members.filter(isPresent).length || maxGroupMembers;
   return nodes.reduce((dealt, node) => {
-    const [smallest] = sortBySize(dealt);
-    const hasSpace = smallest !== undefined && (smallest.members.length < size || dealt.length === maxGroups);
-    return moveToGroup(dealt, node, hasSpace ? smallest.number : findFreeNumber(dealt));
+    const [smallest] = dealt
+      .filter(({ members }) => members.length < (dealt.length === maxGroups ? maxGroupMembers : size))
+      .sort((a, b) => rank(a) - rank(b));
+    return moveToGroup(dealt, node, smallest?.number ?? findFreeNumber(dealt));
   }, groups);
 }
 

@@ -180,7 +180,7 @@ export type MemberInfo = {
 export interface MembersApi {
   /** Returns everyone who occupies a place, in order of admission. Throws `not-host` in a student's tab. */
   list(): readonly MemberInfo[];
-  /** Restricts the room to the members in `list()`. Newcomers wait until it is unlocked. */
+  /** Restricts the room to the members in `list()`. Newcomers wait until it is unlocked or they are admitted. */
   lock(): Promise<void>;
   unlock(): Promise<void>;
   /**
@@ -192,6 +192,10 @@ export interface MembersApi {
   rename(node: string, name: string): Promise<void>;
   /** Revokes the tickets of one or more members, disconnects them and frees their places. */
   remove(nodes: string | readonly string[]): Promise<void>;
+  /** Returns those who are waiting outside the locked room. Throws `not-host` in a student's tab. */
+  waiting(): readonly Pick<MemberInfo, 'id' | 'name' | 'watching'>[];
+  /** Lets one of them in. The room stays locked. */
+  admit(node: string): Promise<void>;
   /** Allows a removed tab to join again. */
   readmit(node: string): Promise<void>;
 }

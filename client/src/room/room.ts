@@ -6,6 +6,7 @@ import type { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
 import type { TicketHolders } from './admission/ticket-holders.js';
+import { WaitingList } from './admission/waiting-list.js';
 import type { NodeAction } from './control-plane/remote-command.js';
 import { leftRoomCrashReason } from './data-plane/data-plane.js';
 import type { DocumentChange } from './document/changes.js';
@@ -42,6 +43,7 @@ export class Room {
   readonly page: PageEnvironment;
   readonly admission: Admission;
   readonly holders: TicketHolders;
+  readonly waiting: WaitingList;
   readonly reachability: Reachability;
   readonly links: RoomLinks;
   readonly trace: TraceExchange;
@@ -73,6 +75,7 @@ export class Room {
     this.#components = components;
     this.admission = components.admission;
     this.holders = components.holders;
+    this.waiting = new WaitingList(components.admission, options.page.scheduler);
     this.reachability = components.reachability;
     this.links = components.links;
     this.trace = components.trace;

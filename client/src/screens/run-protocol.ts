@@ -1,7 +1,7 @@
 import { findVoterSetWithoutMajority } from '../api/majorities.js';
+import { getQuorumSize } from '../api/wait-reason.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
-import { getQuorumSize } from '../model/membership/wait-reason.js';
 import { idleView } from '../protocols/idle-view.js';
 import type { ProtocolText } from '../protocols/protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';

@@ -7,6 +7,9 @@ import { abbreviateNames } from '../ui/abbreviate.js';
 import { commonText } from '../ui/text/common.text.js';
 import type { ViewStore } from './view-store.js';
 
+/** A simulated node's id is short enough to serve as its name, whereas a tab's is a hash. */
+const maxReadableIdLength = 6;
+
 /** Lists the cluster's nodes for display: their order, their short names and which one is the user's. */
 export class Roster {
   /** The ids of the displayed run's nodes in ring order, voters first. */
@@ -55,9 +58,9 @@ export class Roster {
     return this.tabs.some((tab) => tab.id === id && isNodeUp(tab));
   }
 
-  /** Returns the shortest form of a node's name that is unique in the cluster. */
+  /** Returns the shortest form of a node's name that is unique in the cluster, or a placeholder until it is known. */
   nameOf(id: string): string {
-    return this.#names.value.get(id) ?? id.slice(0, 6);
+    return this.#names.value.get(id) ?? (id.length > maxReadableIdLength ? '…' : id);
   }
 }
 

@@ -84,6 +84,8 @@ export class SimulatedSignalingServer {
     const policy = this.#policy;
     if (policy === null) return 'host-away';
     const refusal = findAdmissionRefusal(policy, applicant.nodeId);
+    if (refusal === 'room-locked')
+      for (const [node, page] of this.#pages) if (isHostOrCoHost(policy, node)) page.decide(applicant);
     if (refusal !== null) return refusal;
     for (const [node, page] of this.#pages) {
       const decision = isHostOrCoHost(policy, node) ? page.decide(applicant) : 'host-away';

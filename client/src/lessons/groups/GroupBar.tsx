@@ -2,19 +2,21 @@ import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
-import { canManageRoom, getHostName, getRoomLesson, isStudyGroup } from '../../stores/room.js';
+import { canManageRoom, getGroups, getHostName, getRoomLesson, isStudyGroup } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { endActivity, restartCluster, showOverview, toggleAllPaused } from './actions.js';
 import { hasFinished } from './activity.js';
 import { formatMemberNames } from './names.js';
+import { useGroupStatus } from './overview/useGroupStatus.js';
 import { groupsText } from './text.js';
 import './group-bar.css';
 
 type Props = { readonly group: CurrentGroup; readonly assignment: GroupAssignment };
 
 /** The lines above a group's screen: which group it is, the way back, and whether the teacher has paused it. */
-export function GroupBar({ group, assignment: { activity, paused } }: Props) {
+export function GroupBar({ group, assignment }: Props) {
+  const { activity, paused } = assignment;
   const { cluster, room, navigation } = useStores();
   const text = groupsText.value;
   const hasControls = !navigation.isProjector;
@@ -35,6 +37,7 @@ export function GroupBar({ group, assignment: { activity, paused } }: Props) {
           {isFree && isRunActive(cluster) && <ActionButton action={restartCluster} />}
         </nav>
       )}
+      {!group.own && hasControls && <Diagnosis group={group} assignment={assignment} />}
       {paused && (
         <div class={group.own ? 'prompt group-paused' : 'prompt'} role="status">
           <strong>
@@ -50,6 +53,19 @@ export function GroupBar({ group, assignment: { activity, paused } }: Props) {
         </div>
       )}
     </>
+  );
+}
+
+/** Repeats for a visiting teacher why the overview highlights this group. */
+function Diagnosis({ group: { number }, assignment }: Props) {
+  const describe = useGroupStatus(assignment);
+  const group = getGroups(useStores().room).find((each) => each.number === number);
+  const status = group && describe(group);
+  if (status?.kind !== 'stuck') return null;
+  return (
+    <p class="prompt">
+      <strong>{status.headline}</strong> <span>{status.detail}</span>
+    </p>
   );
 }
 

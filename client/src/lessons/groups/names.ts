@@ -6,8 +6,9 @@ export function findTabName(room: RoomSignals | null, id: string): string | unde
   return getTabs(room).find((tab) => tab.id === id)?.name;
 }
 
+/** Returns a placeholder until the member's record has arrived. */
 export function getMemberName(room: RoomSignals | null, id: string): string {
-  return findTabName(room, id) ?? id.slice(0, 6);
+  return findTabName(room, id) ?? '…';
 }
 
 export function formatMemberNames(room: RoomSignals | null, members: readonly string[]): string {

@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { affectsLink, type Fault } from '@quorate/shared/faults';
+import { findConnectedComponents } from '../../api/connected-components.js';
 import type { QuorumConfig } from '../membership/voters.js';
 
 /** A group of nodes that can reach each other, directly or indirectly, but no node outside the group. */
@@ -42,25 +43,4 @@ export function findPartitions(
     const own = clients.filter((client) => sides.get(client) === group);
     return { nodes: group, clients: own, up, hasQuorum: up >= needed };
   });
-}
-
-/**
- * Groups the nodes into connected components, where a link in either direction connects two nodes. Preserves
- * the order of `nodes`.
- */
-export function findConnectedComponents(
-  nodes: readonly NodeId[],
-  reaches: (from: NodeId, to: NodeId) => boolean,
-): readonly (readonly NodeId[])[] {
-  let groups: readonly (readonly NodeId[])[] = [];
-  for (const node of nodes) {
-    const isLinked = (group: readonly NodeId[]): boolean =>
-      group.some((other) => reaches(node, other) || reaches(other, node));
-    const joined = [...groups.filter(isLinked).flat(), node];
-    groups = [...groups.filter((group) => !isLinked(group)), joined];
-  }
-  const placeOf = (node: NodeId): number => nodes.indexOf(node);
-  return groups
-    .map((group) => group.toSorted((a, b) => placeOf(a) - placeOf(b)))
-    .sort(([a = ''], [b = '']) => placeOf(a) - placeOf(b));
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../../testing/api/tab.js';
 import type { ClusterStatus, TabInfo } from '../../api/types.js';
+import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { countTabs } from './tab-counts.js';
 import { findVotersWithClosedTabs } from './tabs.js';
-import { getCommandWaitReason } from './wait-reason.js';
 
 const status: ClusterStatus = {
   protocol: 'raft',

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findConnectedComponents } from '../faults/network-partitions.js';
+import { findConnectedComponents } from '../../api/connected-components.js';
 import type { CutLinks, EventTime, TimelineEvent } from '../timeline/timeline-events.js';
 import type { Narration } from './narration-state.js';
 

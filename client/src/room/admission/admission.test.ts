@@ -59,6 +59,25 @@ describe('a newcomer', () => {
     expect(listNames(kim)).toEqual(['Kim', 'Ada', 'Eve', 'Watching', 'Jun']);
   });
 
+  test('can be admitted alone to a locked room, whose waiting list forgets those who leave', async () => {
+    const { sim, kim, ada, jun } = openClass();
+    const { members } = kim.quorate;
+    const listWaiting = () => members.waiting().map(({ name }) => name);
+    await sim.waitFor(members.lock());
+    jun.open();
+    sim.advance(2_000);
+    expect(() => hoard(sim, 'mal')).toThrow('room-locked');
+    expect(listWaiting()).toEqual(['Jun', 'mal']);
+    await expect(ada.quorate.members.admit(jun.id)).rejects.toMatchObject({ code: 'not-host' });
+    await sim.waitFor(members.admit(jun.id));
+    sim.advanceUntil(() => areLinked(ada, jun));
+    expect(() => hoard(sim, 'mal')).toThrow('room-locked');
+    expect(listNames(kim)).toEqual(['Kim', 'Ada', 'Eve', 'Jun']);
+    expect(listWaiting()).toEqual(['mal']);
+    sim.advance(20_000);
+    expect(listWaiting()).toEqual([]);
+  });
+
   test('keeps its name and its rank if it applies again', () => {
     const { sim, ada } = openClass();
     expect(sim.server.apply({ nodeId: ada.id, name: 'Eve', watch: false })).toEqual(

@@ -37,6 +37,7 @@ export function issueTicket(
   const { policy } = room.admission;
   if (!isHostOrCoHost(policy, room.self)) return done('host-away');
   const refusal = findAdmissionRefusal(policy, applicant.nodeId);
+  if (refusal === 'room-locked') room.waiting.add(applicant);
   if (refusal !== null) return done(refusal);
   const holders = room.holders.list();
   const known = holders.find(({ nodeId }) => nodeId === applicant.nodeId);

@@ -42,7 +42,8 @@ export function maintainGroups(room: Room): void {
 function seatArrivals(room: Room): DocumentChange | null {
   const work = room.document?.groupWork;
   if (work?.seating !== 'dealt' || !room.isActingHost) return null;
-  const arrivals = listStudents(room, work).filter((node) => findGroupOf(work.groups, node) === undefined);
+  const present = listStudents(room, work);
+  const arrivals = present.filter((node) => findGroupOf(work.groups, node) === undefined);
   if (arrivals.length === 0) return null;
   const { tabs } = room.info();
   const size = work.assignment === null ? work.size : getGroupCapacity(work.size);
@@ -50,7 +51,7 @@ function seatArrivals(room: Room): DocumentChange | null {
     const former = findGroupOf(seated, findFormerTab(tabs, node) ?? '');
     return former !== undefined && former.members.length < maxGroupMembers
       ? moveToGroup(seated, node, former.number)
-      : dealToGroups({ size, groups: seated }, [node]);
+      : dealToGroups({ size, groups: seated }, [node], (member) => present.includes(member));
   }, work.groups);
   return {
     kind: 'seat',

@@ -42,6 +42,19 @@ export function createMembersApi(preconditions: RoomApiPreconditions): MembersAp
       const nodes = [given].flat().map((node) => (known.has(node) ? node : preconditions.requireTab(node)));
       await change({ kind: 'remove', nodes, holders: listHolders() });
     },
+    waiting: () =>
+      requireSigner()
+        .waiting.list()
+        .map(({ nodeId: id, name, watch }) => ({ id, name, watching: watch })),
+    admit: async (node) => {
+      if (
+        !requireSigner()
+          .waiting.list()
+          .some(({ nodeId }) => nodeId === node)
+      )
+        throw new QuorateError('unknown-node', `No tab ${String(node)} is waiting to join this room.`);
+      await change({ kind: 'admit', node });
+    },
     readmit: async (node) => change({ kind: 'admit', node: preconditions.requireRemovedTab(node) }),
   };
 }

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { SafetyReport } from '../../api/types.js';
-import { getCommandWaitReason } from '../../model/membership/wait-reason.js';
+import { getCommandWaitReason } from '../../api/wait-reason.js';
 import type { ObservedRuns } from '../../monitor/observed-runs.js';
 import { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';

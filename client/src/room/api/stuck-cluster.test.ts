@@ -7,9 +7,9 @@ import {
 } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
+import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { restoreRejoinedVoters } from '../../features/membership/actions.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
-import { getCommandWaitReason } from '../../model/membership/wait-reason.js';
 import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/LoneViewChangeNote.js';
 
 /*

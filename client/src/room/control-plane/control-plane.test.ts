@@ -4,7 +4,6 @@ import { createFakeIdentityProvider, createFakePublicKey } from '../../../testin
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { createGossipMessage, createTabRecord, signBroadcast } from '../../../testing/room/fixtures.js';
 import type { FrameLane, Mesh, MeshListener } from '../../net/index.js';
-import { RoomQuotas } from '../quotas/room-quotas.js';
 import { ControlPlane } from './control-plane.js';
 import {
   type ControlMessage,
@@ -15,6 +14,7 @@ import {
   type RoomBroadcast,
 } from './messages.js';
 import { RoomGossipOverlay } from './room-overlay.js';
+import { RoomQuotas } from './room-quotas.js';
 
 type Sent = { readonly lane: FrameLane; readonly frame: Uint8Array };
 

@@ -3,7 +3,6 @@ import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../net/index.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import type { RoomQuotas } from '../quotas/room-quotas.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import type { BroadcastVerifierDependencies } from './broadcast-verifier.js';
 import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
@@ -18,6 +17,7 @@ import {
   readRejectionNotice,
 } from './messages.js';
 import { RoomBroadcaster } from './room-broadcaster.js';
+import type { RoomQuotas } from './room-quotas.js';
 
 /**
  * The first byte of a frame that carries trace events. It distinguishes them from snapshots, which use the

@@ -1,15 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { GossipMessage } from '@quorate/shared/protocols/gossip';
 import { Listeners, type Scheduler } from '../../net/index.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { SignedBroadcast } from '../tabs/signed-broadcast.js';
-import type { RoomGossipOverlay } from './room-overlay.js';
+import { maxQueuedBroadcasts } from './overlay-limits.js';
+import type { RoomGossipOverlay, RoomGossipOverlayDependencies } from './room-overlay.js';
 
-/** Maximum payload size of one room broadcast, in bytes. */
-export const maxBroadcastBytes = 64 * 1024;
-
-/** Maximum number of broadcasts queued while there is no neighbour. The oldest is dropped first. */
-export const maxQueuedBroadcasts = 64;
 /** Maximum number of calls that wait for the overlay's code. Further ones are dropped, like lost messages. */
 const maxDeferredCalls = 256;
 
@@ -23,16 +18,8 @@ export type OverlayLoader = (done: (Overlay: typeof RoomGossipOverlay) => void) 
 const incarnationsPerMs = 64;
 
 /** What the gossip overlay needs from its page: its code, a scheduler, a random seed and an incarnation number. */
-type GossipOverlayEnvironment = {
+type GossipOverlayEnvironment = Pick<RoomGossipOverlayDependencies, 'scheduler' | 'seed' | 'incarnation'> & {
   readonly loadOverlay: OverlayLoader;
-  readonly scheduler: Scheduler;
-  /** The seed for the overlay's random choices. */
-  readonly seed: number;
-  /**
-   * A number that distinguishes the page loads of one tab, so that their broadcast ids do not collide. It is
-   * derived from the wall clock and need only be unique, not increasing.
-   */
-  readonly incarnation: number;
 };
 
 /** Creates the seed and incarnation number for a page that is starting now. */
@@ -56,10 +43,6 @@ export type GossipOverlayRoomServices = GossipOverlayEnvironment & {
   >;
 };
 
-export type RoomGossipOverlayDependencies = GossipOverlayRoomServices & {
-  readonly send: (to: NodeId, message: GossipMessage) => void;
-};
-
 /**
  * A proxy for the `RoomGossipOverlay`, whose code is not part of the first download. A tab joins over direct links,
  * and has no gossip neighbours until that code has loaded.
@@ -73,7 +56,7 @@ export class LazyOverlay {
   readonly #calls: ((overlay: RoomGossipOverlay) => void)[] = [];
   #isStopped = false;
 
-  constructor(context: RoomGossipOverlayDependencies) {
+  constructor(context: GossipOverlayRoomServices & RoomGossipOverlayDependencies) {
     context.loadOverlay((Overlay) => {
       if (this.#isStopped) return;
       const overlay = new Overlay(context);

@@ -12,8 +12,9 @@ import {
 } from '../tabs/signed-broadcast.js';
 import { BroadcastDecoder, encodeBroadcast } from './broadcast-codec.js';
 import { BroadcastVerifier, type BroadcastVerifierDependencies } from './broadcast-verifier.js';
-import { type GossipOverlayRoomServices, LazyOverlay, maxBroadcastBytes } from './lazy-overlay.js';
+import { type GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
 import { type ControlMessage, ControlMessageError, type RoomBroadcast } from './messages.js';
+import { maxBroadcastBytes } from './overlay-limits.js';
 import type { RoomGossipOverlay } from './room-overlay.js';
 
 /** Maximum size of a compressed broadcast. It leaves space for the signature in a gossip payload. */

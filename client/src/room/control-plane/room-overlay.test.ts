@@ -5,11 +5,11 @@ import { createFakeIdentityProvider } from '../../../testing/net/virtual-identit
 import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { RoomLinks } from '../links/room-links.js';
 import { RoomTopology } from '../links/room-topology.js';
-import { RoomQuotas } from '../quotas/room-quotas.js';
 import { maxFullMeshSize, minLinksPerTab } from '../tabs/link-limits.js';
 import { Reachability } from '../tabs/reachability.js';
 import { ControlPlane } from './control-plane.js';
 import { RoomGossipOverlay } from './room-overlay.js';
+import { RoomQuotas } from './room-quotas.js';
 
 const idOf = (i: number): NodeId => `tab${i}`.padEnd(26, 'a');
 

@@ -7,13 +7,24 @@ import {
   parseGossipMessage,
   parseGossipOptions,
 } from '@quorate/shared/protocols/gossip';
-import { Listeners } from '../../net/index.js';
+import { Listeners, type Scheduler } from '../../net/index.js';
+import type { Reachability } from '../tabs/reachability.js';
 import { type SignedBroadcast, toGossip } from '../tabs/signed-broadcast.js';
-import {
-  maxBroadcastBytes,
-  maxQueuedBroadcasts,
-  type RoomGossipOverlayDependencies,
-} from './lazy-overlay.js';
+import { maxBroadcastBytes, maxQueuedBroadcasts } from './overlay-limits.js';
+
+export type RoomGossipOverlayDependencies = {
+  readonly self: NodeId;
+  readonly scheduler: Scheduler;
+  /** The seed for the overlay's random choices. */
+  readonly seed: number;
+  /**
+   * A number that distinguishes the page loads of one tab, so that their broadcast ids do not collide. It is
+   * derived from the wall clock and need only be unique, not increasing.
+   */
+  readonly incarnation: number;
+  readonly reachability: Pick<Reachability, 'present' | 'isPresent' | 'isInScope'>;
+  readonly send: (to: NodeId, message: GossipMessage) => void;
+};
 
 /**
  * Only one broadcast in this many may prune links from the Plumtree spanning tree. In the paper, every

@@ -6,6 +6,7 @@ import { Listeners } from '../../net/index.js';
 import type { NodeHandle, NodeListener } from '../../node/index.js';
 import type { Admission } from '../admission/admission.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { findPendingBreakpoint, recordBreakpointHit } from '../document/breakpoints.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
@@ -19,7 +20,6 @@ import { listControllers, listNodesWithControlPermission } from '../document/per
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import type { RoomLinks } from '../links/room-links.js';
-import type { RoomQuotas } from '../quotas/room-quotas.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { DoneCallback } from '../tools/done.js';

@@ -149,6 +149,7 @@ export class GroupReports {
       else controlPlane.send(from, { type: 'groupReport', key, content: { kind: 'request' } });
       return;
     }
+    if (before !== undefined && this.#isOutnumbered(from, content.report, before)) return;
     // A teacher's tab has done this for the reports that it passes on.
     const report =
       before?.source && this.#teachers.includes(this.#context.self)
@@ -205,6 +206,19 @@ export class GroupReports {
         changed.emit();
       }
     }
+  }
+
+  /**
+   * Returns whether a report comes from a smaller part of the group than the current one. A member that has yet to
+   * link to the others, such as a latecomer, reports that it is alone.
+   */
+  #isOutnumbered(from: NodeId, report: GroupReport, current: Received): boolean {
+    const { reachability, scheduler } = this.#context;
+    const { source, atMs } = current;
+    if (source === null || source === from || !reachability.peers.has(source)) return false;
+    const countUp = ({ members }: GroupReport): number =>
+      members.filter(({ availability }) => availability === 'up').length;
+    return scheduler.now() - atMs < 2 * confirmEveryMs && countUp(report) < countUp(current.report);
   }
 
   #report(): void {

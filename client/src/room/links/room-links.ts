@@ -152,7 +152,7 @@ export class RoomLinks {
     allowsTunnel = false,
   ): void {
     const { tunnels, reachability } = this.#context;
-    const mesh = allowsTunnel ? tunnels : this.#context.mesh;
+    const mesh = allowsTunnel && !reachability.peers.has(node) ? tunnels : this.#context.mesh;
     this.#uses += 1;
     // Use a unique owner, so that the first command to finish does not release a link that others still need.
     const owner = `command/${this.#uses}`;

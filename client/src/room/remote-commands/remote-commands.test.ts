@@ -14,10 +14,10 @@ import { Listeners } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
+import { RoomQuotas } from '../control-plane/room-quotas.js';
 import type { DocumentChange } from '../document/changes.js';
 import { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
-import { RoomQuotas } from '../quotas/room-quotas.js';
 import { Roster } from '../tabs/roster.js';
 import { RemoteCommands } from './remote-commands.js';
 

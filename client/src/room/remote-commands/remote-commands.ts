@@ -14,6 +14,7 @@ import {
   type NodeAction,
   type RemoteCommand,
 } from '../control-plane/remote-command.js';
+import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
 import type { DocumentChange } from '../document/changes.js';
@@ -32,7 +33,6 @@ import type { PollAnswer } from '../document/poll.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { GroupSync } from '../groups/group-sync.js';
 import type { RoomLinks } from '../links/room-links.js';
-import type { RoomQuotas } from '../quotas/room-quotas.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs, type Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';

@@ -1,6 +1,6 @@
 import { encodeValue } from '@quorate/shared/wire';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, encodeControlMessage } from '../control-plane/messages.js';
@@ -224,4 +224,22 @@ test.each(['forged', 'replayed'])('%s packets neither close a tunnel nor change 
   await sim.waitFor(result, 1_000);
   expect(setPeerUp).not.toHaveBeenCalledWith(client.id, false);
   expect(sent.filter(([to, { type }]) => to === eve.id && type === 'tunnel')).toEqual([]);
+});
+
+test('a client does not hold on to a link that the overlay no longer needs', async () => {
+  const sim = new SimulatedRoom(13, 1, { isFast: true });
+  for (const tab of sim.tabs) {
+    tab.open();
+    sim.advance(500);
+  }
+  await sim.waitFor(
+    sim.host.quorate.start({ protocol: 'raft', voters: sim.tabs.slice(0, 5).map(({ id }) => id) }),
+  );
+  const clients = sim.tabs.slice(5);
+  const submitAll = () =>
+    sim.waitFor(Promise.all(clients.map(({ quorate, name }) => quorate.broadcast(name))));
+  await submitAll();
+  sim.advance(60_000);
+  expect(Math.max(...clients.map(({ mesh }) => mesh.links().size))).toBeLessThanOrEqual(6);
+  expect(await submitAll()).toHaveLength(clients.length);
 });

@@ -10,14 +10,15 @@ import {
   type SingleTransportMesh,
   type TunnelMeshFactory,
 } from '../../net/index.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
 import {
   type ControlMessage,
   decodeControlMessage,
   encodeControlMessage,
 } from '../control-plane/messages.js';
 import { canUseTunnel } from '../control-plane/remote-command.js';
+import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import type { RoomQuotas } from '../quotas/room-quotas.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
@@ -48,6 +49,7 @@ const failureMemoryMs = 60_000;
 const tunnelOwner = 'tunnel';
 
 export type TunnelsDependencies = Omit<TunnelRouterDependencies, 'neighbours' | 'onPacket'> & {
+  readonly controlPlane: Pick<ControlPlane, 'onLinkChange'>;
   readonly quotas: RoomQuotas;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
@@ -75,6 +77,8 @@ export class Tunnels {
   readonly #context: TunnelsDependencies;
   /** The components that want a tunnel, by peer. */
   readonly #owners = new Map<NodeId, Set<string>>();
+  /** The components that will want a tunnel when the link to a peer closes. */
+  readonly #deferred = new Map<NodeId, Set<string>>();
   /** The peers with an open tunnel, and the `tunnelKey` of the page at the other end. */
   readonly #open = new Map<NodeId, TabRecord['tunnelKey']>();
   readonly #failures = new Map<NodeId, { readonly count: number; readonly atMs: number }>();
@@ -97,6 +101,9 @@ export class Tunnels {
       onChange: () => {
         this.#neighbours = null;
       },
+    });
+    context.controlPlane.onLinkChange((peer, isUp) => {
+      if (!isUp) this.#replaceLink(peer);
     });
   }
 
@@ -133,20 +140,29 @@ export class Tunnels {
   }
 
   /**
-   * Requests a connection to a peer. Uses a direct link if the room is small or the peer is already linked,
-   * and a tunnel otherwise.
+   * Requests a connection to a peer. A small room uses a direct link. A large one uses an existing link for as long
+   * as something else keeps it open, and a tunnel otherwise.
    */
   want(peer: NodeId, owner: string): void {
     const { mesh, reachability } = this.#context;
-    if (!reachability.isLargeRoom || reachability.peers.has(peer)) return mesh.want(peer, owner);
+    if (!reachability.isLargeRoom) return mesh.want(peer, owner);
     this.start();
-    this.#owners.set(peer, (this.#owners.get(peer) ?? new Set<string>()).add(owner));
-    this.#tunnelMesh?.want(peer, tunnelOwner);
+    const requests = reachability.peers.has(peer) ? this.#deferred : this.#owners;
+    requests.set(peer, (requests.get(peer) ?? new Set<string>()).add(owner));
+    if (this.#owners.has(peer)) this.#tunnelMesh?.want(peer, tunnelOwner);
+  }
+
+  /** Requests the connections for which the closed link to `peer` was used. */
+  #replaceLink(peer: NodeId): void {
+    const owners = this.#deferred.get(peer) ?? [];
+    this.#deferred.delete(peer);
+    for (const owner of owners) this.want(peer, owner);
   }
 
   release(peer: NodeId, owner: string): void {
     const { mesh } = this.#context;
     mesh.release(peer, owner);
+    this.#deferred.get(peer)?.delete(owner);
     const owners = this.#owners.get(peer);
     if (owners?.delete(owner) !== true || owners.size > 0) return;
     this.#owners.delete(peer);

@@ -1,7 +1,7 @@
 import { formatValueText } from '@quorate/shared/store';
 import { useState } from 'preact/hooks';
+import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { type CommandParseError, parseCommand } from '../../model/commands/parse-command.js';
-import { getCommandWaitReason } from '../../model/membership/wait-reason.js';
 import type { SentCommand } from '../../stores/commands.js';
 import { type Stores, useStores } from '../../stores/index.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';

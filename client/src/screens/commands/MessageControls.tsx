@@ -1,9 +1,9 @@
 import { formatValueText } from '@quorate/shared/store';
 import { useEffect, useState } from 'preact/hooks';
 import type { ChosenValue } from '../../api/types.js';
+import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { countVotersWithEntry, getLatestMessageCounts } from '../../model/membership/summaries.js';
-import { getCommandWaitReason } from '../../model/membership/wait-reason.js';
 import type { Stores } from '../../stores/index.js';
 import { useStores } from '../../stores/index.js';
 import { canTypeFreely, getPresets } from '../../stores/room.js';

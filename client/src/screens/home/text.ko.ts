@@ -50,7 +50,7 @@ export const joining: typeof joiningText.value = {
     },
     'room-locked': {
       title: '방이 잠겨 있습니다',
-      text: '호스트에게 잠금을 풀어 달라고 하세요. 이 페이지를 열어 두면 자동으로 들어갑니다.',
+      text: '호스트에게 들여보내 달라고 하세요. 이 페이지를 열어 두면 자동으로 들어갑니다.',
     },
     'host-away': {
       title: '호스트를 기다리는 중',

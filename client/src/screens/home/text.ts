@@ -50,7 +50,7 @@ export const joiningText = defineText('joining', {
     },
     'room-locked': {
       title: 'This room is locked',
-      text: 'Ask the host to unlock it. Keep this page open, and you will join automatically.',
+      text: 'Ask the host to let you in. Keep this page open, and you will join automatically.',
     },
     'host-away': {
       title: 'Waiting for the host',

@@ -2,21 +2,21 @@ import type { GroupAssignment } from '../../../api/types.js';
 import { ActionButton } from '../../../screens/actions/action.js';
 import { toggleRoomCode } from '../../../screens/actions/page-actions.js';
 import { formatRoomCode, useInvite } from '../../../screens/lobby/invite/invite.js';
+import { MembersButton, openMembersDialog } from '../../../screens/lobby/members/MembersDialog.js';
+import { lobbyText } from '../../../screens/lobby/text.js';
 import { useStores } from '../../../stores/index.js';
-import { getGroups, getRoomInfo, getTabs } from '../../../stores/room.js';
+import { getGroups, getRoomInfo } from '../../../stores/room.js';
 import { groupText } from '../../../stores/text.js';
-import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Menu } from '../../../ui/Menu.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { chooseRound, compareResults, confirmEnd, openSeating, toggleAllPaused } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { listUnseated } from '../lobby/tables.js';
-import { getMemberName } from '../names.js';
 import { groupsText } from '../text.js';
 import { GroupRow } from './GroupRow.js';
-import { describeGroup } from './group-status.js';
 import { groupStatusText } from './text.js';
+import { useGroupStatus } from './useGroupStatus.js';
 import './overview.css';
 
 /** Maximum number of groups whose full rows fit on one screen. */
@@ -32,18 +32,10 @@ export function Overview({ assignment }: { readonly assignment: GroupAssignment 
     room,
     navigation: { isProjector },
   } = useStores();
-  usePeriodicRerender(500);
+  const describe = useGroupStatus(assignment);
   const text = groupsText.value;
   const { activity } = assignment;
-  const viewer = {
-    isProjector,
-    nameOf: (id: string) => getMemberName(room, id),
-    isInRoom: (id: string) => getTabs(room).some((tab) => tab.id === id && tab.presence === 'here'),
-  };
-  const rows = getGroups(room).map((group) => ({
-    group,
-    status: describeGroup(assignment, group, room?.dateMs() ?? 0, viewer),
-  }));
+  const rows = getGroups(room).map((group) => ({ group, status: describe(group) }));
   const stuckCount = rows.filter(({ status }) => status.kind === 'stuck').length;
   const caption = [
     text.kinds[activity.kind],
@@ -73,6 +65,7 @@ function Controls() {
       <Menu title={groupsText.value.more}>
         <ActionButton action={chooseRound} />
         <ActionButton action={openSeating} />
+        <ActionButton action={openMembersDialog} />
         <ActionButton action={toggleRoomCode} />
         <hr />
         <ActionButton action={confirmEnd} />
@@ -83,7 +76,7 @@ function Controls() {
 
 /** Shows how to join, and who has joined without choosing a group. */
 function Latecomers({ hasQrCode }: { readonly hasQrCode: boolean }) {
-  const { room } = useStores();
+  const { room, navigation } = useStores();
   const invite = useInvite();
   const work = getRoomInfo(room)?.groupWork;
   const names = work ? listUnseated(work, room).map(({ name }) => name) : [];
@@ -91,11 +84,17 @@ function Latecomers({ hasQrCode }: { readonly hasQrCode: boolean }) {
     <footer class="latecomers">
       <p>
         <span class="muted">
-          {groupsText.value.latecomers} {invite.address}
+          {getRoomInfo(room)?.locked ? `${lobbyText.value.locked} ·` : groupsText.value.latecomers}{' '}
+          {invite.address}
         </span>{' '}
         <strong>{formatRoomCode(invite.code)}</strong>
       </p>
       {names.length > 0 && <p>{groupStatusText.value.unseated(names.join(', '))}</p>}
+      {!navigation.isProjector && (
+        <div class="buttons">
+          <MembersButton />
+        </div>
+      )}
       {hasQrCode && <QrCode text={invite.link} label={invite.link} />}
     </footer>
   );

@@ -188,6 +188,14 @@ describe('a group in a lab', () => {
     expect(read(sim.host, true)).toMatch(/^stuck: .* \| 3 of 4 answered$/);
   });
 
+  test('shows the larger part of a group in which one member cannot link to the others', async () => {
+    const { sim, readAfter, lea } = await startGroup(lab);
+    lea.close();
+    sim.network.isCut = (...ends) => ends.includes(lea.id) && !ends.includes(sim.host.id);
+    lea.open();
+    for (let i = 0; i < 100; i += 1) expect(readAfter(250)).not.toContain('Only 1 of 4');
+  });
+
   test('mentions an absence during the prediction, and is highlighted once too few remain', async () => {
     const { readAfter, kim, lea } = await startGroup(lab);
     lea.close();
@@ -216,6 +224,11 @@ describe('a group in a lab', () => {
   test('is highlighted with its instruction after an idle minute', async () => {
     const { readAfter } = await startStep(4, 'cut');
     expect(readAfter(62_000)).toMatch(/^stuck: No progress for 1 minute \| .*Keep every tab open/);
+  });
+
+  test('is highlighted without the markup of its instruction', async () => {
+    const { readAfter } = await startStep(1, 'atLeader');
+    expect(readAfter(62_000)).toMatch(/^stuck: No progress[^[]*leader[^[]*$/);
   });
 
   test.each([

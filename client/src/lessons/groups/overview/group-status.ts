@@ -9,7 +9,7 @@ import type {
 } from '../../../api/types.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import { redact } from '../../../ui/redaction/redact.js';
-import { stripMarkup } from '../../../ui/text/sentence.js';
+import { parseTerms } from '../../glossary/terms.js';
 import { findOutcome, findStep, getRound, initialProgress, listAwaitedMembers } from '../../labs/progress.js';
 import { markUpFacts } from '../../player/step-text.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
@@ -195,7 +195,9 @@ function describeTask(context: Context): string {
   if (isProjector || render === undefined) return goal;
   try {
     const named = markUpFacts(facts, (id) => (players.includes(id) ? nameOf(id) : undefined));
-    return stripMarkup(render(named as never).body);
+    return parseTerms(render(named as never).body)
+      .map(({ text }) => text)
+      .join('');
   } catch (error) {
     console.warn(`A group reported malformed facts for the step ${step?.name}:`, error);
     return goal;

@@ -3,6 +3,7 @@ import type { MemberInfo } from '../../../api/types.js';
 import { type Stores, useRoom } from '../../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../../stores/room.js';
 import { Button } from '../../../ui/Button.js';
+import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { commonText } from '../../../ui/text/common.text.js';
@@ -58,6 +59,7 @@ export function MembersButton() {
     <>
       <ActionButton action={openMembersDialog} />
       {hasUnseen && <strong>{text.unseen(unseen)}</strong>}
+      {info?.locked && <WaitingCount />}
     </>
   );
 }
@@ -103,6 +105,7 @@ export function MembersDialog() {
         <ActionButton action={remove} />
         {!isLocked && <p class="hint">{text.lockFirst}</p>}
       </div>
+      {isLocked && <WaitingApplicants />}
       <RemovedMembers />
     </div>
   );
@@ -163,6 +166,39 @@ function MemberRow({ row, isSelected, toggle }: RowProps) {
         <small>{admittedMs !== null && formatTimeOfDay(admittedMs)}</small>
       </label>
     </li>
+  );
+}
+
+/** Polls the waiting list, so that a flood of applications causes no renders. */
+function useWaiting() {
+  usePeriodicRerender(500);
+  const api = useRoom()?.api;
+  const info = api?.room();
+  return api && (info?.host || info?.coHost) ? api.members.waiting() : [];
+}
+
+function WaitingCount() {
+  const { length } = useWaiting();
+  return length === 0 ? null : <strong>{membersText.value.waiting(length)}</strong>;
+}
+
+function WaitingApplicants() {
+  const text = membersText.value;
+  const waiting = useWaiting();
+  if (waiting.length === 0) return null;
+  return (
+    <fieldset class="members-selection members-waiting">
+      <legend>{text.waiting(waiting.length)}</legend>
+      {waiting.map(({ id, name, watching }) => (
+        <ActionButton
+          key={id}
+          action={{
+            label: () => text.admit(watching ? commonText.value.watcher : redact(name)),
+            perform: controlRoom(({ members }) => members.admit(id)),
+          }}
+        />
+      ))}
+    </fieldset>
   );
 }
 

@@ -15,5 +15,7 @@ export const members: typeof membersText.value = {
   selectFirst: '먼저 참가자를 선택하세요.',
   lockFirst: '방을 잠그지 않으면 다른 이름으로 다시 들어올 수 있습니다.',
   removed: (count) => `내보낸 참가자 (${count})`,
+  waiting: (count) => `${count}명 입장 대기 중`,
+  admit: (name) => `${name} 들여보내기`,
   readmit: (name) => `${name} 다시 들여보내기`,
 };

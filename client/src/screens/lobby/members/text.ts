@@ -17,5 +17,7 @@ export const membersText = defineText('members', {
   selectFirst: 'Select members first.',
   lockFirst: 'Lock the room too, or they can return under a new name.',
   removed: (count: number) => `Removed (${count})`,
+  waiting: (count: number) => `${count} waiting to join`,
+  admit: (name: string) => `Admit ${name}`,
   readmit: (name: string) => `Readmit ${name}`,
 });

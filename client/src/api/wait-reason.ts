@@ -1,9 +1,9 @@
 import { byzantineQuorumSize, majority, type NodeId } from '@quorate/shared/core';
 import { affectsLink } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
-import { isNodeUp } from '../../api/availability.js';
-import type { ActiveFault, ClusterStatus, NodeInfo } from '../../api/types.js';
-import { findConnectedComponents } from '../faults/network-partitions.js';
+import { isNodeUp } from './availability.js';
+import { findConnectedComponents } from './connected-components.js';
+import type { ActiveFault, ClusterStatus, NodeInfo } from './types.js';
 
 /** The reason why a command has no response yet, as far as this tab knows. */
 export type CommandWaitReason = 'paused' | 'no-majority' | 'partitioned' | 'no-leader' | 'on-its-way';

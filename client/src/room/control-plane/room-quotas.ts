@@ -1,7 +1,7 @@
 import { type NodeId, type QuotaOverrun, RateQuota, type RateQuotaLimits } from '@quorate/shared/core';
 import { readInflatedLength } from '@quorate/shared/wire';
 import { Listeners, type Scheduler } from '../../net/index.js';
-import type { ControlMessage } from '../control-plane/messages.js';
+import type { ControlMessage } from './messages.js';
 
 const mebibyte = 1024 * 1024;
 

@@ -1,0 +1,18 @@
+import type { GroupAssignment, GroupInfo } from '../../../api/types.js';
+import { useStores } from '../../../stores/index.js';
+import { getTabs } from '../../../stores/room.js';
+import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { getMemberName } from '../names.js';
+import { describeGroup, type GroupStatus } from './group-status.js';
+
+/** Returns a function that describes a group as this page sees it, and rerenders as time passes. */
+export function useGroupStatus(assignment: GroupAssignment): (group: GroupInfo) => GroupStatus {
+  const { room, navigation } = useStores();
+  usePeriodicRerender(500);
+  return (group) =>
+    describeGroup(assignment, group, room?.dateMs() ?? 0, {
+      isProjector: navigation.isProjector,
+      nameOf: (id) => getMemberName(room, id),
+      isInRoom: (id) => getTabs(room).some((tab) => tab.id === id && tab.presence === 'here'),
+    });
+}
