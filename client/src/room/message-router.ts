@@ -205,9 +205,14 @@ export class MessageRouter {
 
   /** Merges a neighbour's copy of the room document and of the tabs' records. */
   #mergeState(from: NodeId, message: Extract<ControlMessage, { type: 'hello' | 'sync' }>): void {
-    const { document, reachability, presence, records } = this.#components;
+    const { document, reachability, presence, records, roster } = this.#components;
     if (message.type === 'hello') presence.receiveDirect(from, message.tab, true);
-    else if (reachability.isInScope(from)) for (const signed of message.tabs) records.receive(from, signed);
+    else
+      for (const signed of message.tabs) {
+        // Across groups, a record is only needed for its name.
+        const isIntroduction = roster.getSigned(signed.origin) === undefined;
+        if (reachability.isInScope(from) || isIntroduction) records.receive(from, signed);
+      }
     if (message.document !== null) document.room.offer(from, message.document);
   }
 

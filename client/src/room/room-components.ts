@@ -73,7 +73,7 @@ export function createRoomComponents(options: RoomOptions) {
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
   const links = new RoomLinks({ ...base, isObserver: createNode === null, topology, tunnels });
   const groupSync = new GroupSync({ ...base, controlPlane });
-  const groupReports = new GroupReports({ ...base, controlPlane, links, saver, groupSync });
+  const groupReports = new GroupReports({ ...base, controlPlane, links, saver, groupSync, antiEntropy });
 
   // This tab's node, and the commands that act on nodes and polls.
   const dataPlane = new DataPlane({ ...base, createNode, presence, controlPlane, trace, tunnels, links });

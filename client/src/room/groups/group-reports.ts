@@ -1,6 +1,7 @@
 import { type NodeId, Throttle } from '@quorate/shared/core';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
 import type { Listeners, Scheduler } from '../../net/index.js';
+import type { AntiEntropy } from '../control-plane/anti-entropy.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { GroupKey } from '../document/group-document.js';
@@ -42,6 +43,7 @@ export type GroupReportsDependencies = {
   readonly controlPlane: Pick<ControlPlane, 'send'>;
   readonly links: Pick<RoomLinks, 'setReporting'>;
   readonly saver: RoomSaver;
+  readonly antiEntropy: Pick<AntiEntropy, 'sendRecords'>;
   readonly groupSync: Pick<GroupSync, 'isReporter'>;
 };
 
@@ -56,6 +58,8 @@ export class GroupReports {
   readonly #received = new Map<number, Received>();
   /** The fingerprint of the report that each teacher last received from this tab. */
   readonly #sent = new Map<NodeId, { readonly text: string; readonly atMs: number }>();
+  /** The members whose records each teacher has received from this tab. */
+  readonly #introduced = new Map<NodeId, string>();
   /** When this tab first saw each group at work, on the scheduler's clock. */
   readonly #startedAtMs = new Map<number, number>();
   readonly #saving: Throttle;
@@ -122,6 +126,7 @@ export class GroupReports {
   /** Handles a new link: a teacher needs this group's report again, and a projector page needs all reports. */
   greet(peer: NodeId): void {
     this.#sent.delete(peer);
+    this.#introduced.delete(peer);
     if (!this.#listProjectors().includes(peer)) return;
     for (const received of this.#received.values()) this.#forward(peer, received);
   }
@@ -209,7 +214,7 @@ export class GroupReports {
   }
 
   /**
-   * Returns whether a report comes from a smaller part of the group than the current one. A member that has yet to
+   * Returns whether another member is reporting for a majority or a larger part of the group. A member that has yet to
    * link to the others, such as a latecomer, reports that it is alone.
    */
   #isOutnumbered(from: NodeId, report: GroupReport, current: Received): boolean {
@@ -218,7 +223,17 @@ export class GroupReports {
     if (source === null || source === from || !reachability.peers.has(source)) return false;
     const countUp = ({ members }: GroupReport): number =>
       members.filter(({ availability }) => availability === 'up').length;
-    return scheduler.now() - atMs < 2 * confirmEveryMs && countUp(report) < countUp(current.report);
+    const rivals = Math.min(countUp(report), report.members.length / 2);
+    return scheduler.now() - atMs < 2 * confirmEveryMs && countUp(current.report) > rivals;
+  }
+
+  /** Sends a teacher the members' signed records, from which a projector page that opens later learns their names. */
+  #introduceMembers(teacher: NodeId, { members }: GroupReport): void {
+    const { roster, antiEntropy } = this.#context;
+    const ids = members.flatMap(({ id }) => (roster.getSigned(id) === undefined ? [] : id));
+    if (this.#introduced.get(teacher) === ids.join()) return;
+    this.#introduced.set(teacher, ids.join());
+    antiEntropy.sendRecords(teacher, ids);
   }
 
   #report(): void {
@@ -231,6 +246,7 @@ export class GroupReports {
     const { report, fingerprint } = built;
     const text = JSON.stringify(key) + fingerprint;
     for (const teacher of this.#teachers.filter((node) => node === self || reachability.peers.has(node))) {
+      if (teacher !== self) this.#introduceMembers(teacher, report);
       const last = this.#sent.get(teacher);
       if (last?.text === text && scheduler.now() - last.atMs < confirmEveryMs) continue;
       this.#sent.set(teacher, { text, atMs: scheduler.now() });
