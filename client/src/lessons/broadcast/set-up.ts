@@ -53,15 +53,18 @@ export function listRunningNodes(stage: Stage): readonly NodeId[] {
 export async function untilNonePending(stage: Stage, listPending: () => readonly NodeId[]): Promise<void> {
   const listRunning = () => listPending().filter((node) => stage.isUp(node));
   const timeoutMs = stragglerTimeout.realMs + stragglerTimeout.clusterMs / stage.status.speed;
-  let previous = '';
+  // A node counts as progress only when it first starts and first stops being pending, so it cannot prolong the wait.
+  const [started, finished] = [new Set<NodeId>(), new Set<NodeId>()];
   for (let idleMs = 0; idleMs < timeoutMs; idleMs += pollIntervalMs) {
     const pending = await stage.until(() => {
       const [nodes, { voters }] = [listRunning(), stage.status];
       return !nodes.some((node) => voters.includes(node)) && nodes;
     });
     if (pending.length === 0) return;
-    if (pending.join() !== previous) idleMs = 0;
-    previous = pending.join();
+    const progress = started.size + finished.size;
+    for (const node of pending) started.add(node);
+    for (const node of without([...started], ...pending)) finished.add(node);
+    if (started.size + finished.size > progress) idleMs = 0;
     await stage.sleep(pollIntervalMs);
   }
 }

@@ -209,8 +209,12 @@ function getBlockedReason(stores: Stores, lesson: ClassLesson): string | null {
   return closed.length > 0 ? text.cannotReopen(formatNodeNames(stores, closed)) : getBusyReason();
 }
 
-export function formatNodeNames({ roster }: Stores<'roster'>, nodes: readonly NodeId[]): string {
-  return nodes.map((id) => roster.nameOf(id)).join(', ');
+export function formatNodeNames(
+  { roster, room }: Stores<'roster' | 'room'>,
+  nodes: readonly NodeId[],
+): string {
+  const removed = getRoomInfo(room)?.removed ?? [];
+  return nodes.map((id) => removed.find((tab) => tab.id === id)?.name ?? roster.nameOf(id)).join(', ');
 }
 
 /** Returns the action with which a student makes their own node Byzantine and reveals it to the class. */

@@ -37,15 +37,16 @@ export class ClassStage extends Stage {
     if (!this.#hasStarted) return;
     const unresponsive: NodeId[] = [];
     const reopened: NodeId[] = [];
-    const { voters } = this.status;
-    for (const tab of this.cluster.nodes.value.filter(({ id }) => voters.includes(id))) {
-      const { id } = tab;
+    for (const id of this.status.voters) {
+      // A voter that the teacher has removed has no tab.
+      const tab = this.cluster.nodes.value.find((each) => each.id === id);
       if (!this.#expected.has(id) && this.observe(id) !== undefined) this.#expected.set(id, 'up');
       const expected = this.#expected.get(id);
       if (expected === 'down' && this.isUp(id)) reopened.push(id);
       const hasReloaded = !this.#everCrashed.has(id) && this.hasRestarted(id);
-      if (expected === 'up' && (hasCrashed(tab) || hasReloaded)) this.#crashedUnexpectedly.add(id);
-      if ((expected ?? 'up') === 'up' && !isTabResponding(tab)) unresponsive.push(id);
+      if (expected === 'up' && (tab === undefined || hasCrashed(tab) || hasReloaded))
+        this.#crashedUnexpectedly.add(id);
+      if ((expected ?? 'up') === 'up' && (tab === undefined || !isTabResponding(tab))) unresponsive.push(id);
     }
     const disturbed = [...new Set([...this.#crashedUnexpectedly, ...unresponsive])];
     if (disturbed.join() !== this.disturbedNodes.peek().join()) this.disturbedNodes.value = disturbed;

@@ -7,6 +7,9 @@ import { isParticipant } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
 
+/** How long a new run waits for crashed non-voters to restart, in real ms. They can also join it later. */
+const nonVoterRestartMs = 1_000;
+
 /** Converts a callback-style call into a promise that rejects with the call's `QuorateError`. */
 export function promisify(call: (done: DoneCallback) => void): Promise<void> {
   return new Promise((resolve, reject) => {
@@ -49,8 +52,11 @@ export async function restartCrashedNodes(room: Room, isSelected: (node: NodeId)
 export async function restartCrashedNodesForNewRun(room: Room, voters: readonly NodeId[]): Promise<void> {
   await Promise.all([
     restartCrashedNodes(room, (node) => voters.includes(node)),
-    restartCrashedNodes(room, (node) => !voters.includes(node)).catch((error: unknown) =>
-      console.warn('A crashed non-voting node could not be restarted:', error),
-    ),
+    Promise.race([
+      restartCrashedNodes(room, (node) => !voters.includes(node)).catch((error: unknown) =>
+        console.warn('A crashed non-voting node could not be restarted:', error),
+      ),
+      new Promise<void>((resolve) => void room.page.scheduler.after(nonVoterRestartMs, resolve)),
+    ]),
   ]);
 }

@@ -6,7 +6,7 @@ const invented = [...'abcdefghij'].map((letter) => letter.repeat(26));
 
 test.each([
   ['pbft', [invented.slice(0, 4)]],
-  ['raft', [['constructor'], invented, [invented[0], invented[0]]]],
+  ['raft', [[], ['constructor'], invented, invented.slice(0, 3), [invented[0], invented[0]]]],
 ] as const)('a forged summary cannot give a %s run impossible voters', async (protocol, forgedLists) => {
   const sim = createSimulatedRoom(4, 1);
   const { quorate, room } = sim.host;
