@@ -336,10 +336,10 @@ export interface QuorateApi extends ClientApi, RunControlApi {
   /** Ends the room permanently, so that tabs cannot reopen it from their stored state. Host only. */
   endRoom(): Promise<void>;
   /**
-   * Disconnects every tab from the signaling server, to show that the cluster runs without it. Requires
-   * permission to control the cluster (`canControl`).
+   * Disconnects every tab from the signaling server, to show that the cluster runs without it. Host and
+   * co-hosts only.
    */
   stopSignaling(): Promise<void>;
-  /** Reconnects every tab to the signaling server. Requires `canControl`. */
+  /** Reconnects every tab to the signaling server. Host and co-hosts only. */
   resumeSignaling(): Promise<void>;
 }

@@ -45,7 +45,7 @@ export function createRenameAction(actor: SimulatedUser, what: string): UserActi
 
 export const stopSignalingAction: UserAction = {
   text: 'stop signaling',
-  needs: 'control',
+  needs: 'co-host',
   call: (quorate) => quorate.stopSignaling(),
 };
 
@@ -310,7 +310,7 @@ const weightedActions: readonly WeightedAction[] = [
   ],
   [1, createTransferLeadershipAction],
   [1, () => stopSignalingAction],
-  [2, () => ({ text: 'resume signaling', needs: 'control', call: (quorate) => quorate.resumeSignaling() })],
+  [2, () => ({ text: 'resume signaling', needs: 'co-host', call: (quorate) => quorate.resumeSignaling() })],
   [16, (actor) => clientRequestAction(actor, actor.tab.room.run?.protocol)],
   [2, (actor) => clientRequestAction(actor, pickRandom(actor.random, protocols))],
 ];

@@ -90,6 +90,15 @@ describe('applyDocumentChange', () => {
     for (const change of late) expect(codeOf(stopped, change), change.kind).toBe('not-running');
   });
 
+  test('evicts stopped runs that are padded with invented servers', () => {
+    const servers = Array.from({ length: 63 }, (_, n) => node(n).padEnd(64, 'x'));
+    const changes = [...'abcdefgh'].flatMap((id): DocumentChange[] => [
+      { kind: 'start', run: run(id), replaces: true },
+      { kind: 'addServers', run: id, servers },
+    ]);
+    expect(after(changes).document.runs.map(({ id }) => id)).toEqual([...'efgh']);
+  });
+
   test('enforces the limits on names, co-hosts and hidden words', () => {
     const many = (count: number, change: (n: number) => DocumentChange): DocumentChange[] =>
       Array.from({ length: count }, (_, n) => change(n));

@@ -3,6 +3,7 @@ import { maxFaults } from '@quorate/shared/faults';
 import { computeEncodedLength } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import { mapError, requireProtocol, validateVoters } from '../../api/validation.js';
 import { applyAdmissionChange } from './admission-changes.js';
 import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
@@ -28,6 +29,8 @@ import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
 const maxNewRunBytes = 4 * 1024;
+/** Maximum size to which a run can grow, without its options. The whole document must fit in one room broadcast. */
+const maxRunBytes = 24 * 1024;
 
 type Runs = RoomDocument['runs'];
 type ChangeOf<Kind extends DocumentChangeKind> = Extract<DocumentChange, { kind: Kind }>;
@@ -83,19 +86,19 @@ function computeChangedFields(
     case 'stop':
       return { runs: updateRun(document.runs, requireRun(document, change.run).id, { running: false }) };
     case 'addServers':
-      return { runs: addServers(document, change) };
+      return { runs: limitGrowth(document, addServers(document, change)) };
     case 'retireServers':
       return { runs: retireServers(document, change) };
     case 'pause':
       return { runs: pauseOrResume(document, change) };
     case 'breakpoints':
-      return { runs: changeBreakpoints(document, change) };
+      return { runs: limitGrowth(document, changeBreakpoints(document, change)) };
     case 'breakpointHit':
       return { runs: hitBreakpoint(document, change) };
     case 'speed':
       return { speed: change.speed, runs: setSpeed(document.runs, change.speed) };
     case 'faults':
-      return { runs: changeFaults(document, change) };
+      return { runs: limitGrowth(document, changeFaults(document, change)) };
     case 'reveal':
       return { runs: revealStrategies(document, change) };
     case 'endByzantine':
@@ -186,11 +189,26 @@ export function assertNothingRunning(document: RoomDocument): void {
 }
 
 function startRun(document: RoomDocument, { run, replaces }: ChangeOf<'start'>): Runs {
-  if (run.protocol !== 'custom' && computeEncodedLength(run) > maxNewRunBytes)
-    throw new QuorateError('too-large', 'The options of the run are too large.');
   const runs = replaces === true ? stopRuns(document.runs) : document.runs;
   assertNothingRunning({ ...document, runs });
-  return upsertRun(runs, run);
+  return upsertRun(runs, run.protocol === 'custom' ? run : parseNewRun(run));
+}
+
+/** Repeats the checks of `quorate.start`, which a modified tab can skip. Returns the run with parsed options. */
+function parseNewRun(run: RunEntry): RunEntry {
+  if (computeEncodedLength(run) > maxNewRunBytes)
+    throw new QuorateError('too-large', 'The options of the run are too large.');
+  const protocol = requireProtocol(run.protocol);
+  validateVoters(run.voters, { known: run.servers, present: [] }, protocol.voters.min, protocol.voters.max);
+  return { ...run, options: mapError('bad-options', Error, () => protocol.parseOptions(run.options)) };
+}
+
+/** Returns `after`. Throws a `too-large` error if the active run has grown beyond `maxRunBytes`. */
+function limitGrowth({ runs: before }: RoomDocument, after: Runs): Runs {
+  const measure = (runs: Runs): number =>
+    computeEncodedLength({ ...runs.findLast(({ running }) => running), options: null });
+  if (measure(after) <= Math.max(maxRunBytes, measure(before))) return after;
+  throw new QuorateError('too-large', 'The run is too large. Clear its faults and breakpoints.');
 }
 
 /** Discards a group's earlier answers to a poll that is being opened. */

@@ -259,8 +259,12 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       this.#own = [...this.#own, { number: countChangesBySigner(next.document, self), change }].slice(
         -maxOwnChanges,
       );
-      this.#adopt(version, true, true);
-      done(null);
+      // A subscriber that throws must not block later changes, such as a removal.
+      try {
+        this.#adopt(version, true, true);
+      } finally {
+        done(null);
+      }
     });
   }
 
@@ -292,14 +296,16 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       return checked();
     }
     this.verify(version, this.#options.verify, (isValid) => {
-      if (isValid) {
+      try {
+        if (!isValid) return this.refuse(from, 'forged', 'a room document with an invalid signature');
         incoming.newestReceived = version;
         // Another version may have been adopted meanwhile. Always broadcast the first one, because this tab's
         // hello messages did not include it.
         if (this.#version === null || this.compare(version, this.#version) > 0)
           this.#adopt(version, mustBroadcast || this.#version === null, false);
-      } else this.refuse(from, 'forged', 'a room document with an invalid signature');
-      checked();
+      } finally {
+        checked();
+      }
     });
   }
 

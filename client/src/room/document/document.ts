@@ -4,6 +4,7 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import {
   AdmissionRulesSchema,
+  computeEncodedLength,
   DisplayNameSchema,
   NodeIdSchema,
   RoomCodeSchema,
@@ -28,6 +29,8 @@ const maxServers = 64;
  * first.
  */
 export const maxRunsInDocument = 16;
+/** Maximum total size of the stopped runs. Every version of the document carries them to every tab. */
+const maxStoppedRunsBytes = 16 * 1024;
 
 export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minClusterSpeed), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
@@ -71,7 +74,7 @@ export const RunEntrySchema = v.object({
    */
   observers: v.optional(v.boolean(), false),
   /** The protocol's options, as returned by its `parseOptions` on the host. */
-  options: v.unknown(),
+  options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
   running: v.boolean(),
   speed: RunSpeedSchema,
   paused: v.boolean(),
@@ -253,19 +256,26 @@ export function isParticipant(document: RoomDocument | null, node: NodeId): bool
   return document?.group?.members.includes(node) ?? true;
 }
 
-/** Adds or replaces a run, evicting the oldest stopped runs beyond the limit. */
+/**
+ * Adds or replaces a run. Stopped runs lose their faults, breakpoints and source code, and the oldest are evicted
+ * beyond the limits.
+ */
 export function upsertRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
   const replaced = runs.some((run) => run.id === entry.id)
     ? runs.map((run) => (run.id === entry.id ? entry : run))
     : [...runs, entry];
-  while (replaced.length > maxRunsInDocument) {
-    const oldest = replaced.findIndex((run) => !run.running);
-    replaced.splice(oldest === -1 ? 0 : oldest, 1);
-  }
-  // Every version of the document goes to every tab, so it does not keep the faults or the source code of earlier runs.
-  return replaced.map((run) =>
-    run.running ? run : { ...run, faults: [], options: run.protocol === 'custom' ? {} : run.options },
+  const kept = replaced.map((run) =>
+    run.running
+      ? run
+      : { ...run, faults: [], breakpoints: [], options: run.protocol === 'custom' ? {} : run.options },
   );
+  const isStopped = ({ running }: RunEntry): boolean => !running;
+  while (
+    kept.length > maxRunsInDocument ||
+    computeEncodedLength(kept.filter(isStopped)) > maxStoppedRunsBytes
+  )
+    kept.splice(Math.max(0, kept.findIndex(isStopped)), 1);
+  return kept;
 }
 
 export function updateRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {

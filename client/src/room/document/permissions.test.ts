@@ -20,6 +20,7 @@ const kinds: readonly DocumentChangeKind[] = DocumentChangeSchema.options.map(
 );
 const hostOnly: readonly DocumentChangeKind[] = ['appoint', 'dismiss', 'end'];
 const notStudents: readonly DocumentChangeKind[] = [
+  'signalingEnabled',
   ...hostOnly,
   'openPoll',
   'advancePoll',

@@ -46,7 +46,7 @@ const requiredRole: { readonly [Kind in DocumentChangeKind]: RequiredRole } = {
   assign: 'co-host',
   pauseGroups: 'co-host',
   moveGroups: 'co-host',
-  signalingEnabled: 'control',
+  signalingEnabled: 'co-host',
   setStudentPermissions: 'co-host',
   setPresets: 'co-host',
   hideWord: 'co-host',

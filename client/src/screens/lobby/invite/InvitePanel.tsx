@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { usesRelay } from '../../../api/link-path.js';
 import { requireConnection } from '../../../stores/connection.js';
 import { useCommands, useConnection, useRoom } from '../../../stores/index.js';
-import { canManageRoom, getRoomInfo, isSpectator } from '../../../stores/room.js';
+import { canManageRoom, getRoomInfo } from '../../../stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
 import { useTransientText } from '../../../ui/hooks/useTransientText.js';
@@ -18,8 +18,7 @@ import './invite.css';
 export const toggleSignaling: Action = {
   label: ({ room }) => signalingText.value[getRoomInfo(room)?.signalingEnabled === false ? 'resume' : 'stop'],
   title: () => signalingText.value.title,
-  isAvailable: ({ room }) => room !== null && !isSpectator(room),
-  disabledReason: ({ commands }) => commands.hostOnlyReason(),
+  isAvailable: ({ room }) => canManageRoom(room),
   perform: controlRoom((api, { room }) =>
     getRoomInfo(room)?.signalingEnabled === false ? api.resumeSignaling() : api.stopSignaling(),
   ),

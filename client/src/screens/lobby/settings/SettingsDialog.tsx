@@ -101,7 +101,7 @@ export function NetworkDialog() {
             {text.check} ↗
           </a>
         )}
-        <ActionButton action={{ ...toggleSignaling, isAvailable: ({ cluster }) => canControl(cluster) }} />
+        <ActionButton action={toggleSignaling} />
       </div>
     </div>
   );
