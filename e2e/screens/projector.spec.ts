@@ -40,7 +40,11 @@ test('a projector on another machine follows the host’s panel, and survives ma
   const pane = page.locator('.projector .results-pane');
   const cost = { messages: 10, bytes: 1, writes: 5, delays: 2 };
   for (const [name, data, text] of [
-    ['costs', JSON.stringify([{ protocol: 'zab', nodes: 3, isViaFollower: false, cost }]), 'ZAB, 3 nodes'],
+    [
+      'costs',
+      JSON.stringify([{ protocol: 'zab', nodes: 3, roomCode: 'ABCDE', isViaFollower: false, cost }]),
+      'ZAB, 3 nodes',
+    ],
     ['events', null, 'became the leader'],
     ['costs', '[{"protocol":', 'Nothing measured yet.'],
     ['no-such-panel', null, 'Replicated log'],
