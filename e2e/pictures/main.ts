@@ -107,6 +107,13 @@ async function screenshotPartition(): Promise<void> {
   await page.close();
 }
 
+async function screenshotOverview(): Promise<void> {
+  const page = await open(laptop, 'light', 'groups=5');
+  await page.locator('.group-row.stuck').first().waitFor();
+  await save('group-overview', await page.screenshot());
+  await page.close();
+}
+
 async function screenshotPoll(
   name: string,
   size: typeof laptop,
@@ -145,6 +152,7 @@ try {
   } else {
     await recordElection();
     await screenshotPartition();
+    await screenshotOverview();
     await screenshotPoll('poll-projector', projector, 'dark', 'watch=1');
     await screenshotPoll('poll-phone', phone, 'light', 'host=0');
   }

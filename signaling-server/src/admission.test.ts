@@ -97,6 +97,16 @@ describe('an applicant', () => {
     expect(await jun.join(code)).toMatchObject({ members: { length: 4 } });
   });
 
+  it('reaches the teacher of a locked room although a script has used up its address’s applications', async () => {
+    const { code, kim, ada, jun } = await openClass({ maxApplications: 2 });
+    expect(await jun.apply(code)).toMatchObject(refusal('member-busy'));
+    await kim.changePolicy(rules({ locked: true, listed: [ada.nodeId] }));
+    expect(await jun.apply(code)).toMatchObject(refusal('room-locked'));
+    await expect.poll(() => kim.applicants.at(-1)?.nodeId).toBe(jun.nodeId);
+    await kim.changePolicy(rules({ locked: true, listed: [ada.nodeId, jun.nodeId] }));
+    expect(await jun.join(code)).toMatchObject(ok);
+  });
+
   it('is admitted by a co-host if the host does not respond', async () => {
     const { code, kim, ada, jun } = await openClass();
     await kim.changePolicy({ charter: kim.key.signCharter(code, 2, [ada.nodeId]) });

@@ -1,6 +1,5 @@
 import {
   type AckResponse,
-  type Applicant,
   type ApplyRequest,
   type ApplyResponse,
   comparePolicies,
@@ -63,8 +62,6 @@ export class RoomService {
   readonly attempts: JoinAttemptLimiter;
   readonly applications: ApplicationRouter;
   readonly #applicationLimiter: ApplicationLimiter;
-  /** Separate, so that those who wait cannot crowd out someone whom the teacher has admitted. */
-  readonly #waitingLimiter: ApplicationLimiter;
 
   constructor(
     private readonly rooms: RoomRegistry,
@@ -76,7 +73,6 @@ export class RoomService {
   ) {
     this.attempts = new JoinAttemptLimiter(limits);
     this.applications = new ApplicationRouter(rooms, cluster);
-    this.#waitingLimiter = new ApplicationLimiter(limits);
     this.#applicationLimiter = new ApplicationLimiter(limits);
   }
 
@@ -109,7 +105,8 @@ export class RoomService {
     if (room === undefined) return refuse('other-host');
     if (rival !== undefined) return refuse('ambiguous-code');
     const refusal = findAdmissionRefusal(room.policy, applicant.nodeId);
-    if (refusal === 'room-locked') await this.#announceWaiting(room, applicant, client);
+    if (refusal === 'room-locked' && (await this.#applicationLimiter.announce(room.policy, client.socket.id)))
+      this.applications.announce(room, applicant);
     if (refusal !== null) return refuse(refusal);
     if (applicant.nodeId === room.host) return { ok: true, ticket: null, policy: room.policy };
     if (!this.#hasPlaceFor(room, applicant.nodeId)) return refuse('room-full');
@@ -119,12 +116,6 @@ export class RoomService {
     return typeof decision === 'string'
       ? refuse(decision)
       : { ok: true, ticket: decision, policy: room.policy };
-  }
-
-  /** Shows the teachers who is waiting outside their locked room. */
-  async #announceWaiting(room: Room, applicant: Applicant, { address }: ConnectedClient): Promise<void> {
-    if (await this.#waitingLimiter.admit(room.policy, applicant.nodeId, address))
-      this.applications.announce(room, applicant);
   }
 
   async join(client: ConnectedClient, { ticket, policy, proof }: JoinRequest): Promise<RoomResponse> {

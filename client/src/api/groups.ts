@@ -89,7 +89,7 @@ export type GroupReport = {
   readonly members: readonly { readonly id: string; readonly availability: NodeAvailability }[];
   readonly run: GroupRunReport | null;
   readonly lab: LabProgress | null;
-  readonly lesson: Pick<LessonProgress, 'status' | 'scenes' | 'isSimulated' | 'group'> | null;
+  readonly lesson: Pick<LessonProgress, 'status' | 'scenes' | 'isSimulated' | 'group' | 'awaited'> | null;
   /** The `question` of the poll that the members are answering, or null. */
   readonly openQuestion: string | null;
   readonly answers: readonly GroupAnswer[];

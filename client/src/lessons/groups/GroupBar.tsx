@@ -5,7 +5,7 @@ import { useStores } from '../../stores/index.js';
 import { canManageRoom, getGroups, getHostName, getRoomLesson, isStudyGroup } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { PauseIcon } from '../../ui/icons.js';
-import { endActivity, restartCluster, showOverview, toggleAllPaused } from './actions.js';
+import { confirmEnd, restartCluster, showOverview, toggleAllPaused } from './actions.js';
 import { hasFinished } from './activity.js';
 import { formatMemberNames } from './names.js';
 import { useGroupStatus } from './overview/useGroupStatus.js';
@@ -49,7 +49,7 @@ export function GroupBar({ group, assignment }: Props) {
       )}
       {offersNext && (
         <div class="group-bar next-activity">
-          <ActionButton action={{ ...endActivity, label: () => text.chooseNext, kind: () => 'main' }} />
+          <ActionButton action={{ ...confirmEnd, label: () => text.chooseNext, kind: () => 'main' }} />
         </div>
       )}
     </>

@@ -41,6 +41,7 @@ export class GroupReportBuilder {
         scenes: lesson.scenes,
         isSimulated: lesson.isSimulated === true,
         ...(lesson.group && { group: lesson.group }),
+        ...(lesson.awaited && { awaited: lesson.awaited }),
       },
       openQuestion: poll?.phase === 'open' || poll?.phase === 'discuss' ? getPollQuestion(poll) : null,
       answers: group.answers,

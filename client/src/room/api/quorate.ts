@@ -142,11 +142,12 @@ export class Quorate implements QuorateApi {
     };
   }
 
-  /** True if this tab is a student's and takes part in a lesson or a lab. */
+  /** True if this tab takes part in a lesson or a lab as a student or as a group's member. */
   get isGuided(): boolean {
     const { room } = this.#preconditions;
-    if (!room?.document || room.isSigner) return false;
+    if (!room?.document) return false;
     const { lesson, group, groupWork } = room.document;
+    if (room.isSigner && !group?.members.includes(room.self)) return false;
     return group === undefined ? lesson !== null : groupWork?.assignment?.activity.kind !== 'protocol';
   }
 

@@ -32,7 +32,7 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
     }),
   ),
   lab: v.nullable(LabProgressSchema),
-  lesson: v.nullable(v.pick(LessonProgressSchema, ['status', 'scenes', 'isSimulated', 'group'])),
+  lesson: v.nullable(v.pick(LessonProgressSchema, ['status', 'scenes', 'isSimulated', 'group', 'awaited'])),
   openQuestion: v.nullable(GroupAnswersSchema.item.entries.question),
   answers: GroupAnswersSchema,
   durationsMs: v.object({
