@@ -108,7 +108,8 @@ async function screenshotPartition(): Promise<void> {
 }
 
 async function screenshotOverview(): Promise<void> {
-  const page = await open(laptop, 'light', 'groups=5');
+  const page = await browser.newPage({ viewport: laptop, colorScheme: 'light' });
+  await openSimulatedRoom(server, page, 'groups=5');
   await page.locator('.group-row.stuck').first().waitFor();
   await save('group-overview', await page.screenshot());
   await page.close();

@@ -98,7 +98,7 @@ describe('an applicant', () => {
   });
 
   it('reaches the teacher of a locked room although a script has used up its address’s applications', async () => {
-    const { code, kim, ada, jun } = await openClass({ maxApplications: 2 });
+    const { code, kim, ada, jun } = await openClass({ limits: { maxApplications: 2 } });
     expect(await jun.apply(code)).toMatchObject(refusal('member-busy'));
     await kim.changePolicy(rules({ locked: true, listed: [ada.nodeId] }));
     expect(await jun.apply(code)).toMatchObject(refusal('room-locked'));

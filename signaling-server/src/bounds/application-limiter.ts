@@ -29,7 +29,9 @@ export class ApplicationLimiter {
 
   /** Resolves to whether the teachers may be shown a waiting applicant. It may share its address with a script. */
   async announce({ host }: RoomPolicy, connection: string): Promise<boolean> {
-    return !((await this.#perApplicant.consume(connection, 1)) || (await this.#perRoom.consume(`${host} waiting`, 1)));
+    return !(
+      (await this.#perApplicant.consume(connection, 1)) || (await this.#perRoom.consume(`${host} waiting`, 1))
+    );
   }
 
   /** Resolves to whether an application may be forwarded. */

@@ -257,6 +257,13 @@ test('a group in a lesson is highlighted within ten seconds if members leave una
   expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* Kim and Lea closed their tabs$/);
 });
 
+test('a group is highlighted as soon as its lesson names an awaited node', async () => {
+  const id = 'leader-election';
+  const { sim, readAfter, ada, lea } = await startGroup({ kind: 'lesson', id });
+  await sim.waitFor(ada.quorate.setLesson({ id, status: 'running', scenes: [], awaited: [lea.id] }));
+  expect(readAfter(2_000)).toBe('stuck: Step delayed | Still waiting for Lea.');
+});
+
 describe('a Byzantine fault', () => {
   test('is reported without a name until the equivocating node is revealed', async () => {
     const { sim, readAfter, ada, jun } = await startGroup(undefined, 1);

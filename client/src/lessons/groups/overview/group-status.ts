@@ -12,6 +12,7 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { parseTerms } from '../../glossary/terms.js';
 import { findOutcome, findStep, getRound, initialProgress, listAwaitedMembers } from '../../labs/progress.js';
 import { markUpFacts } from '../../player/step-text.js';
+import { waitText } from '../../stage/text.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { groupStatusText } from './text.js';
 
@@ -31,6 +32,8 @@ const limitsMs = {
   contact: 8_000,
   /** Long enough for an election or a commit at `defaultSpeed`. */
   stall: 7_000,
+  /** Long enough for the view change that a lab brings about. */
+  labStall: 15_000,
   /** For a condition that a lab or a lesson brings about on purpose. */
   intended: 90_000,
   /** For a prediction that the others wait for, or for retrying a lost round. */
@@ -128,7 +131,9 @@ function findStall(context: Context): GroupStatus | null {
   const text = groupStatusText.value;
   const isFree = activity.kind === 'protocol';
   const needsQuorum = !isOutageIntended(context);
-  const stallMs = isFree ? limitsMs.stall * Math.max(1, defaultSpeed / run.speed) : limitsMs.intended;
+  const guidedMs =
+    activity.kind === 'lab' && needsQuorum && !run.hasFaults ? limitsMs.labStall : limitsMs.intended;
+  const stallMs = isFree ? limitsMs.stall * Math.max(1, defaultSpeed / run.speed) : guidedMs;
   const isAllUp = report.members.every(({ availability }) => availability === 'up');
   const cause = run.hasFaults ? text.faults : isAllUp ? text.allUp : '';
   const check = (sinceMs: number | null, limitMs: number, describe: (ms: number) => string) =>
@@ -210,6 +215,9 @@ function findInactivity(context: Context): GroupStatus | null {
   const text = groupStatusText.value;
   const idleMs = report.durationsMs.noProgress + ageMs;
   const progress = describeProgress(context);
+  const overdue = report.lesson?.status === 'running' ? report.lesson.awaited : undefined;
+  if (overdue !== undefined)
+    return stuck(text.delayed, waitText.value.overdue(overdue.map(nameOf).join(', ')));
   if (idleMs >= limitsMs.absence) {
     if (report.lesson?.status === 'interrupted') return stuck(text.interrupted(idleMs), progress.headline);
     if (activity.kind === 'protocol' && report.run === null)
