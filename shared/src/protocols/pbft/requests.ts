@@ -13,7 +13,7 @@ import { getPrimaryForView } from './replica-group.js';
 import type { CachedReply, PbftState, PendingRequest } from './state.js';
 import { isPrimary, isReplica, type PbftStepContext, sendToClient, sendToReplica } from './step.js';
 
-/** Maximum total size of cached replies. The least recently active client is evicted first. */
+/** Maximum total size of cached replies, not counting the latest. */
 const maxCachedReplyBytes = 8 * 1024 * 1024;
 /** Maximum number of pending requests that a backup forwards to a new primary at once. */
 const maxForwardedRequests = 64;
@@ -165,14 +165,20 @@ function cacheReply(state: PbftState, client: NodeId, number: number, results: r
   // Reinsert the key, so that the least recently active client comes first.
   delete state.replies[client];
   state.replies[client] = { number, results, bytes, orderedAgainIn };
-  const clients = Object.keys(state.replies);
-  let tooMany = clients.length - maxTrackedClients;
-  for (const oldest of clients) {
-    if ((tooMany <= 0 && state.replyBytes <= maxCachedReplyBytes) || oldest === client) return;
-    state.replyBytes -= state.replies[oldest]?.bytes ?? 0;
-    delete state.replies[oldest];
-    tooMany -= 1;
+  const [oldest, ...others] = Object.keys(state.replies);
+  if (oldest !== undefined && others.length >= maxTrackedClients) evictReply(state, oldest);
+  // The largest reply is evicted first, so that a client with large results cannot displace smaller ones.
+  while (state.replyBytes - bytes > maxCachedReplyBytes) {
+    const [largest] = Object.entries(state.replies)
+      .filter(([other]) => other !== client)
+      .reduce((a, b) => (b[1].bytes > a[1].bytes ? b : a));
+    evictReply(state, largest);
   }
+}
+
+function evictReply(state: PbftState, client: NodeId): void {
+  state.replyBytes -= state.replies[client]?.bytes ?? 0;
+  delete state.replies[client];
 }
 
 /**

@@ -272,7 +272,7 @@ describe('a replica that replies to clients', () => {
     expect(sizes).toEqual([[10, 20], [30]]);
   });
 
-  it('evicts the least recently active clients when the reply cache exceeds its byte limit', () => {
+  it('evicts the largest earlier reply when the reply cache exceeds its byte limit', () => {
     const replica = new SingleReplica();
     const megabyte = 1024 * 1024;
     const cachedClients = (): readonly string[] => Object.keys(replica.state.replies);
@@ -286,12 +286,23 @@ describe('a replica that replies to clients', () => {
       replica.execute(size * megabyte);
     }
     expect([cachedClients(), replica.state.replyBytes]).toEqual([['b', 'a', 'c'], 8 * megabyte]);
-    replica.ask('d', 1);
-    replica.execute(1);
-    expect([cachedClients(), replica.state.replyBytes]).toEqual([['a', 'c', 'd'], 6 * megabyte + 1]);
-    replica.ask('e', 1);
-    replica.execute(9 * megabyte);
-    expect([cachedClients(), replica.state.replyBytes]).toEqual([['e'], 9 * megabyte]);
+    for (const client of ['d', 'e']) {
+      replica.ask(client, 1);
+      replica.execute(1);
+    }
+    expect([cachedClients(), replica.state.replyBytes]).toEqual([['b', 'a', 'd', 'e'], 4 * megabyte + 2]);
+  });
+
+  it('keeps the other clients’ cached replies when one client’s reply fills the cache', () => {
+    const replica = new SingleReplica();
+    replica.ask('ada', 1);
+    replica.execute(100);
+    replica.ask('eve', 1);
+    replica.execute(9 * 1024 * 1024);
+    expect(Object.keys(replica.state.replies)).toEqual(['ada', 'eve']);
+    replica.ask('jun', 1);
+    replica.execute(100);
+    expect(Object.keys(replica.state.replies)).toEqual(['ada', 'jun']);
   });
 
   it('evicts the least recently active client when the reply cache exceeds its client limit', () => {
