@@ -12,6 +12,7 @@ import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
 import { encodeBroadcastStatement, type SignedBroadcast } from '../tabs/signed-broadcast.js';
 import { measureBroadcast } from './broadcast-codec.js';
 import { ControlMessageError } from './messages.js';
+import type { RoomQuotas } from './room-quotas.js';
 
 /**
  * Rate limits on the broadcasts of one student that this tab verifies for one neighbour. They are far below the
@@ -25,6 +26,7 @@ export type BroadcastVerifierDependencies = {
   readonly scheduler: Pick<Scheduler, 'now'>;
   readonly roster: Pick<Roster, 'get' | 'getSigned'>;
   readonly document: Pick<RoomDocuments, 'version'>;
+  readonly quotas: RoomQuotas;
   /** Called when a message that a neighbour sent or relayed is dropped. */
   readonly onInvalid: (from: NodeId, error: unknown) => void;
 };
@@ -85,8 +87,11 @@ export class BroadcastVerifier {
   }
 
   #isWithinLimits(from: NodeId, { origin, body }: SignedBroadcast): boolean {
-    const { document, scheduler } = this.#context;
+    const { document, scheduler, quotas } = this.#context;
     if (getRoomRole(document.version, origin) !== 'student') return true;
-    return this.#budgets.tryConsume(`${from} ${origin}`, scheduler.now(), measureBroadcast(body));
+    if (this.#budgets.tryConsume(`${from} ${origin}`, scheduler.now(), measureBroadcast(body))) return true;
+    // The signature has not been verified yet, so only the link can identify the origin.
+    if (from === origin) quotas.exceeded.emit({ member: origin, quota: 'messages', isCertain: false });
+    return false;
   }
 }

@@ -17,7 +17,6 @@ import {
   readRejectionNotice,
 } from './messages.js';
 import { RoomBroadcaster } from './room-broadcaster.js';
-import type { RoomQuotas } from './room-quotas.js';
 
 /**
  * The first byte of a frame that carries trace events. It distinguishes them from snapshots, which use the
@@ -33,7 +32,6 @@ const overQuota = {
 
 export type ControlPlaneDependencies = GossipOverlayRoomServices &
   Omit<BroadcastVerifierDependencies, 'onInvalid'> & {
-    readonly quotas: RoomQuotas;
     readonly mesh: Pick<Mesh, 'send' | 'on'>;
     readonly document: Pick<RoomDocuments, 'isRemoved'>;
   };

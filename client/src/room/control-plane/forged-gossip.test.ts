@@ -56,6 +56,8 @@ test('a tab without a link to the host receives its real projector settings and 
   expect([ada.room.info().projectorOverlay, seenBy(ada, host)?.nodeState]).toEqual([null, 'idle']);
   host.room.projector.setProjectorOverlay('evidence');
   sim.advanceUntil(() => ada.room.info().projectorOverlay === 'evidence', 3_000);
+  const projector = sim.openWatcher();
+  sim.advanceUntil(() => projector.room.info().projectorOverlay === 'evidence', 5_000);
 });
 
 test('a relay cannot suppress a broadcast by using its id first', () => {
@@ -107,6 +109,29 @@ test.each([
   host.room.flash(1);
   sim.advanceUntil(() => flashes.includes(1), 5_000);
   expect(listBlamed().filter((id) => id !== eve.id)).toEqual([]);
+});
+
+test.each(['its own', 'a classmate’s'])(
+  'a flood of gossip under %s id is reported only if its origin sent it',
+  (kind) => {
+    const { sim, host, ada, eve, relay } = openLargeRoom();
+    const node = kind === 'its own' ? eve.id : ada.id;
+    for (let sequence = 1; sequence <= 100; sequence++) {
+      relay.gossip(relay.sign(node, { type: 'flash', node, serial: 666 }, { sequence }));
+      sim.advance(20);
+    }
+    sim.advance(3_000);
+    expect(host.quorate.room().quotaReports).toMatchObject(
+      node === eve.id ? [{ member: eve.id, quota: 'messages' }] : [],
+    );
+  },
+);
+
+test('a tab receives a linked tab’s broadcast once, although it also arrives by gossip', () => {
+  const { sim, eve, flashes } = openLargeRoom();
+  eve.room.flash(1);
+  sim.advance(3_000);
+  expect(flashes).toEqual([1]);
 });
 
 test('a tab that signs its own record wrongly does not get the neighbours that store it blamed', () => {
