@@ -21,6 +21,8 @@ export type NodeInfo = {
   readonly name: string;
   /** The name without the numeric suffix. Present only if a suffix was added. */
   readonly chosenName?: string;
+  /** Present if the tab is an additional node that a participant has opened on the same device. */
+  readonly extra?: true;
   readonly self: boolean;
   /** Whether this tab is the room's host. It and `coHost` are absent if the cluster is not a room. */
   readonly host?: boolean;

@@ -295,6 +295,7 @@ export class TabPresenceTracker {
       host: role === 'host',
       coHost: role === 'co-host',
       watching: ticket.watch,
+      ...(record.extra && { extra: true }),
       link: isSelf ? 'self' : (state ?? (reachability.isPresent(id) ? 'indirect' : 'closed')),
       presence: reachability.isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
       nodeState: this.#nodeStateOf(record),

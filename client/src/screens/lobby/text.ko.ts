@@ -37,6 +37,8 @@ export const lobby: typeof lobbyText.value = {
   reachable: (there, all) => `${all}개 중 ${there}개 연결됨`,
   unreached: (names) =>
     `${names.join(', ')}: 여기서 연결할 수 없습니다. 이 와이파이가 기기 간 통신을 막는 것 같습니다. 휴대폰 핫스팟을 쓰거나 서버를 --relay off 없이 시작하세요.`,
+  someUnreached: (names) =>
+    `${names.join(', ')}: 연결할 수 없습니다. 다른 탭은 연결되어 있으니 새로고침을 요청하세요.`,
   meshLegend: ['채움: 투표 노드', '테두리: 비투표 노드', '점선: 연결 중', '긴 점선: 서버 경유'],
   tabs: (n) => `탭 ${n}개`,
   counts: (vote, watch, closed) =>

@@ -27,6 +27,8 @@ export const lobbyText = defineText('lobby', {
   reachable: (there: number, all: number) => `${there} of ${all} reachable`,
   unreached: (names: readonly string[]) =>
     `Can’t reach ${names.join(', ')}: this Wi-Fi may isolate devices. Use a phone’s hotspot, or start the server without --relay off.`,
+  someUnreached: (names: readonly string[]) =>
+    `Can’t reach ${names.join(', ')}, although other tabs are connected. Ask them to reload.`,
   meshLegend: ['filled: voter', 'outlined: non-voter', 'dotted: connecting', 'dashed: relayed'],
   tabs: (n: number) => formatCount(n, 'tab'),
   counts: (vote: number, watch: number, closed: number) =>

@@ -16,6 +16,7 @@ import { openTabs } from '../open-tabs.js';
 import { getLobbyProtocol, getLobbyText } from '../protocol-choice.js';
 import { linkText, lobbyText, roomControlText } from '../text.js';
 import { getVoterChoice } from '../voter-choice.js';
+import { describeUnreachable } from './describe-unreachable.js';
 import { NodeTile } from './NodeTile.js';
 import { ParticipantDetails, VoterCheckbox } from './ParticipantDetails.js';
 import './participants.css';
@@ -103,11 +104,11 @@ function NextStepHint() {
 }
 
 export function UnreachableNotice() {
-  const names = getRoomInfo(useRoom())?.unreachable ?? [];
-  if (names.length === 0) return null;
+  const info = getRoomInfo(useRoom());
+  if (info === null || info.unreachable.length === 0) return null;
   return (
     <p class="error" role="status">
-      {lobbyText.value.unreached(names)}
+      {describeUnreachable(info)}
     </p>
   );
 }

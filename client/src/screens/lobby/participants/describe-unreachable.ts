@@ -1,0 +1,14 @@
+import { isWorkingLinkState } from '../../../api/link-path.js';
+import type { RoomInfo } from '../../../api/types.js';
+import { lobbyText } from '../text.js';
+
+/**
+ * Returns the advice about members to which no link could be made. Any member can make its own links fail, so the
+ * network is suspected only if no other device is linked. Extra tabs and projector pages may be on this device.
+ */
+export function describeUnreachable({ unreachable, tabs }: RoomInfo): string {
+  const reachesOthers = tabs.some(
+    ({ link, extra, watching }) => isWorkingLinkState(link) && !extra && !watching,
+  );
+  return lobbyText.value[reachesOthers ? 'someUnreached' : 'unreached'](unreachable);
+}
