@@ -1,8 +1,9 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes } from '@noble/hashes/utils.js';
 import { CounterSchema, compareIds, type NodeId } from '@quorate/shared/core';
-import { encodeValue } from '@quorate/shared/wire';
+import { encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { maxGroupMembers } from '../../api/seating.js';
 import type { GroupAssignment, LabProgress } from '../../api/types.js';
 import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
@@ -18,6 +19,9 @@ export const GroupKeySchema = v.object({
 });
 export type GroupKey = v.InferOutput<typeof GroupKeySchema>;
 
+/** It exceeds a full group and its host, so a truncated list of authors always names an outsider. */
+export const maxAuthors = maxGroupMembers + 2;
+
 /**
  * A group document has the fields of the room document that describe an activity, and takes their place for the
  * group's members. Any member can sign it, so the group needs neither the host nor a particular member.
@@ -27,6 +31,8 @@ const GroupDocumentSchema = v.object({
   ...GroupKeySchema.entries,
   /** The number of changes to `lab` or `lesson`. */
   progress: CounterSchema,
+  /** The tabs that signed earlier versions or requested changes. A signer that omits itself is added by the next one. */
+  authors: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAuthors)), []),
   lab: v.nullable(LabProgressSchema),
   answers: GroupAnswersSchema,
 });
@@ -61,7 +67,7 @@ export function createGroupVersion(
   key: GroupKey,
   inherited?: Partial<GroupDocument>,
 ): GroupDocumentVersion {
-  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [] };
+  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [], authors: [] };
   return {
     signed: null,
     signer: host,
@@ -88,7 +94,7 @@ export function verifyGroupSignature(
 /** Signs the group's part of a combined document. Calls `done` with null if signing fails. */
 export function signGroupDocument(
   signer: Signer,
-  header: GroupKey & Pick<GroupDocument, 'progress'>,
+  header: GroupKey & Pick<GroupDocument, 'progress' | 'authors'>,
   { host, version, changes, speed, runs, poll, lesson, group }: RoomDocument,
   done: (signed: SignedGroupDocument | null) => void,
 ): void {

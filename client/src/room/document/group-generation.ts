@@ -4,7 +4,7 @@ import { initialProgress } from '../../api/labs.js';
 import { findGroupOf } from '../../api/seating.js';
 import type { GroupAssignment, GroupWork } from '../../api/types.js';
 import type { RoomDocument } from './document.js';
-import type { GroupDocument } from './group-document.js';
+import type { GroupDocument, GroupDocumentVersion } from './group-document.js';
 
 /* A member can sign anything into its group's document, so its removal starts a new generation of that document. */
 
@@ -34,11 +34,15 @@ export function startGenerations(work: GroupWork, removed: readonly NodeId[]): G
   return { ...work, assignment: { ...assignment, generations: [...kept, ...started] } };
 }
 
-/** Returns what a generation takes from an earlier one: the round or step, the verdicts and the members' answers. */
+/**
+ * Returns what a generation takes from an earlier one. That is the whole activity if no former member has taken part
+ * in it, and otherwise the round or step, the verdicts and the members' answers.
+ */
 export function inheritProgress(
   { host, groupWork }: RoomDocument,
-  { number, version, lab, lesson, answers }: GroupDocument,
+  { document: { generation: _, ...earlier }, signer }: GroupDocumentVersion,
 ): Partial<GroupDocument> {
+  const { number, version, lab, lesson, answers, runs } = earlier;
   const { activity, move } = groupWork?.assignment ?? {};
   const members = groupWork?.groups.find((group) => group.number === number)?.members ?? [];
   const advance = (counter: number): number => Math.min(counter, maxInheritedCounter) + 1;
@@ -52,6 +56,11 @@ export function inheritProgress(
       (answer) => members.includes(answer.node) && computeEncodedLength(answer) <= maxInheritedAnswerBytes,
     ),
   };
+  const authors = [...earlier.authors, signer];
+  const involved = [...authors, ...(lab?.players ?? []), ...(runs.at(-1)?.servers ?? [])];
+  // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.
+  if (involved.every((node) => node === host || members.includes(node)))
+    return { ...earlier, ...common, authors, progress: lab?.round ?? lesson?.group?.step ?? 0 };
   if (activity?.kind === 'lesson' && lesson?.group !== undefined) {
     const { step } = lesson.group;
     const group = { ...inheritCounters(lesson.group), step };

@@ -1,5 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { DoneCallback } from '../tools/done.js';
 import type { AppliedChange } from './apply-change.js';
+import type { DocumentChange } from './changes.js';
 import { DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
 import {
   combineDocuments,
@@ -9,6 +11,7 @@ import {
   type GroupDocumentVersion,
   type GroupKey,
   isSameGroup,
+  maxAuthors,
   type SignedGroupDocument,
   signGroupDocument,
   verifyGroupSignature,
@@ -28,6 +31,8 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   protected override readonly maxBytes = maxGroupDocumentBytes;
   readonly #stored: SignedGroupDocument | null;
   readonly #dateMs: () => number;
+  /** The tabs on whose behalf this tab has made changes, which it may have to reapply. */
+  readonly #requesters = new Set<NodeId>();
 
   /** `stored` comes from this tab's disk or its previous replica. It is ignored if it belongs to another group. */
   constructor(
@@ -38,10 +43,10 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   ) {
     const version = stored && decodeOrWarn(stored);
     const isOwn = version?.document.assignment === key.assignment && version.document.number === key.number;
-    const own = isOwn ? version.document : undefined;
+    const own = isOwn ? version : undefined;
     super(
       options,
-      own?.generation === key.generation
+      own?.document.generation === key.generation
         ? version
         : createGroupVersion(room.document, key, own && inheritProgress(room.document, own)),
     );
@@ -55,6 +60,11 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   /** The newest signed version, which may belong to an earlier generation. */
   get lastSigned(): SignedGroupDocument | null {
     return this.version?.signed ?? this.#stored;
+  }
+
+  override change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
+    if (isController(this.version && this.combine(this.version), by)) this.#requesters.add(by);
+    super.change(change, by, done);
   }
 
   override combine({ document }: GroupDocumentVersion): RoomDocumentVersion {
@@ -79,12 +89,13 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
 
   protected override sign(
     signer: Signer,
-    { document: before }: GroupDocumentVersion,
+    { document: before, signer: previous }: GroupDocumentVersion,
     { document }: AppliedChange,
     done: (version: GroupDocumentVersion | null) => void,
   ): void {
     const hasProgressed = document.lesson !== before.lesson || document.group?.lab !== before.lab;
-    const header = { ...this.key, progress: before.progress + Number(hasProgressed) };
+    const authors = [...new Set([...before.authors, previous, ...this.#requesters])].slice(-maxAuthors);
+    const header = { ...this.key, authors, progress: before.progress + Number(hasProgressed) };
     signGroupDocument(signer, header, document, (signed) => done(signed && decodeOrWarn(signed)));
   }
 }

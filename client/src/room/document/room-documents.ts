@@ -62,7 +62,8 @@ export class RoomDocuments {
   /** The runs that have ended for good, although `version` may not list them. */
   get replacedRuns(): readonly RunId[] {
     const ofRoom = this.group?.room.document.runs ?? [];
-    return [...ofRoom, ...this.#previousGroupRuns].map(({ id }) => id);
+    const inherited = this.group?.version?.document.runs.at(-1)?.id;
+    return [...ofRoom, ...this.#previousGroupRuns.filter(({ id }) => id !== inherited)].map(({ id }) => id);
   }
 
   /** True if every tab passes each room version on to its own links, because gossip does not cross between groups. */

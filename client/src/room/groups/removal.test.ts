@@ -2,12 +2,14 @@ import { assert, maxCounter } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { startRoomLab } from '../../../testing/labs/room-lab.js';
 import { LessonGroup } from '../../../testing/lessons/group-lesson.js';
+import { createSigner } from '../../../testing/room/fixtures.js';
 import { lunch, repeat } from '../../../testing/simulated-room/floods.js';
 import { raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import type { LabProgress } from '../../api/types.js';
 import { initialProgress } from '../../lessons/labs/progress.js';
+import { changeRoomDocument } from '../api/async-commands.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
 import type { RoomDocument } from '../document/document.js';
 import { requireGroup } from '../document/group-changes.js';
@@ -22,6 +24,20 @@ async function startGroup(activity = raftActivity) {
   return { sim, teacher: sim.host.quorate, eve: sim.tab(1), ada: sim.tab(2), jun: sim.tab(3) };
 }
 
+async function startLab() {
+  const sim = createSimulatedRoom(5, 1, { isFast: true });
+  await sim.waitFor(sim.host.quorate.groups.split(4));
+  const [players] = await startRoomLab(sim, lab.id);
+  assert(players !== undefined, 'there is no group');
+  const driver = players.driverOf(sim.tab(2).id);
+  const play = async (): Promise<void> => {
+    await sim.waitFor(players.until(() => driver.progress.round === 1));
+    await sim.waitFor(driver.start());
+    await sim.waitFor(players.until(() => driver.progress.phase === 'play'));
+  };
+  return { sim, driver, play };
+}
+
 function getKey({ room }: VirtualTab) {
   return { assignment: room.document?.groupWork?.assignment?.serial ?? 0, number: 1, generation: 0 };
 }
@@ -30,7 +46,7 @@ function getKey({ room }: VirtualTab) {
 function forge(eve: VirtualTab, change: (document: RoomDocument) => Partial<RoomDocument>): void {
   const [{ document, page }, key] = [eve.room, getKey(eve)];
   assert(document !== null, 'the tab has no document');
-  const header = { ...key, progress: Math.floor(page.scheduler.dateMs()) };
+  const header = { ...key, authors: [], progress: Math.floor(page.scheduler.dateMs()) };
   signGroupDocument(eve.signer, header, { ...document, ...change(document) }, (signed) => {
     const message = { type: 'group', key, purpose: 'version', digest: 0, canReport: true } as const;
     for (const member of requireGroup(document).members.slice(1))
@@ -58,18 +74,12 @@ describe('after the removal of a member', () => {
     ['used up its attempts', { attempt: maxCounter }],
     ['finished it in a round that does not exist', { round: 8, phase: 'finished' }],
   ] as const)('who has %s, the lab can be played', async (_, fields) => {
-    const sim = createSimulatedRoom(5, 1, { isFast: true });
-    await sim.waitFor(sim.host.quorate.groups.split(4));
-    const [players] = await startRoomLab(sim, lab.id);
-    assert(players !== undefined, 'there is no group');
+    const { sim, play } = await startLab();
     forgeLab(sim.tab(1), fields);
     sim.advance(500);
     expect(sim.tab(2).quorate.room().group?.lab).toMatchObject(fields);
     await expel(sim, sim.tab(1));
-    const driver = players.driverOf(sim.tab(2).id);
-    await sim.waitFor(players.until(() => driver.progress.round === 1));
-    await sim.waitFor(driver.start());
-    await sim.waitFor(players.until(() => driver.progress.phase === 'play'));
+    await play();
   });
 
   test('who has used up its revisions and moves, the lesson continues and follows the teacher', async () => {
@@ -97,6 +107,59 @@ describe('after the removal of a member', () => {
       expect(ada.quorate.room().lesson).toBeNull();
       expect(ada.room.run?.voters).toEqual(sim.tabs.slice(2).map(({ id }) => id));
       expect(await sim.waitFor(ada.quorate.submit(lunch))).toMatchObject({ ok: true });
+    },
+  );
+
+  test('who has forged a finished lab, a round can be played again', async () => {
+    const { sim, driver, play } = await startLab();
+    forgeLab(sim.tab(1), { round: 5, phase: 'finished', verdicts: Array(5).fill('survived') });
+    await expel(sim, sim.tab(1));
+    await sim.waitFor(driver.open(1));
+    await play();
+  });
+
+  test('who has taken no part, the round continues', async () => {
+    const { sim, driver, play } = await startLab();
+    const [ada, absent] = [sim.tab(2), sim.tab(4)];
+    absent.close();
+    sim.advance(15_000);
+    await play();
+    const { run, attemptId } = driver.progress;
+    await sim.waitFor(sim.host.quorate.members.remove(absent.id));
+    await sim.advanceWithPromises(8_000);
+    expect(driver.progress).toMatchObject({ phase: 'play', run, attemptId });
+    expect(await sim.waitFor(ada.quorate.submit(lunch))).toMatchObject({ ok: true });
+  });
+
+  test('who arrived during a step, the lesson continues', async () => {
+    const group = await LessonGroup.start('leader-election', 4);
+    const { sim } = group;
+    await group.untilStep(1);
+    const { node } = createSigner();
+    await sim.waitFor(changeRoomDocument(sim.host.room, { kind: 'seat', seats: [{ node, group: 1 }] }));
+    await sim.waitFor(changeRoomDocument(sim.host.room, { kind: 'remove', nodes: [node], holders: [] }));
+    await group.sleep(8_000);
+    await group.untilStep(1);
+    await sim.waitFor(sim.host.quorate.groups.moveTo(2));
+    await group.untilStep(2);
+  });
+
+  test.each(['signed', 'requested'])(
+    'who has %s a change and left, the round restarts although others have signed since',
+    async (way) => {
+      const { sim, eve, ada, jun } = await startGroup(lab);
+      const forged = { ...initialProgress, revision: 1, attempt: maxCounter };
+      const command = { type: 'change', change: { kind: 'setLab', lab: forged } } as const;
+      if (way === 'signed') forgeLab(eve, forged);
+      else eve.mesh.send(ada.id, 'control', encodeControlMessage({ type: 'command', id: 1, command }));
+      for (const { quorate } of [ada, jun]) {
+        sim.advance(500);
+        await sim.waitFor(quorate.groups.answer('lunch', 'pizza'));
+      }
+      expect(jun.quorate.room().group?.lab?.attempt).toBe(maxCounter);
+      eve.close();
+      await expel(sim, eve);
+      expect(jun.quorate.room().group?.lab?.attempt).toBe(0);
     },
   );
 
