@@ -14,7 +14,7 @@ export type RequestSource = {
  * Returns the /64 prefix of an IPv6 address, because one machine can use any address in its /64. Returns
  * other addresses unchanged.
  */
-function rateLimitKey(address: string): string {
+export function rateLimitKey(address: string): string {
   if (!isIPv6(address) || address.includes('.')) return address;
   // A zone id can contain colons.
   const [bare = ''] = address.split('%');

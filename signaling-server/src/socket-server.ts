@@ -43,7 +43,9 @@ export function createSocketServer(
   http: HttpServer,
   { limits, origins, refusals, identifyCaller, isLoadBalanced }: SocketServerOptions,
 ): SocketServer {
-  const shares = new ConnectionShares(limits.maxConnections);
+  const shares = new ConnectionShares<Socket['conn']>(limits.maxConnections, (connection) =>
+    connection.close(true),
+  );
   const io: SocketServer = new Server(http, {
     serveClient: false,
     wsEngine: BoundedWebSocketServer,

@@ -1,22 +1,20 @@
-import type { Socket } from 'socket.io';
-
-type Connection = Socket['conn'];
-
 /**
  * Keeps one address from occupying a whole server. An address may use every free connection, because a school often
  * shares one. On a full server, it loses those beyond half of the limit to other addresses.
  */
-export class ConnectionShares {
+export class ConnectionShares<Connection extends { once(event: 'close', listener: () => void): unknown }> {
   readonly #byAddress = new Map<string, Set<Connection>>();
 
-  constructor(private readonly maxConnections: number) {}
+  constructor(
+    private readonly maxConnections: number,
+    private readonly close: (connection: Connection) => void,
+  ) {}
 
   track(address: string, connection: Connection): void {
     const connections = this.#byAddress.get(address) ?? new Set();
     this.#byAddress.set(address, connections.add(connection));
     connection.once('close', () => {
-      connections.delete(connection);
-      if (connections.size === 0) this.#byAddress.delete(address);
+      if (connections.delete(connection) && connections.size === 0) this.#byAddress.delete(address);
     });
   }
 
@@ -27,6 +25,9 @@ export class ConnectionShares {
     const share = Math.ceil(this.maxConnections / 2);
     for (const [other, connections] of this.#byAddress)
       if (other !== address && connections.size > share)
-        for (const connection of [...connections].slice(share).slice(-excess)) connection.close(true);
+        for (const connection of [...connections].slice(share).slice(-excess)) {
+          connections.delete(connection);
+          this.close(connection);
+        }
   }
 }

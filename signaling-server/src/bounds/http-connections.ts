@@ -1,6 +1,8 @@
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { ServerLimits } from '../limits.js';
+import { rateLimitKey } from '../request-source.js';
+import { ConnectionShares } from './connection-shares.js';
 
 /** Maximum number of unanswered requests on one connection. Browsers do not pipeline requests at all. */
 const maxPipelinedRequests = 16;
@@ -11,7 +13,7 @@ const maxPipelinedRequests = 16;
  */
 export function limitHttpConnections(http: Server, socketPath: string, limits: ServerLimits): void {
   // Long polling takes two connections per tab. The rest are for page loads.
-  http.maxConnections = 2 * limits.maxConnections + 4096;
+  limitTcpConnections(http, 2 * limits.maxConnections + 4096);
 
   const unanswered = new WeakMap<Socket, number>();
   http.prependListener('request', ({ socket }, response) => {
@@ -27,5 +29,23 @@ export function limitHttpConnections(http: Server, socketPath: string, limits: S
     if (url.startsWith(`${socketPath}/`)) return;
     // engine.io would only half-close an upgrade to another path, and Node's timeouts no longer apply to the socket.
     socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n', () => socket.destroy());
+  });
+}
+
+/** Limits the number of TCP connections. Node's own `maxConnections` would let one address keep all of them. */
+function limitTcpConnections(http: Server, maxConnections: number): void {
+  const open = new Set<Socket>();
+  const close = (socket: Socket): void => {
+    open.delete(socket);
+    socket.destroy();
+  };
+  const shares = new ConnectionShares(maxConnections, close);
+  http.on('connection', (socket) => {
+    const address = rateLimitKey(socket.remoteAddress ?? '');
+    shares.makeSpaceFor(address, open.size + 1);
+    if (open.size >= maxConnections) return close(socket);
+    open.add(socket);
+    socket.once('close', () => open.delete(socket));
+    shares.track(address, socket);
   });
 }
