@@ -33,6 +33,14 @@ test('appends numbers to names that look the same', () => {
   ]);
 });
 
+test.each([
+  ['Ada', '\u0410d\u0430'],
+  ['Tom', '\u03A4\u03BFm'],
+  ['Zoë', 'Zo\u0451'],
+])('appends a number to an imitation of %s in Cyrillic or Greek letters', (name, imitation) => {
+  expect(unique(name, imitation, 'Ада')).toEqual([name, `${imitation} (2)`, 'Ада']);
+});
+
 test('shortening a duplicate name preserves the number that was appended to it', () => {
   const long = 'x'.repeat(32);
   expect(unique(long, long).map(checkDisplayName)).toEqual([long, `${'x'.repeat(28)} (2)`]);

@@ -1,13 +1,18 @@
 import { clipTextToCodePoints, type NodeId } from '@quorate/shared/core';
 import { signalingLimits } from '@quorate/shared/wire';
 
-/** Returns a key that is equal for names that differ only in case, width, spacing or invisible characters. */
+/** Cyrillic and Greek letters that resemble, in either case, the Latin letter at the same index. */
+const lookAlikes = 'авсԁенһіјкморѕтхуαβεηικμνορτχυζ';
+const latin = 'abcdehhijkmopstxyabehikmnoptxyz';
+
+/** Returns a key that is equal for names that differ only in case, width, spacing, and invisible or look-alike characters. */
 export function normalizeNameForComparison(name: string): string {
   return name
     .replace(/[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu, '')
-    .normalize('NFKC')
+    .normalize('NFKD')
     .replace(/[\s\u2800]/gu, '')
-    .toLowerCase();
+    .toLowerCase()
+    .replace(/./g, (letter) => latin[lookAlikes.indexOf(letter)] ?? letter);
 }
 
 /**
