@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { maxQuotaMembers } from '../core/index.js';
 import { maxCachedAnswerBytesPerSession } from './bounds.js';
+import { storeLimits } from './command.js';
 import {
   type Command,
   createStore,
@@ -83,8 +84,10 @@ test.each([64, 4_096])(
   (bytes) => {
     const usage = new StoreUsage();
     const entry = { entries: 1, bytes };
+    let count = 0;
     for (let i = 1; i < maxQuotaMembers; i++)
-      while (usage.check(`${i}`, entry, entry, false) === null) usage.add(`${i}`, 1, bytes);
+      for (; usage.check(`${i}`, entry, entry, false) === null; count++) usage.add(`${i}`, 1, bytes);
+    expect(count).toBeLessThanOrEqual(Math.min(storeLimits.maxEntries, storeLimits.maxBytes / bytes));
     expect(usage.check('ada', clientReserve, clientReserve, false)).toBeNull();
     expect(usage.check('ada', clientQuota, clientQuota, false)).toBe('full');
   },

@@ -4,6 +4,7 @@ import { createFakeIdentityProvider, createFakePublicKey } from '../../../testin
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { createGossipMessage, createTabRecord, signBroadcast } from '../../../testing/room/fixtures.js';
 import type { FrameLane, Mesh, MeshListener } from '../../net/index.js';
+import { fromGossip } from '../tabs/signed-broadcast.js';
 import { ControlPlane } from './control-plane.js';
 import {
   type ControlMessage,
@@ -295,4 +296,5 @@ test('stores a copy of a gossiped payload, so that the rest of its frame can be 
   const message = receive.mock.lastCall?.[1];
   if (message?.type !== 'gossip') expect.fail('the overlay received no gossip');
   expect(message.message.payload.buffer.byteLength).toBe(message.message.payload.length);
+  expect(fromGossip(message.message).body).toEqual(payload);
 });

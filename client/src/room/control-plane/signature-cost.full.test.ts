@@ -40,7 +40,9 @@ test.each([
     });
     expect.soft(idle.verified).toBeLessThanOrEqual(limits.idle);
     expect.soft(busy.verified).toBeLessThanOrEqual(limits.busy);
-    expect.soft(busy.signed).toBeLessThanOrEqual(Math.min(4, limits.busy));
+    // A busy voter signs 2.5 summaries per second, and also its records and handshakes.
+    expect.soft(busy.signed).toBeLessThanOrEqual(Math.min(3.25, limits.busy));
     await sim.waitFor(quorate.stop());
   }
+  expect(quorate.room().quotaReports).toEqual([]);
 });

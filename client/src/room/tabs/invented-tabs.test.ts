@@ -51,3 +51,14 @@ test('a late joiner lists closed tabs, even if the only open tab has reloaded si
   sim.advance(1_000);
   expect(namesAt(projector)).toEqual(['host', 'ada', 'eve', projector.name]);
 });
+
+test('a late joiner still lists a closed tab after the host removes another tab', async () => {
+  const { sim, host, eve } = openRoom();
+  sim.tab(1).close();
+  sim.advance(15_000);
+  const projector = sim.openWatcher();
+  sim.advance(5_000);
+  await sim.waitFor(host.quorate.members.remove(eve.id));
+  sim.advance(15_000);
+  expect(namesAt(projector)).toEqual(['host', 'ada', projector.name]);
+});

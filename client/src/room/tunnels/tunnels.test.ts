@@ -1,5 +1,6 @@
 import { encodeValue } from '@quorate/shared/wire';
 import { afterEach, expect, test, vi } from 'vitest';
+import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { ControlPlane } from '../control-plane/control-plane.js';
@@ -122,13 +123,17 @@ test('a poll answer arrives although no tab forwards packets', async () => {
   expect(host.quorate.room().poll?.counts?.last).toEqual([0, 1]);
 });
 
-test('a client treats a voter as down after it crashes', async () => {
+test('a client treats a voter as down after a real crash, but not after a forged crash report', async () => {
   const { sim, host, client } = await startRoom();
   await submit(sim, client);
   const setPeerUp = vi.spyOn(
     client.room.nodeHandle?.settings ?? expect.fail('there is no node'),
     'setPeerUp',
   );
+  const relay = new ForgingRelay(sim.tabs.find((tab) => areLinked(tab, client)) ?? expect.fail());
+  relay.sync(relay.sign(host.id, { type: 'tab', tab: imitateRecord(host, { nodeState: 'crashed' }) }));
+  sim.advance(500);
+  expect(setPeerUp).not.toHaveBeenCalledWith(host.id, false);
   await sim.waitFor(host.quorate.crash());
   sim.advanceUntil(() => setPeerUp.mock.calls.some(([peer, isUp]) => peer === host.id && !isUp));
 });
