@@ -1,4 +1,5 @@
 import { assert, maxCounter } from '@quorate/shared/core';
+import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { startRoomLab } from '../../../testing/labs/room-lab.js';
 import { LessonGroup } from '../../../testing/lessons/group-lesson.js';
@@ -14,6 +15,7 @@ import { encodeControlMessage } from '../control-plane/messages.js';
 import type { RoomDocument } from '../document/document.js';
 import { requireGroup } from '../document/group-changes.js';
 import { signGroupDocument } from '../document/group-document.js';
+import { LabProgressSchema } from '../document/lab.js';
 
 const lab = { kind: 'lab', id: 'crash-raft' } as const;
 
@@ -148,7 +150,7 @@ describe('after the removal of a member', () => {
     'who has %s a change and left, the round restarts although others have signed since',
     async (way) => {
       const { sim, eve, ada, jun } = await startGroup(lab);
-      const forged = { ...initialProgress, revision: 1, attempt: maxCounter };
+      const forged = v.parse(LabProgressSchema, { ...initialProgress, revision: 1, attempt: maxCounter });
       const command = { type: 'change', change: { kind: 'setLab', lab: forged } } as const;
       if (way === 'signed') forgeLab(eve, forged);
       else eve.mesh.send(ada.id, 'control', encodeControlMessage({ type: 'command', id: 1, command }));
