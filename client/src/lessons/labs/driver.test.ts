@@ -113,6 +113,29 @@ describe('a lab in a group', () => {
       expect(await group.untilResult()).toMatchObject({ isSolved: true, players: { length: 3 } });
     }));
 
+  it('names the player whose move is missing within 20 s, and plays the round without them', () =>
+    withGroup(4, async (group) => {
+      await group.driverOf().start();
+      const [leader, follower] = await findRoles(group, 'atLeader', 'leader');
+      const driver = group.driverOf(follower);
+      await group.sleep(19_000);
+      expect(driver.awaited.value).toEqual([leader]);
+      await driver.restartWithout(driver.membersToOmit);
+      await group.until(() => group.progress.attempt === 2);
+      await solve(1)(group);
+      expect(await group.untilResult()).toMatchObject({ isSolved: true, players: { length: 3 } });
+    }));
+
+  it('names every player who could make the missing move, and omits none of them', () =>
+    withGroup(3, async (group) => {
+      const driver = group.driverOf();
+      await driver.open(2);
+      await driver.start();
+      const { players } = await group.untilStep('close');
+      await group.sleep(19_000);
+      expect([driver.awaited.value, driver.membersToOmit]).toEqual([players, []]);
+    }));
+
   it('repeats the set-up in the visible tab if the others are hidden meanwhile', () =>
     withGroup(3, async (group, sim) => {
       await group.driverOf().start();

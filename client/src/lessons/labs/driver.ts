@@ -24,7 +24,7 @@ import {
   openRound,
   startAttempt,
 } from './progress.js';
-import { classifyWait, listAwaitedPlayers, waitLimitsMs } from './waits.js';
+import { classifyWait, listAwaitedPlayers } from './waits.js';
 
 export type LabState = {
   readonly progress: LabProgress;
@@ -88,7 +88,7 @@ export class LabDriver {
   /** The condition that `#hasLasted` was last asked about, and the tick in which it was first true. */
   #condition = { name: '', sinceMs: 0, lastTick: 0 };
   /** The current wait, and how long it has lasted without pauses. */
-  #wait = { name: '', ms: 0 };
+  #wait = { name: '', ms: 0, isForMove: false };
   #tickCount = 0;
   #retryAtMs = 0;
 
@@ -142,6 +142,17 @@ export class LabDriver {
     const { progress } = state;
     const isReady = progress.step?.isReady === true && progress.run === this.cluster.readStatus().run;
     return isReady && !isPaused(state) ? findStep(this.lab, progress) : undefined;
+  }
+
+  /** True if the round is waiting for a player's move, and not for a node. */
+  get isAwaitingMove(): boolean {
+    return this.#wait.isForMove;
+  }
+
+  /** The members that an overdue attempt offers to restart without. Empty if any of several could make the move. */
+  get membersToOmit(): readonly NodeId[] {
+    const awaited = this.awaited.value ?? [];
+    return this.isAwaitingMove && awaited.length > 1 ? [] : awaited;
   }
 
   /** Returns the members whose tabs are open and responding. */
@@ -269,9 +280,10 @@ export class LabDriver {
     if (this.cluster.hasSharedClock || isPaused(state)) return;
     const [{ context }, step] = [this, findStep(this.lab, progress)];
     const wait = progress.isSimulated ? null : classifyWait(progress, step, context);
-    const name = [identifyStep(progress), wait && waitLimitsMs[wait]].join();
-    this.#wait = { name, ms: name === this.#wait.name ? this.#wait.ms + tickMs : 0 };
-    const overdueMs = wait === null ? -1 : this.#wait.ms - waitLimitsMs[wait];
+    const isForMove = wait === 'move';
+    const name = [identifyStep(progress), wait && isForMove].join();
+    this.#wait = { name, ms: name === this.#wait.name ? this.#wait.ms + tickMs : 0, isForMove };
+    const overdueMs = wait === null ? -1 : this.#wait.ms - deadlinesMs.overdue;
     if (wait === null || overdueMs < 0) this.awaited.value = null;
     else if (overdueMs % renameMs === 0)
       this.awaited.value =

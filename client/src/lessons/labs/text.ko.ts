@@ -24,6 +24,7 @@ export const labs: typeof labsText.value = {
     otherRun: () => '클러스터가 중지되거나 교체되어 라운드를 다시 시작해야 합니다.',
     moved: () => '호스트가 진도를 이 라운드의 처음으로 옮겼습니다.',
   },
+  awaitedMove: (names) => `${names} 님의 차례입니다. 천천히 의논해도 됩니다.`,
   restartWithout: (names) => `${names} 님 없이 라운드 다시 시작`,
   simulate: '이번 라운드는 시뮬레이션으로 진행',
   excluded: '이번 라운드는 내 노드 없이 다시 시작했습니다. 다음 라운드부터 함께합니다.',

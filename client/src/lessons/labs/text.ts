@@ -25,6 +25,7 @@ export const labsText = defineText('labs', {
     otherRun: (): string => 'The round’s cluster was stopped or replaced, so the round has to start again.',
     moved: (): string => 'The host moved the group to the start of this round.',
   },
+  awaitedMove: (names: string) => `${names} can make the next move. Take your time.`,
   restartWithout: (names: string) => `Restart round without ${names}`,
   simulate: 'Play this round in a simulation',
   excluded: 'The group restarted this round without your node. You play again from the next round.',

@@ -1,17 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { LabProgress } from '../../api/labs.js';
-import { deadlinesMs } from '../stage/watch-script.js';
 import type { LabStep, RoundContext } from './lab.js';
 
 /** What a round is waiting for: its coordinator's page, its cluster, or a player's move. */
 export type LabWait = 'coordinator' | 'cluster' | 'move';
-
-/** Real time after which each kind of wait is overdue. A group needs time to discuss a move. */
-export const waitLimitsMs: { readonly [Kind in LabWait]: number } = {
-  coordinator: deadlinesMs.overdue,
-  cluster: deadlinesMs.overdue,
-  move: 90_000,
-};
 
 /** Returns what an attempt is waiting for. Returns null if it ends after a fixed time, or with a Continue button. */
 export function classifyWait(
@@ -51,8 +43,5 @@ export function listAwaitedPlayers(
   context: RoundContext,
 ): readonly NodeId[] {
   const movers = step === undefined ? [] : listMovers(step, context);
-  if (movers.length === 1) return movers;
-  return wait === 'move'
-    ? context.players.filter((node) => !context.stage.isUp(node))
-    : context.stage.listAwaited();
+  return wait === 'move' || movers.length === 1 ? movers : context.stage.listAwaited();
 }

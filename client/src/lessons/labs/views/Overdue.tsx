@@ -12,14 +12,14 @@ export function Overdue({ view }: LabViewProps) {
   const nodes = setback?.nodes ?? driver.awaited.value;
   if (nodes === null || view.isPaused || attempt === 0) return null;
   const names = view.formatNames(nodes);
+  const omitted = setback?.nodes ?? driver.membersToOmit;
+  const wait = driver.isAwaitingMove ? text.awaitedMove(names) : waitText.value.overdue(names);
   return (
     <div class="lab-note lab-overdue">
-      <p role="status">
-        {setback === undefined ? waitText.value.overdue(names) : text.setbacks[setback.cause](names)}
-      </p>
+      <p role="status">{setback === undefined ? wait : text.setbacks[setback.cause](names)}</p>
       {view.hasControls && (setback === undefined || setback.cause === 'timeout') && (
-        <Button onClick={() => act(() => driver.restartWithout(nodes, shared.progress))}>
-          {nodes.length === 0 ? text.simulate : text.restartWithout(names)}
+        <Button onClick={() => act(() => driver.restartWithout(omitted, shared.progress))}>
+          {omitted.length === 0 ? text.simulate : text.restartWithout(names)}
         </Button>
       )}
     </div>
