@@ -83,12 +83,12 @@ test('in election-restriction, a student closes their tab and another answers, w
   await expect(student.getByText('No node votes for a candidate whose log is behind')).toBeVisible();
 
   await teacher.reload();
-  await expect(teacher.getByText('The page that ran the lesson was reloaded')).toBeVisible();
+  await expect(getNextButton(teacher)).toHaveText(/^Next/);
   const csv = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save poll results'));
   expect(csv).toContain('"No. The others refuse to vote.",true,0,1');
   expect(csv).not.toMatch(new RegExp(names.join('|')));
 
-  await teacher.getByRole('button', { name: 'Run this step again' }).click();
+  await chooseFromLessonMenu(teacher, 'Run this step again');
   await expect(projector.getByText('This lesson needs 5 tabs. 1 more tab must join.')).toBeVisible();
   const opened = context.waitForEvent('page');
   await teacher.getByRole('button', { name: 'Open 1 tab here' }).click();

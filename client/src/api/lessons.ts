@@ -40,7 +40,7 @@ export type LessonProgress = {
   readonly awaited?: readonly string[];
   /** The nodes that are not chosen as voters for the rest of the lesson. */
   readonly excluded?: readonly string[];
-  /** The voters of the run that a simulation has replaced. The simulated voters take their names. */
+  /** The voters of the run that a replay or a simulation replaces. Simulated voters take their names. */
   readonly formerVoters?: readonly string[];
   /** What another member needs to take over a group's lesson. Absent if a teacher leads the lesson. */
   readonly group?: {

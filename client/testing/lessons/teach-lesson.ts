@@ -1,4 +1,6 @@
+import { assert } from '@quorate/shared/core';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
+import { resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
 import { type TeachingOptions, TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
 import type { CourseEntry } from '../../src/lessons/curriculum.js';
 import type { StageClock } from '../../src/lessons/stage/stage.js';
@@ -24,6 +26,14 @@ export async function teachLesson(
     for (let i = 0; i < times; i++) await sim.waitFor(session.next(), stepTimeoutMs);
   };
   return { session, cluster, next };
+}
+
+/** Continues the lesson in a teacher's reopened tab, as its page does. */
+export function resumeLesson(teacher: VirtualTab, { room, clock } = followRoom(teacher)) {
+  const lesson = resolveClassLesson(teacher.quorate.room());
+  assert(lesson !== null, 'the reload has lost the lesson');
+  const session = new TeachingSession(room, new LiveCluster(room), lesson.entry, clock);
+  return { session, resumed: session.resume(lesson) };
 }
 
 /** Returns the signals of a page that displays a lesson, and a clock that stops when that page does. */

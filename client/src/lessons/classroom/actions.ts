@@ -20,6 +20,7 @@ import {
   getTargetStep,
   isLastStep,
   isPollOpen,
+  resolveClassLesson,
 } from './class-lesson.js';
 import { leaveLesson, type TeachingOptions, TeachingSession } from './teaching-session.js';
 import { classroomText } from './text.js';
@@ -32,10 +33,19 @@ export function isTeaching({ room }: Stores<'room'>, { by, group }: ClassLesson)
   return group === undefined && getTabs(room).some(({ id, self }) => self && id === by);
 }
 
-/** Returns whether the tab that published the lesson has been reloaded or closed, or has fallen asleep. */
+/** Returns whether the tab that published the lesson has no session, is closed or has fallen asleep. */
 export function isTeachingTabLost(stores: Stores<'room'>, lesson: ClassLesson): boolean {
   if (isTeaching(stores, lesson)) return (latestTeachingSession.value?.state.value ?? 'ended') === 'ended';
   return !getTabs(stores.room).some((tab) => tab.id === lesson.by && isTabResponding(tab));
+}
+
+/** Continues a lesson that this tab was teaching before its page was reloaded. */
+export async function resumeTeaching(stores: Stores<'room'>): Promise<void> {
+  const room = requireRoom(stores.room);
+  const lesson = resolveClassLesson(room.api.room());
+  if (latestTeachingSession.peek() !== null || lesson === null || lesson.status === 'interrupted') return;
+  latestTeachingSession.value = new TeachingSession(room, new LiveCluster(room), lesson.entry);
+  await latestTeachingSession.value.resume(lesson);
 }
 
 /** Returns a reason to disable a button while the session handles an earlier press, and null otherwise. */

@@ -1,10 +1,11 @@
 import { signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import { hasCrashed, isTabResponding } from '../../api/availability.js';
-import type { StartOptions } from '../../api/types.js';
+import type { Command, StartOptions } from '../../api/types.js';
 import { setUpSpeed } from '../common/start.js';
 import { without } from '../stage/nodes.js';
 import { Stage } from '../stage/stage.js';
+import { CommandAudit } from './command-audit.js';
 
 /**
  * Minimum speed while fast-forwarding. At full speed, timers would expire before the lesson's script expects.
@@ -28,6 +29,8 @@ export class ClassStage extends Stage {
   /** The speed that the script set last. */
   #speed = 1;
   #isFastForwarding = false;
+  #audit: CommandAudit | null = null;
+  #auditCursor = 0;
 
   /**
    * Updates `disturbedNodes`. If a student has reopened a tab whose node should still be down, crashes that
@@ -63,6 +66,27 @@ export class ClassStage extends Stage {
     if (nodes.length > 0) this.disturbedNodes.value = without(this.disturbedNodes.peek(), ...nodes);
   }
 
+  /** Reads the voters' new trace events. Returns a student who has submitted a command unasked, or null. */
+  auditCommands(): NodeId | null {
+    if (this.#audit === null || this.cluster.hasSharedClock) return null;
+    const events = this.events(this.#auditCursor);
+    const { voters, traceCursor } = this.status;
+    const students = this.cluster.nodes.value.flatMap(({ id, host, coHost }) => (host || coHost ? [] : id));
+    for (const event of events) if (voters.includes(event.node)) this.#audit.read(event, students);
+    this.#auditCursor = traceCursor;
+    return this.#audit.unscriptedAuthor;
+  }
+
+  override submit(node: NodeId, request: Command | string): Promise<void> {
+    this.#expectCommand(node);
+    return super.submit(node, request);
+  }
+
+  override beginSubmit(node: NodeId, request: Command | string): void {
+    this.#expectCommand(node);
+    super.beginSubmit(node, request);
+  }
+
   override listAwaited(): readonly NodeId[] {
     const disturbed = this.disturbedNodes.peek();
     return disturbed.length > 0 ? disturbed : super.listAwaited([...this.#everCrashed]);
@@ -89,7 +113,9 @@ export class ClassStage extends Stage {
     this.#expected.clear();
     this.#everCrashed.clear();
     this.#crashedUnexpectedly.clear();
+    this.#audit = null;
     await super.start(options);
+    this.#audit = new CommandAudit(options.protocol);
     this.#hasStarted = true;
   }
 
@@ -103,5 +129,11 @@ export class ClassStage extends Stage {
   override restart(...nodes: readonly NodeId[]): Promise<void> {
     for (const node of nodes) this.#expected.delete(node);
     return super.restart(...nodes);
+  }
+
+  #expectCommand(node: NodeId): void {
+    // An earlier command from this node must not count as the script's.
+    this.auditCommands();
+    this.#audit?.expect(node);
   }
 }

@@ -4,7 +4,7 @@ import { toggleProjector, toggleRoomCode } from '../../screens/actions/page-acti
 import type { Feature } from '../../screens/feature.js';
 import { useStores } from '../../stores/index.js';
 import { getRoomInfo, getRoomLesson, requireRoom } from '../../stores/room.js';
-import { chooseLesson, createPrimaryAction } from './actions.js';
+import { chooseLesson, createPrimaryAction, isTeaching, resumeTeaching } from './actions.js';
 import { ClassroomPage } from './ClassroomPage.js';
 import { findAssignedLesson, resolveClassLesson } from './class-lesson.js';
 import { GroupLessonDriver } from './group-lesson-driver.js';
@@ -20,6 +20,8 @@ export const classroom: Feature = {
       (getRoomLesson(room) ?? findAssignedLesson(getRoomInfo(room))) !== undefined && <ClassroomPage />,
     background: ({ room }) => {
       const info = getRoomInfo(room);
+      const lesson = resolveClassLesson(info);
+      if (lesson !== null && isTeaching({ room }, lesson)) return <ResumeTeaching />;
       return info?.group?.own === true && findAssignedLesson(info) !== undefined && <DriveGroupLesson />;
     },
   },
@@ -29,6 +31,13 @@ export const classroom: Feature = {
     return lesson && [createPrimaryAction(stores, lesson), toggleProjector, toggleRoomCode];
   },
 };
+
+/** Continues the teacher's lesson after a reload. Renders nothing. */
+function ResumeTeaching() {
+  const { room, commands } = useStores();
+  useEffect(() => commands.actInBackground(() => resumeTeaching({ room })), [room, commands]);
+  return null;
+}
 
 /** Runs this member's `GroupLessonDriver`. Renders nothing. */
 function DriveGroupLesson() {

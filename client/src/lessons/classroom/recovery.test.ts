@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { listMethods } from '../../../testing/lesson-fuzzer/console-calls.js';
 import { loseMessages, pranks } from '../../../testing/lesson-fuzzer/pranks.js';
 import { driveGroupLesson, LessonGroup } from '../../../testing/lessons/group-lesson.js';
-import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
+import { resumeLesson, teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { createConsoleApi } from '../../room/index.js';
@@ -16,7 +16,7 @@ async function teach(id: string, { tabs = 6, step = 1, latencyMs = 1 } = {}) {
   const sim = createSimulatedRoom(tabs, 1, { isFast: true });
   sim.network.latencyMs = () => latencyMs;
   const { quorate } = sim.host;
-  const read = () => resolveClassLesson(quorate.room()) ?? expect.fail('there is no lesson');
+  const read = () => resolveClassLesson(sim.host.quorate.room()) ?? expect.fail('there is no lesson');
   return { sim, entry, quorate, read, ...(await teachLesson(sim, entry, sim.host, { step })) };
 }
 
@@ -122,6 +122,28 @@ describe('a step', () => {
       expect(quorate.status().run).not.toBe(run);
     },
   );
+
+  it.each(['waiting', 'running'])('survives the teacher’s reload while it is %s', async (status) => {
+    const { sim, quorate, read, session } = await teach('election-restriction', { step: 3, tabs: 7 });
+    const [{ scene }, { voters, run }] = [read(), quorate.status()];
+    sim.advance(100);
+    await sim.waitFor(sim.tab(6).quorate.polls.answer(1));
+    sim.tab(6).close();
+    if (status === 'running') void session.next();
+    await sim.advanceWithPromises(500);
+    sim.host.close();
+    sim.host.open();
+    sim.advance(500);
+    expect(read().status).toBe(status);
+    const reloaded = resumeLesson(sim.host);
+    await sim.waitFor(reloaded.resumed, 60_000);
+    if (status === 'waiting') {
+      expect([read().poll?.phase, sim.host.quorate.status().run]).toEqual(['open', run]);
+      await sim.waitFor(reloaded.session.next(), 60_000);
+    }
+    expect(read().result).toMatchObject({ asked: scene, poll: { counts: { last: [0, 1, 0] } } });
+    expect(sim.host.quorate.status().voters).toEqual(voters);
+  });
 
   it('has the same terms and indexes on a slow network', async () => {
     const [fast, slow] = [

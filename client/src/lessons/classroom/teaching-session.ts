@@ -20,10 +20,13 @@ import {
   watchScript,
 } from '../stage/watch-script.js';
 import {
+  type ClassLesson,
   countMissingTabs,
   findAbsentNodes,
   getNextButtonEffect,
+  getTargetStep,
   hasQuestion,
+  isLastStep,
   isPollOpen,
   resolveClassLesson,
 } from './class-lesson.js';
@@ -37,6 +40,8 @@ const simulationResetMs = 1_000;
 const disturbanceMs = 3_000;
 /** How long a replay waits for a voter's tab to come back, in real ms: if another can replace it, and if none can. */
 const returnMs = { replaceable: 3_000, needed: 10_000 };
+/** Time for a reloaded page to learn whether a co-host has taken over its lesson, in real ms. */
+const rejoinMs = 1_500;
 /** Number of times that a step is replayed on the room's tabs before it is simulated. */
 const maxReplays = 2;
 
@@ -48,7 +53,7 @@ export type TeachingOptions = Partial<LessonReplay> & {
 /**
  * One pass through a lesson in a room or a group. It runs the script in this tab, publishes each step in the
  * shared document, and turns questions into polls. If a step fails, it replays the script in a new run.
- * It ends with the page.
+ * It ends with the page, and a new session can `resume` the lesson.
  */
 export class TeachingSession {
   readonly state = signal<'busy' | 'ready' | 'ended'>('ready');
@@ -63,6 +68,8 @@ export class TeachingSession {
   /** The steps as the room has seen them. A replay leaves the earlier ones, and so their questions, unchanged. */
   #scenes: readonly Scene[] = [];
   #isReplaying = false;
+  /** True from `resume` until the first replay. The room's run then belongs to an earlier page's script. */
+  #isScriptLost = false;
   #awaited: readonly NodeId[] | undefined;
   #excluded: readonly NodeId[] = [];
   #runner: LessonRunner;
@@ -128,6 +135,26 @@ export class TeachingSession {
   }
 
   /**
+   * Continues the class's lesson that this tab published before a reload. A step that was running is replayed.
+   * A waiting step keeps its run and its poll until the lesson moves on.
+   */
+  resume(lesson: ClassLesson): Promise<void> {
+    this.#isScriptLost = true;
+    this.#step = getTargetStep(lesson);
+    this.#scenes = lesson.scenes;
+    this.#isReplaying = lesson.replayTo !== undefined;
+    this.#isSimulated = lesson.isSimulated === true;
+    this.#excluded = lesson.excluded ?? [];
+    this.#formerVoters = lesson.formerVoters ?? [];
+    this.#stopWatching = this.#watchRoom();
+    return this.#perform(async () => {
+      if (lesson.status === 'waiting') return;
+      await this.#clock.advance(rejoinMs);
+      await this.#reachStep(this.#step);
+    });
+  }
+
+  /**
    * Handles the Next button: opens the poll, closes it, or runs to the next step. Does nothing if the
    * previous call is still in progress or was very recent.
    */
@@ -144,7 +171,7 @@ export class TeachingSession {
   skip(): Promise<void> {
     return this.#perform(async () => {
       const lesson = resolveClassLesson(this.#api.room());
-      if (lesson === null || this.#runner.isFinished) return;
+      if (lesson === null || isLastStep(lesson)) return;
       if (isPollOpen(lesson)) await withdrawPoll(this.#api);
       await this.#reachStep(this.#step + 1, this.#step + 1);
     });
@@ -202,7 +229,7 @@ export class TeachingSession {
 
   async #makeNextMove(): Promise<void> {
     const lesson = resolveClassLesson(this.#api.room());
-    if (lesson === null || this.#runner.isFinished) return;
+    if (lesson === null || isLastStep(lesson)) return;
     if (this.#isReplaying) return this.#reachStep(this.#step);
     const move = getNextButtonEffect(lesson);
     if (move === 'openPoll') await this.#openPoll();
@@ -215,6 +242,7 @@ export class TeachingSession {
   /** Brings the lesson to `step`, if necessary in a new run. Steps up to `fastUntil` are fast-forwarded. */
   async #reachStep(step: number, fastUntil = step - 1): Promise<void> {
     this.#step = step;
+    if (this.#isScriptLost) await this.#prepareReplay(undefined, 0);
     for (let replays = 0; ; replays++) {
       await this.#publish('running');
       try {
@@ -225,7 +253,9 @@ export class TeachingSession {
         if (this.#isSimulated) throw error;
         // A Byzantine voter can break any assumption of a script, so other errors lead to a replay too.
         if (!isInterruption(error)) console.warn('The lesson’s step failed:', error);
-        await this.#prepareReplay(listAwaitedAfter(error, this.#stage), replays);
+        const author = this.#stage.auditCommands();
+        if (author !== null) this.#exclude([author]);
+        await this.#prepareReplay(author === null ? listAwaitedAfter(error, this.#stage) : [author], replays);
       }
     }
     const kept = this.#scenes.slice(0, step - 1);
@@ -253,17 +283,19 @@ export class TeachingSession {
     const task = runner.scenes.at(-1)?.task;
     if (task !== undefined && task.action !== 'becomeByzantine') this.#stage.stopSupervising(task.nodes);
     // The step's text may be untrue.
-    if (this.disturbedNodes.length > 0) throw createDisturbanceError();
+    if (this.disturbedNodes.length > 0 || this.#stage.auditCommands() !== null)
+      throw createDisturbanceError();
   }
 
-  /** Runs the script to its next step. Throws if it loses a voter or misses a deadline. */
+  /** Runs the script to its next step. Throws if the run is disturbed or the script misses a deadline. */
   #runNextStep(): Promise<Scene> {
     const [stage, script] = [this.#stage, this.#runner.next()];
     if (this.#isSimulated) return script;
     let undisturbedAtMs = 0;
     return watchScript(stage, this.#clock, script, async (wait) => {
       if (this.disturbedNodes.length === 0) undisturbedAtMs = wait.elapsedMs;
-      if (wait.elapsedMs - undisturbedAtMs >= disturbanceMs) throw createDisturbanceError();
+      if (wait.elapsedMs - undisturbedAtMs >= disturbanceMs || stage.auditCommands() !== null)
+        throw createDisturbanceError();
       throwIfStalled(wait);
       if (wait.elapsedMs !== deadlinesMs.overdue) return;
       this.#awaited = stage.listAwaited();
@@ -272,11 +304,12 @@ export class TeachingSession {
   }
 
   /** Decides where a failed step runs again: on the same tabs, without the awaited ones, or in a simulation. */
-  async #prepareReplay(awaited: readonly NodeId[], replays: number): Promise<void> {
+  async #prepareReplay(awaited: readonly NodeId[] | undefined, replays: number): Promise<void> {
+    this.#isScriptLost = false;
     this.#stage.cancel();
     // The first time may have been a reload or a lost message, so the node keeps its role.
-    this.#exclude(awaited.filter((node) => this.#awaitedBefore.has(node)));
-    for (const node of awaited) this.#awaitedBefore.add(node);
+    this.#exclude(awaited?.filter((node) => this.#awaitedBefore.has(node)) ?? []);
+    for (const node of awaited ?? []) this.#awaitedBefore.add(node);
     const { voters } = this.#api.status();
     if (voters.length > 0) this.#formerVoters = voters;
     this.#awaited = awaited;
@@ -287,11 +320,11 @@ export class TeachingSession {
     const getPatienceMs = (): number => returnMs[this.#lacksTabs() ? 'needed' : 'replaceable'];
     for (
       let ms = 0;
-      findAbsentNodes(this.#cluster, awaited).length > 0 && ms < getPatienceMs();
+      findAbsentNodes(this.#cluster, awaited ?? voters).length > 0 && ms < getPatienceMs();
       ms += watchIntervalMs
     )
       await this.#clock.advance(watchIntervalMs);
-    this.#isSimulated = replays >= maxReplays || this.#lacksTabs();
+    this.#isSimulated ||= replays >= maxReplays || this.#lacksTabs();
     await this.#resetScript();
   }
 
@@ -328,7 +361,7 @@ export class TeachingSession {
   }
 
   async #openPoll(): Promise<void> {
-    const scene = this.#runner.scenes.at(-1);
+    const scene = this.#scenes.at(-1);
     if (scene === undefined) return;
     const choices = this.#listChoices(scene);
     this.#throwIfEnded();
@@ -353,7 +386,7 @@ export class TeachingSession {
       scenes: this.#scenes,
       isSimulated: this.#isSimulated,
       excluded: this.#excluded,
-      ...(this.#isSimulated && { formerVoters: this.#formerVoters }),
+      ...((this.#isSimulated || this.#isReplaying) && { formerVoters: this.#formerVoters }),
       ...(this.#isReplaying && { replayTo: this.#step }),
       ...(this.#awaited && { awaited: this.#awaited.slice(0, maxVoters) }),
       ...group,
@@ -394,7 +427,7 @@ async function withdrawPoll(api: QuorateApi): Promise<void> {
 }
 
 function createDisturbanceError(): QuorateError {
-  return new QuorateError('unreachable', 'A voter has crashed or does not respond.');
+  return new QuorateError('unreachable', 'A node has crashed, is silent or has submitted a command unasked.');
 }
 
 /** Returns whether an error is of a kind caused by a closed tab, a sleeping phone or a stopped run. */

@@ -20,7 +20,8 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
     servers: run.servers,
     retired: run.retired,
     participants: listParticipants(document, run, protocol),
-    removed: document.removed,
+    // A broadcast has no list of participants from which a lesson could omit a node.
+    removed: [...document.removed, ...((protocol.kind === 'broadcast' && document.lesson?.excluded) || [])],
   });
   // Resume only after the breakpoints are set, because the very first event may hit one.
   settings.setSpeed(run.speed, run.paused || settings.isPaused);

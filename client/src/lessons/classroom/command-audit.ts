@@ -1,0 +1,52 @@
+import type { NodeId } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { TraceEvent } from '@quorate/shared/trace';
+
+type TracedCommand = readonly [author: NodeId, id: string];
+
+/**
+ * Compares the commands in one run's trace with those that a script has submitted. The other nodes cannot refuse a
+ * voter's command, because a leader or a proposer replicates its own commands with ordinary protocol messages.
+ */
+export class CommandAudit {
+  /** The first node that has submitted more commands than the script asked for. */
+  unscriptedAuthor: NodeId | null = null;
+  readonly #listCommands: (event: TraceEvent) => readonly TracedCommand[];
+  readonly #scriptedCounts = new Map<NodeId, number>();
+  readonly #tracedIds = new Map<NodeId, Set<string>>();
+
+  constructor(protocol: string) {
+    const kind = findManifest(protocol)?.kind;
+    this.#listCommands = kind === 'log' ? listEntries : kind === 'decision' ? listProposals : listBroadcasts;
+  }
+
+  /** Permits one more command from a node. */
+  expect(author: NodeId): void {
+    this.#scriptedCounts.set(author, (this.#scriptedCounts.get(author) ?? 0) + 1);
+  }
+
+  /** Counts the commands of `students` in a voter's event. */
+  read(event: TraceEvent, students: readonly NodeId[]): void {
+    for (const [author, id] of this.#listCommands(event)) {
+      if (this.unscriptedAuthor !== null || !students.includes(author)) continue;
+      const ids = (this.#tracedIds.get(author) ?? new Set<string>()).add(id);
+      this.#tracedIds.set(author, ids);
+      if (ids.size > (this.#scriptedCounts.get(author) ?? 0)) this.unscriptedAuthor = author;
+    }
+  }
+}
+
+function listEntries(event: TraceEvent): readonly TracedCommand[] {
+  if (event.type === 'entryText') return event.entries.map(([, , author, , id]) => [author, id]);
+  return event.type === 'proposed' ? event.entries.map(([author, , id]) => [author, id]) : [];
+}
+
+function listBroadcasts(event: TraceEvent): readonly TracedCommand[] {
+  return event.type === 'delivery' ? [[event.origin, `${event.originIncarnation}/${event.sequence}`]] : [];
+}
+
+/** In single-decree Paxos, a node has at most one value, which it forwards to a proposer or starts a ballot for. */
+function listProposals(event: TraceEvent): readonly TracedCommand[] {
+  if (event.type === 'delivered' && event.info.kind === 'Propose') return [[event.from, 'value']];
+  return event.type === 'role' && event.role === 'preparing' ? [[event.node, 'value']] : [];
+}
