@@ -67,9 +67,10 @@ async function listTargets(search, seed) {
   if (search === 'unit') return listUnitTargets(seed);
   if (search === 'byzantine')
     return [0, 1, 2, 3].map((i) => createVitestTarget(`replica ${i}`, [byzantineTest, '-t', `replica ${i}`]));
+  // A job takes every tenth case, so that it can finish in a short sweep and a failure holds up few other cases.
   if (search === 'lessons')
-    return ['in a class', 'in a group', 'in round'].map((part) =>
-      createVitestTarget(part, [lessonsTest, '-t', part]),
+    return Array.from({ length: 10 }, (_, digit) =>
+      createVitestTarget(`cases ending in ${digit}`, [lessonsTest, '-t', `${digit}:`]),
     );
   if (search === 'browser') return listBrowserTargets(seed);
   // A static import would fail before `shared` has been compiled.

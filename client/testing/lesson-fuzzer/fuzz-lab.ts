@@ -12,8 +12,6 @@ import { deadlineMs, turnMs, UnrulyRoom } from './unruly-room.js';
 
 /** The longest phase of a secret round, which lasts for a fixed time. */
 const secretPhaseMs = 30_000;
-/** Time within which even a wait for a player's move must offer a way forward. */
-const moveLimitMs = 100_000;
 const roundLimitMs = 900_000;
 const reactionMs = 3_000;
 
@@ -28,7 +26,10 @@ export async function fuzzLabRound(id: string, lab: Lab, round: number, seed: nu
   room.onPage = (tab) => drivers.set(tab, driveLab(tab, lab));
   let players: AttemptPlayers | undefined;
   /** How long each page has shown its current state without an offer. */
-  const waits = new Map<LabDriver, { readonly state: string; readonly ms: number }>();
+  const waits = new Map<
+    LabDriver,
+    { readonly state: string; readonly hasOffer: boolean; readonly ms: number }
+  >();
   for (let ms = 0; ; ms += turnMs) {
     await room.turn();
     room.check(ms < roundLimitMs, 'the ways forward do not work');
@@ -58,10 +59,12 @@ export async function fuzzLabRound(id: string, lab: Lab, round: number, seed: nu
     }
     for (const page of pages) {
       const limitMs = getLimitMs(page);
-      const state = `${page.progress.revision} ${limitMs} ${page.awaited.value === null}`;
+      const hasOffer = page.awaited.value !== null;
+      const state = `${page.progress.revision} ${limitMs} ${page.isAwaitingMove} ${hasOffer}`;
       const before = waits.get(page);
       const waitedMs = before?.state === state ? before.ms + turnMs : 0;
-      waits.set(page, { state, ms: waitedMs });
+      if (before?.hasOffer === false) checkOffer(room, page);
+      waits.set(page, { state, hasOffer, ms: waitedMs });
       room.check(waitedMs <= limitMs, 'the step has neither completed nor offered a way forward');
       if (waitedMs > 0 && waitedMs % reactionMs === 0) room.act(() => takeWayForward(page));
     }
@@ -86,23 +89,26 @@ function listPages(room: UnrulyRoom, drivers: Drivers): readonly LabDriver[] {
     .sort((a, b) => b.progress.revision - a.progress.revision);
 }
 
-/** Returns how long a page may stay as it is, including playback and the players' turn. */
-function getLimitMs(driver: LabDriver): number {
-  const { playableStep: step, context } = driver;
-  const moves = context.players.flatMap((player) =>
-    driver.listMoves(player).map(({ answer }) => answer !== undefined && answer === context.answers[player]),
-  );
-  const mayClose = context.players.some(
-    (player) => context.stage.isUp(player) && step?.mayClose?.(context, player),
-  );
-  if ((mayClose || moves.length > 0) && !moves.includes(true)) return moveLimitMs;
+/** Checks whom a page names when it starts to offer a way forward. */
+function checkOffer(
+  room: UnrulyRoom,
+  { awaited, playableStep: step, context, isAwaitingMove }: LabDriver,
+): void {
+  if (awaited.value === null || step?.check?.(context) !== false) return;
+  room.check(step.View === undefined, 'a name could reveal a secret role');
+  room.check(!isAwaitingMove || awaited.value.length > 0, 'the offer does not name who can move');
+  room.checkNames(awaited.value, context.players);
+}
+
+/** Returns how long a page may stay as it is, including playback. */
+function getLimitMs({ playableStep: step }: LabDriver): number {
   return deadlineMs + (step?.View === undefined ? (step?.durationMs ?? 0) : secretPhaseMs);
 }
 
 async function takeWayForward(driver: LabDriver): Promise<void> {
   const { lab, progress, awaited } = driver;
   if (progress.phase === 'predict') await driver.start();
-  else if (awaited.value !== null) await driver.restartWithout(awaited.value);
+  else if (awaited.value !== null) await driver.restartWithout(driver.membersToOmit);
   else if (isAwaitingPlayers(lab, progress)) await driver.proceed();
 }
 

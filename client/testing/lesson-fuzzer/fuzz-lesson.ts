@@ -13,8 +13,9 @@ import {
 } from '../../src/lessons/classroom/class-lesson.js';
 import { TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
 import type { CourseEntry } from '../../src/lessons/curriculum.js';
+import { without } from '../../src/lessons/stage/nodes.js';
 import { driveGroupLesson } from '../lessons/group-lesson.js';
-import { followRoom } from '../lessons/teach-lesson.js';
+import { followRoom, resumeLesson } from '../lessons/teach-lesson.js';
 import { startGroups } from '../simulated-room/groups.js';
 import { deadlineMs, turnMs, UnrulyRoom } from './unruly-room.js';
 
@@ -26,7 +27,11 @@ const stepLimitMs = 240_000;
 const tasksPerTurn = 30;
 
 /** The screen and the buttons of the teacher or of a group's member. */
-type Controls = { read(): ClassLesson | null; press(request: LessonRequest): void };
+type Controls = {
+  read(): ClassLesson | null;
+  listVoters(): readonly string[];
+  press(request: LessonRequest): void;
+};
 
 /** Plays a lesson to its end in an unruly room. Throws if a step neither completes nor offers a working way forward. */
 export async function fuzzLesson(entry: CourseEntry, mode: 'class' | 'group', seed: number): Promise<void> {
@@ -54,11 +59,11 @@ async function teachClass(room: UnrulyRoom, entry: CourseEntry): Promise<Control
       room.choose([sim.host.quorate.room().studentPermissions, 'everything'] as const),
     ),
   );
-  const { room: signals, clock } = followRoom(sim.host);
-  const cluster = new LiveCluster(signals);
-  const read = () => resolveClassLesson(signals.api.room());
+  let page = followRoom(sim.host);
+  const read = () => resolveClassLesson(sim.host.quorate.room());
   let session: TeachingSession | undefined;
   const press = (request: LessonRequest): void => {
+    const cluster = new LiveCluster(page.room);
     if (request === 'next') {
       const lesson = read();
       const task = lesson === null || lesson.isSimulated ? undefined : getCurrentTask(lesson);
@@ -68,11 +73,18 @@ async function teachClass(room: UnrulyRoom, entry: CourseEntry): Promise<Control
       return room.act(() => session?.next());
     }
     session?.end();
-    session = new TeachingSession(signals, cluster, entry, clock);
+    session = new TeachingSession(page.room, cluster, entry, page.clock);
     room.act(() => session?.start(request));
   };
+  room.onTeacherPage = () => {
+    session?.end();
+    page = followRoom(sim.host);
+    const reloaded = resumeLesson(sim.host, page);
+    session = reloaded.session;
+    room.act(() => reloaded.resumed);
+  };
   press({ step: 1 });
-  return { read, press };
+  return { read, press, listVoters: () => sim.host.quorate.status().voters };
 }
 
 async function assignToGroup(room: UnrulyRoom, { id }: CourseEntry): Promise<Controls> {
@@ -87,6 +99,7 @@ async function assignToGroup(room: UnrulyRoom, { id }: CourseEntry): Promise<Con
   const read = () => resolveClassLesson(findLatest()?.quorate.room() ?? null);
   return {
     read,
+    listVoters: () => findLatest()?.quorate.status().voters ?? [],
     press: (request) =>
       room.act(() => findLatest()?.quorate.groups.requestLesson(request, read()?.group?.revision ?? 0)),
   };
@@ -136,6 +149,10 @@ async function untilWaiting(
         }),
       );
       room.check(scenes.length >= (before?.scenes.length ?? 0), 'a step has left the screen');
+      if (offer !== null && ignoredMs === 0 && awaited !== undefined) {
+        const excused = [...(excluded ?? []), ...scenes.flatMap(({ task }) => task?.nodes ?? [])];
+        room.checkNames(awaited, without(controls.listVoters(), ...excused));
+      }
       if (status === 'waiting' && request === undefined) {
         if (replayTo === undefined && identify(lesson) !== identify(before)) return lesson;
         controls.press('next');

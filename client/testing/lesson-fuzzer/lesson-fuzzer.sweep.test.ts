@@ -3,4 +3,5 @@ import { test } from 'vitest';
 import { fuzzCases } from './cases.js';
 
 for (const seed of listSeeds([], 1))
-  for (const { name, run } of fuzzCases) test(`${name}, seed ${seed}`, () => run(seed));
+  for (const [i, { name, run }] of fuzzCases.entries())
+    test(`case ${i}: ${name}, seed ${seed}`, () => run(seed));

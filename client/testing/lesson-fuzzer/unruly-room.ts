@@ -12,7 +12,11 @@ export const deadlineMs = 20_000;
 export const turnMs = 250;
 /** A room has at most this many accidents, so that a lesson that never ends is a failure. */
 const maxAccidents = 4;
+/** The share of a class's accidents that are a reload of the teacher's page. */
+const teacherShare = 0.25;
 const meanAccidentIntervalMs = 12_000;
+/** Time after which every page must have noticed that a phone is asleep or has vanished. */
+const detectionMs = 8_000;
 /** Time for a reopened page to open its disk and join. */
 const loadMs = 500;
 
@@ -23,6 +27,8 @@ export class UnrulyRoom {
   readonly prankster: VirtualTab;
   /** Starts whatever a page runs once it has loaded. */
   onPage: (tab: VirtualTab) => void = () => undefined;
+  /** If set, the teacher's page reloads too, and this is called once it has loaded. */
+  onTeacherPage: (() => void) | null = null;
   /** The time of the latest accident. */
   accidentAtMs = 0;
   readonly #rng: RandomState;
@@ -32,6 +38,7 @@ export class UnrulyRoom {
   readonly #errors: unknown[] = [];
   readonly #openedAtMs = new WeakMap<Room, number>();
   readonly #loaded = new WeakSet<Room>();
+  readonly #lostAtMs = new Map<VirtualTab, number>();
   #accidentsLeft: number;
 
   constructor(name: string, seed: number, studentCounts: readonly number[]) {
@@ -69,6 +76,15 @@ export class UnrulyRoom {
       assert(false, `${message}, at ${this.nowMs / 1_000} s\n${this.#log.slice(-50).join('\n')}`);
   }
 
+  /** Checks that a new offer names a node if an accident has put one of the `needed` nodes out of reach. */
+  checkNames(named: readonly string[], needed: readonly string[]): void {
+    const isAnyLost = [...this.#lostAtMs].some(
+      ([tab, atMs]) =>
+        needed.includes(tab.id) && (!tab.isOpen || tab.isFrozen) && this.nowMs - atMs >= detectionMs,
+    );
+    this.check(!isAnyLost || named.length > 0, 'the offer does not name the awaited node');
+  }
+
   /** Runs a user's action in the background. It may be refused, but any other error fails the next turn. */
   act(action: () => unknown): void {
     (async () => action())().catch((error: unknown) => {
@@ -103,6 +119,7 @@ export class UnrulyRoom {
 
   #haveAccident(): void {
     if (this.awake.length < 2) return;
+    if (this.onTeacherPage !== null && nextFloat(this.#rng) < teacherShare) return this.#reloadTeacher();
     const tab = this.choose(this.awake.slice(0, 7));
     const kind = this.choose(['reloads', 'sleeps', 'vanishes', 'loses messages'] as const);
     const ms = this.choose(
@@ -113,6 +130,20 @@ export class UnrulyRoom {
     this.note(`${tab.name} ${kind} for ${ms} ms`);
     if (kind === 'loses messages') return loseMessages(tab, ms);
     tab[({ reloads: 'close', sleeps: 'freeze', vanishes: 'kill' } as const)[kind]]();
-    this.sim.clock.after(ms, () => (kind === 'sleeps' ? tab.thaw() : tab.open()));
+    this.#lostAtMs.set(tab, this.nowMs);
+    this.sim.clock.after(ms, () => {
+      this.#lostAtMs.delete(tab);
+      tab[kind === 'sleeps' ? 'thaw' : 'open']();
+    });
+  }
+
+  #reloadTeacher(): void {
+    this.#accidentsLeft -= 1;
+    this.note('the teacher reloads');
+    this.sim.host.close();
+    this.sim.host.open();
+    this.sim.advance(loadMs);
+    this.accidentAtMs = this.nowMs;
+    this.onTeacherPage?.();
   }
 }
