@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import { clientInstanceName, type NodeId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 
@@ -27,6 +27,10 @@ export class CommandAudit {
 
   /** Counts the commands of `students` in a voter's event. */
   read(event: TraceEvent, students: readonly NodeId[]): void {
+    // A client's first request opens its session, which takes a log index long before its command appears.
+    const client = findRequestSender(event);
+    if (client !== null && students.includes(client) && !this.#scriptedCounts.has(client))
+      this.unscriptedAuthor ??= client;
     for (const [author, id] of this.#listCommands(event)) {
       if (this.unscriptedAuthor !== null || !students.includes(author)) continue;
       const ids = (this.#tracedIds.get(author) ?? new Set<string>()).add(id);
@@ -34,6 +38,15 @@ export class CommandAudit {
       if (ids.size > (this.#scriptedCounts.get(author) ?? 0)) this.unscriptedAuthor = author;
     }
   }
+}
+
+/** Returns the client of a request that has not been forwarded. Only the sender's trace shows that in PBFT. */
+function findRequestSender(event: TraceEvent): NodeId | null {
+  if (event.type === 'sent')
+    return event.instance === clientInstanceName && event.info.kind === 'Request' ? event.node : null;
+  if (event.type !== 'delivered') return null;
+  const { kind, entries, summary } = event.info;
+  return kind === 'ClientRequests' && entries > 0 && summary['hops'] === 0 ? event.from : null;
 }
 
 function listEntries(event: TraceEvent): readonly TracedCommand[] {
