@@ -191,8 +191,8 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/message-router',
-        find: 'const document = this.#components.document.version?.signed ?? null; controlPlane.send',
-        replace: 'const document = null; controlPlane.send',
+        find: "type: 'hello', document: document.version?.signed ?? null",
+        replace: "type: 'hello', document: null",
       },
     ],
     maxSeeds: 500,
@@ -277,7 +277,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/tabs/presence',
-        find: 'if (own !== undefined && tab.stamp > own.stamp) this.own.write({}, tab.stamp);',
+        find: 'this.own.write({}, tab.stamp);',
         replace: ';',
       },
     ],

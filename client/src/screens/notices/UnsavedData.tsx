@@ -3,6 +3,7 @@ import { type Stores, useStores } from '../../stores/index.js';
 import { type Action, ActionButton } from '../actions/action.js';
 import { features } from '../feature.js';
 import { unsavedDataText } from './text.js';
+import './unsaved-data.css';
 
 function listSaveActions(stores: Stores): readonly Action[] {
   return features.value.flatMap(({ unsavedData }) => unsavedData?.(stores) ?? []);
@@ -28,7 +29,7 @@ export function UnsavedData() {
 export function UnsavedDataDialog() {
   const text = unsavedDataText.value;
   return (
-    <div class="end-room">
+    <div class="unsaved-data">
       <h2>{listSaveActions(useStores()).length > 0 ? text.title : text.allSaved}</h2>
       <UnsavedData />
     </div>
