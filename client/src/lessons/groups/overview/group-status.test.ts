@@ -172,8 +172,17 @@ describe('a group in a lab', () => {
       ada.quorate.start({ protocol: 'raft', voters: members.map(({ id }) => id) }),
     );
     const step = { name, isReady: true };
+    const roles = { players: members.map(({ id }) => id), facts: { oldLeader: ada.id } };
     await sim.waitFor(
-      ada.quorate.groups.setLab({ ...initialProgress, revision: 1, phase: 'play', round, run, step }),
+      ada.quorate.groups.setLab({
+        ...initialProgress,
+        ...roles,
+        revision: 1,
+        phase: 'play',
+        round,
+        run,
+        step,
+      }),
     );
     sim.advance(2_000);
     return group;
@@ -221,9 +230,9 @@ describe('a group in a lab', () => {
     expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* Kim and Lea closed their tabs$/);
   });
 
-  test('is highlighted with its instruction after an idle minute', async () => {
+  test('is highlighted with its instruction and the awaited member after an idle minute', async () => {
     const { readAfter } = await startStep(4, 'cut');
-    expect(readAfter(62_000)).toMatch(/^stuck: No progress for 1 minute \| .*Keep every tab open/);
+    expect(readAfter(62_000)).toMatch(/^stuck: No progress for 1 minute \| .*Keep every tab open.*Ada/);
   });
 
   test('is highlighted without the markup of its instruction', async () => {

@@ -200,7 +200,9 @@ function describeTask(context: Context): string {
   if (isProjector || render === undefined) return goal;
   try {
     const named = markUpFacts(facts, (id) => (players.includes(id) ? nameOf(id) : undefined));
-    return parseTerms(render(named as never).body)
+    // If finding the right member is the puzzle, only the hint names them.
+    const { body, hint } = render(named as never);
+    return parseTerms(hint === undefined ? body : `${body} ${hint}`)
       .map(({ text }) => text)
       .join('');
   } catch (error) {
