@@ -78,12 +78,12 @@ export class ClassStage extends Stage {
   }
 
   override submit(node: NodeId, request: Command | string): Promise<void> {
-    this.#expectCommand(node);
+    this.#expectCommand(node, request);
     return super.submit(node, request);
   }
 
   override beginSubmit(node: NodeId, request: Command | string): void {
-    this.#expectCommand(node);
+    this.#expectCommand(node, request);
     super.beginSubmit(node, request);
   }
 
@@ -131,9 +131,9 @@ export class ClassStage extends Stage {
     return super.restart(...nodes);
   }
 
-  #expectCommand(node: NodeId): void {
+  #expectCommand(node: NodeId, request: Command | string): void {
     // An earlier command from this node must not count as the script's.
     this.auditCommands();
-    this.#audit?.expect(node);
+    this.#audit?.expect(node, request);
   }
 }

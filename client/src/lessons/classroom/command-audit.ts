@@ -1,6 +1,7 @@
 import { clientInstanceName, type NodeId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
+import type { Command } from '../../api/types.js';
 
 type TracedCommand = readonly [author: NodeId, id: string];
 
@@ -9,10 +10,11 @@ type TracedCommand = readonly [author: NodeId, id: string];
  * voter's command, because a leader or a proposer replicates its own commands with ordinary protocol messages.
  */
 export class CommandAudit {
-  /** The first node that has submitted more commands than the script asked for. */
+  /** The first node that has submitted a command that the script did not ask for. */
   unscriptedAuthor: NodeId | null = null;
   readonly #listCommands: (event: TraceEvent) => readonly TracedCommand[];
   readonly #scriptedCounts = new Map<NodeId, number>();
+  readonly #scriptedValues = new Set<Command | string>();
   readonly #tracedIds = new Map<NodeId, Set<string>>();
 
   constructor(protocol: string) {
@@ -21,7 +23,8 @@ export class CommandAudit {
   }
 
   /** Permits one more command from a node. */
-  expect(author: NodeId): void {
+  expect(author: NodeId, request: Command | string): void {
+    this.#scriptedValues.add(request);
     this.#scriptedCounts.set(author, (this.#scriptedCounts.get(author) ?? 0) + 1);
   }
 
@@ -31,6 +34,10 @@ export class CommandAudit {
     const client = findRequestSender(event);
     if (client !== null && students.includes(client) && !this.#scriptedCounts.has(client))
       this.unscriptedAuthor ??= client;
+    // A Paxos proposer keeps its first value, so an unscripted one takes the place of the script's.
+    const wanted = event.type === 'state' ? event.observation.detail['wanted'] : undefined;
+    if (typeof wanted === 'string' && students.includes(event.node) && !this.#scriptedValues.has(wanted))
+      this.unscriptedAuthor ??= event.node;
     for (const [author, id] of this.#listCommands(event)) {
       if (this.unscriptedAuthor !== null || !students.includes(author)) continue;
       const ids = (this.#tracedIds.get(author) ?? new Set<string>()).add(id);
