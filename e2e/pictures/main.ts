@@ -108,8 +108,8 @@ async function screenshotPartition(): Promise<void> {
 }
 
 async function screenshotOverview(): Promise<void> {
-  const page = await browser.newPage({ viewport: laptop, colorScheme: 'light' });
-  await openSimulatedRoom(server, page, 'groups=5');
+  const page = await browser.newPage({ viewport: { width: 960, height: 600 }, colorScheme: 'light' });
+  await openSimulatedRoom(server, page, 'tabs=13&groups=3');
   await page.locator('.group-row.stuck').first().waitFor();
   await save('group-overview', await page.screenshot());
   await page.close();

@@ -29,6 +29,7 @@ const screenshots: readonly Screenshot[] = [
   { fixture: 'lobby', role: 'client' },
   { fixture: 'leader-elected', role: 'host', panel: 'Messages' },
   { fixture: 'leader-elected', role: 'voter' },
+  { fixture: 'quota-exceeded', role: 'host' },
   { fixture: 'leader-crashed', role: 'host', panel: 'Events' },
   { fixture: 'all-crashed', role: 'voter', theme: 'dark' },
   { fixture: 'two-leaders', role: 'host' },

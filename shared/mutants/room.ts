@@ -115,7 +115,7 @@ export const roomMutants: readonly BaseMutant[] = [
     name: 'accept-without-signature',
     description: 'A room document takes effect only after its signatures are verified.',
     edits: [
-      { file: 'room/document/document-replica', find: 'if (isValid) {', replace: 'if (isValid || true) {' },
+      { file: 'room/document/document-replica', find: 'if (!isValid) return', replace: 'if (false) return' },
     ],
     maxSeeds: 200,
     foundBy: ['rights', 'monotonic-version'],

@@ -3,15 +3,18 @@ import { crashRaft } from '../../src/lessons/labs/crash-raft/lab.js';
 import { getPredictionKey, initialProgress } from '../../src/lessons/labs/progress.js';
 
 /**
- * Returns groups at various rounds of Crash Raft, of which every seventh has lost its quorum. They all have
- * the same members, so that a small room can display many groups.
+ * Returns groups at various rounds of Crash Raft, of which every seventh has lost its quorum. They take
+ * four `students` each and then start over, so that a small room can display many groups.
  */
 export function createExampleGroups(
   count: number,
-  members: readonly string[],
+  students: readonly string[],
   nowMs: number,
 ): readonly GroupInfo[] {
-  return Array.from({ length: count }, (_, i) => ({
+  const tables = Array.from({ length: count }, (_, i) =>
+    students.slice((4 * i) % students.length).slice(0, 4),
+  );
+  return tables.map((members, i) => ({
     number: i + 1,
     members,
     own: false,

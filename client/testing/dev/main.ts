@@ -60,7 +60,7 @@ async function showExampleGroups(sim: SimulatedRoom): Promise<void> {
   const { createExampleGroups } = await import('./example-groups.js');
   const { groups } = sim.host.quorate;
   const members = sim.tabs.slice(1).map(({ id }) => id);
-  await sim.waitFor(groups.split([members]));
+  await sim.waitFor(groups.split(4));
   dev.quorate.groups.list = () => createExampleGroups(number('groups', 6), members, dev.room.dateMs() ?? 0);
   await sim.waitFor(groups.start({ kind: 'lab', id: 'crash-raft' }));
 }
