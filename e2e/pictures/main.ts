@@ -109,7 +109,7 @@ async function screenshotPartition(): Promise<void> {
 
 async function screenshotOverview(): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 960, height: 600 }, colorScheme: 'light' });
-  await openSimulatedRoom(server, page, 'tabs=13&groups=3');
+  await openSimulatedRoom(server, page, 'tabs=12&groups=3');
   await page.locator('.group-row.stuck').first().waitFor();
   await save('group-overview', await page.screenshot());
   await page.close();

@@ -29,7 +29,13 @@ class ViolationError extends Error {
  * group must agree on its document, and any member must be able to restart it while the host is away.
  */
 export async function fuzzGroups({ seed, tabs, steps }: RoomFuzzOptions): Promise<RoomFuzzReport> {
-  const fuzzer = new GroupFuzzer(seed, Math.max(tabs, 1 + 2 * groupSize));
+  let fuzzer: GroupFuzzer;
+  try {
+    fuzzer = new GroupFuzzer(seed, Math.max(tabs, 1 + 2 * groupSize));
+  } catch (error) {
+    const violation = { invariant: 'roster-converges', reason: `the room did not form: ${String(error)}` };
+    return { seed, violation, virtualMs: 0, outcomes: {}, transcript: [] };
+  }
   const violation = await fuzzer.run(steps).then(
     () => fuzzer.unexpectedError,
     (error: unknown) => toViolation(error),
