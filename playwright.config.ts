@@ -21,7 +21,7 @@ const onePage =
 const mostlyWaiting =
   /\/(?:browser-api-failures|check|check-networks|https|identity|identity-live|lessons|lock|mesh|networks|partition|school-network|server-outage|start-up|static-copy|turn|upgrade)\.spec\.ts$/;
 /** The largest rooms, which need the whole machine. */
-const large = /\/(?:forty|overlay)\.spec\.ts$/;
+const large = /\/(?:break-pbft|forty|overlay)\.spec\.ts$/;
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 

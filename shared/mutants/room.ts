@@ -41,6 +41,8 @@ export const roomMutants: readonly BaseMutant[] = [
         find: 'document.groupOf(from) === key.number',
         replace: 'document.groupOf(from) !== null',
       },
+      // The preference for the current reporter would otherwise hide the bug.
+      { file: 'room/groups/group-reports', find: 'countUp(current.report) > rivals', replace: 'false' },
     ],
     maxSeeds: 300,
     foundBy: ['groups-isolated'],
