@@ -200,6 +200,8 @@ export class VirtualTab {
     const isValid = stored && policy && !isTicketRevoked(policy, stored.ticket);
     const ticket = isValid ? stored.ticket : server.apply(this.#applicant);
     if (typeof ticket !== 'string' && policy && !isTicketRevoked(policy, ticket)) return { ticket, policy };
+    // As in `joinServer`, a waiting page does not fall back to its revoked ticket when the server stops.
+    if (stored && policy) this.#credentials = { ...stored, policy };
     this.refusal = typeof ticket === 'string' ? ticket : 'host-away';
     if (ticket === 'removed' || ticket === 'ended') this.endReason = ticket;
     else this.#cancelApplication = clock.after(applicationRetryMs, () => this.open());
