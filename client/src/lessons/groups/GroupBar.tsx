@@ -64,7 +64,10 @@ function Diagnosis({ group: { number }, assignment }: Props) {
   if (status?.kind !== 'stuck') return null;
   return (
     <p class="prompt">
-      <span><strong>{status.headline}</strong>{status.detail && ` · ${status.detail}`}</span>
+      <span>
+        <strong>{status.headline}</strong>
+        {status.detail && ` · ${status.detail}`}
+      </span>
     </p>
   );
 }
