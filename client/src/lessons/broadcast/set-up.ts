@@ -48,11 +48,15 @@ export function listRunningNodes(stage: Stage): readonly NodeId[] {
 
 /**
  * Waits until `listPending` returns no running node. It gives up on nodes that are not voters, because in a
- * class some of them are sleeping phones or have joined too late.
+ * class some of them are sleeping phones or have joined too late. `extraMs` of cluster time extends that timeout.
  */
-export async function untilNonePending(stage: Stage, listPending: () => readonly NodeId[]): Promise<void> {
+export async function untilNonePending(
+  stage: Stage,
+  listPending: () => readonly NodeId[],
+  extraMs = 0,
+): Promise<void> {
   const listRunning = () => listPending().filter((node) => stage.isUp(node));
-  const timeoutMs = stragglerTimeout.realMs + stragglerTimeout.clusterMs / stage.status.speed;
+  const timeoutMs = stragglerTimeout.realMs + (stragglerTimeout.clusterMs + extraMs) / stage.status.speed;
   // A node counts as progress only when it first starts and first stops being pending, so it cannot prolong the wait.
   const [started, finished] = [new Set<NodeId>(), new Set<NodeId>()];
   for (let idleMs = 0; idleMs < timeoutMs; idleMs += pollIntervalMs) {
@@ -75,15 +79,21 @@ export function untilStarted(stage: Stage, nodes = stage.status.voters): Promise
 }
 
 /** Waits until each of the nodes has delivered the message or is down. */
-export function untilDelivered(stage: Stage, message: string, nodes: readonly NodeId[]): Promise<void> {
+export function untilDelivered(
+  stage: Stage,
+  message: string,
+  nodes: readonly NodeId[],
+  extraMs = 0,
+): Promise<void> {
   let waiting = nodes;
   let cursor = 0;
   // Read the trace in parts, because a large class discards old events quickly.
-  return untilNonePending(stage, () => {
+  const listWaiting = (): readonly NodeId[] => {
     waiting = without(waiting, ...listDeliverers(stage.events(cursor), message));
     cursor = stage.status.traceCursor;
     return waiting;
-  });
+  };
+  return untilNonePending(stage, listWaiting, extraMs);
 }
 
 /**

@@ -22,7 +22,7 @@ const fanOutGossip = { variant: 'fan-out', fanOutExtra: 4 };
 /**
  * Plumtree's options. Peer shuffles are made rare, because each can add a link that then has to be pruned.
  */
-const plumtree = { variant: 'plumtree', shuffleMs: 60_000 };
+const plumtree = { variant: 'plumtree', shuffleMs: 60_000, ihaveTimeoutMs: 300 };
 /** Cluster time for Plumtree's nodes to find their neighbours. */
 const joinMs = 3_500;
 /** Cluster time for the last duplicates of a broadcast to prune their links. */
@@ -132,6 +132,11 @@ async function broadcastToAll(stage: Stage, sender: NodeId, message: string): Pr
   await stage.resume();
   await stage.submit(sender, message);
   await untilDelivered(stage, message, listRunningNodes(stage));
+  // A node whose branch of the tree is broken requests the message only after a timeout.
+  const grafting = listRunningNodes(stage).filter(
+    (node) => Number(stage.observe(node)?.detail['missing']) > 0,
+  );
+  await untilDelivered(stage, message, grafting, plumtree.ihaveTimeoutMs);
   await letMessagesArrive(stage);
   return measureSpread(stage, sender, message, since);
 }
