@@ -10,6 +10,7 @@ import {
   openTab,
   startRaft,
   waitForFullMesh,
+  waitForJoin,
   waitForStoresToAgree,
 } from '../support/tabs.js';
 
@@ -59,7 +60,8 @@ test("while the server's signaling is stopped, the cluster keeps working but new
       tab.page.getByText('Signaling is off, so new tabs can’t connect. The cluster keeps running.'),
     ).toBeVisible();
   }
-  const newcomer = await openTab(context, `${server.url}/?room=${await getHostTab(tabs).code()}&name=lea`);
+  const applicant = await context.newPage();
+  await applicant.goto(`${server.url}/?room=${await getHostTab(tabs).code()}&name=lea`);
   const { page } = getItemOrThrow(tabs, 2);
   const { made } = await countConnections(page);
   await closeOneConnection(page);
@@ -73,10 +75,11 @@ test("while the server's signaling is stopped, the cluster keeps working but new
     ok: true,
   });
   await waitForStoresToAgree(tabs);
-  expect(await newcomer.room()).toMatchObject({ server: 'online', tabs: [{ self: true }] });
+  await expect(applicant.getByRole('heading', { name: 'Waiting for the host' })).toBeVisible();
 
   expect(await getItemOrThrow(tabs, 1).errorCodeOf('quorate.resumeSignaling()')).toBe('not-host');
   await chooseScenario(getHostTab(tabs).page, 'Reconnect server');
+  const newcomer = await waitForJoin(applicant);
   await waitForFullMesh([...tabs, newcomer]);
   for (const tab of [...tabs, newcomer])
     await expect.poll(() => tab.room()).toMatchObject({ server: 'online', signalingEnabled: true });

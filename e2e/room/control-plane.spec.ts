@@ -167,9 +167,10 @@ test('a tab rejects room settings that are forged, replayed or signed by another
       .poll(() => eve.consoleLines.filter((line) => line.includes(`(document, ${kind})`)))
       .not.toEqual([]);
   for (const tab of tabs) expect(await tab.room()).toMatchObject({ version, studentPermissions: 'nothing' });
-  await jun.page.getByRole('button', { name: /^\d+ rejected$/ }).click();
-  await expect(jun.page.getByText('eve sent a forged change to the room.')).toBeVisible();
-  await expect(jun.page.getByText('eve resent an outdated version of the room.')).toBeVisible();
+  await expect(jun.page.getByRole('button', { name: /^\d+ rejected$/ })).toHaveCount(0);
+  await ada.page.getByRole('button', { name: /^\d+ rejected$/ }).click();
+  await expect(ada.page.getByText('eve sent a forged change to the room.')).toBeVisible();
+  await expect(ada.page.getByText('eve resent an outdated version of the room.')).toBeVisible();
 });
 
 test.describe('the invite link', () => {

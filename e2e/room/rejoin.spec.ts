@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { test } from '../support/live.js';
 import { selectProtocol } from '../support/screens/lobby.js';
-import { getHostTab, getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom, waitForJoin } from '../support/tabs.js';
 
 test('a node that crashed in the previous run joins the next run, even if its code loads slowly @full', async ({
   context,
@@ -58,8 +58,11 @@ test('a host who returns in a browser without the host key is offered a new room
   const code = await host.code();
   await host.page.close();
   const privateWindow = await browser.newContext();
-  const { page } = await openTab(privateWindow, `${server.url}/?room=${code}&name=ada`);
+  const page = await privateWindow.newPage();
+  await page.goto(`${server.url}/?room=${code}&name=ada`);
   await expect(page.getByText('did not store the host key')).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByRole('button', { name: 'Open a new room' })).toBeVisible();
+  await page.getByRole('link', { name: 'Open a new room' }).click();
+  const reopened = await waitForJoin(page);
+  await expect.poll(() => reopened.room()).toMatchObject({ host: true });
   await privateWindow.close();
 });

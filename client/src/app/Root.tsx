@@ -148,6 +148,7 @@ function LoadingPage() {
 function Joining() {
   const { obstacle, progress } = requireConnection(useConnection());
   const text = joiningText.value;
+  const name = new URLSearchParams(location.search).get('name');
   const waiting = obstacle.value && text.obstacles[obstacle.value];
   return (
     <main class="home">
@@ -158,6 +159,12 @@ function Joining() {
       <div>
         <ActionButton action={leaveRoom}>{text.leave}</ActionButton>
       </div>
+      {obstacle.value === 'host-away' && name !== null && (
+        <p class="muted">
+          {text.lostHostKey}{' '}
+          <a href={`?${new URLSearchParams({ host: '1', name })}`}>{errorPageText.value.openNew}</a>
+        </p>
+      )}
     </main>
   );
 }

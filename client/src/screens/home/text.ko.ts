@@ -43,6 +43,7 @@ export const joining: typeof joiningText.value = {
     `다른 탭이 아직 ${name} 노드를 쓰고 있을 수 있습니다. ${seconds}초 안에 응답이 없으면 이 탭이 이어받습니다.`,
   takenOver: '이 탭이 절전 상태인 동안 다른 탭이 노드를 이어받았습니다. 그 탭을 사용하세요.',
   slow: '평소보다 오래 걸려 계속 기다리는 중입니다… 변화가 없으면 다른 탭을 닫고 새로고침하세요.',
+  lostHostKey: '내가 호스트라면 이 브라우저에 호스트 키가 없는 것입니다.',
   obstacles: {
     unreachable: {
       title: '들어가는 중',

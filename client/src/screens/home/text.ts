@@ -43,6 +43,7 @@ export const joiningText = defineText('joining', {
     `Another tab may still be running ${name}. If it does not respond within ${seconds} s, this tab takes over.`,
   takenOver: 'Another tab took over this node while this tab was asleep. Use that tab.',
   slow: 'This is taking longer than usual. Still waiting… If nothing happens, close other tabs and reload.',
+  lostHostKey: 'If you are the host, this browser did not store the host key.',
   obstacles: {
     unreachable: {
       title: 'Joining',
