@@ -66,7 +66,7 @@ export const wording: typeof wordingText.value = {
   matchIndex: '일치 인덱스',
   nextIndex: '다음 인덱스',
   solidEntry: '실선: 커밋됨',
-  dashedEntry: '점선: 커밋 전',
+  dashedEntry: '점선: 커밋 미확인',
   committedEntry: '커밋됨',
   uncommittedEntry: '커밋 전',
   branchCommitted: (word) => `“${word}” 커밋됨`,

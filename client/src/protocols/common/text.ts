@@ -69,7 +69,7 @@ export const wordingText = defineText('wording', {
   matchIndex: 'match index',
   nextIndex: 'next index',
   solidEntry: 'solid: committed',
-  dashedEntry: 'dashed: uncommitted',
+  dashedEntry: 'dashed: not known to be committed',
   committedEntry: 'committed',
   uncommittedEntry: 'uncommitted',
   branchCommitted: (word: string) => `“${word}” is committed`,

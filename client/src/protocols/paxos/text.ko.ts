@@ -115,9 +115,9 @@ export const paxosBallots: typeof ballotsText.value = {
   notLearnedYet: '선택됨, 아직 학습 전',
   nothing: '아직 수락된 값이 없습니다.',
   progress: (value, votes, quorum, ballot) =>
-    `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 정족수 ${quorum}개 중 ${votes}개가 수락했습니다.`,
+    `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 필요한 ${quorum}표 중 ${votes}표를 얻었습니다.`,
   again: (value, votes, quorum, ballot) =>
-    `“${value}”: 이미 선택되었을 수 있어 다시 제안합니다. 제안 번호 ${formatNumber(ballot)}에서 정족수 ${quorum}개 중 ${votes}개가 수락했습니다.`,
+    `“${value}”: 이미 선택되었을 수 있어 다시 제안합니다. 제안 번호 ${formatNumber(ballot)}에서 필요한 ${quorum}표 중 ${votes}표를 얻었습니다.`,
   notLearned: (value, votes, ballot) =>
     `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 ${votes}개가 수락해 선택되었지만, 아직 학습한 노드가 없습니다.`,
   isChosen: (value, by, known, all) =>

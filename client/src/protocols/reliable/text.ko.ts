@@ -11,7 +11,7 @@ import type { reliableText, suspicionText } from './text.js';
 
 export const reliable: typeof reliableText.value = {
   name: '신뢰성 브로드캐스트',
-  description: '모든 정상 노드에 전달되거나 어디에도 전달되지 않습니다',
+  description: '한 정상 노드에 전달되면 모든 정상 노드에 전달됩니다',
   guarantee: '정상 노드 하나에 전달되면 모든 정상 노드에 전달됩니다.',
   spreadsWhy: (by) => `${appendKoreanParticle(by, '이/가')} 모든 노드에 직접 보냅니다.`,
   senderCrashedWhy: '신뢰성(reliable) 브로드캐스트에서는 받은 노드가 나머지에 중계합니다.',

@@ -25,7 +25,7 @@ export const bestEffortLesson: typeof text.value = {
       choices: {
         relayed: {
           label: `예. ${josa(one, '과/와')} ${josa(other, '이/가')} 보내 줍니다.`,
-          reply: '이 알고리즘의 수신자는 ACK를 보내고 전달할 뿐, 중계하지 않습니다.',
+          reply: '이 알고리즘의 수신자는 ACK를 보내고 애플리케이션에 넘길 뿐, 중계하지 않습니다.',
         },
         never: {
           label: '아니요. 계속 기다려도 오지 않습니다.',

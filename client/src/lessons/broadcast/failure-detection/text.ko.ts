@@ -40,7 +40,7 @@ export const failureDetectionLesson: typeof text.value = {
       body: `${josa(slow, '은/는')} 동작 중인데도 다른 노드들은 ${josa(crashed, '과/와')} ${josa(slow, '을/를')} 모두 의심합니다. 타임아웃으로는 느린 노드와 다운된 노드를 구별할 수 없습니다. 타임아웃을 늘리면 이런 오판은 줄지만 실제 다운도 그만큼 늦게 감지합니다.`,
     }),
     withdrawn: ({ crashed, slow }) => ({
-      body: `${slow}의 메시지는 여전히 느리지만 이제 도착하고 있고, 그중 하나가 의심을 반박했습니다. 모든 감지기가 ${slow}에 대한 의심을 철회했습니다. 아무것도 보내지 않는 ${josa(crashed, '은/는')} 계속 의심받습니다.`,
+      body: `${slow}의 메시지는 여전히 느리지만 이제 도착하고 있습니다. 그러자 모든 감지기가 ${slow}에 대한 의심을 철회했습니다. 아무것도 보내지 않는 ${josa(crashed, '은/는')} 계속 의심받습니다.`,
     }),
     conclusion: () => ({
       body: '메시지 지연의 상한을 모르면 의심은 틀릴 수 있습니다. 이 감지기는 [언젠가는 정확해진다(eventually perfect)](eventuallyPerfect)는 것만 보장합니다. 다운된 노드는 결국 모두 의심하고, 네트워크가 안정되면 [정상 노드](correctNode)는 의심하지 않습니다. 프로토콜은 감지기가 틀려도 안전해야 합니다.',

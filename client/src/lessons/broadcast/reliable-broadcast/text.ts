@@ -13,7 +13,7 @@ export const text = defineText('reliableBroadcastLesson', {
   },
   steps: {
     agreement: ({ sender, tea }: Facts) => ({
-      body: `[Reliable broadcast](reliableBroadcast) adds a guarantee called agreement: a message is [delivered](deliver) by all [correct nodes](correctNode) or by none, even if its sender crashes. Each node stores the messages that it receives, and runs a [failure detector](failureDetector). ${sender} will now broadcast ${tea}.`,
+      body: `[Reliable broadcast](reliableBroadcast) adds a guarantee called agreement: a message is [delivered](deliver) by all [correct nodes](correctNode) or by none of them, even if its sender crashes. Each node stores the messages that it receives, and runs a [failure detector](failureDetector). ${sender} will now broadcast ${tea}.`,
     }),
     halfway: ({ sender, one, other, tea }: Facts) => ({
       body: `As in best-effort broadcast, ${sender} sends a copy of ${tea} to each node. So far only those for ${one} and ${other} have been sent, and both have delivered it. At this moment, ${sender} crashes.`,

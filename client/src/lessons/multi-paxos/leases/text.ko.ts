@@ -3,7 +3,7 @@ import type { text } from './text.js';
 
 export const leasesLesson: typeof text.value = {
   title: '리스와 시계 드리프트',
-  summary: '리스(lease)는 어떻게 부여되고 갱신되며, 시계 드리프트와 시계 오차는 읽기에 어떤 영향을 줄까요?',
+  summary: '리스(lease)는 어떻게 부여되고 갱신되며, 시계 드리프트는 읽기에 어떤 영향을 줄까요?',
   source: 'Chandra, Griesemer, Redstone, “Paxos Made Live” 5.2절',
   keyTerms: {
     lease: ['리스 갱신'],
@@ -44,7 +44,7 @@ export const leasesLesson: typeof text.value = {
       body: `${bulgogi} 쓰기가 이미 완료되었는데도 ${josa(leader, '은/는')} ${josa(pizza, '을/를')} 반환했습니다. 이것이 [오래된 읽기(stale read)](staleRead)입니다. 빨간 빗금은 두 리더가 모두 자기 리스를 유효하다고 본 구간입니다. 빗금이 끊긴 곳은 레슨이 잠시 멈췄던 때입니다. 시계가 정확했다면 ${leader}의 리스는 새 리더가 선출되기 전에 끝났을 것입니다.`,
     }),
     conclusion: ({ leader, bulgogi, driftPercent }) => ({
-      body: `장애가 복구되자 ${josa(leader, '은/는')} 리더에서 물러나 ${josa(bulgogi, '을/를')} 학습했습니다. Paxos의 안전성은 시계와 무관하므로 로그는 한 번도 충돌하지 않았습니다. 하지만 리스는 시계에 의존합니다. 리스 읽기는 시계 속도의 차이가 가정한 한도(여기서는 ${driftPercent}%) 이내일 때만 안전합니다.`,
+      body: `장애가 복구되자 ${josa(leader, '은/는')} 리더에서 물러나 ${josa(bulgogi, '을/를')} 학습했습니다. Paxos의 안전성은 시계와 무관하므로 로그는 한 번도 충돌하지 않았습니다. 하지만 리스는 시계에 의존합니다. 리스 읽기는 시계 속도의 차이가 가정한 한도(여기서는 ${driftPercent}%) 이내일 때만 안전합니다. 리스는 기간으로 재므로 일정한 시각 차이는 상관없습니다.`,
     }),
   },
 };

@@ -31,15 +31,15 @@ export const stableLeaderLesson: typeof text.value = {
       question: `${josa(tea, '이/가')} 선택되려면 왕복이 몇 번 필요할까요?`,
       choices: {
         none: {
-          label: '0번. 리더가 결정한 뒤 다른 노드에 알립니다.',
+          label: '0회. 리더가 결정한 뒤 다른 노드에 알립니다.',
           reply: '리더도 혼자서는 값을 선택할 수 없습니다. 여전히 과반수가 수락해야 합니다.',
         },
         one: {
-          label: '1번. Prepare 없이 바로 Accept를 보냅니다.',
+          label: '1회. Prepare 없이 바로 Accept를 보냅니다.',
           reply: '리더가 이미 받은 약속은 이 슬롯에도 유효합니다.',
         },
         two: {
-          label: '2번. 슬롯마다 Prepare와 Accept를 따로 보냅니다.',
+          label: '2회. 슬롯마다 Prepare와 Accept를 따로 보냅니다.',
           reply: '모든 슬롯에 두 단계가 필요하지만, Prepare 하나로 여러 슬롯을 한꺼번에 준비할 수 있습니다.',
         },
       },

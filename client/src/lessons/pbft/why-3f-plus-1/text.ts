@@ -56,7 +56,7 @@ export const text = defineText('whyThreeFPlusOneLesson', {
     }),
     conclusion: (_: Overlap) => ({
       headline: 'Agreement holds.',
-      body: 'Of n replicas, f may stay silent, so a quorum can be at most n − f. Two such quorums share at least n − 2f replicas. The overlap must include a correct replica, so n − 2f ≥ f + 1. Hence n ≥ 3f + 1.',
+      body: 'Of n replicas, f may stay silent, so a quorum can be at most n − f. Even two such quorums may share only n − 2f replicas. One of those must be correct, so n − 2f ≥ f + 1. Hence n ≥ 3f + 1.',
       table: [
         ['Replicas', 'Quorum', 'Overlap', 'With two colluders'],
         ['4', '3', '2', 'agreement violated'],

@@ -21,7 +21,7 @@ export const text = defineText('zabDiscoveryLesson', {
     }),
     newEpoch: ({ elected, oldEpoch, epoch }: NamedFacts<'elected', 'oldEpoch' | 'epoch'>) => ({
       headline: 'The followers accept a new epoch.',
-      body: `${elected} collected the epochs of a [quorum](quorum). The highest was ${oldEpoch}, so it proposed a higher one, ${epoch}, in a NEWEPOCH message. Each follower writes epoch ${epoch} to disk and replies with its last [zxid](zxid) (ACK-E). Those replies have not arrived yet.`,
+      body: `${elected} collected the epochs of a [quorum](quorum). The highest was ${oldEpoch}, so it proposed a higher one, ${epoch}, in a NEWEPOCH message. Each follower writes epoch ${epoch} to disk and replies (ACK-E) with the epoch in which it last synchronized and its last [zxid](zxid), which are compared in that order.`,
     }),
     predict: ({ leader, elected, oldEpoch, tea }: NamedFacts<'leader' | 'elected' | 'tea', 'oldEpoch'>) => ({
       body: `The partition heals, and the delayed PROPOSAL from epoch ${oldEpoch} is about to arrive. ${leader} still acts as the leader, and ${elected} has not finished discovery.`,

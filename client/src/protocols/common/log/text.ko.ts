@@ -53,7 +53,7 @@ export const log: typeof logText.value = {
   },
   contents: { 'no-op': 'no-op', session: '세션', configuration: '구성', internal: '기타', duplicate: '중복' },
   contentDescriptions: {
-    'no-op': '명령이 없는 엔트리입니다. 새 리더가 이전 엔트리를 커밋하거나 빈자리를 채울 때 씁니다.',
+    'no-op': '명령이 없는 엔트리입니다. 새 리더가 밀린 명령이 적용되게 하려고 씁니다.',
     session: '클라이언트의 세션을 엽니다. 세션은 중복된 명령을 걸러 냅니다.',
     configuration: '클러스터 구성, 즉 투표 노드 목록을 바꿉니다.',
     internal: '워치, 락, 세션 갱신이거나, 너무 빨리 들어와서 표시하지 않은 명령입니다.',

@@ -67,7 +67,7 @@ export const logText = defineText('log', {
     duplicate: 'duplicate',
   },
   contentDescriptions: {
-    'no-op': 'An entry without a command. A new leader uses it to commit earlier entries or to fill a gap.',
+    'no-op': 'An entry without a command. A new leader uses it so that pending commands can be applied.',
     session: 'Opens a client’s session, which detects duplicates of its commands.',
     configuration: 'Changes the cluster’s configuration: which nodes are voters.',
     internal: 'Watches, locks, session renewals, or commands that arrived too fast to show.',
