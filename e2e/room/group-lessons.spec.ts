@@ -22,6 +22,8 @@ test('a study group finishes a lesson although the tab that runs the script clos
   await advance(getItemOrThrow(tabs, 1).page, 2);
   await advance(getItemOrThrow(tabs, 2).page, 3);
   await expect(host.getByRole('button', { name: /^Run it and see/ })).toBeDisabled();
+  await host.keyboard.press('a');
+  await expect(host.getByRole('button', { name: /The first candidate to ask/, pressed: true })).toBeVisible();
   for (const { page } of tabs) await page.getByRole('button', { name: /The others refuse to vote/ }).click();
   await expect(host.getByText('5 of 5 answered')).toBeVisible();
 

@@ -454,3 +454,14 @@ test('a lab can be played alone from the offline page @full', async ({ page }) =
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Reliable broadcast' })).toBeVisible();
 });
+
+test('a keycap chooses its answer, and a wrong prediction shows the right one @full', async ({ page }) => {
+  await page.goto(`${file}?lesson=election-restriction&step=3`);
+  const choice = page.getByRole('button', { name: /Yes, and then/ });
+  await choice.waitFor();
+  await page.keyboard.press('b');
+  await expect(choice).toHaveAttribute('aria-pressed', 'true');
+  await page.getByRole('button', { name: 'Run it and see' }).click();
+  await page.getByRole('button', { name: 'Skip ahead' }).click();
+  await expect(page.getByText('The answer: No. The others refuse to vote.')).toBeVisible();
+});

@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import { withoutControl } from '../cluster/cluster.js';
 import type { CourseEntry } from '../lessons/curriculum.js';
-import { createLessonActions } from '../lessons/player/actions.js';
+import { chooseByKey, createLessonActions } from '../lessons/player/actions.js';
 import { LessonPage } from '../lessons/player/LessonPage.js';
 import { type LessonPosition, LessonSession } from '../lessons/player/lesson-session.js';
 import { saveBookmark } from '../lessons/progress.js';
@@ -38,7 +38,7 @@ export async function startLesson(
     close();
     const unmount = mountCluster(stores, element, {
       page: { name: 'lesson', content: <LessonPage session={session} actions={actions} /> },
-      actions: Object.values(actions),
+      actions: [...Object.values(actions), chooseByKey],
     });
     const stopSavingPosition = effect(() => {
       history.replaceState(null, '', formatLessonQuery(entry.id, session.position));

@@ -32,7 +32,8 @@ export const glossary: typeof glossaryText.value = {
   },
   agreement: {
     term: '일치성(agreement)',
-    definition: '정상 노드들이 서로 다른 결정을 내리지 않는다는 성질. 브로드캐스트에서는 한 정상 노드에 전달된 메시지가 모든 정상 노드에 전달된다는 뜻입니다.',
+    definition:
+      '정상 노드들이 서로 다른 결정을 내리지 않는다는 성질. 브로드캐스트에서는 한 정상 노드에 전달된 메시지가 모든 정상 노드에 전달된다는 뜻입니다.',
   },
 
   // Broadcast
@@ -43,7 +44,8 @@ export const glossary: typeof glossaryText.value = {
   },
   reliableBroadcast: {
     term: '신뢰성 브로드캐스트(reliable broadcast)',
-    definition: '송신자가 다운되더라도 정상 노드 모두에 전달되거나 어느 정상 노드에도 전달되지 않는 브로드캐스트.',
+    definition:
+      '송신자가 다운되더라도 정상 노드 모두에 전달되거나 어느 정상 노드에도 전달되지 않는 브로드캐스트.',
   },
   atomicBroadcast: {
     term: '원자적 브로드캐스트(atomic broadcast)',
@@ -168,7 +170,8 @@ export const glossary: typeof glossaryText.value = {
   znode: { term: 'znode', definition: 'ZooKeeper 트리의 키. 경로와 값이 있고 자식을 가질 수 있습니다.' },
   zxid: {
     term: 'zxid',
-    definition: '트랜잭션의 ID. (에포크, 카운터)로 표시하며, 에포크를 먼저 비교하고 같으면 카운터를 비교합니다.',
+    definition:
+      '트랜잭션의 ID. (에포크, 카운터)로 표시하며, 에포크를 먼저 비교하고 같으면 카운터를 비교합니다.',
   },
   history: {
     term: '히스토리(history)',

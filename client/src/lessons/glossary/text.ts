@@ -33,7 +33,11 @@ export const glossaryText = defineText('glossary', {
     term: 'Network partition',
     definition: 'A fault in which groups of running nodes cannot reach each other.',
   },
-  agreement: { term: 'Agreement', definition: 'The property that no two correct nodes decide differently. In a broadcast: if one correct node delivers a message, all correct nodes do.' },
+  agreement: {
+    term: 'Agreement',
+    definition:
+      'The property that no two correct nodes decide differently. In a broadcast: if one correct node delivers a message, all correct nodes do.',
+  },
 
   // Broadcast
   deliver: { term: 'Deliver', definition: 'To pass a received message to the application.' },
@@ -183,7 +187,8 @@ export const glossaryText = defineText('glossary', {
   },
   zxid: {
     term: 'Zxid',
-    definition: 'A transaction’s id, shown as (epoch, counter). Zxids are ordered by epoch and then by counter.',
+    definition:
+      'A transaction’s id, shown as (epoch, counter). Zxids are ordered by epoch and then by counter.',
   },
   history: {
     term: 'History',

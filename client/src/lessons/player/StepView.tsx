@@ -126,9 +126,8 @@ export function PredictionFeedback(props: {
 }) {
   const { lesson, asked, chosen } = props;
   const { choices = {} } = useStepText(lesson)(asked);
-  return (
-    <ChoiceReply choices={choices} chosen={chosen} isCorrect={lesson.steps[asked.step]?.answer === chosen} />
-  );
+  const answer = lesson.steps[asked.step]?.answer;
+  return <ChoiceReply choices={choices} chosen={chosen} isCorrect={answer === chosen} answer={answer} />;
 }
 
 /** Shows the reply to a prediction. Renders nothing if `chosen` is not one of the choices. */
@@ -136,6 +135,8 @@ export function ChoiceReply(props: {
   readonly choices: NonNullable<StepText['choices']>;
   readonly chosen: string;
   readonly isCorrect: boolean;
+  /** The correct choice, if a wrong one should reveal it. */
+  readonly answer?: string | undefined;
   /** Returns the line above the reply. The default calls the choice a prediction. */
   readonly formatCaption?: (label: string) => string;
 }) {
@@ -143,6 +144,7 @@ export function ChoiceReply(props: {
   const { choices, chosen, isCorrect, formatCaption = text.yourPrediction } = props;
   const choice = getOwn(choices, chosen);
   if (choice === undefined) return null;
+  const correction = isCorrect ? undefined : getOwn(choices, props.answer ?? '');
   return (
     <div class={`prediction-feedback ${isCorrect ? 'correct' : ''}`}>
       <small>
@@ -151,6 +153,11 @@ export function ChoiceReply(props: {
       <p>
         <strong>{isCorrect ? text.correct : text.incorrect}</strong> <Sentence text={choice.reply} />
       </p>
+      {correction !== undefined && (
+        <strong>
+          <Sentence text={text.rightAnswer(correction.label)} />
+        </strong>
+      )}
     </div>
   );
 }

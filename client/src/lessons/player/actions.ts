@@ -8,6 +8,20 @@ export const nextStepShortcut: Shortcut = {
   help: () => playerText.value.next,
 };
 
+const choiceKeys = ['a', 'b', 'c', 'd'];
+
+function findChoiceButton(key: string | null): HTMLElement | undefined {
+  if (document.querySelector('dialog[open]') !== null) return undefined;
+  return document.querySelectorAll<HTMLElement>('.step-choices > :enabled')[choiceKeys.indexOf(key ?? '')];
+}
+
+/** Presses the choice whose keycap shows the key, alone or in a room. */
+export const chooseByKey: Action = {
+  label: () => playerText.value.choose,
+  shortcut: { keys: choiceKeys, when: (_, key) => findChoiceButton(key) !== undefined },
+  perform: (_, key) => findChoiceButton(key)?.click(),
+};
+
 export type LessonActions = { readonly back: Action; readonly next: Action; readonly skipPrediction: Action };
 
 /** Returns the actions of a lesson's page. `goBack` replaces the session with one at the previous step. */

@@ -19,6 +19,8 @@ export const playerText = defineText('lessonPlayer', {
   correct: 'Correct.',
   incorrect: 'Not quite.',
   yourPrediction: (label: string) => `You predicted: ${label}`,
+  rightAnswer: (label: string) => `The answer: ${label}`,
+  choose: 'Choose an answer',
   predict: 'Predict what happens next.',
   byzantine: (names: string) => `Byzantine: ${names}`,
   paused: 'Paused',
