@@ -1,6 +1,8 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
 import type { Scene } from '../api/types.js';
+import type { Figure } from './figure/figure.js';
+import type { TracedRun } from './figure/traced-run.js';
 import type { Stage } from './stage/stage.js';
 
 export type { Facts, Scene, StudentTask } from '../api/types.js';
@@ -15,9 +17,9 @@ export type NamedFacts<Strings extends string, Numbers extends string = never> =
 
 /** The text of one step. `[label](id)` in the body links to an entry of the glossary. */
 export type StepText = {
-  /** Replaces the cluster's own headline, for a step that is about something other than the latest event. */
+  /** One sentence above the figure. It is the only text that the projector shows. */
   readonly headline?: string;
-  /** The step's explanation, in at most 60 words. */
+  /** The step's explanation, in at most 40 words. */
   readonly body: string;
   /** Results to compare, such as those of two runs. The first row is the header. */
   readonly table?: readonly (readonly string[])[];
@@ -27,7 +29,41 @@ export type StepText = {
   readonly choices?: { readonly [id: string]: { readonly label: string; readonly reply: string } };
 };
 
+export type ExperimentValue = string | number;
+/** What a trial found in its trace. `isViolation` marks an outcome that breaks a guarantee. */
+export type ExperimentResult = { readonly isViolation: boolean };
+
+export type ExperimentText<Value = ExperimentValue, Result = ExperimentResult> = {
+  /** The name of the control, such as "Ada's clock". */
+  readonly label: string;
+  /** Returns the name of a target or a slider's position. A rule's switch needs none. */
+  formatValue?(value: Value): string;
+  /** Returns a few words for the list of trials, and one sentence to show above the figure. */
+  describe(result: Result): { readonly summary: string; readonly headline: string };
+};
+
+/** The learner's choice in a lesson. Each trial runs the real protocol in a new simulation. */
+export type Experiment<Value = ExperimentValue, Result = ExperimentResult> = {
+  /** A button for each value, a slider, or a switch whose values are `ruleValues`. */
+  readonly control: 'target' | 'slider' | 'rule';
+  /** The values on offer. A slider or a switch starts at the first. */
+  readonly values: readonly [Value, ...Value[]];
+  readonly nodeCount: number;
+  /** Sets up the situation, yields once, plays it in slow motion, and returns the outcome that the trace shows. */
+  run(stage: Stage, value: Value): AsyncGenerator<void, Result>;
+  /** `result` is undefined until the trial has ended. */
+  figure(run: TracedRun, value: Value, result: Result | undefined): Figure;
+};
+
+export const ruleValues = ['on', 'off'] as const;
+export type RuleValue = (typeof ruleValues)[number];
+
+/** The name of the step at which the learner runs the lesson's experiment. */
+export const experimentStep = 'explore';
+
 export type LessonText = {
+  /** Returns the experiment's text, given the names of its voters. */
+  readonly experiment?: (names: readonly string[]) => ExperimentText;
   readonly title: string;
   /** One sentence for the table of contents. It names the lesson's terms without answering its question. */
   readonly summary: string;
@@ -50,6 +86,11 @@ export type PanelName =
 
 /** What a step displays, apart from its text. */
 export type Step<StepFacts = never, Choice = string> = {
+  /**
+   * Draws the step, also while the cluster is running to it. `facts` is undefined until then, and contains node
+   * ids. Only `experimentStep` has no figure.
+   */
+  figure?(run: TracedRun, facts: StepFacts | undefined): Figure;
   /**
    * The name of a standard panel, or a custom component. The component's `facts` contain node ids, not names.
    */
@@ -79,6 +120,11 @@ type SceneOf<Text extends LessonText> = {
   [Name in StepName<Text>]: Scene<Name, FactsOf<Text, Name>>;
 }[StepName<Text>];
 
+type ExperimentOf<Text extends LessonText> =
+  ReturnType<NonNullable<Text['experiment']>> extends ExperimentText<infer Value, infer Result>
+    ? Experiment<unknown extends Value ? RuleValue : Value, Result>
+    : never;
+
 /** A type that no object satisfies if a key term names a step that does not exist. */
 type KeyTermCheck<Text extends LessonText> = Record<Exclude<keyof Text['keyTerms'], StepName<Text>>, never>;
 
@@ -94,6 +140,7 @@ export type LessonDefinition<Text extends LessonText> = {
   readonly steps: {
     readonly [Name in StepName<Text>]: Step<FactsOf<Text, Name>, ChoiceOf<Text, Name>>;
   } & KeyTermCheck<Text>;
+  readonly experiment?: ExperimentOf<Text>;
   /** Drives the cluster, and yields once for each step. The run is paused at every step. */
   play(stage: Stage): AsyncGenerator<SceneOf<Text>, void>;
 };

@@ -131,6 +131,13 @@ export type TraceEventBody =
       readonly by: MessageFaultKind;
       readonly fault: string;
     }
+  /** A breakpoint withholds an outgoing message. If it is released, a `sent` event with the same `info` follows. */
+  | {
+      readonly type: 'held';
+      readonly to: NodeId;
+      readonly info: MessageDisplayInfo;
+      readonly untilResume: boolean;
+    }
   /** The breakpoint with this id has held a message or a timeout, or has stopped the node. */
   | { readonly type: 'breakpoint'; readonly breakpoint: string }
   | { readonly type: 'timerFired'; readonly timer: string }

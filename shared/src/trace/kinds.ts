@@ -44,6 +44,7 @@ export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority 
     case 'entryText':
     case 'proposed':
       return 'display';
+    case 'held':
     case 'sent':
     case 'arrived':
     case 'delivered':

@@ -189,6 +189,7 @@ const schemas = {
     by: v.picklist(['cut', 'drop', 'delay', 'duplicate']),
     fault: name,
   }),
+  held: event('held', { to: name, info, untilResume: v.boolean() }),
   breakpoint: event('breakpoint', { breakpoint: name }),
   timerFired: event('timerFired', { timer: name }),
   persisted: event('persisted', { write: CounterSchema, ops: CounterSchema }),

@@ -16,6 +16,7 @@ export const playerText = defineText('lessonPlayer', {
     reopenTab: (names: string) => `Restart ${names}`,
     becomeByzantine: (names: string) => `Make ${names} Byzantine`,
   },
+  rule: { on: 'on', off: 'off (unsafe)' },
   correct: 'Correct.',
   incorrect: 'Not quite.',
   yourPrediction: (label: string) => `You predicted: ${label}`,

@@ -2,11 +2,14 @@ import type { NodeId, Observation } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { textbookRaft } from '../../protocols/raft/options.js';
 import { setUpSpeed, startRun } from '../common/start.js';
-import type { Nodes } from '../stage/nodes.js';
+import { type Nodes, takeNodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
 /** Client options with a retry delay so long that no client retries during a slow-motion lesson. */
 export const longRetryDelayOptions = { retryMinMs: 5_000, retryMaxMs: 5_000 };
+
+/** Options with which a log contains only commands. */
+const textbookLog = { implicitSessions: true, leaderNoOp: false };
 
 export const electionTimeout = { event: 'timeout', timer: 'election' } as const;
 
@@ -17,19 +20,23 @@ const maxElectionChecks = 200;
 const checksPerElection = 20;
 
 /**
- * Starts textbook Raft on five voters with equal logs, and returns them with the leader first. Leaves the run
+ * Starts textbook Raft on `count` voters with empty logs, and returns them with the leader first. Leaves the run
  * paused, with a breakpoint that keeps election timers from firing.
  */
-export async function startRaft(stage: Stage, options: object = {}): Promise<Nodes<5>> {
+export async function startRaft<Count extends number>(
+  stage: Stage,
+  count: Count,
+  options: object = {},
+): Promise<Nodes<Count>> {
   // On real tabs, an election before the hold would give each run of a lesson other terms and indexes.
   const speed = stage.cluster.hasSharedClock ? 1 : setUpSpeed;
-  const voters = await startRun(stage, 'raft', 5, { ...textbookRaft, ...options }, speed);
-  const [leader] = voters;
+  const voters = await startRun(stage, 'raft', count, { ...textbookRaft, ...textbookLog, ...options }, speed);
+  const [leader] = takeNodes(1, stage.status.voters);
   await stage.hold(electionTimeout);
   if (speed !== 1) await stage.setSpeed(1);
   await electLeader(stage, leader);
   await stage.resume();
-  await untilCommitted(stage, leader, voters);
+  await stage.untilEach(stage.status.voters, (node) => stage.observe(node)?.leader === leader);
   await stage.pause();
   return voters;
 }

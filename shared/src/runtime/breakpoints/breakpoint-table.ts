@@ -78,7 +78,7 @@ export class BreakpointTable {
     if (matches.length === 0) return false;
     const isFull = this.heldMessages.length >= maxHeldMessages;
     if (isFull) this.run.tracer.overflow(serverInstanceName, outgoing.to);
-    else this.heldMessages.push(outgoing);
+    else this.withhold(outgoing, matches);
     for (const { id, breakpoint } of matches) {
       if (breakpoint.action !== 'hold') this.holdingIds.add(id);
       else if (!isFull) this.traceMatch(id);
@@ -120,6 +120,18 @@ export class BreakpointTable {
     for (const action of ['pause', 'crash'])
       for (const hit of hits)
         if (hit.action === action) this.run.node.runtime.stopAtBreakpoint(this.run.spec.run, hit);
+  }
+
+  private withhold(outgoing: OutgoingMessage, matches: readonly BreakpointWithId[]): void {
+    const { node, spec, tracer } = this.run;
+    this.heldMessages.push(outgoing);
+    if (!node.tracing) return;
+    tracer.trace(serverInstanceName, {
+      type: 'held',
+      to: outgoing.to,
+      info: spec.protocol.describe(outgoing.message),
+      untilResume: matches.every(({ breakpoint }) => breakpoint.action === 'pause'),
+    });
   }
 
   private traceMatch(breakpoint: string): void {

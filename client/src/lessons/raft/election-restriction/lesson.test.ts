@@ -1,9 +1,10 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { electionRestriction } from './lesson.js';
 
 testLesson('a candidate that lacks a committed entry is refused', electionRestriction, (at) => {
-  const { leader, behind, index } = at('missing').facts;
+  const { leader, behind } = at('missing').facts;
+  const index = 2;
   expect(at('missing').observe(leader)?.commitIndex).toBe(index);
   expect(at('missing').observe(behind)?.lastIndex).toBe(index - 1);
 
@@ -13,15 +14,24 @@ testLesson('a candidate that lacks a committed entry is refused', electionRestri
       .filter(({ data }) => data['to'] === behind && data['term'] === at('predict').facts.term);
   expect(at('predict').observe(behind)?.role).toBe('candidate');
   expect(refusals('predict')).toEqual([]);
-  expect(refusals('refused').map(({ data }) => data['reason'])).toEqual(Array(3).fill('log-shorter'));
+  expect(refusals('refused').map(({ data }) => data['reason'])).toEqual(['log-shorter']);
 
-  const { lastIndex, lastTerm } = at('refused').facts;
-  const request = at('refused').events.findLast(
-    (event) => event.type === 'sent' && event.info.kind === 'RequestVote',
+  expect(at('refused').labels).toEqual(
+    expect.arrayContaining(['last: index 1, term 1', 'vote refused', '1 of 3']),
   );
-  expect(request).toMatchObject({ info: { summary: { lastLogIndex: lastIndex, lastLogTerm: lastTerm } } });
 
   const { facts, observe } = at('conclusion');
   expect(observe(facts.successor)?.role).toBe('leader');
   expect(observe(behind)?.commitIndex).toBeGreaterThanOrEqual(index);
+});
+
+testExperiment(electionRestriction, ({ value, result, run }) => {
+  const [leader = '', successor = '', behind = ''] = run.voters;
+  const isOff = value === 'off';
+  expect(result.isViolation).toBe(isOff);
+  expect(run.observe(behind)?.role).toBe(isOff ? 'leader' : 'candidate');
+  expect(run.log(leader).cells[1]).toMatchObject({ text: 'tea', isCommitted: true });
+  expect(run.log(successor).cells[1]).toMatchObject(
+    isOff ? { text: 'soup', overwritten: 'tea' } : { text: 'tea' },
+  );
 });

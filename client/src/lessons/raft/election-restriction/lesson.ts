@@ -1,53 +1,80 @@
 import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
-import { closeUpSpeed, showMessagesInFlight, watchingSpeed } from '../../common/start.js';
-import { defineLesson } from '../../lesson.js';
-import { without } from '../../stage/nodes.js';
+import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
+import { defineLesson, ruleValues } from '../../lesson.js';
+import type { Nodes } from '../../stage/nodes.js';
+import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { campaign, getTerm, hasResponses, startElection } from '../elections.js';
+import { campaign, hasResponses, startElection } from '../elections.js';
 import { commit, startRaft, untilCommitted } from '../set-up.js';
+import { drawElection, drawRepair, drawReplication } from './figures.js';
 import { text } from './text.js';
 
 /** A candidate whose log lacks a committed entry is refused (Raft, section 5.4.1). */
 export const electionRestriction = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/raft/log.ts',
     functionName: 'isOtherLogUpToDate',
     load: () => import('../../../../../shared/src/protocols/raft/log.ts?raw'),
   },
   steps: {
-    missing: { panel: 'nodes' },
-    crash: { panel: 'nodes' },
-    predict: { panel: 'nodes', answer: 'refused' },
-    refused: { panel: 'nodes' },
-    conclusion: { panel: 'nodes' },
+    missing: { figure: drawReplication },
+    predict: { figure: drawElection, answer: 'shorter' },
+    refused: { figure: drawElection },
+    explore: {},
+    conclusion: { figure: drawRepair },
   },
   async *play(stage) {
-    const { pizza, tea } = exampleValues.value;
-    const voters = await startRaft(stage);
-    const [leader, successor, behind] = voters;
-    await commit(stage, leader, pizza, voters);
-    await stage.setFaults(createLinkCutFaults([leader], [behind]));
-    const entry = await commit(stage, leader, tea, without(voters, behind));
-    const lastTerm = getTerm(stage, leader);
-    yield { step: 'missing', facts: { leader, behind, tea, index: entry }, entry };
-    yield { step: 'crash', facts: { leader }, entry, task: { action: 'closeTab', nodes: [leader] } };
+    const { tea } = exampleValues.value;
+    const [leader, successor, behind] = await startWithLaggingFollower(stage);
+    yield { step: 'missing', facts: { leader, behind, tea }, task: { action: 'closeTab', nodes: [leader] } };
 
     await stage.setFaults([]);
     await stage.setSpeed(closeUpSpeed);
     const term = await startElection(stage, behind);
-    await showMessagesInFlight(stage);
-    yield { step: 'predict', facts: { behind, term, tea }, entry };
+    yield { step: 'predict', facts: { behind, successor, term, tea } };
 
     await stage.resume();
-    await stage.until(() => hasResponses(stage, behind, without(voters, leader)));
-    yield { step: 'refused', facts: { behind, lastIndex: entry - 1, index: entry, lastTerm }, entry };
+    await stage.until(() => hasResponses(stage, behind, [successor]));
+    yield { step: 'refused', facts: { behind, successor } };
+    yield { step: 'explore', facts: { behind, tea } };
 
     await stage.setSpeed(watchingSpeed);
     await campaign(stage, successor);
     await stage.resume();
-    await untilCommitted(stage, successor, without(voters, leader));
-    yield { step: 'conclusion', facts: { successor, behind, tea }, entry };
+    await untilCommitted(stage, successor, [behind]);
+    yield { step: 'conclusion', facts: { successor, behind, tea } };
+  },
+  experiment: {
+    control: 'rule',
+    values: ruleValues,
+    nodeCount: 3,
+    figure: drawElection,
+    async *run(stage, rule) {
+      const { tea, soup } = exampleValues.value;
+      const unsafeDisabledRules = rule === 'off' ? ['election-restriction'] : [];
+      const [leader, successor, behind] = await startWithLaggingFollower(stage, { unsafeDisabledRules });
+      const getLastTerm = () => stage.observe(successor)?.logEpochs.at(-1)?.[1];
+      const committedTerm = getLastTerm();
+      await stage.crash(leader);
+      yield;
+
+      await stage.setSpeed(watchingSpeed);
+      await campaign(stage, behind, () => stage.isLeader(behind) || hasResponses(stage, behind, [successor]));
+      if (stage.isLeader(behind)) await commit(stage, behind, soup, [behind]);
+      return { isViolation: getLastTerm() !== committedTerm, tea };
+    },
   },
 });
+
+/** Commits two entries, of which the last voter receives only the first. */
+async function startWithLaggingFollower(stage: Stage, options = {}): Promise<Nodes<3>> {
+  const { pizza, tea } = exampleValues.value;
+  const voters = await startRaft(stage, 3, options);
+  const [leader, successor, behind] = voters;
+  await commit(stage, leader, pizza, voters);
+  await stage.setFaults(createLinkCutFaults([leader], [behind]));
+  await commit(stage, leader, tea, [leader, successor]);
+  return voters;
+}

@@ -9,41 +9,57 @@ export const electionRestrictionLesson: typeof text.value = {
     refused: ['RequestVote의 필드', '선거 제한'],
   },
   steps: {
-    missing: ({ leader, behind, tea, index }) => ({
-      body: `[리더](leader) ${josa(leader, '과/와')} ${behind} 사이의 링크가 끊겨서 ${josa(behind, '은/는')} 인덱스 ${index}의 ${josa(tea, '을/를')} 받지 못했습니다. 리더는 이 [엔트리](logEntry)를 5개 중 [과반수](majority)인 4개에 복제하고 [커밋(commit)](commit)했습니다.`,
+    missing: ({ leader, behind, tea }) => ({
+      headline: `${josa(tea, '은/는')} 커밋되었지만 ${behind}에게는 없습니다.`,
+      body: `[리더](leader) ${josa(leader, '이/가')} ${josa(tea, '을/를')} [과반수](majority)인 두 노드에 저장했으므로 이 [엔트리](logEntry)는 [커밋](commit)되었습니다. ${behind}에게 보낸 메시지는 유실되었습니다. 이제 ${josa(leader, '이/가')} 다운됩니다.`,
     }),
-    crash: ({ leader }) => ({
-      body: `이제 ${josa(leader, '이/가')} 다운됩니다. [하트비트](heartbeat)가 끊기면 [팔로워](follower)가 타임아웃되어 선거를 시작합니다. 어느 팔로워든 먼저 타임아웃될 수 있습니다.`,
-    }),
-    predict: ({ behind, term, tea }) => ({
-      body: `${behind}의 [선거 타임아웃](electionTimeout)이 가장 먼저 끝났습니다. ${josa(behind, '은/는')} [임기(term)](term) ${term}의 [후보](candidate)가 되어 RequestVote를 보냅니다. 투표를 요청한 다른 노드는 없습니다. 그림에서 RequestVote를 누르면 필드를 볼 수 있습니다.`,
-      question: `${josa(behind, '이/가')} 당선될까요?`,
+    predict: ({ behind, successor, term, tea }) => ({
+      headline: `${josa(behind, '이/가')} 먼저 타임아웃되어 투표를 요청합니다.`,
+      body: `[임기(term)](term) ${term}의 [후보](candidate)는 ${behind}뿐이고, 한 표만 더 얻으면 됩니다.`,
+      question: `${josa(successor, '은/는')} ${behind}에게 투표할까요?`,
       choices: {
-        first: {
-          label: '예. 먼저 요청한 후보가 표를 얻습니다.',
-          reply: '먼저 요청하는 것만으로는 부족합니다. 투표 노드는 후보의 로그도 자기 로그와 비교합니다.',
+        term: {
+          label: `예. ${behind}의 임기가 가장 높습니다.`,
+          reply: '임기가 높은 것만으로는 부족합니다. 투표하는 노드는 로그도 비교합니다.',
         },
-        fetch: {
-          label: `예. 당선된 뒤에 ${josa(tea, '을/를')} 다른 노드에서 가져옵니다.`,
-          reply: 'Raft의 리더는 엔트리를 가져오지 않습니다. 엔트리는 리더에서 팔로워로만 전송됩니다.',
+        lastTerm: {
+          label: '예. 두 로그의 마지막 임기가 같습니다.',
+          reply: '마지막 임기가 같으면 긴 로그가 더 최신입니다.',
         },
-        refused: {
-          label: '아니요. 다른 노드들이 요청을 거절합니다.',
-          reply: '노드는 자기보다 로그가 뒤처진 후보에게 투표하지 않습니다.',
+        shorter: {
+          label: `아니요. ${behind}의 엔트리가 더 적습니다.`,
+          reply: `마지막 임기가 같으므로 길이로 판단합니다. 그래서 ${josa(tea, '이/가')} 보존됩니다.`,
+        },
+        voted: {
+          label: `아니요. ${josa(successor, '은/는')} 이미 투표했습니다.`,
+          reply: '그것은 이전 임기의 일입니다. 노드는 임기마다 한 표를 가집니다.',
         },
       },
     }),
-    refused: ({ behind, lastIndex, index, lastTerm }) => ({
-      headline: '후보가 표를 얻지 못합니다.',
-      body: `RequestVote에는 후보의 마지막 로그 인덱스와 임기가 담깁니다. 마지막 임기가 높은 로그가 더 최신이고, 여기서처럼 임기가 같으면 긴 로그가 더 최신입니다. ${behind}의 로그가 더 짧으므로 세 노드 모두 거절합니다. 이 규칙이 [선거 제한(election restriction)](electionRestriction)입니다.`,
-      table: [
-        ['', 'lastLogTerm', 'lastLogIndex'],
-        ['RequestVote', `${lastTerm}`, `${lastIndex}`],
-        ['투표 노드의 로그', `${lastTerm}`, `${index}`],
-      ],
+    refused: ({ behind, successor }) => ({
+      headline: `${behind}의 로그가 뒤처져서 ${josa(successor, '이/가')} 거절합니다.`,
+      body: 'RequestVote에는 후보의 마지막 엔트리의 인덱스와 임기가 담깁니다. 받은 노드는 자기 마지막 임기가 더 높거나, 임기가 같고 자기 로그가 더 길면 거절합니다. 이 규칙이 [선거 제한(election restriction)](electionRestriction)입니다.',
+    }),
+    explore: ({ behind, tea }) => ({
+      headline: '로그를 비교하지 않고 투표하면 어떻게 될까요?',
+      body: `규칙을 끄고 선거를 다시 해 보세요. ${josa(behind, '이/가')} 당선되면 클라이언트가 새 명령을 보냅니다. ${josa(tea, '이/가')} 어떻게 되는지 지켜보세요.`,
     }),
     conclusion: ({ successor, behind, tea }) => ({
-      body: `다음으로 타임아웃된 ${josa(successor, '이/가')} 당선되어 ${behind}에게 ${josa(tea, '을/를')} 보냈습니다. 커밋된 엔트리는 과반수에 저장되어 있고 리더는 과반수의 표를 얻어야 합니다. 두 과반수는 겹치므로, 선거 제한을 통과한 새 리더는 항상 커밋된 엔트리를 모두 가지고 있습니다.`,
+      headline: `규칙이 있으면 ${josa(successor, '이/가')} 당선되어 ${behind}에게 ${josa(tea, '을/를')} 보냅니다.`,
+      body: '커밋된 엔트리는 과반수에 저장되어 있고 리더는 과반수의 표를 얻어야 합니다. 두 과반수는 겹치므로 새 리더에게는 커밋된 엔트리가 모두 있습니다. 이것이 리더 완전성(Leader Completeness)입니다.',
     }),
   },
+  experiment: ([, , behind = '']) => ({
+    label: '선거 제한',
+    describe: ({ isViolation, tea }) =>
+      isViolation
+        ? {
+            summary: '커밋된 엔트리 유실',
+            headline: `${josa(behind, '이/가')} 당선되어 이미 커밋된 ${josa(tea, '을/를')} 덮어씁니다.`,
+          }
+        : {
+            summary: '투표 거절',
+            headline: `${josa(behind, '은/는')} 표를 얻지 못하고 ${josa(tea, '은/는')} 보존됩니다.`,
+          },
+  }),
 };

@@ -9,46 +9,54 @@ export const text = defineText('electionRestrictionLesson', {
     refused: ['RequestVote’s fields', 'Election restriction'],
   },
   steps: {
-    missing: ({ leader, behind, tea, index }: NamedFacts<'leader' | 'behind' | 'tea', 'index'>) => ({
-      body: `The link between the [leader](leader), ${leader}, and ${behind} is cut, so ${behind} has not received ${tea} at index ${index}. ${leader} replicated that [entry](logEntry) on a [majority](majority), four of five, and [committed](commit) it.`,
+    missing: ({ leader, behind, tea }: NamedFacts<'leader' | 'behind' | 'tea'>) => ({
+      headline: `${tea} is committed, but ${behind} does not have it.`,
+      body: `The [leader](leader), ${leader}, stored ${tea} on a [majority](majority), two of three, so that [entry](logEntry) is [committed](commit). The copy for ${behind} was lost. Now ${leader} crashes.`,
     }),
-    crash: ({ leader }: NamedFacts<'leader'>) => ({
-      body: `Now ${leader} crashes. Without its [heartbeats](heartbeat), the [followers](follower) will time out and hold an election. Any of them may time out first.`,
-    }),
-    predict: ({ behind, term, tea }: NamedFacts<'behind' | 'tea', 'term'>) => ({
-      body: `${behind}’s [election timeout](electionTimeout) expired first, so ${behind} is a [candidate](candidate) for [term](term) ${term} and sends RequestVote to the others. Nobody else has asked for their votes. Select a RequestVote in the diagram to see its fields.`,
-      question: `Will ${behind} win the election?`,
+    predict: ({ behind, successor, term, tea }: NamedFacts<'behind' | 'successor' | 'tea', 'term'>) => ({
+      headline: `${behind} times out first and asks for votes.`,
+      body: `${behind} is the only [candidate](candidate) in [term](term) ${term}, and needs one more vote.`,
+      question: `Will ${successor} vote for ${behind}?`,
       choices: {
-        first: {
-          label: 'Yes. The first candidate to ask gets the votes.',
-          reply: 'Asking first is not enough. A voter also compares the candidate’s log with its own.',
+        term: {
+          label: `Yes. ${behind} has the highest term.`,
+          reply: 'A higher term is not enough. A voter also compares the two logs.',
         },
-        fetch: {
-          label: `Yes, and then ${behind} fetches ${tea} from the others.`,
-          reply: 'A Raft leader never fetches entries. They flow only from the leader to its followers.',
+        lastTerm: {
+          label: 'Yes. Both logs end in the same term.',
+          reply: 'If the last terms are equal, the longer log is more up to date.',
         },
-        refused: {
-          label: 'No. The others refuse to vote.',
-          reply: 'No node votes for a candidate whose log is behind its own.',
+        shorter: {
+          label: `No. ${behind} has fewer entries.`,
+          reply: `The last terms are equal, so the length decides. That protects ${tea}.`,
+        },
+        voted: {
+          label: `No. ${successor} has already cast a vote.`,
+          reply: 'That was in an earlier term. A node has one vote in every term.',
         },
       },
     }),
-    refused: ({
-      behind,
-      lastIndex,
-      index,
-      lastTerm,
-    }: NamedFacts<'behind', 'lastIndex' | 'index' | 'lastTerm'>) => ({
-      headline: 'The voters refuse the candidate.',
-      body: `RequestVote carries the index and term of the candidate’s last log entry. The log with the higher last term is more up to date. With equal terms, as here, the longer one is. ${behind}’s log is shorter, so all three refuse. This is the [election restriction](electionRestriction).`,
-      table: [
-        ['', 'lastLogTerm', 'lastLogIndex'],
-        ['RequestVote', `${lastTerm}`, `${lastIndex}`],
-        ['Voters’ logs', `${lastTerm}`, `${index}`],
-      ],
+    refused: ({ behind, successor }: NamedFacts<'behind' | 'successor'>) => ({
+      headline: `${successor} refuses, because ${behind}’s log is behind.`,
+      body: 'RequestVote carries the index and term of the candidate’s last entry. A voter refuses if its own last term is higher, or if that term is equal and its own log is longer. This is the [election restriction](electionRestriction).',
+    }),
+    explore: ({ behind, tea }: NamedFacts<'behind' | 'tea'>) => ({
+      headline: 'What if voters did not compare logs?',
+      body: `Switch the rule off and repeat the election. If ${behind} wins, a client sends it a new command. Watch what happens to ${tea}.`,
     }),
     conclusion: ({ successor, behind, tea }: NamedFacts<'successor' | 'behind' | 'tea'>) => ({
-      body: `${successor} timed out next, won, and sent ${tea} to ${behind}. A committed entry is stored on a majority, and a leader needs the votes of a majority. The two overlap, so with the election restriction, every new leader already has every committed entry.`,
+      headline: `With the rule, ${successor} wins and sends ${tea} to ${behind}.`,
+      body: 'A committed entry is stored on a majority, and a leader needs a majority’s votes. The two overlap, so every new leader already has every committed entry. Raft calls this Leader Completeness.',
     }),
   },
+  experiment: ([, , behind]: readonly string[]) => ({
+    label: 'Election restriction',
+    describe: ({ isViolation, tea }: { readonly isViolation: boolean; readonly tea: string }) =>
+      isViolation
+        ? {
+            summary: 'committed entry lost',
+            headline: `${behind} wins and overwrites ${tea}, which was committed.`,
+          }
+        : { summary: 'vote refused', headline: `${behind} is refused, and ${tea} is safe.` },
+  }),
 });

@@ -19,7 +19,7 @@ const appendEntries = { event: 'send', kind: 'AppendEntries' } as const;
 /** Part (a): starts a run in which S1 is the leader and has replicated a command only to S2. */
 export async function replicateToMinority(stage: Stage, command: string): Promise<Figure8Run> {
   // With one entry per message, an old entry can be replicated without the no-op that follows it.
-  const nodes = await startRaft(stage, {
+  const nodes = await startRaft(stage, 5, {
     ...longRetryDelayOptions,
     entriesPerMessageMax: 1,
     inflightMessagesMax: 1,

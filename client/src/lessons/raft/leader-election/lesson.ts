@@ -29,7 +29,7 @@ export const leaderElection = defineLesson({
     conclusion: {},
   },
   async *play(stage) {
-    const voters = await startRaft(stage);
+    const voters = await startRaft(stage, 5);
     const [leader] = voters;
     yield { step: 'roles', facts: { leader, term: getTerm(stage, leader) } };
 

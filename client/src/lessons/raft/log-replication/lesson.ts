@@ -24,7 +24,7 @@ export const logReplication = defineLesson({
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
-    const voters = await startRaft(stage);
+    const voters = await startRaft(stage, 5);
     const [leader, down1, down2, follower1, follower2] = voters;
     const crashed = [down1, down2];
     const first = await commit(stage, leader, pizza, voters);

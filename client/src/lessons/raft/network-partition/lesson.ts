@@ -34,7 +34,7 @@ export const networkPartition = defineLesson({
   },
   async *play(stage) {
     const { pizza, tea, bulgogi } = exampleValues.value;
-    const voters = await startRaft(stage, longRetryDelayOptions);
+    const voters = await startRaft(stage, 5, longRetryDelayOptions);
     const [oldLeader, follower, ...majority] = voters;
     const [newLeader] = majority;
     const minority = [oldLeader, follower];

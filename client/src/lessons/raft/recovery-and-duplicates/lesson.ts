@@ -29,7 +29,7 @@ export const recoveryAndDuplicates = defineLesson({
   },
   async *play(stage) {
     const { pizza, tea, bulgogi } = exampleValues.value;
-    const voters = await startRaft(stage, longRetryDelayOptions);
+    const voters = await startRaft(stage, 5, longRetryDelayOptions);
     const [leader, follower, successor, client] = voters;
     await commit(stage, client, pizza, voters);
     yield { step: 'disk', facts: { follower }, task: { action: 'closeTab', nodes: [follower] } };

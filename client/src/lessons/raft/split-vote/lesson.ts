@@ -80,7 +80,7 @@ async function* playRandomizedTimeouts(stage: Stage): Script {
 
 /** Starts a run in slow motion whose election timeouts range from `minMs` to the given maximum. */
 async function startWithTimeouts(stage: Stage, electionTimeoutMaxMs: number): Promise<Nodes<5>> {
-  const voters = await startRaft(stage, { electionTimeoutMinMs: minMs, electionTimeoutMaxMs });
+  const voters = await startRaft(stage, 5, { electionTimeoutMinMs: minMs, electionTimeoutMaxMs });
   await stage.setSpeed(watchingSpeed);
   return voters;
 }

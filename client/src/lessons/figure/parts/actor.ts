@@ -1,0 +1,81 @@
+import {
+  centreBox,
+  drawBox,
+  drawCircle,
+  drawCross,
+  drawPath,
+  drawText,
+  formatArc,
+  type Point,
+  type Shape,
+  type Tone,
+  truncate,
+} from '../shapes.js';
+import { figureText } from '../text.js';
+import type { Detail } from './details.js';
+
+/** A node or a client. `TracedRun.node` and `TracedRun.client` fill in its identity and its faults. */
+export type Actor = {
+  readonly id: string;
+  readonly name: string;
+  readonly isClient?: boolean;
+  /** The value that a node holds, shown inside its circle. */
+  readonly value?: string | undefined;
+  /** The colour of the circle. Without one, the circle is hollow. */
+  readonly tone?: Tone | undefined;
+  readonly isLeader?: boolean;
+  readonly isCrashed?: boolean;
+  readonly isByzantine?: boolean;
+  /** The remaining fraction of a timeout, shown as a ring. */
+  readonly timer?: number | undefined;
+  /** The lines under the name. False and undefined are skipped. */
+  readonly details?: readonly (Detail | string | false | undefined)[];
+};
+
+export const nodeRadius = 25;
+export const crownHeight = 14;
+
+/** Returns the lines of an actor's caption: its name, its faults and its details. */
+export function listCaptionLines({ name, isCrashed, isByzantine, details = [] }: Actor): readonly Detail[] {
+  const { crashed, byzantine } = figureText.value;
+  const faults = [isCrashed && crashed, isByzantine && byzantine];
+  return [
+    { text: name, tone: 'plain', isBold: true },
+    ...faults.flatMap((text) => (text ? { text, tone: 'fault' as const } : [])),
+    ...details.flatMap((detail) => (typeof detail === 'string' ? { text: detail } : detail || [])),
+  ];
+}
+
+/** Draws a client as a laptop, or a node as a circle. Only a circle of the full radius shows its value. */
+export function drawActor(actor: Actor, centre: Point, radius = nodeRadius): readonly Shape[] {
+  if (actor.isClient) return drawLaptop(centre, radius);
+  const { id, name, tone, timer, isCrashed } = actor;
+  const value = radius < nodeRadius ? undefined : actor.value;
+  const isFilled = tone !== undefined && !isCrashed;
+  const shapes = [
+    isCrashed
+      ? drawCircle(centre, radius, 'dashed', 'fault')
+      : drawCircle(centre, radius, isFilled ? 'solid' : 'outline', tone ?? 'muted'),
+  ];
+  if (value !== undefined)
+    shapes.push(
+      drawText(truncate(value, 2 * radius), centre, { tone: isFilled ? 'inverse' : 'muted', isBold: true }),
+    );
+  else if (isCrashed) shapes.push(drawCross(centre, radius / 3));
+  if (actor.isByzantine) shapes.push(drawCircle(centre, radius + 3, 'thick', 'fault'));
+  if (timer !== undefined && timer > 0) shapes.push(drawPath(formatArc(centre, radius + 4, timer), 'thick'));
+  if (actor.isLeader && !isCrashed)
+    shapes.push(
+      drawPath(`M${centre.x - 7} ${centre.y - radius - 5}l-1-7 4 3 4-5 4 5 4-3-1 7z`, 'solid', tone),
+    );
+  const box = centreBox(centre, { width: 2 * radius, height: 2 * radius });
+  return [...shapes, { type: 'target', box, label: name, subject: { node: id } }];
+}
+
+function drawLaptop({ x, y }: Point, radius: number): readonly Shape[] {
+  const screen = centreBox({ x, y }, { width: 1.4 * radius, height: radius });
+  return [
+    drawBox(screen, 'outline', 'plain', 3),
+    drawPath(`M${x - 0.9 * radius} ${y + radius / 2 + 4}h${1.8 * radius}`, 'thick'),
+  ];
+}

@@ -1,0 +1,71 @@
+import {
+  type Box,
+  drawBox,
+  drawCircle,
+  drawCross,
+  drawLine,
+  drawPath,
+  drawText,
+  estimateWidth,
+  getDirection,
+  interpolate,
+  lineHeight,
+  type Point,
+  type Shape,
+  type Size,
+  type Tone,
+} from '../shapes.js';
+import { figureText } from '../text.js';
+import type { TracedMessage } from '../traced-messages.js';
+
+/** A message between two actors. A label may have several lines, separated by `\n`. */
+export type Arrow = Pick<TracedMessage, 'id' | 'from' | 'to' | 'fate' | 'tracked'> & {
+  readonly label?: string | undefined;
+  readonly tone?: Tone | undefined;
+};
+
+/** How far along its link a message gets that does not arrive. */
+const lossFraction = 0.75;
+
+/** Draws a message: solid once delivered, dashed on its way, and with a cross if it will never arrive. */
+export function drawArrow({ id, fate, tone = 'muted' }: Arrow, from: Point, to: Point): readonly Shape[] {
+  if (fate === 'lost' || fate === 'unsent') {
+    const end = interpolate(from, to, lossFraction);
+    return [drawLine(from, end, 'dashed-line', tone), drawCross(end)];
+  }
+  const { x, y } = getDirection(from, to);
+  const head = `M${to.x} ${to.y}l${-8 * x - 3.5 * y} ${-8 * y + 3.5 * x}l${7 * y} ${-7 * x}z`;
+  if (fate === 'delivered') return [drawLine(from, to, 'line', tone), drawPath(head, 'solid', tone)];
+  return [
+    drawLine(from, to, 'dashed-line', tone),
+    drawPath(head, 'outline', tone),
+    fate === 'inFlight' ? { type: 'marker', key: id, from, to, tone } : drawCircle(from, 4, 'solid', tone),
+  ];
+}
+
+/** Returns the lines of a message's label. The last one says so if the message was lost or delayed. */
+export function listLabelLines({ label, fate }: Arrow): readonly string[] {
+  if (label === undefined) return [];
+  const isOrdinary = fate === 'delivered' || fate === 'inFlight' || fate === 'ready';
+  return [...label.split('\n'), ...(isOrdinary ? [] : [`(${figureText.value.fates[fate]})`])];
+}
+
+export function measureLabel(lines: readonly string[]): Size {
+  return { width: Math.max(...lines.map(estimateWidth)) + 14, height: lines.length * lineHeight + 4 };
+}
+
+/** Draws a message's label in a rounded box, which opens the message in the inspector. */
+export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
+  const { tone = 'muted', tracked } = arrow;
+  const lines = listLabelLines(arrow);
+  const x = box.x + box.width / 2;
+  return [
+    drawBox(box, 'outline', tone, 10),
+    ...lines.map((line, i) =>
+      drawText(line, { x, y: box.y + 2 + (i + 0.5) * lineHeight }, { tone, isBold: i === 0 }),
+    ),
+    ...(tracked === undefined
+      ? []
+      : [{ type: 'target', box, label: lines.join(' '), subject: { message: tracked } } as const]),
+  ];
+}

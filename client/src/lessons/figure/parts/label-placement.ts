@@ -1,0 +1,92 @@
+import {
+  type Box,
+  centreBox,
+  getDirection,
+  interpolate,
+  measureOverlap,
+  moveInside,
+  type Point,
+  type Shape,
+} from '../shapes.js';
+import { type Arrow, drawLabel, listLabelLines, measureLabel } from './arrow.js';
+
+/** An arrow with its end points. `offset` is how far it is to the right of the middle of its link. */
+export type Route = {
+  readonly arrow: Arrow;
+  readonly from: Point;
+  readonly to: Point;
+  readonly offset: number;
+};
+
+/** A position for a label. Its `cost` is roughly the area that it hides. */
+type Candidate = { readonly route: Route; readonly box: Box; readonly cost: number };
+
+/** Positions along an arrow, best first. */
+const fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+/** The highest cost at which a label is repeated on another arrow. */
+const maxRepeatCost = 15;
+/** Maximum number of equal messages that may each have a label. */
+const maxRepeats = 3;
+
+/** Draws each distinct label where it hides least, and repeats it on equal messages that have space for it. */
+export function drawLabels(
+  routes: readonly Route[],
+  obstacles: readonly Box[],
+  bounds: Box,
+): readonly Shape[] {
+  const chosen: Candidate[] = [];
+  const strokes = new Map(routes.map((route) => [route, sampleRoute(route)]));
+  const findBest = (among: readonly Route[]): Candidate | undefined => {
+    const taken = [...obstacles, ...chosen.map(({ box }) => box)];
+    const candidates = among.flatMap((route) => {
+      // A label may cover the middle of its own arrow, but not the ends.
+      const lines = [...strokes].flatMap(([other, boxes]) =>
+        other === route ? boxes.toSpliced(2, boxes.length - 5) : boxes,
+      );
+      return listPositions(route, bounds).map((box, rank) => ({
+        route,
+        box,
+        cost: rank / 2 + 10 * sumOverlaps(box, taken) + sumOverlaps(box, lines),
+      }));
+    });
+    return candidates.toSorted((a, b) => a.cost - b.cost)[0];
+  };
+  const getText = ({ arrow }: Route): string => listLabelLines(arrow).join();
+  const texts = [...new Set(routes.map(getText))].filter((text) => text !== '');
+  const groups = texts.map((text) => routes.filter((route) => getText(route) === text));
+  for (const group of groups.toSorted((a, b) => a.length - b.length)) {
+    const best = findBest(group.slice(0, 2 * maxRepeats));
+    if (best !== undefined) chosen.push(best);
+  }
+  for (const route of groups.filter(({ length }) => length <= maxRepeats).flat()) {
+    const best = chosen.some((each) => each.route === route) ? undefined : findBest([route]);
+    if (best !== undefined && best.cost <= maxRepeatCost) chosen.push(best);
+  }
+  return chosen.flatMap(({ route, box }) => drawLabel(route.arrow, box));
+}
+
+/** Returns positions on an arrow and touching it. One of two parallel arrows has only its outer side. */
+function listPositions({ arrow, from, to, offset }: Route, bounds: Box): readonly Box[] {
+  const size = measureLabel(listLabelLines(arrow));
+  const direction = getDirection(from, to);
+  const distance = (Math.abs(direction.y) * size.width + Math.abs(direction.x) * size.height) / 2;
+  const sides = offset === 0 ? [0, -1, 1] : [Math.sign(offset)];
+  return sides.flatMap((side) =>
+    fractions.map((fraction) => {
+      const { x, y } = interpolate(from, to, fraction);
+      const centre = { x: x - direction.y * side * distance, y: y + direction.x * side * distance };
+      return moveInside(centreBox(centre, size), bounds);
+    }),
+  );
+}
+
+/** Approximates an arrow by small boxes. */
+function sampleRoute({ from, to }: Route): readonly Box[] {
+  return Array.from({ length: 11 }, (_, i) =>
+    centreBox(interpolate(from, to, i / 10), { width: 7, height: 7 }),
+  );
+}
+
+function sumOverlaps(box: Box, others: readonly Box[]): number {
+  return others.reduce((sum, other) => sum + measureOverlap(box, other), 0);
+}

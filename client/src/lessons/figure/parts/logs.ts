@@ -1,0 +1,133 @@
+import type { Panel } from '../figure.js';
+import {
+  type Box,
+  centreBox,
+  drawBox,
+  drawText,
+  getCentre,
+  lineHeight,
+  type Shape,
+  type Tone,
+  truncate,
+} from '../shapes.js';
+import { figureText } from '../text.js';
+import { type Detail, drawDetail } from './details.js';
+
+export type LogCell = {
+  /** The entry's command, or undefined if the position is empty. */
+  readonly text?: string | undefined;
+  readonly tone?: Tone | undefined;
+  /** Whether the node knows that the entry is committed. */
+  readonly isCommitted?: boolean;
+  /** Whether the state machine has skipped the entry as a duplicate. */
+  readonly isSkipped?: boolean;
+  /** The entry that was here before, shown struck out. */
+  readonly overwritten?: string | undefined;
+};
+
+export type LogRow = {
+  readonly name: string;
+  readonly isCrashed?: boolean;
+  readonly cells: readonly LogCell[];
+  /** Shown after the last column, such as the state that results from the log. */
+  readonly note?: Detail | undefined;
+};
+
+export type Logs = {
+  readonly rows: readonly LogRow[];
+  /** The number of positions, or their headings. Reserve all that the lesson will fill. */
+  readonly columns: number | readonly string[];
+  /** The heading of the first column. The default is "index". */
+  readonly heading?: string;
+  /** What a filled cell means. The default is "known to be committed", and null omits the line. */
+  readonly legend?: string | null;
+  /** Reserves a line in each row for overwritten and skipped entries. */
+  readonly hasHistory?: boolean;
+  readonly noteWidth?: number;
+};
+
+const nameWidth = 60;
+const cellWidths = { min: 62, max: 96 };
+const cellHeight = 19;
+
+/** Returns a panel with a row of numbered entries for each node, as in Figure 6 of the Raft paper. */
+export function logs(spec: Logs): Panel {
+  const {
+    rows,
+    columns,
+    noteWidth = 0,
+    heading = figureText.value.index,
+    legend = figureText.value.knownCommitted,
+  } = spec;
+  const headings =
+    typeof columns === 'number' ? Array.from({ length: columns }, (_, i) => `${i + 1}`) : columns;
+  const fixed = { width: nameWidth + noteWidth, height: (legend === null ? 1 : 2) * lineHeight };
+  const minRowHeight = cellHeight + (spec.hasHistory ? lineHeight + 1 : 2.5);
+  const getSize = (cellWidth: number, rowHeight: number) => ({
+    width: fixed.width + headings.length * cellWidth,
+    height: fixed.height + rows.length * rowHeight,
+  });
+  const draw = (bounds: Box): readonly Shape[] => {
+    const width = Math.min(cellWidths.max, (bounds.width - fixed.width) / headings.length);
+    const rowHeight = Math.min(minRowHeight + 12, (bounds.height - fixed.height) / rows.length);
+    const height = cellHeight + (rowHeight - minRowHeight) / 2;
+    const box = centreBox(getCentre(bounds), getSize(width, rowHeight));
+    const getX = (column: number): number => box.x + nameWidth + column * width;
+    const drawRow = ({ name, isCrashed, cells, note }: LogRow, row: number): readonly Shape[] => {
+      const y = box.y + lineHeight + row * rowHeight + 1;
+      const tone = isCrashed ? 'fault' : 'plain';
+      return [
+        drawText(name, { x: box.x, y: y + height / 2 }, { align: 'start', isBold: true, tone }),
+        ...headings.flatMap((_, i) =>
+          drawCell(cells[i] ?? {}, { x: getX(i) + 2, y, width: width - 4, height }, spec),
+        ),
+        ...(note === undefined ? [] : drawDetail(note, { x: getX(headings.length) + 6, y: y + height / 2 })),
+      ];
+    };
+    const y = box.y + lineHeight / 2;
+    const hasCommitted = rows.some(({ cells }) => cells.some(({ isCommitted }) => isCommitted));
+    return [
+      drawText(heading, { x: box.x, y }, { align: 'start', tone: 'muted' }),
+      ...headings.map((text, i) => drawText(text, { x: getX(i + 0.5), y }, { tone: 'muted' })),
+      ...rows.flatMap(drawRow),
+      ...(legend !== null && hasCommitted ? drawLegend(legend, box) : []),
+    ];
+  };
+  return { minSize: getSize(cellWidths.min, minRowHeight), draw };
+}
+
+function drawCell(
+  { text, tone = 1, isCommitted, isSkipped = false, overwritten }: LogCell,
+  box: Box,
+  { hasHistory }: Logs,
+): readonly Shape[] {
+  const centre = getCentre(box);
+  const struck = (at: number) =>
+    drawText(
+      truncate(overwritten ?? '', box.width),
+      { x: centre.x, y: at },
+      { tone: 'fault', isStruck: true },
+    );
+  if (text === undefined)
+    return [drawBox(box, 'guide'), ...(overwritten === undefined ? [] : [struck(centre.y)])];
+  const shapes = [
+    drawBox(box, isCommitted ? 'solid' : 'dashed', isSkipped ? 'muted' : tone),
+    drawText(truncate(text, box.width), centre, {
+      tone: isCommitted ? 'inverse' : tone,
+      isBold: true,
+      isStruck: isSkipped,
+    }),
+  ];
+  const y = box.y + box.height + lineHeight / 2;
+  if (hasHistory && isSkipped) shapes.push(drawText(figureText.value.skipped, { x: centre.x, y }));
+  else if (hasHistory && overwritten !== undefined) shapes.push(struck(y));
+  return shapes;
+}
+
+function drawLegend(text: string, { x, y, height }: Box): readonly Shape[] {
+  const middle = y + height - lineHeight / 2;
+  return [
+    drawBox({ x: x + 1, y: middle - 4, width: 12, height: 8 }, 'solid', 'muted', 2),
+    drawText(text, { x: x + 19, y: middle }, { align: 'start', tone: 'muted' }),
+  ];
+}

@@ -1,0 +1,193 @@
+import type { Panel } from '../figure.js';
+import {
+  type Box,
+  centreBox,
+  drawBox,
+  drawCross,
+  drawLine,
+  drawText,
+  estimateWidth,
+  getDirection,
+  interpolate,
+  lineHeight,
+  measureOverlap,
+  moveInside,
+  type Point,
+  type Shape,
+  type Size,
+  type Tone,
+} from '../shapes.js';
+import { figureText } from '../text.js';
+import { type Actor, crownHeight, drawActor, listCaptionLines, nodeRadius } from './actor.js';
+import { type Arrow, drawArrow } from './arrow.js';
+import { drawDetail, measureDetail } from './details.js';
+import { drawLabels, type Route } from './label-placement.js';
+
+/** An actor's position as fractions of the panel, and the side of its caption (by default, below). */
+export type Place = Point & { readonly side?: 'above' | 'below' | 'left' | 'right' };
+
+export type Network = {
+  readonly actors: readonly (Actor & Place)[];
+  /** Arrows of actors that are not in the panel are skipped. Use `sequence` for more than two per link. */
+  readonly arrows?: readonly Arrow[];
+  /** Pairs of actors whose link is cut. */
+  readonly cuts?: readonly (readonly [string, string])[];
+  /** The position of a vertical partition line, as a fraction of the width. */
+  readonly partitionAt?: number | undefined;
+  /** Shaded areas around sets of actors, such as quorums. */
+  readonly regions?: readonly {
+    readonly ids: readonly string[];
+    readonly label: string;
+    readonly tone: Tone;
+  }[];
+  /** A smaller radius fits more nodes, but hides their values. */
+  readonly radius?: number;
+  readonly minSize?: Size;
+};
+
+/** Places for three nodes. The top left corner remains free for a client. */
+export const triangle = {
+  top: { x: 0.5, y: 0.18, side: 'right' },
+  left: { x: 0.13, y: 0.66 },
+  right: { x: 0.87, y: 0.66 },
+} as const satisfies Record<string, Place>;
+
+type PlacedActor = {
+  readonly actor: Actor & Place;
+  readonly centre: Point;
+  readonly body: Box;
+  readonly caption: Box;
+};
+
+/** Distance between parallel arrows. */
+const laneWidth = 14;
+const captionGap = 6;
+
+/** Returns a panel of nodes and clients with labelled messages between them. */
+export function network(spec: Network): Panel {
+  return { minSize: spec.minSize ?? { width: 320, height: 230 }, draw: (box) => drawNetwork(spec, box) };
+}
+
+function drawNetwork(spec: Network, box: Box): readonly Shape[] {
+  const { actors, arrows = [], cuts = [], radius = nodeRadius } = spec;
+  const placed = actors.map((actor) => placeActor(actor, radius, box));
+  const findEnds = (...ids: readonly string[]) =>
+    ids.map((id) => placed.find(({ actor }) => actor.id === id));
+  const routes = arrows.flatMap((arrow): readonly Route[] => {
+    const [from, to] = findEnds(arrow.from, arrow.to);
+    if (from === undefined || to === undefined || from === to) return [];
+    const offset = getLaneOffset(arrow, arrows);
+    return [{ arrow, offset, ...connect(from, to, offset, radius) }];
+  });
+  const cutLinks = cuts.flatMap((ids) => {
+    const [a, b] = findEnds(...ids);
+    if (a === undefined || b === undefined) return [];
+    const { from, to } = connect(a, b, 0, radius);
+    return [drawLine(from, to, 'dashed-line', 'fault'), drawCross(interpolate(from, to, 0.5))];
+  });
+  const background = [...drawRegions(spec, placed, box), ...drawPartition(spec, box)];
+  const obstacles = [
+    ...placed.flatMap(({ body, caption }) => [body, caption]),
+    ...background.flatMap((shape) =>
+      shape.type === 'text' ? centreBox(shape, { width: estimateWidth(shape.text), height: lineHeight }) : [],
+    ),
+  ];
+  return [
+    ...background,
+    ...cutLinks,
+    ...routes.flatMap(({ arrow, from, to }) => drawArrow(arrow, from, to)),
+    ...placed.flatMap((each) => [...drawActor(each.actor, each.centre, radius), ...drawCaption(each)]),
+    ...drawLabels(routes, obstacles, box),
+  ];
+}
+
+function placeActor(actor: Actor & Place, radius: number, box: Box): PlacedActor {
+  const centre = { x: box.x + actor.x * box.width, y: box.y + actor.y * box.height };
+  const crown = actor.isLeader ? crownHeight : 0;
+  const body = {
+    x: centre.x - radius,
+    y: centre.y - radius - crown,
+    width: 2 * radius,
+    height: 2 * radius + crown,
+  };
+  const lines = listCaptionLines(actor);
+  const centred = centreBox(centre, {
+    width: Math.max(...lines.map(measureDetail)),
+    height: lines.length * lineHeight,
+  });
+  const shifts = {
+    above: { y: body.y - centred.height - captionGap },
+    below: { y: centre.y + radius + (actor.isClient ? -2 : captionGap) },
+    left: { x: body.x - centred.width - captionGap - 2 },
+    right: { x: centre.x + radius + captionGap + 2 },
+  };
+  return { actor, centre, body, caption: moveInside({ ...centred, ...shifts[actor.side ?? 'below'] }, box) };
+}
+
+function drawCaption({ actor, centre, caption }: PlacedActor): readonly Shape[] {
+  return listCaptionLines(actor).flatMap((line, i) => {
+    const width = measureDetail(line);
+    // Each line is as close to the actor as the caption's box allows.
+    const x = Math.max(caption.x, Math.min(centre.x - width / 2, caption.x + caption.width - width));
+    return drawDetail(line, { x, y: caption.y + (i + 0.5) * lineHeight });
+  });
+}
+
+/** Returns how far an arrow is to the right of the line between its actors. */
+function getLaneOffset(arrow: Arrow, all: readonly Arrow[]): number {
+  const parallel = all.filter(
+    ({ from, to }) => [from, to].includes(arrow.from) && [from, to].includes(arrow.to),
+  );
+  const lane = parallel.indexOf(arrow) - (parallel.length - 1) / 2;
+  return (parallel[0]?.from === arrow.from ? lane : -lane) * laneWidth;
+}
+
+/** Returns the part of the line between two actors that is clear of their circles and captions. */
+function connect(a: PlacedActor, b: PlacedActor, offset: number, radius: number): Pick<Route, 'from' | 'to'> {
+  const direction = getDirection(a.centre, b.centre);
+  const shift = ({ x, y }: Point): Point => ({ x: x - direction.y * offset, y: y + direction.x * offset });
+  const length = Math.hypot(b.centre.x - a.centre.x, b.centre.y - a.centre.y);
+  const leave = (own: PlacedActor, other: PlacedActor): Point => {
+    const pointAt = (distance: number) =>
+      interpolate(shift(own.centre), shift(other.centre), distance / length);
+    let distance = radius + 7;
+    while (
+      distance < length / 2 &&
+      measureOverlap(centreBox(pointAt(distance), { width: 8, height: 8 }), own.caption) > 0
+    )
+      distance += 2;
+    return pointAt(distance);
+  };
+  return { from: leave(a, b), to: leave(b, a) };
+}
+
+function drawPartition({ partitionAt }: Network, box: Box): readonly Shape[] {
+  if (partitionAt === undefined) return [];
+  const x = box.x + partitionAt * box.width;
+  return [
+    drawLine({ x, y: box.y + lineHeight + 2 }, { x, y: box.y + box.height }, 'dashed-line', 'fault'),
+    drawText(figureText.value.partition, { x, y: box.y + lineHeight / 2 }, { tone: 'fault' }),
+  ];
+}
+
+function drawRegions(
+  { regions = [] }: Network,
+  placed: readonly PlacedActor[],
+  bounds: Box,
+): readonly Shape[] {
+  return regions.flatMap(({ ids, label, tone }, i) => {
+    const boxes = placed.flatMap(({ actor, body, caption }) =>
+      ids.includes(actor.id) ? [body, caption] : [],
+    );
+    if (boxes.length === 0) return [];
+    // Labels alternate between top and bottom, so that those of two overlapping regions do not collide.
+    const [above, below] = i % 2 === 0 ? [lineHeight + 6, 4] : [4, lineHeight + 6];
+    const x = Math.max(bounds.x, Math.min(...boxes.map((box) => box.x)) - 6);
+    const y = Math.min(...boxes.map((box) => box.y)) - above;
+    const width =
+      Math.min(bounds.x + bounds.width, Math.max(...boxes.map((box) => box.x + box.width)) + 6) - x;
+    const height = Math.max(...boxes.map((box) => box.y + box.height)) + below - y;
+    const at = { x: x + width / 2, y: i % 2 === 0 ? y + above / 2 : y + height - below / 2 };
+    return [drawBox({ x, y, width, height }, 'tint', tone, 12), drawText(label, at, { isBold: true })];
+  });
+}

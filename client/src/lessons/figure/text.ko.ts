@@ -1,0 +1,15 @@
+import type { figureText } from './text.js';
+
+export const figure: typeof figureText.value = {
+  client: '클라이언트',
+  crashed: '다운',
+  byzantine: '비잔틴',
+  partition: '파티션',
+  count: (count, total) => `${total}표 중 ${count}표`,
+  index: '인덱스',
+  knownCommitted: '커밋된 것을 아는 엔트리',
+  skipped: '건너뜀',
+  now: '현재',
+  internalEntries: { 'no-op': 'no-op', session: '세션', configuration: '구성' },
+  fates: { held: '지연', lost: '유실', unsent: '보내지 못함' },
+};

@@ -1,0 +1,167 @@
+import { getEpochAtIndex, type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { hasCrashed } from '../../api/availability.js';
+import type { ActiveFault } from '../../api/types.js';
+import type { Cluster } from '../../cluster/cluster.js';
+import { summarizeCommand } from '../../model/narration/command-entry.js';
+import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
+import type { ViewState } from '../../model/view-state/state.js';
+import { redact } from '../../ui/redaction/redact.js';
+import type { Actor } from './parts/actor.js';
+import type { LogCell, LogRow } from './parts/logs.js';
+import { truncate } from './shapes.js';
+import { figureText } from './text.js';
+import { getClientId, listTracedMessages, type TracedMessage } from './traced-messages.js';
+
+type EventOf<Type> = Extract<TraceEvent, { readonly type: Type }>;
+
+const maxNameWidth = 56;
+/** Maximum number of log entries to draw. A hostile node could report any length. */
+const maxLogLength = 16;
+
+/**
+ * An immutable snapshot of a run, from which figures are drawn. The trace may be empty or incomplete, as it is
+ * just after a reload.
+ */
+export class TracedRun {
+  readonly protocol: string | null;
+  /** The initial voters, in the order in which `startRun` returned them. */
+  readonly voters: readonly NodeId[];
+  readonly events: readonly TraceEvent[];
+  readonly faults: readonly ActiveFault['fault'][];
+  readonly view: ViewState;
+  /** The current cluster time, on the same axis as `getTimeMs` and `view`. */
+  readonly nowMs: number;
+  readonly #names: ReadonlyMap<NodeId, string>;
+  readonly #running: readonly NodeId[];
+  readonly #byzantine: readonly NodeId[];
+  #messages: readonly TracedMessage[] | undefined;
+
+  constructor(cluster: Cluster, view: ViewState, nameOf: (node: NodeId) => string) {
+    const { run, protocol, voters } = cluster.status.value;
+    this.protocol = protocol;
+    this.voters = voters;
+    this.events = cluster.trace().filter((event) => event.run === run);
+    this.faults = cluster.faults.value.map(({ fault }) => fault);
+    this.view = view;
+    this.nowMs = localToClusterTime(view.clock, cluster.nowMs());
+    this.#names = new Map(cluster.nodes.value.map(({ id }) => [id, nameOf(id)]));
+    this.#running = cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? [] : tab.id));
+    this.#byzantine = cluster.byzantineNodes.value.flatMap(({ node, ended }) => (ended ? [] : node));
+  }
+
+  nameOf(node: NodeId): string {
+    return truncate(this.#names.get(node) ?? '…', maxNameWidth);
+  }
+
+  isUp(node: NodeId): boolean {
+    return this.#running.includes(node);
+  }
+
+  isCut(from: NodeId, to: NodeId): boolean {
+    return this.faults.some((fault) => fault.kind === 'cut' && fault.from === from && fault.to === to);
+  }
+
+  /** Returns the last state that a node's server has reported, even if it has crashed since. */
+  observe(node: NodeId): Observation | undefined {
+    return this.view.nodes.get(node)?.observation ?? undefined;
+  }
+
+  /** Returns the states that a node's server has reported, oldest first. */
+  history(node: NodeId): readonly Observation[] {
+    return this.eventsOf('state', node).flatMap(({ instance, observation }) =>
+      instance === serverInstanceName ? observation : [],
+    );
+  }
+
+  eventsOf<Type extends TraceEvent['type']>(type: Type, node?: NodeId): readonly EventOf<Type>[] {
+    return this.events.filter(
+      (event): event is EventOf<Type> => event.type === type && (node ?? event.node) === event.node,
+    );
+  }
+
+  notes(code: string, node?: NodeId): readonly EventOf<'note'>[] {
+    return this.eventsOf('note', node).filter((note) => note.code === code);
+  }
+
+  /** Returns the messages of these kinds, oldest first. */
+  messages(...kinds: readonly string[]): readonly TracedMessage[] {
+    this.#messages ??= listTracedMessages(this.events, {
+      getTimeMs: (event) => this.getTimeMs(event),
+      isRunning: ({ node, incarnation }) =>
+        this.isUp(node) && incarnation >= (this.view.nodes.get(node)?.incarnation ?? 0),
+    });
+    return this.#messages.filter(({ kind }) => kinds.includes(kind));
+  }
+
+  getTimeMs({ node, wallMs }: TraceEvent): number {
+    return localToClusterTime(this.view.clock, eventToLocalTime(this.view.clock, node, wallMs));
+  }
+
+  /** Returns the remaining fraction of a node's timer, or undefined if it is not running. */
+  getTimerFraction(node: NodeId, name: string): number | undefined {
+    const timer = this.view.nodes.get(node)?.timers[name];
+    return timer && Math.max(0, (timer.dueMs - this.nowMs) / (timer.dueMs - timer.setMs || 1));
+  }
+
+  /** Returns the command that was written at a log index, by default in the latest epoch. */
+  getCommand(index: number, epoch?: number): string | undefined {
+    const written = this.eventsOf('entryText').flatMap(({ entries, internal = [] }) => [
+      ...entries.map(([at, of, , command]) => ({ at, of, text: redact(summarizeCommand(command)) })),
+      ...internal.map(([at, of, kind]) => ({ at, of, text: figureText.value.internalEntries[kind] })),
+    ]);
+    return written.sort((a, b) => b.of - a.of).find(({ at, of }) => at === index && of === (epoch ?? of))
+      ?.text;
+  }
+
+  /** Returns the last command that a node has applied. */
+  getAppliedCommand(node: NodeId): string | undefined {
+    const state = this.observe(node);
+    const applied = this.log(node).cells.slice(0, state?.appliedIndex ?? 0);
+    const internal: readonly string[] = Object.values(figureText.value.internalEntries);
+    return applied.findLast(({ text = '' }) => !internal.includes(text))?.text;
+  }
+
+  node(id: NodeId): Actor {
+    return {
+      id,
+      name: this.nameOf(id),
+      isCrashed: !this.isUp(id),
+      isByzantine: this.#byzantine.includes(id),
+    };
+  }
+
+  /** Returns the client that runs in a node's tab. */
+  client(node: NodeId, name = figureText.value.client): Actor {
+    return { id: getClientId(node), name, isClient: true };
+  }
+
+  /** Returns a node's log, coloured by epoch, with the entries that it has overwritten or truncated. */
+  log(node: NodeId, format = (command: string, _epoch: number): string => command): LogRow {
+    const [state, history] = [this.observe(node), this.history(node)];
+    const length = history.reduce((max, { lastIndex }) => Math.max(max, lastIndex), state?.lastIndex ?? 0);
+    const getCell = (index: number): LogCell => {
+      const getEpoch = (log?: Observation) =>
+        log !== undefined && index <= log.lastIndex ? getEpochAtIndex(log, index) : undefined;
+      const getText = (of?: number) =>
+        of === undefined ? undefined : format(this.getCommand(index, of) ?? '…', of);
+      const epoch = getEpoch(state);
+      // The trace can be slightly ahead of `view`, so a later state must not count as an earlier one.
+      const earlier = history.slice(
+        0,
+        Math.max(
+          0,
+          history.findLastIndex((log) => getEpoch(log) === epoch),
+        ),
+      );
+      return {
+        text: getText(epoch),
+        tone: epoch,
+        isCommitted: index <= (state?.commitIndex ?? 0),
+        overwritten: getText(earlier.map(getEpoch).findLast((of) => of !== undefined && of !== epoch)),
+      };
+    };
+    const cells = Array.from({ length: Math.min(length, maxLogLength) }, (_, i) => getCell(i + 1));
+    return { name: this.nameOf(node), isCrashed: !this.isUp(node), cells };
+  }
+}

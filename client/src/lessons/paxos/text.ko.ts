@@ -1,0 +1,9 @@
+import type { paxosFigureText } from './text.js';
+
+export const paxosFigure: typeof paxosFigureText.value = {
+  wants: (value) => `원하는 값: ${value}`,
+  chosen: (value) => `${value} 선택됨`,
+  promised: (ballot) => `${ballot}번 약속`,
+  accepted: (ballot, value) => `${ballot}번 ${value} 수락`,
+  acceptedNothing: '수락한 값 없음',
+};

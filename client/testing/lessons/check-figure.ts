@@ -1,0 +1,60 @@
+import { arrangePanels, type Figure, minCanvases } from '../../src/lessons/figure/figure.js';
+import {
+  type Box,
+  estimateWidth,
+  fontSize,
+  measureOverlap,
+  type TextShape,
+} from '../../src/lessons/figure/shapes.js';
+
+/** The area of text that may be covered, because widths are estimates. */
+const tolerance = 2 * fontSize;
+
+/** Lays a figure out on the smallest canvases, and describes any text that is cut off or covered. */
+export function findFigureProblems(figure: Figure): readonly string[] {
+  return Object.entries(minCanvases).flatMap(([name, canvas]) =>
+    arrangePanels(figure, canvas).flatMap(([panel, bounds]) => {
+      const shapes = panel.draw(bounds);
+      const texts = shapes
+        .filter((shape) => shape.type === 'text')
+        .map(({ text, ...shape }) => ({ text, box: measureText({ text, ...shape }) }));
+      const targets = shapes
+        .filter((shape) => shape.type === 'target')
+        .map(({ label, box }) => ({ text: label, box }));
+      const { width, height } = panel.minSize;
+      return [
+        ...(width > bounds.width + 1 || height > bounds.height + 1
+          ? [`a panel needs ${width} × ${height}`]
+          : []),
+        ...(/NaN|undefined/.test(JSON.stringify(shapes)) ? ['a value is missing'] : []),
+        ...texts.flatMap(({ text }) => (text.endsWith('…') ? `"${text}" is truncated` : [])),
+        ...findCollisions(texts, bounds),
+        ...findCollisions(targets, bounds),
+      ].map((problem) => `${name}: ${problem}`);
+    }),
+  );
+}
+
+function findCollisions(
+  items: readonly { readonly text: string; readonly box: Box }[],
+  bounds: Box,
+): readonly string[] {
+  return items.flatMap(({ text, box }, i) => [
+    ...(measureOverlap(box, bounds) < box.width * box.height - tolerance ? [`"${text}" is cut off`] : []),
+    ...items
+      .slice(0, i)
+      .flatMap((other) =>
+        measureOverlap(box, other.box) > tolerance ? `"${text}" covers "${other.text}"` : [],
+      ),
+  ]);
+}
+
+function measureText({ text, x, y, align = 'middle' }: TextShape): Box {
+  const width = estimateWidth(text);
+  return {
+    x: x - width * { start: 0, middle: 0.5, end: 1 }[align],
+    y: y - fontSize / 2,
+    width,
+    height: fontSize,
+  };
+}
