@@ -122,7 +122,7 @@ type SceneOf<Text extends LessonText> = {
 
 type ExperimentOf<Text extends LessonText> =
   ReturnType<NonNullable<Text['experiment']>> extends ExperimentText<infer Value, infer Result>
-    ? Experiment<unknown extends Value ? RuleValue : Value, Result>
+    ? Experiment<unknown extends Value ? RuleValue : Value, Result & ExperimentResult>
     : never;
 
 /** A type that no object satisfies if a key term names a step that does not exist. */
