@@ -48,7 +48,7 @@ test('without Byzantine nodes, every tab reports that all Raft invariants hold @
   const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Safety' });
-  await expect(panel.getByRole('status')).toHaveText(/All 5 invariants hold/);
+  await expect(panel.getByRole('status')).toHaveText(/All 8 invariants hold/);
   await expect(panel.getByRole('listitem')).toHaveCount(5);
 });
 
@@ -128,11 +128,11 @@ test('an equivocating Raft leader causes a violation of state machine safety, wh
   const followers = getOtherTabs(tabs, leader);
   await expectFindingEverywhere(
     followers,
-    /State machine safety \(violated\): either a Byzantine node misled the others, or .+ reports are false/,
+    /State Machine Safety \(violated\): either a Byzantine node misled the others, or .+ reports are false/,
   );
   await getHostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), byzantineNode);
   await expectFindingEverywhere(
     followers,
-    /State machine safety \(violated\): 1 of 3 nodes is known to be Byzantine; Raft tolerates none/,
+    /State Machine Safety \(violated\): 1 of 3 nodes is known to be Byzantine; Raft tolerates none/,
   );
 });

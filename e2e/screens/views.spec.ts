@@ -363,7 +363,7 @@ test('no panel moves or covers the command input, and the selected panel survive
   await open(page, 'slow=5');
   const input = page.locator('#command');
   const places = () => Promise.all([page.locator('.ring').boundingBox(), input.boundingBox()]);
-  await expect(page.getByText('5 invariants hold')).toBeVisible();
+  await expect(page.getByText('8 invariants hold')).toBeVisible();
   // The legend grows as new kinds of message appear, which would also resize the diagram.
   await page.evaluate(() => window.quorate.pause());
   await expect(page.locator('.cluster .playback-indicator.paused')).toBeVisible();

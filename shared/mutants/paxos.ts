@@ -13,8 +13,8 @@ const acceptors: readonly Mutant[] = [
     edits: [
       {
         file: acceptor,
-        find: 'if (ballot < acceptor.promised) return refuse(step, from, ballot); if (acceptor.accepted?.ballot === ballot)',
-        replace: 'if (acceptor.accepted?.ballot === ballot)',
+        find: 'ballot < acceptor.promised &&',
+        replace: 'false &&',
       },
     ],
     nodes: 5,

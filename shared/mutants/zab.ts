@@ -29,7 +29,13 @@ const mutants: readonly Mutant[] = [
   {
     name: 'follow-into-an-earlier-epoch',
     description: 'A server that has promised an epoch follows no leader of an earlier epoch (phase 1).',
-    edits: [{ file: follower, find: 'if (epoch < acceptedEpoch) {', replace: 'if (false) {' }],
+    edits: [
+      {
+        file: follower,
+        find: "if (epoch < acceptedEpoch && !isRuleDisabled(state, 'reject-older-epochs')) {",
+        replace: 'if (false) {',
+      },
+    ],
     nodes: 5,
     maxSeeds: 2000,
     foundBy: ['epochs-monotonic'],
@@ -273,9 +279,9 @@ const mutants: readonly Mutant[] = [
     description:
       'A server does not vote for a candidate with an older history, because that candidate cannot lead (phase 0).',
     edits: [
-      { file: election, find: 'compareHistories(history, own) <= 0', replace: 'true' },
-      { file: election, find: 'compareHistories(vote, own) >= 0 &&', replace: '' },
-      { file: election, find: 'compareHistories(a, b) ||', replace: '' },
+      { file: election, find: 'compareCandidates(step, history, own) <= 0', replace: 'true' },
+      { file: election, find: 'compareCandidates(step, vote, own) >= 0 &&', replace: '' },
+      { file: election, find: 'compareCandidates(step, a, b) ||', replace: '' },
     ],
     nodes: 3,
     maxSeeds: 2000,

@@ -1,4 +1,4 @@
-import type { TraceInvariant } from './core/index.js';
+import { listDisabledRules, type TraceInvariant } from './core/index.js';
 import { isProtocolName, type ProtocolName } from './manifest.js';
 import { createDeliveryInvariants } from './protocols/common/broadcast/index.js';
 import { getLeaseInvariants } from './protocols/common/log/index.js';
@@ -35,10 +35,18 @@ const sources: Readonly<Record<ProtocolName, InvariantSource>> = {
   gossip: ({ fifo }: InvariantOptions) => createDeliveryInvariants(fifo ? 'fifo' : null),
 };
 
+/** The invariant that deduplication guarantees. Checking it costs one report per command. */
+const atMostOnce: TraceInvariant = {
+  name: 'at-most-once',
+  description: 'A command is executed at most once, however often its client retries.',
+  kind: 'executed-once',
+};
+
 /**
  * Returns the invariants of a protocol that can be checked from nodes' traces alone, given a run's parsed
  * options. An unknown protocol has none.
  */
 export function listTraceInvariants(protocol: string, options: unknown): readonly TraceInvariant[] {
-  return isProtocolName(protocol) ? sources[protocol](options) : [];
+  const invariants = isProtocolName(protocol) ? sources[protocol](options) : [];
+  return listDisabledRules(options).includes('deduplication') ? [...invariants, atMostOnce] : invariants;
 }

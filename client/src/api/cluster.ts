@@ -1,5 +1,5 @@
 import type { InvariantReport } from '@quorate/shared/check';
-import type { Observation } from '@quorate/shared/core';
+import type { Observation, SafetyRule } from '@quorate/shared/core';
 import type { ByzantineBehaviourName, FaultWithId, ManualPlay } from '@quorate/shared/faults';
 import type { PauseTrigger } from '@quorate/shared/runtime';
 
@@ -162,4 +162,6 @@ export type SafetyReport = InvariantReport & {
   /** The number of Byzantine nodes that the protocol tolerates with this number of voters. */
   readonly byzantineTolerated: number;
   readonly excluded: readonly string[];
+  /** The safety rules that the run has switched off with the option `unsafeDisabledRules`. */
+  readonly disabledRules: readonly SafetyRule[];
 };

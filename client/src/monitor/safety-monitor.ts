@@ -1,5 +1,5 @@
 import { type InvariantReport, TraceInvariantChecker } from '@quorate/shared/check';
-import type { NodeId, RunId } from '@quorate/shared/core';
+import { listDisabledRules, type NodeId, type RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { listTraceInvariants } from '@quorate/shared/trace-invariants';
@@ -48,7 +48,7 @@ export class SafetyMonitor {
 
   /** Processes one event of a run that is already being checked. `receivedMs` is its time of arrival. */
   addEvent(event: TraceEvent, receivedMs: number): void {
-    if (event.report === undefined && event.type !== 'gap' && event.type !== 'state') return;
+    if (event.report === undefined && event.type !== 'gap' && !('observation' in event)) return;
     const found = this.#checks.get(event.run);
     if (found === undefined) return;
     found.checker.add(event, receivedMs);
@@ -83,7 +83,13 @@ export class SafetyMonitor {
       };
     }
     const report = found.assignment?.extend(found.cached.result) ?? found.cached.result;
-    return { ...report, run: run.id, byzantineTolerated: tolerated, excluded: byzantineNodes };
+    return {
+      ...report,
+      run: run.id,
+      byzantineTolerated: tolerated,
+      excluded: byzantineNodes,
+      disabledRules: listDisabledRules(run.options),
+    };
   }
 
   /**

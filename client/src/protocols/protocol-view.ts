@@ -54,6 +54,8 @@ export type ProtocolView = {
   readonly hasElectionTimeout?: boolean;
   /** True if only the sender transmits a broadcast, so that its crash can leave the broadcast incomplete. */
   readonly isNeverRelayed?: boolean;
+  /** The invariants that a figure in the protocol's paper names. The safety panel lists them apart. */
+  readonly paperInvariants?: { readonly figure: number; readonly names: readonly string[] };
   /** The overlay network to draw instead of a link between every pair of nodes. */
   readonly overlay?: {
     /** Returns the links by `linkKey`. `completed` has the recently delivered or lost messages. */

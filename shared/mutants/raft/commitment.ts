@@ -13,8 +13,8 @@ export const commitmentMutants: readonly Mutant[] = [
     edits: [
       {
         file: leader,
-        find: 'if (index <= state.commitIndex || logs.getTermAtIndex(log, index) !== term) return;',
-        replace: 'if (index <= state.commitIndex) return;',
+        find: 'logs.getTermAtIndex(log, index) !== term',
+        replace: 'false',
       },
     ],
     nodes: 3,

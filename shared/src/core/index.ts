@@ -1,4 +1,5 @@
 export * from './delivery.js';
+export * from './disabled-rules.js';
 export * from './disk.js';
 export * from './disk-mirror.js';
 export * from './evidence.js';

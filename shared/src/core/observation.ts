@@ -16,6 +16,8 @@ export type Observation = {
   readonly commitIndex: Index;
   readonly appliedIndex: Index;
   readonly logEpochs: readonly (readonly [Index, Epoch])[];
+  /** A digest of the last log entry, for checking Log Matching. Only Raft sets it. */
+  readonly lastEntryDigest?: string;
   /**
    * Number of votes needed to start the epoch (ballot or view) that this node is waiting for. Absent if the
    * node is not waiting. Raft never sets it, because a term starts without a vote.

@@ -8,8 +8,12 @@ import type { Invariant } from './invariants.js';
  *   note `rivalNote`, with `from` and `term`.
  * - `votes`: a node votes once per term. `note` has the fields `to` and `term`.
  * - `applied`: all stores have the same digest after the same index.
+ * - `append-only`: a leader's log only grows during its epoch.
+ * - `log-matching`: entries with the same index and epoch are equal, and follow entries of the same epoch.
+ * - `leader-complete`: a leader has every entry that a node of an earlier epoch has reported as committed.
+ * - `executed-once`: a client's request is executed at only one index.
  * - `in-order`: a node applies entries consecutively.
- * - `epoch-monotonic`: a node's epoch never decreases.
+ * - `epoch-monotonic`: a node's epoch never decreases, and no `note` has a `ballot` below its `promised`.
  * - `delivered-once`: a node delivers a broadcast at most once.
  * - `same-content`: all deliveries of a broadcast have the same payload.
  * - `fifo`: a node delivers the broadcasts from one incarnation of a sender in order.
@@ -23,13 +27,17 @@ import type { Invariant } from './invariants.js';
  */
 export type TraceInvariantCheck =
   | { readonly kind: 'leads'; readonly role: string; readonly rivalNote?: string }
+  | { readonly kind: 'epoch-monotonic'; readonly note?: string }
   | { readonly kind: 'votes' | 'fresh-reads'; readonly note: string }
   | { readonly kind: 'one-value'; readonly note: string; readonly subject: string | null }
   | {
       readonly kind:
         | 'applied'
+        | 'append-only'
+        | 'log-matching'
+        | 'leader-complete'
+        | 'executed-once'
         | 'in-order'
-        | 'epoch-monotonic'
         | 'delivered-once'
         | 'same-content'
         | 'fifo'
@@ -41,3 +49,6 @@ export type TraceInvariantCheck =
  * it holds.
  */
 export type TraceInvariant = Invariant & TraceInvariantCheck;
+
+/** The note with which a store that does not deduplicate reports each command's `index`, `client` and `request`. */
+export const commandExecutedNote = 'command-executed';

@@ -39,9 +39,9 @@ export const maxSessionExpiryClaims = 8;
 
 /**
  * Bytes that a session takes in a snapshot, excluding its cached answers. It allows for a few numbers, the
- * client id and the nonce.
+ * client id, the nonce and the id of one ended implicit session.
  */
-const sessionOverheadBytes = 32 + 2 * 3 * maxNodeIdLength;
+const sessionOverheadBytes = 41 + 2 * 3 * maxNodeIdLength;
 /** Maximum snapshot size of one session's watches, watch events and expiry state. */
 const maxResourceBytes = maxWatchBytesPerSession + 64 + (1 + maxSessionExpiryClaims) * 3 * maxNodeIdLength;
 /**

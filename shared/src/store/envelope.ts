@@ -70,6 +70,20 @@ export function encodeOpenSession(client: NodeId, nonce: string): Uint8Array {
   return encodeValue([openTag, client, nonce]);
 }
 
+const implicitSessionsPerIncarnation = 2 ** 32;
+
+/**
+ * Returns the id of an implicit session, which the store opens when it applies the session's first command.
+ * `incarnation` is at least 1, so the id is above any log index. `seed` is a random 32-bit number.
+ */
+export function getImplicitSessionId(incarnation: number, seed: number): number {
+  return incarnation * implicitSessionsPerIncarnation + seed;
+}
+
+export function isImplicitSessionId(id: number): boolean {
+  return id >= implicitSessionsPerIncarnation;
+}
+
 /** Decodes a log entry's command, or returns null for any invalid bytes. */
 export function decodeLogCommand(bytes: Uint8Array): LogCommand | null {
   const fields = tryDecodeValue(bytes);

@@ -35,6 +35,7 @@ export {
   encodeAnswer,
   encodeEnvelope,
   encodeOpenSession,
+  getImplicitSessionId,
   isMessagePackArray,
   isResultDiscarded,
   mayClientSubmitCommand,

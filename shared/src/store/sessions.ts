@@ -7,7 +7,7 @@ import {
   maxSessionsPerClient,
   maxTotalCachedAnswerBytes,
 } from './bounds.js';
-import type { CommandEnvelope } from './envelope.js';
+import { type CommandEnvelope, isImplicitSessionId } from './envelope.js';
 
 type Session = {
   readonly client: NodeId;
@@ -46,6 +46,8 @@ export class SessionTable {
   private readonly sessions = new Map<number, Session>();
   private totalBytes = 0;
   private ended: number[] = [];
+  /** The implicit sessions that have ended. Reopening one would execute its delayed duplicates again. */
+  private endedImplicit: number[] = [];
 
   /** Opens session `id` for a client and returns it, or returns the existing session with the same nonce. */
   open(id: number, client: NodeId, nonce: string): number {
@@ -60,6 +62,15 @@ export class SessionTable {
   }
 
   /**
+   * Returns whether a command in session `id` would open that session. Once the record of ended sessions is
+   * full, clients must open their sessions explicitly.
+   */
+  canOpenImplicitly(id: number): boolean {
+    if (!isImplicitSessionId(id) || this.sessions.has(id)) return false;
+    return this.endedImplicit.length < maxSessions && !this.endedImplicit.includes(id);
+  }
+
+  /**
    * Returns whether a command is new or a duplicate, and discards the cached answers that the client has
    * acknowledged. A client with too many unacknowledged answers loses its session. Merely rejecting its
    * command would be unsafe, because a duplicate could still execute later.
@@ -70,6 +81,7 @@ export class SessionTable {
     sequence,
     firstUnanswered,
   }: Omit<CommandEnvelope, 'operation'>): SessionLookup {
+    if (this.canOpenImplicitly(id)) this.open(id, client, `${id}`);
     const session = this.sessions.get(id);
     if (session?.client !== client) return { kind: 'unknown' };
     this.sessions.delete(id);
@@ -127,8 +139,13 @@ export class SessionTable {
     ]);
   }
 
-  static from(states: readonly SessionState[]): SessionTable {
+  get endedImplicitSessions(): readonly number[] {
+    return this.endedImplicit;
+  }
+
+  static from(states: readonly SessionState[], endedImplicit: readonly number[] = []): SessionTable {
     const sessions = new SessionTable();
+    sessions.endedImplicit = [...endedImplicit];
     for (const [id, firstUnanswered, answers, client, nonce] of states) {
       let bytes = 0;
       for (const [, answer] of answers) bytes += bytesOf(answer);
@@ -186,5 +203,6 @@ export class SessionTable {
     this.totalBytes -= this.sessions.get(id)?.bytes ?? 0;
     this.sessions.delete(id);
     this.ended.push(id);
+    if (isImplicitSessionId(id) && this.endedImplicit.length < maxSessions) this.endedImplicit.push(id);
   }
 }

@@ -31,6 +31,7 @@ describe('a store snapshot', () => {
       [],
     ]);
     expect(decodeSnapshot(bytes)).toEqual({
+      endedImplicitSessions: [],
       appliedIndex: 9,
       digest,
       entries: [entry('/a'), entry('/b', 2)],

@@ -30,6 +30,7 @@ export type SnapshotContent = {
   readonly entries: readonly (readonly [path: string, entry: KeyValueEntry])[];
   readonly sessions: readonly SessionState[];
   readonly resources: readonly SessionResourcesState[];
+  readonly endedImplicitSessions?: readonly number[];
 };
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -78,14 +79,16 @@ const SnapshotSchema = v.tuple([
   ),
   v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, name])), v.maxLength(maxSessions)),
   v.pipe(v.array(SessionResourcesSchema), v.maxLength(maxSessions)),
+  v.optional(v.pipe(v.array(positive), v.maxLength(maxSessions)), []),
 ]);
 
 export function encodeSnapshot(content: SnapshotContent): Uint8Array {
-  const { appliedIndex, digest, entries, sessions, resources } = content;
+  const { appliedIndex, digest, entries, sessions, resources, endedImplicitSessions = [] } = content;
   const groups: SnapshotContent['entries'][] = [];
   for (let from = 0; from < entries.length; from += maxGroupSize)
     groups.push(entries.slice(from, from + maxGroupSize));
-  return encodeValue([format, appliedIndex, digest, groups, sessions, resources]);
+  const fields = [format, appliedIndex, digest, groups, sessions, resources];
+  return encodeValue(endedImplicitSessions.length === 0 ? fields : [...fields, endedImplicitSessions]);
 }
 
 /** Decodes and validates a store snapshot. Throws a `SnapshotError` if it is invalid. */
@@ -98,7 +101,7 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
     const [issue] = parsed.issues;
     throw new SnapshotError(`invalid store snapshot: ${v.getDotPath(issue) ?? 'root'}: ${issue.message}`);
   }
-  const [, appliedIndex, digest, groups, sessions, resources] = parsed.output;
+  const [, appliedIndex, digest, groups, sessions, resources, endedImplicitSessions] = parsed.output;
   const entries = groups.flat();
   rejectDuplicates(
     'entry',
@@ -114,7 +117,7 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
       answers.map(([sequence]) => sequence),
     );
   checkOwners(entries, sessions, resources);
-  return { appliedIndex, digest, entries, sessions, resources };
+  return { appliedIndex, digest, entries, sessions, resources, endedImplicitSessions };
 }
 
 /**

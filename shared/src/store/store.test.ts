@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { utf8Length } from '../core/index.js';
 import { encodeValue, maxFrameBytes } from '../wire/index.js';
+import { maxSessionsPerClient } from './bounds.js';
 import {
   type CommandResult,
   createStore,
@@ -9,6 +10,7 @@ import {
   encodeEnvelope,
   encodeOpenSession,
   encodeOperation,
+  getImplicitSessionId,
   type Store,
   type StoreAnswer,
   storeLimits,
@@ -299,5 +301,29 @@ describe("the store's digest", () => {
     expect(digestAfter([0, 1, 2])).toBe(digestAfter([0, 1, 2]));
     expect(digestAfter([0, 1, 2])).toMatch(/^[0-9a-f]{32}$/);
     expect(new Set([[0, 1, 2], [1, 0, 2], [0, 1], [0, 1, 1], []].map(digestAfter)).size).toBe(5);
+  });
+});
+
+describe('an implicit session', () => {
+  const operation = encodeOperation({ op: 'put', path: '/x', value: 1 });
+  const commandOf = (incarnation: number, client = 'ada') =>
+    encodeEnvelope({
+      client,
+      session: getImplicitSessionId(incarnation, 7),
+      sequence: 1,
+      firstUnanswered: 1,
+      operation,
+    });
+
+  it('belongs to the client that used it first', () => {
+    expect(apply(commandOf(1))?.kind).toBe('result');
+    expect(apply(commandOf(1, 'jun'))?.kind).toBe('session-expired');
+  });
+
+  it('is not reopened by a duplicate after its eviction, even from a snapshot', () => {
+    for (let i = 0; i <= maxSessionsPerClient; i++) apply(commandOf(i + 1));
+    const restored = createStore();
+    restored.restore(store.snapshot());
+    for (const each of [store, restored]) expect(apply(commandOf(1), each)?.kind).toBe('session-expired');
   });
 });

@@ -76,10 +76,11 @@ export interface Store {
 
 /**
  * Creates an empty store. A client session expires once `claimsToExpire` servers have reported that it timed
- * out. One report suffices if no server is Byzantine.
+ * out. One report suffices if no server is Byzantine. Unless it `deduplicates`, the store executes a retried
+ * command again.
  */
-export function createStore(claimsToExpire = 1): Store {
-  return new TreeStore(claimsToExpire);
+export function createStore(claimsToExpire = 1, deduplicates = true): Store {
+  return new TreeStore(claimsToExpire, deduplicates);
 }
 
 const noAnswer = new Uint8Array(0);
@@ -90,13 +91,15 @@ const hashOutput = new Uint8Array(sha256.outputLen);
 
 class TreeStore implements Store {
   private readonly claimsToExpire: number;
+  private readonly deduplicates: boolean;
   private contents = new StoreContents();
   private sessions = new SessionTable();
   private lastApplied: Index = 0;
   private historyDigest: Uint8Array = new Uint8Array(storeDigestLengthBytes);
 
-  constructor(claimsToExpire: number) {
+  constructor(claimsToExpire: number, deduplicates: boolean) {
     this.claimsToExpire = claimsToExpire;
+    this.deduplicates = deduplicates;
   }
 
   get appliedIndex(): Index {
@@ -153,11 +156,13 @@ class TreeStore implements Store {
       entries: tree.entries(),
       sessions: this.sessions.state(),
       resources: resources.state(),
+      endedImplicitSessions: this.sessions.endedImplicitSessions,
     });
   }
 
   restore(snapshot: Uint8Array): void {
-    const { appliedIndex, digest, entries, sessions, resources } = decodeSnapshot(snapshot);
+    const { appliedIndex, digest, entries, sessions, resources, endedImplicitSessions } =
+      decodeSnapshot(snapshot);
     const tree = new KeyValueTree();
     const owned: (readonly [path: string, session: number])[] = [];
     for (const [path, entry] of entries) {
@@ -165,7 +170,7 @@ class TreeStore implements Store {
       if (entry.owner !== undefined) owned.push([path, entry.owner]);
     }
     this.contents = new StoreContents(tree, SessionResources.from(resources, owned));
-    this.sessions = SessionTable.from(sessions);
+    this.sessions = SessionTable.from(sessions, endedImplicitSessions);
     this.lastApplied = appliedIndex;
     this.historyDigest = digest;
   }
@@ -198,6 +203,7 @@ class TreeStore implements Store {
     const { session, sequence, lastEventSeen = 0 } = envelope;
     const known = this.sessions.lookUp(envelope);
     if (known.kind !== 'unknown') this.contents.resources.renew(session, index, lastEventSeen);
+    if (known.kind === 'duplicate' && !this.deduplicates) return encodeAnswer(this.execute(index, envelope));
     switch (known.kind) {
       case 'unknown':
         return encodeAnswer({ kind: 'session-expired' });
@@ -235,7 +241,9 @@ class TreeStore implements Store {
    * answer.
    */
   private lookUpFor({ client, session, lastEventSeen = 0, operation }: CommandEnvelope): Uint8Array {
-    if (this.sessions.clientOf(session) !== client) return encodeAnswer({ kind: 'session-expired' });
+    // A read can overtake the command that opens an implicit session.
+    if (this.sessions.clientOf(session) !== client && !this.sessions.canOpenImplicitly(session))
+      return encodeAnswer({ kind: 'session-expired' });
     const result = isSessionRenewal(operation) ? noAnswer : this.lookUp(operation);
     return encodeAnswer(withUpdate(result, this.contents.resources.pendingUpdate(session, lastEventSeen)));
   }

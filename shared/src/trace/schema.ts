@@ -102,6 +102,7 @@ const observation = v.object({
   commitIndex: CounterSchema,
   appliedIndex: CounterSchema,
   logEpochs: v.pipe(v.array(v.tuple([CounterSchema, epoch])), v.maxLength(maxLogEpochs)),
+  lastEntryDigest: v.exactOptional(name),
   votesNeeded: v.exactOptional(CounterSchema),
   votes: v.exactOptional(record(v.picklist(['yes', 'no']))),
   progress: v.exactOptional(record(v.object({ match: CounterSchema, next: CounterSchema }))),

@@ -127,6 +127,10 @@ export const invariants: typeof invariantsText.value = {
   },
   agreement: { name: '일치성', description: '두 노드가 같은 위치에서 서로 다른 명령을 실행하지 않습니다.' },
   'no-duplication': { name: '중복 없음', description: '노드는 같은 메시지를 두 번 전달하지 않습니다.' },
+  'at-most-once': {
+    name: '최대 한 번 실행',
+    description: '클라이언트가 재시도해도 명령은 최대 한 번만 실행됩니다.',
+  },
   'fresh-reads': { name: '최신 읽기', description: '읽기에는 그 전에 커밋된 쓰기가 모두 반영됩니다.' },
   integrity: { name: '무결성', description: '브로드캐스트된 메시지만, 내용 그대로 전달됩니다.' },
   fifo: { name: 'FIFO 순서', description: '보낸 순서대로 전달됩니다.' },

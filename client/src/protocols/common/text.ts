@@ -133,6 +133,7 @@ export const invariantsText = defineText(
     'commit-monotonic': 'Applied index never decreases',
     agreement: 'Agreement',
     'no-duplication': 'No duplication',
+    'at-most-once': 'At-most-once execution',
     'fresh-reads': 'Fresh reads',
     integrity: 'Integrity',
     fifo: 'FIFO order',

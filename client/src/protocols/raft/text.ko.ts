@@ -118,13 +118,28 @@ export const raft: typeof raftText.value = {
   removedCandidate: (node) =>
     `제거된 사실을 모르는 ${appendKoreanParticle(node, '이/가')} 리더를 계속 물러나게 합니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
   invariants: {
-    'election-safety': { name: '선거 안전성', description: '한 임기에 리더는 최대 하나입니다.' },
+    'election-safety': {
+      name: '선거 안전성(Election Safety)',
+      description: '한 임기에 리더는 최대 하나입니다.',
+    },
+    'leader-append-only': {
+      name: '리더 추가 전용(Leader Append-Only)',
+      description: '리더는 자기 로그의 엔트리를 덮어쓰거나 지우지 않습니다.',
+    },
+    'log-matching': {
+      name: '로그 일치(Log Matching)',
+      description: '두 로그에 인덱스와 임기가 같은 엔트리가 있으면, 그 엔트리까지의 내용이 모두 같습니다.',
+    },
+    'leader-completeness': {
+      name: '리더 완전성(Leader Completeness)',
+      description: '커밋된 엔트리는 이후 임기의 모든 리더가 갖고 있습니다.',
+    },
     'one-vote-per-term': {
       name: '임기당 한 표',
       description: '노드는 한 임기에 최대 한 후보에게 투표합니다.',
     },
     'state-machine-safety': {
-      name: '상태 머신 안전성',
+      name: '상태 머신 안전성(State Machine Safety)',
       description: '같은 인덱스에 서로 다른 명령을 적용하는 노드는 없습니다.',
     },
     'term-monotonic': { name: '임기 단조 증가', description: '노드는 이전 임기로 돌아가지 않습니다.' },

@@ -124,9 +124,12 @@ export const raftText = defineText('raft', {
   removedCandidate: (node: string) =>
     `${node} missed its removal and keeps deposing leaders. Crash it, or run with CheckQuorum.`,
   invariants: createInvariantTexts({
-    'election-safety': 'Election safety',
+    'election-safety': 'Election Safety',
+    'leader-append-only': 'Leader Append-Only',
+    'log-matching': 'Log Matching',
+    'leader-completeness': 'Leader Completeness',
     'one-vote-per-term': 'One vote per term',
-    'state-machine-safety': 'State machine safety',
+    'state-machine-safety': 'State Machine Safety',
     'term-monotonic': 'Terms never decrease',
   }),
   events: defineSentences({

@@ -48,6 +48,16 @@ export const raftView: ProtocolView = {
     explainHeadline,
     impliedRole: 'follower',
   }),
+  paperInvariants: {
+    figure: 3,
+    names: [
+      'election-safety',
+      'leader-append-only',
+      'log-matching',
+      'leader-completeness',
+      'state-machine-safety',
+    ],
+  },
   // The inspector already shows the term.
   isFieldHidden: (name) => name === 'currentTerm',
   costs: {

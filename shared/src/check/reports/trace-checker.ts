@@ -1,10 +1,17 @@
-import { formatBroadcastId, type NodeId, serverInstanceName, type TraceInvariant } from '../../core/index.js';
+import {
+  commandExecutedNote,
+  formatBroadcastId,
+  type NodeId,
+  serverInstanceName,
+  type TraceInvariant,
+} from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import {
   ConflictingReportStore,
   type ReportsOfSameValue,
   type TraceEventRef,
 } from './conflicting-report-store.js';
+import { LogComparer, logComparisonKinds } from './log-comparer.js';
 import {
   type NodeProgressSinceStart,
   NodeProgressTracker,
@@ -32,6 +39,7 @@ export class TraceInvariantChecker {
   readonly #invariants: readonly TrackedInvariant[];
   readonly #tracks = new NodeProgressTracker();
   readonly #reads = new StaleReadDetector();
+  readonly #logs = new LogComparer();
 
   constructor(invariants: readonly TraceInvariant[]) {
     this.#invariants = invariants.map((invariant) => ({ invariant, claims: new ConflictingReportStore() }));
@@ -50,6 +58,7 @@ export class TraceInvariantChecker {
     }
     if (event.type === 'gap') track.lost += event.reports;
     if (event.type === 'state' && event.instance === serverInstanceName) this.#checkState(event);
+    this.#checkLog(event);
     if (event.report === undefined) return;
     track.receivedCount += 1;
     track.highest = Math.max(track.highest, event.report);
@@ -81,6 +90,19 @@ export class TraceInvariantChecker {
         if (invariant.kind === 'applied' && commits >= slots.quorum)
           claims.add(`sequence ${sequence}`, digest, claim);
       }
+  }
+
+  /** Compares the log in a server's state with the logs reported before. */
+  #checkLog(event: TraceEvent): void {
+    if (event.type !== 'state' && event.type !== 'keyframe') return;
+    const tracked = this.#invariants.filter(({ invariant }) => logComparisonKinds.includes(invariant.kind));
+    if (tracked.length === 0 || event.instance !== serverInstanceName || event.observation === null) return;
+    const conflicts = this.#logs.add(event.observation, refOf(event));
+    for (const { invariant, claims } of tracked) {
+      claims.count();
+      for (const { subject, sides } of conflicts.filter(({ kind }) => kind === invariant.kind))
+        for (const [value, at] of sides) claims.add(subject, value, { nodes: [at.node], event: at });
+    }
   }
 
   /** Returns the verdict for each invariant, ignoring the trace events of `byzantineNodes`. */
@@ -140,6 +162,9 @@ function checkEvent(
         invariant.subject === null ? '' : `${event.data[invariant.subject]}`,
         `${event.data['by']} ${event.data['digest']}`,
       );
+    case 'executed-once':
+      if (event.type !== 'note' || event.code !== commandExecutedNote) return;
+      return addClaim(`${event.data['request']} ${event.data['client']}`, `${event.data['index']}`);
     case 'applied':
       if (event.type !== 'applied') return;
       for (const [index, digest] of event.earlier ?? []) addClaim(`${index}`, digest);
@@ -151,12 +176,16 @@ function checkEvent(
         contradict(track.applied, event.first);
       return;
     case 'epoch-monotonic':
+      if (event.type === 'note' && event.code === invariant.note) {
+        const [ballot, promised] = [Number(event.data['ballot']), Number(event.data['promised'])];
+        if (ballot < promised) contradict({ value: promised, event: at }, ballot);
+      }
       if (event.type !== 'role') return;
       claims.count();
       if (track.epoch !== null && event.epoch < track.epoch.value) contradict(track.epoch, event.epoch);
       return;
     default:
-      if (event.type === 'delivery')
+      if (event.type === 'delivery' && !logComparisonKinds.includes(invariant.kind))
         checkDelivery({ invariant, claims }, event, track, { addClaim, contradict });
   }
 }

@@ -33,7 +33,11 @@ function samplePeers(state: FanOutNodeState): readonly NodeId[] {
   const among = options.fanOutAmong === 'links' ? linked : contacts;
   const gone = options.fanOutAmong === 'links' ? [] : down;
   const others = among.length - (among.includes(self) ? 1 : 0) - gone.length;
-  const count = Math.min(others, Math.ceil(ln(others + 1) + options.fanOutExtra));
+  const count = Math.min(
+    others,
+    options.fanOutMax || others,
+    Math.ceil(ln(others + 1) + options.fanOutExtra),
+  );
   const sampled: NodeId[] = [];
   // Only a few peers are picked from thousands, so rejection sampling is cheap.
   while (sampled.length < count) {

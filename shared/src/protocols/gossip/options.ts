@@ -68,6 +68,11 @@ export type GossipOptions = {
   readonly antiEntropyMs: number;
   /** The constant c in fan-out gossip, which sends each message to ln N + c random peers among N nodes. */
   readonly fanOutExtra: number;
+  /**
+   * Maximum number of random peers to which a node forwards a message, or 0 for no limit. Plumtree announces it
+   * to the other neighbours, and flooding leaves them to anti-entropy.
+   */
+  readonly fanOutMax: number;
   /** Messages stored for peers that request them. */
   readonly storedMessagesMax: number;
   /** Total size of the stored payloads. */
@@ -113,6 +118,7 @@ export const optionSpecs = {
   optimizationThreshold: { defaultValue: 3, min: 0, max: 64 },
   antiEntropyMs: { defaultValue: 2_000, min: 0, max: 10_000 },
   fanOutExtra: { defaultValue: 3, min: 0, max: 32 },
+  fanOutMax: { defaultValue: 0, min: 0, max: 64 },
   storedMessagesMax: { defaultValue: 4_096, min: 16, max: 65_536 },
   storedBytesMax: { defaultValue: 8 * 1024 * 1024, min: 16 * 1024, max: 64 * 1024 * 1024 },
   payloadBytesMax: { defaultValue: 16 * 1024, min: 1_024, max: payloadBytesLimit },

@@ -1,10 +1,12 @@
 import {
+  createDisabledRulesParser,
   nextBoolean,
   nextInt,
   OptionsError,
   parseNamedOptions,
   pickRandom,
   type RandomState,
+  type SafetyRule,
 } from '../../core/index.js';
 import {
   checkClientOptions,
@@ -49,6 +51,11 @@ export type MultiPaxosOptions = LeaderClientOptions & {
   readonly snapshotTrailingSlots: number;
   /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
   readonly pendingRequestsMax: number;
+  /**
+   * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
+   * `deduplication`.
+   */
+  readonly unsafeDisabledRules: readonly SafetyRule[];
 };
 
 export const optionSpecs = {
@@ -65,6 +72,7 @@ export const optionSpecs = {
   pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
   ...clientOptionSpecs,
   eagerSessions: false,
+  unsafeDisabledRules: createDisabledRulesParser('deduplication'),
 } as const;
 
 /**

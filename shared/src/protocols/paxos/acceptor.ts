@@ -1,4 +1,4 @@
-import { addTraceNote, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
+import { addTraceNote, isRuleDisabled, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
 import { getBallotOwner } from '../common/log/index.js';
 import type { Accept, Prepare } from './messages.js';
 import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
@@ -30,12 +30,14 @@ export function onPrepare(step: PaxosStepContext, from: NodeId, { ballot }: Prep
 export function onAccept(step: PaxosStepContext, from: NodeId, { ballot, value }: Accept): void {
   const { acceptor, self, peers } = step.state;
   if (!isValidBallotRequest(step, from, ballot)) return;
-  if (ballot < acceptor.promised) return refuse(step, from, ballot);
+  if (ballot < acceptor.promised && !isRuleDisabled(step.state, 'keep-promise'))
+    return refuse(step, from, ballot);
   if (acceptor.accepted?.ballot === ballot) return sendAccepted(step, from);
+  const broken = acceptor.promised > ballot && { promised: acceptor.promised };
   acceptor.promised = ballot;
   acceptor.accepted = { ballot, value };
   persistAcceptor(step);
-  addTraceNote(step, 'accepted', { ballot, ...summarizeValue(value) });
+  addTraceNote(step, 'accepted', { ballot, ...summarizeValue(value), ...broken });
   for (const learner of [self, ...peers]) sendAccepted(step, learner);
 }
 

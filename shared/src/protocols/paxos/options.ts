@@ -1,4 +1,12 @@
-import { nextBoolean, nextInt, parseNamedOptions, pickRandom, type RandomState } from '../../core/index.js';
+import {
+  createDisabledRulesParser,
+  nextBoolean,
+  nextInt,
+  parseNamedOptions,
+  pickRandom,
+  type RandomState,
+  type SafetyRule,
+} from '../../core/index.js';
 
 /**
  * Upper bound on the configurable size of a value (`valueBytesMax`). It is well below the maximum size of a
@@ -31,6 +39,11 @@ export type PaxosOptions = {
   readonly requestTimeoutMs: number;
   /** Larger values are refused as `too-large`. */
   readonly valueBytesMax: number;
+  /**
+   * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
+   * `adopt-accepted-value`, `keep-promise`.
+   */
+  readonly unsafeDisabledRules: readonly SafetyRule[];
 };
 
 export const optionSpecs = {
@@ -40,6 +53,7 @@ export const optionSpecs = {
   askMs: { defaultValue: 400, min: 20, max: 2_000 },
   requestTimeoutMs: { defaultValue: 60_000, min: 1_000, max: 600_000 },
   valueBytesMax: { defaultValue: 16 * 1024, min: 1_024, max: maxValueBytesLimit },
+  unsafeDisabledRules: createDisabledRulesParser('adopt-accepted-value', 'keep-promise'),
 } as const;
 
 /** Validates user-supplied Paxos options and fills in defaults. Throws `OptionsError` if they are invalid. */

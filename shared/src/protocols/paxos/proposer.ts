@@ -1,6 +1,7 @@
 import {
   addTraceNote,
   assert,
+  isRuleDisabled,
   majority,
   mayAdoptPeerCounter,
   type NodeId,
@@ -86,7 +87,7 @@ export function onPromise(step: PaxosStepContext, from: NodeId, { ballot, accept
   current.promises[from] = accepted;
   const promises = Object.values(current.promises);
   if (promises.length < majority(acceptors.length)) return;
-  const highest = highestProposal(promises);
+  const highest = isRuleDisabled(step.state, 'adopt-accepted-value') ? null : highestProposal(promises);
   const value = highest?.value ?? proposer.value ?? highestProposal(Object.values(learner.accepted))?.value;
   assert(value !== undefined, 'a proposer has a value when it starts a ballot');
   if (highest === null) addTraceNote(step, 'value-free', { ballot, ...summarizeValue(value) });

@@ -1,4 +1,4 @@
-import { addTraceNote, type NodeId, type WriteId } from '../../core/index.js';
+import { addTraceNote, isRuleDisabled, type NodeId, type WriteId } from '../../core/index.js';
 import {
   blockElectionsForLeaseDuration,
   isCandidateBlockedByLease,
@@ -183,6 +183,7 @@ function voteRejectionReason(
   if (hasActiveLeader(step, candidate) && !(isVote && request.leadershipTransfer)) return 'leader-active';
   // Section 5.2: one vote per term, first come, first served.
   if (isVote && votedFor !== null && votedFor !== candidate) return 'already-voted';
+  if (isRuleDisabled(step.state, 'election-restriction')) return null;
   // Section 5.4.1: a log that is as up to date as a quorum's contains every committed entry.
   if (logs.isOtherLogUpToDate(log, lastLogTerm, lastLogIndex)) return null;
   return lastLogTerm < logs.lastTerm(log) ? 'log-older' : 'log-shorter';

@@ -1,4 +1,12 @@
-import { addTraceNote, assert, type Epoch, type Index, type NodeId } from '../../core/index.js';
+import {
+  addTraceNote,
+  assert,
+  type Epoch,
+  hasDisabledRules,
+  type Index,
+  isRuleDisabled,
+  type NodeId,
+} from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../common/client/index.js';
 import { type ClockSpeed, grantLease, recordLeaderClockSpeed, sendWhenDurable } from '../common/log/index.js';
 import * as logs from './log.js';
@@ -110,12 +118,14 @@ type Conflict = Pick<AppendEntriesRejected, 'conflictTerm' | 'conflictIndex'>;
  */
 function findConflict(step: RaftStepContext, { prevLogIndex, prevLogTerm }: AppendEntries): Conflict | null {
   const { log, commitIndex } = step.state;
-  // Committed entries, including compacted ones, always match the leader's log.
-  if (prevLogIndex <= commitIndex) return null;
+  // With all rules on, committed entries match the leader's log. Compacted ones cannot be compared.
+  const knownToMatch = hasDisabledRules(step.state) ? log.offset : commitIndex;
+  if (prevLogIndex <= knownToMatch) return null;
   if (prevLogIndex > logs.lastIndex(log)) return conflictAtLogEnd(step);
+  if (isRuleDisabled(step.state, 'log-consistency-check')) return null;
   const conflictTerm = logs.getTermAtIndex(log, prevLogIndex);
   if (conflictTerm === prevLogTerm) return null;
-  const conflictIndex = Math.max(logs.findFirstIndexWithSameTerm(log, prevLogIndex), commitIndex + 1);
+  const conflictIndex = Math.max(logs.findFirstIndexWithSameTerm(log, prevLogIndex), knownToMatch + 1);
   return { conflictTerm, conflictIndex };
 }
 
@@ -128,13 +138,15 @@ function conflictAtLogEnd(step: RaftStepContext): Conflict {
  * and 4). Returns the id of the disk write, or 0 if there are no new entries.
  */
 function storeEntries(step: RaftStepContext, { prevLogIndex, entries }: AppendEntries): number {
-  const { log, commitIndex } = step.state;
+  const { state } = step;
+  const { log } = state;
   const known = countExistingEntries(log, prevLogIndex, entries);
   if (known === entries.length) return 0;
   const firstNew: Index = prevLogIndex + known + 1;
   const last = logs.lastIndex(log);
   if (firstNew <= last) {
-    assert(firstNew > commitIndex, 'a committed entry is never truncated');
+    if (hasDisabledRules(state)) state.commitIndex = Math.min(state.commitIndex, firstNew - 1);
+    assert(firstNew > state.commitIndex, 'a committed entry is never truncated');
     const data = { from: firstNew, to: last, term: logs.getTermAtIndex(log, firstNew) };
     addTraceNote(step, 'log-truncated', data);
     truncateLog(step, firstNew);

@@ -1,4 +1,4 @@
-import { addTraceNote, type NodeId } from '../../core/index.js';
+import { addTraceNote, isRuleDisabled, type NodeId } from '../../core/index.js';
 import {
   acceptClientRequests,
   type ClientRequest,
@@ -27,6 +27,7 @@ import type { AppendEntriesResponse, InstallSnapshotResponse } from './messages.
 import { enterProbeMode, getFollowerProgress, isRecentlyActive, pauseReplication } from './progress.js';
 import {
   appendAsLeader,
+  ensureEntryOfCurrentTerm,
   needsHeartbeat,
   onAppendEntriesRejected,
   pauseReplicationIfUnresponsive,
@@ -47,8 +48,8 @@ import {
 } from './step.js';
 
 /**
- * Converts to leader (section 5.2) and appends a no-op. A new leader knows the commit index only after
- * committing an entry of its own term (section 8).
+ * Converts to leader (section 5.2) and by default appends a no-op. A new leader knows the commit index only
+ * after committing an entry of its own term (section 8).
  */
 export function becomeLeader(step: RaftStepContext): void {
   const { state } = step;
@@ -74,8 +75,8 @@ export function becomeLeader(step: RaftStepContext): void {
   step.effects.push({ type: 'cancelTimer', timer: electionTimerName });
   step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: state.options.heartbeatMs });
   syncProgressWithConfiguration(step, leader);
-  appendAsLeader(step, leader, [{ term, kind: 'noop' }]);
-  replicateToAllFollowers(step, leader);
+  if (state.options.leaderNoOp) ensureEntryOfCurrentTerm(step, leader);
+  else for (const node of leader.others) sendHeartbeat(step, leader, node);
 }
 
 /**
@@ -115,6 +116,8 @@ export function onClientRequests(step: RaftStepContext, leader: LeaderRole, mess
     remainingCapacity(step, leader),
   );
   propose(step, leader, client, writes);
+  // Reads wait for a commit in this term, and so do writes that were refused because too much is uncommitted.
+  ensureEntryOfCurrentTerm(step, leader);
   serveOrQueueReads(step, leader, reads);
 }
 
@@ -251,7 +254,8 @@ function advanceCommit(step: RaftStepContext, leader: LeaderRole): void {
   const matchIndexOf = (node: NodeId): number =>
     node === self ? durability.durableIndex : getFollowerProgress(leader, node).matchIndex;
   const index = computeQuorumValue(configuration, matchIndexOf);
-  if (index <= state.commitIndex || logs.getTermAtIndex(log, index) !== term) return;
+  if (index <= state.commitIndex) return;
+  if (logs.getTermAtIndex(log, index) !== term && !isRuleDisabled(state, 'commit-current-term-only')) return;
   const holders = getAllVoters(configuration)
     .filter((node) => matchIndexOf(node) >= index)
     .join(' ');

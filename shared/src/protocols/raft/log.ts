@@ -39,8 +39,8 @@ export function getTermAtIndex(log: Log, index: Index): Epoch | null {
   return getLogPosition(log, index)?.term ?? null;
 }
 
-export function appendRaftEntry(log: Log, entry: LogEntry): Index {
-  assert(entry.term >= lastTerm(log), 'terms in a log never decrease');
+export function appendRaftEntry(log: Log, entry: LogEntry, allowsOlderTerm = false): Index {
+  assert(allowsOlderTerm || entry.term >= lastTerm(log), 'terms in a log never decrease');
   return appendEntry(log, entry, entry.term, estimateEntryBytes(entry));
 }
 

@@ -2,6 +2,7 @@ import type { Index, LeadershipStatus, LeaseStatus, NodeId, Observation } from '
 import { countUnansweredRequests } from '../common/client/index.js';
 import { lastIndex } from './log.js';
 import type { LeaderRole, RaftState } from './state.js';
+import { entryDigest } from './verification/claims.js';
 
 export function getLeadershipStatus({ role, currentTerm, leader }: RaftState): LeadershipStatus {
   return { role: role.name, epoch: currentTerm, leader };
@@ -10,6 +11,7 @@ export function getLeadershipStatus({ role, currentTerm, leader }: RaftState): L
 /** Summarises a Raft server's state for display. */
 export function summarizeRaftState(state: RaftState): Observation {
   const { role, log, configuration } = state;
+  const last = log.entries.at(-1);
   const status = getLeadershipStatus(state);
   return {
     role: status.role,
@@ -20,6 +22,7 @@ export function summarizeRaftState(state: RaftState): Observation {
     commitIndex: state.commitIndex,
     appliedIndex: state.appliedIndex,
     logEpochs: log.epochRuns.map(([index, term]) => [index, term] as const),
+    ...(last === undefined ? {} : { lastEntryDigest: entryDigest(last) }),
     ...(role.name === 'candidate' || role.name === 'pre-candidate' ? { votes: { ...role.votes } } : {}),
     ...(role.name === 'leader' ? { progress: observeProgress(role) } : {}),
     voters: configuration.voters,

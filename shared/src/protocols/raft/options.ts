@@ -1,4 +1,9 @@
-import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import {
+  createDisabledRulesParser,
+  OptionsError,
+  parseNamedOptions,
+  type SafetyRule,
+} from '../../core/index.js';
 import { checkClientOptions, clientOptionSpecs, type LeaderClientOptions } from '../common/client/index.js';
 
 /** Raft's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
@@ -21,6 +26,11 @@ export type RaftOptions = LeaderClientOptions & {
    * leader reject candidates (4.2.3).
    */
   readonly checkQuorum: boolean;
+  /**
+   * Makes a new leader append a no-op at once (section 8). Otherwise it does so only when a read or a
+   * membership change needs a committed entry of its term.
+   */
+  readonly leaderNoOp: boolean;
   /**
    * Lets the leader serve reads locally while it holds a lease (dissertation 6.4.1). Requires `checkQuorum`.
    */
@@ -71,6 +81,12 @@ export type RaftOptions = LeaderClientOptions & {
   readonly catchUpRoundsMax: number;
   /** Maximum total time for new servers to catch up. */
   readonly catchUpTimeoutMs: number;
+  /**
+   * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
+   * `election-restriction`, `commit-current-term-only`, `log-consistency-check`, `joint-consensus`,
+   * `deduplication`.
+   */
+  readonly unsafeDisabledRules: readonly SafetyRule[];
 };
 
 /** The default value and valid range of each Raft option. */
@@ -82,6 +98,7 @@ export const optionSpecs = {
   heartbeatMs: { defaultValue: 50, min: 5, max: 30_000 },
   preVote: true,
   checkQuorum: true,
+  leaderNoOp: true,
   leaseReads: false,
   clockDriftPercent: { defaultValue: 10, min: 0, max: 1_000 },
   commitNoticeMs: { defaultValue: 5, min: 0, max: 10_000 },
@@ -100,6 +117,13 @@ export const optionSpecs = {
   catchUpTimeoutMs: { defaultValue: 30_000, min: 10, max: 3_600_000 },
   ...clientOptionSpecs,
   eagerSessions: false,
+  unsafeDisabledRules: createDisabledRulesParser(
+    'election-restriction',
+    'commit-current-term-only',
+    'log-consistency-check',
+    'joint-consensus',
+    'deduplication',
+  ),
 } as const;
 
 /** Validates user-supplied Raft options and fills in defaults. Throws `OptionsError` if they are invalid. */

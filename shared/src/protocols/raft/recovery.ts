@@ -1,5 +1,11 @@
 import * as v from 'valibot';
-import type { DiskContents, Epoch, Index, NodeId } from '../../core/index.js';
+import {
+  type DiskContents,
+  type Epoch,
+  hasDisabledRules,
+  type Index,
+  type NodeId,
+} from '../../core/index.js';
 import { recoverLeaderClockSpeed, resetToSnapshot, restoreEntries } from '../common/log/index.js';
 import { addConfiguration, restoreConfigurations } from './extensions/configuration-history.js';
 import * as logs from './log.js';
@@ -24,7 +30,7 @@ export type PersistentState = {
 };
 
 /** Parses a server's disk contents. Throws if they are not valid Raft state. */
-export function parsePersistentState(disk: DiskContents): PersistentState {
+export function parsePersistentState(disk: DiskContents, allowsOlderTerm = false): PersistentState {
   const value = disk.values[hardStateKey];
   const hardState =
     value === undefined ? { currentTerm: 0, votedFor: null } : v.parse(hardStateSchema, value);
@@ -36,7 +42,9 @@ export function parsePersistentState(disk: DiskContents): PersistentState {
     { term: snapshot?.meta.compactedTerm ?? 0 },
     snapshot?.meta.compactedIndex,
   );
-  restoreEntries(log, disk, (value) => logs.appendRaftEntry(log, v.parse(logEntrySchema, value)));
+  restoreEntries(log, disk, (value) =>
+    logs.appendRaftEntry(log, v.parse(logEntrySchema, value), allowsOlderTerm),
+  );
   return { hardState, snapshot, log };
 }
 
@@ -45,7 +53,7 @@ export function parsePersistentState(disk: DiskContents): PersistentState {
  * volatile and restarts at the snapshot's index. Throws if the disk does not contain valid Raft state.
  */
 export function recoverRaftState(state: RaftState, disk: DiskContents): void {
-  const { hardState, snapshot, log } = parsePersistentState(disk);
+  const { hardState, snapshot, log } = parsePersistentState(disk, hasDisabledRules(state));
   state.currentTerm = hardState.currentTerm;
   state.votedFor = hardState.votedFor;
   recoverLeaderClockSpeed(state, disk);

@@ -24,6 +24,14 @@ export function appendAsLeader(
   appendToLog(step, entries);
 }
 
+/** Appends and replicates a no-op, unless the leader's log already has an entry of its term (section 8). */
+export function ensureEntryOfCurrentTerm(step: RaftStepContext, leader: LeaderRole): void {
+  const { log, currentTerm: term } = step.state;
+  if (logs.lastTerm(log) === term) return;
+  appendAsLeader(step, leader, [{ term, kind: 'noop' }]);
+  replicateToAllFollowers(step, leader);
+}
+
 /** Sends each follower as many new entries as flow control allows. */
 export function replicateToAllFollowers(step: RaftStepContext, leader: LeaderRole): void {
   for (const node of leader.others) replicateToFollower(step, leader, node);

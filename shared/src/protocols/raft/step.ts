@@ -1,6 +1,7 @@
 import {
   addTraceNote,
   type DiskWritingStepContext,
+  hasDisabledRules,
   type Index,
   type NodeId,
   nextInt,
@@ -50,7 +51,7 @@ export function appendToLog(step: RaftStepContext, entries: readonly logs.LogEnt
   const { state } = step;
   let write = 0;
   for (const entry of entries) {
-    const index = logs.appendRaftEntry(state.log, entry);
+    const index = logs.appendRaftEntry(state.log, entry, hasDisabledRules(state));
     write = persistLogEntry(step, index, entry);
     if (entry.kind === 'configuration') addConfiguration(state, entry.term, index, entry.configuration);
   }

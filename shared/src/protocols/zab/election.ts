@@ -1,6 +1,7 @@
 import {
   addTraceNote,
   compareIds,
+  isRuleDisabled,
   majority,
   mayAdoptPeerCounter,
   type NodeId,
@@ -9,7 +10,7 @@ import {
 } from '../../core/index.js';
 import { respondWithRetryToAllPending } from '../common/client/index.js';
 import { becomeFollower } from './follower.js';
-import { compareHistories } from './history.js';
+import { compareHistories, type EpochAndLastZxid } from './history.js';
 import { becomeProspectiveLeader } from './leader.js';
 import type { ElectionNotification, Vote } from './messages.js';
 import { type ElectionReason, getOwnEpochAndLastZxid, type LookingForLeaderRole } from './state.js';
@@ -187,7 +188,7 @@ function receiveVote(
   // Keep the best vote seen from this sender in the round, because an older notification may arrive late.
   role.notifications[from] = {
     history,
-    vote: isBetter(vote, known?.vote ?? null) ? vote : (known?.vote ?? null),
+    vote: isBetter(step, vote, known?.vote ?? null) ? vote : (known?.vote ?? null),
     acked: acked || known?.acked === true,
   };
   if (role.vote?.leader === from) role.since = step.now;
@@ -202,12 +203,17 @@ export function onOwnHistoryDurable(step: ZabStepContext, role: LookingForLeader
   countVotes(step, role);
 }
 
+/** Compares two candidates by their histories. The result is positive if `a` is preferred. */
+function compareCandidates({ state }: ZabStepContext, a: EpochAndLastZxid, b: EpochAndLastZxid): number {
+  return isRuleDisabled(state, 'most-recent-history') ? 0 : compareHistories(a, b);
+}
+
 /**
  * Returns whether vote `a` beats `b`. The newer history wins, then the higher id, and any vote beats null.
  */
-function isBetter(a: Vote | null, b: Vote | null): boolean {
+function isBetter(step: ZabStepContext, a: Vote | null, b: Vote | null): boolean {
   if (a === null || b === null) return a !== null;
-  return (compareHistories(a, b) || compareIds(a.leader, b.leader)) > 0;
+  return (compareCandidates(step, a, b) || compareIds(a.leader, b.leader)) > 0;
 }
 
 /**
@@ -220,7 +226,7 @@ function updateVote(step: ZabStepContext, role: LookingForLeaderRole): boolean {
   const { self, voters, durability, candidacyBackoff } = state;
   const own = { leader: self, ...getOwnEpochAndLastZxid(state) };
   const reached = Object.entries(role.notifications).filter(([, { acked }]) => acked);
-  const behind = reached.filter(([, { history }]) => compareHistories(history, own) <= 0);
+  const behind = reached.filter(([, { history }]) => compareCandidates(step, history, own) <= 0);
   // A leader must write before it requests promises, so a server with pending writes leaves the candidacy to
   // others.
   const isWritten = durability.durableWrite === durability.lastWrite;
@@ -229,7 +235,7 @@ function updateVote(step: ZabStepContext, role: LookingForLeaderRole): boolean {
   if (mayBeCandidate && behind.length + 1 >= majority(voters.length)) candidates.push(own);
   const before = role.vote;
   for (const vote of candidates)
-    if (compareHistories(vote, own) >= 0 && isBetter(vote, role.vote)) role.vote = vote;
+    if (compareCandidates(step, vote, own) >= 0 && isBetter(step, vote, role.vote)) role.vote = vote;
   if (role.vote === null || role.vote === before) return false;
   role.since = step.now;
   const { leader, epoch, zxid } = role.vote;

@@ -1,4 +1,12 @@
-import { addTraceNote, assert, type Epoch, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
+import {
+  addTraceNote,
+  assert,
+  type Epoch,
+  hasDisabledRules,
+  isRuleDisabled,
+  mayAdoptPeerCounter,
+  type NodeId,
+} from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../common/client/index.js';
 import {
   lastIndex,
@@ -80,7 +88,7 @@ export function onLeaderInfo(step: ZabStepContext, role: FollowingRole, { epoch 
   const { state } = step;
   const { acceptedEpoch } = state.epochs;
   if (!mayAdoptPeerCounter(state, epoch, acceptedEpoch)) return false;
-  if (epoch < acceptedEpoch) {
+  if (epoch < acceptedEpoch && !isRuleDisabled(state, 'reject-older-epochs')) {
     addTraceNote(step, 'epoch-refused', { from: role.to, epoch, accepted: acceptedEpoch });
     sendWhenDurable(step, role.to, { type: 'followerInfo', acceptedEpoch });
     return false;
@@ -103,14 +111,20 @@ export function onLeaderInfo(step: ZabStepContext, role: FollowingRole, { epoch 
  */
 export function onSynchronize(step: ZabStepContext, role: FollowingRole, message: Synchronize): void {
   const { state } = step;
-  const { history, commitIndex } = state;
+  const { history } = state;
   const { of, keep, index } = message;
   const last = lastZxid(history);
   if (role.phase !== 'discovery' || state.installing !== null || compareZxids(of, last) !== 0) return;
-  // Only a Byzantine leader or a safety bug can fail these assertions. The follower halts so as not to hide it.
   const held = getZxidAtIndex(history, index);
-  assert(held !== null && compareZxids(held, keep) === 0, 'the zxid to keep is in the follower’s history');
-  assert(index >= commitIndex, 'a committed transaction is never truncated');
+  const isHeld = held !== null && compareZxids(held, keep) === 0;
+  if (hasDisabledRules(state)) {
+    // The histories may have diverged before `keep`, which ZAB cannot repair.
+    if (!isHeld) return;
+    state.commitIndex = Math.min(state.commitIndex, index);
+  }
+  // Only a Byzantine leader or a safety bug can fail these assertions. The follower halts so as not to hide it.
+  assert(isHeld, 'the zxid to keep is in the follower’s history');
+  assert(index >= state.commitIndex, 'a committed transaction is never truncated');
   if (index < lastIndex(history)) {
     const data = { from: index + 1, to: lastIndex(history), after: formatZxid(keep), last: formatZxid(last) };
     addTraceNote(step, 'history-truncated', data);

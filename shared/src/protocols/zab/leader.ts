@@ -1,6 +1,7 @@
 import {
   addTraceNote,
   type Epoch,
+  isRuleDisabled,
   majority,
   mayAdoptPeerCounter,
   type NodeId,
@@ -163,6 +164,7 @@ export function tryStartSynchronization(step: ZabStepContext, role: LeadingRole)
 }
 
 function isAheadOfLeader(state: ZabState, { currentEpoch: epoch, last }: FollowerProgress): boolean {
+  if (isRuleDisabled(state, 'most-recent-history')) return false;
   return last !== null && compareHistories({ epoch, zxid: last }, getOwnEpochAndLastZxid(state)) > 0;
 }
 

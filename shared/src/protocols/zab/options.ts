@@ -1,4 +1,9 @@
-import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import {
+  createDisabledRulesParser,
+  OptionsError,
+  parseNamedOptions,
+  type SafetyRule,
+} from '../../core/index.js';
 import { checkClientOptions, clientOptionSpecs, type LeaderClientOptions } from '../common/client/index.js';
 
 /** Hard limit on the number of transactions in one message. */
@@ -43,6 +48,11 @@ export type ZabOptions = LeaderClientOptions & {
    * first. It also makes non-voters observers, which keep a copy.
    */
   readonly localReads: boolean;
+  /**
+   * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
+   * `reject-older-epochs`, `most-recent-history`, `deduplication`.
+   */
+  readonly unsafeDisabledRules: readonly SafetyRule[];
 };
 
 /**
@@ -64,6 +74,11 @@ export const optionSpecs = {
   localReads: false,
   ...clientOptionSpecs,
   eagerSessions: false,
+  unsafeDisabledRules: createDisabledRulesParser(
+    'reject-older-epochs',
+    'most-recent-history',
+    'deduplication',
+  ),
 } as const;
 
 /** Validates user-supplied ZAB options and fills in defaults. Throws `OptionsError` if they are invalid. */

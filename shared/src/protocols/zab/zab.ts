@@ -1,6 +1,7 @@
 import {
   type ApplyResult,
   type Effect,
+  isRuleDisabled,
   type NodeId,
   type Process,
   type ProcessEvent,
@@ -201,6 +202,19 @@ function onServerMessage(step: ZabStepContext, from: NodeId, message: ServerMess
   if (message.type === 'notification') return onNotification(step, from, message);
   if (role.name === 'leading') return onFollowerMessage(step, role, from, message);
   if (role.name === 'following' && role.to === from) onLeaderMessage(step, role, message);
+  else if (role.name === 'following' && isRuleDisabled(step.state, 'reject-older-epochs'))
+    onFormerLeaderMessage(step, role, from, message);
+}
+
+/** Accepts a proposal of an older epoch as if this server still followed its sender. This is unsafe. */
+function onFormerLeaderMessage(
+  step: ZabStepContext,
+  role: FollowingRole,
+  from: NodeId,
+  message: ServerMessage,
+): void {
+  if (message.type !== 'propose' || message.epoch >= role.epoch) return;
+  onPropose(step, { ...role, to: from, epoch: message.epoch, phase: 'broadcast', round: 0 }, message);
 }
 
 type FromFollower = Exclude<ServerMessage, { type: 'notification' }>;

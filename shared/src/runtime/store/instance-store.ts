@@ -2,10 +2,18 @@ import {
   type ApplyResult,
   assert,
   byzantineFaultsTolerated,
+  commandExecutedNote,
   type Effect,
   type Index,
+  listDisabledRules,
 } from '../../core/index.js';
-import { type ChatValueCounts, extractChatMessageFromEntry, type Store } from '../../store/index.js';
+import {
+  type ChatValueCounts,
+  describeEntry,
+  extractChatMessageFromEntry,
+  type Store,
+  tryDecodeAnswer,
+} from '../../store/index.js';
 import type { TraceEventBody } from '../../trace/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { encodeDiskOps } from '../disk/disk-codec.js';
@@ -31,6 +39,7 @@ export class InstanceStore {
   private readonly loop: ProcessLoop;
   private readonly area: string;
   private readonly stores: StoreWithTentativeCopy;
+  private readonly deduplicates: boolean;
   private queries: Query[] = [];
   private snapshot: LocalSnapshot | null = null;
   /**
@@ -40,12 +49,16 @@ export class InstanceStore {
   private readonly installing = new Set<Store>();
 
   constructor(run: RunServices, loop: ProcessLoop, area: string, requests: UserRequests) {
-    const { protocol, voters } = run.spec;
+    const { protocol, voters, options } = run.spec;
     const trustsLeader = protocol.faultModel.maxByzantineNodes === undefined;
     this.run = run;
     this.loop = loop;
     this.area = area;
-    this.stores = new StoreWithTentativeCopy(trustsLeader ? 1 : byzantineFaultsTolerated(voters.length) + 1);
+    this.deduplicates = !listDisabledRules(options).includes('deduplication');
+    this.stores = new StoreWithTentativeCopy(
+      trustsLeader ? 1 : byzantineFaultsTolerated(voters.length) + 1,
+      this.deduplicates,
+    );
     this.sessionExpiry = new SessionExpiry({ run, loop, stores: this.stores, requests, trustsLeader });
   }
 
@@ -115,6 +128,7 @@ export class InstanceStore {
     if (this.run.node.tracing) {
       this.run.tracer.reportCommit(this.loop, entries);
       this.traceBroadcasts(entries, outcomes);
+      if (!this.deduplicates) this.traceExecutions(entries, outcomes);
     }
     this.sessionExpiry.scheduleCheck();
     this.loop.enqueueFollowUp({ type: 'executed', outcomes, digest });
@@ -133,6 +147,17 @@ export class InstanceStore {
       const delivery = { type: 'delivery', origin, originIncarnation: 1, sequence: index, payload } as const;
       // Every incarnation applies the entry again. Readers deduplicate deliveries by their id.
       this.trace(toDeliveryEvent(delivery, true));
+    });
+  }
+
+  /** Reports which request each entry has executed, so that the trace reveals a repeated execution. */
+  private traceExecutions(entries: Commit['entries'], outcomes: readonly ApplyResult[]): void {
+    outcomes.forEach(({ index, result }, i) => {
+      const command = entries[i]?.command;
+      const entry = command ? describeEntry(command) : null;
+      if (entry === null || tryDecodeAnswer(result)?.kind !== 'result') return;
+      const data = { index, client: entry.author, request: entry.request };
+      this.trace({ type: 'note', code: commandExecutedNote, data, isReport: true });
     });
   }
 

@@ -15,8 +15,8 @@ export class StoreWithTentativeCopy {
   private committedStore: Store;
   private tentative: Store | null = null;
 
-  constructor(claimsToExpire = 1) {
-    this.create = () => createStore(claimsToExpire);
+  constructor(claimsToExpire = 1, deduplicates = true) {
+    this.create = () => createStore(claimsToExpire, deduplicates);
     this.committedStore = this.create();
   }
 

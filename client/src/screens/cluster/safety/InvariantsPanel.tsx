@@ -29,31 +29,52 @@ export function InvariantsPanel() {
   const safety = getDisplayedSafetyReport({ viewStore });
   const text = safetyText.value;
   if (safety === null) return null;
-  const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
-    safety.invariants.filter(({ verdict }) => verdict === wanted);
+  const { paperInvariants } = getRunProtocol(cluster);
+  const inPaper = safety.invariants.filter(({ invariant }) => paperInvariants?.names.includes(invariant));
+  const others = safety.invariants.filter((invariant) => !inPaper.includes(invariant));
   return (
     <section class="panel safety" aria-label={text.title}>
       <Head safety={safety} />
+      {safety.disabledRules.length > 0 && (
+        <p class="unsafe-run">{text.unsafe(safety.disabledRules.map((rule) => text.rules[rule]))}</p>
+      )}
       <Slot name="aboveInvariants" />
-      <ul class="invariant-list">
-        {invariantsWith('violated').map((result) => (
-          <ViolatedInvariant key={result.invariant} invariant={result} safety={safety} />
-        ))}
-        {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((result) => (
-          <li key={result.invariant}>
-            <Verdict invariant={result} />
-            <p class="muted">
-              {describeInvariant(getRunProtocolText(cluster).invariants, result).description}
-            </p>
-          </li>
-        ))}
-        {getProtocolKind(cluster) === 'broadcast' && <BroadcastAgreement />}
-      </ul>
+      {paperInvariants !== undefined && (
+        <>
+          <h3 class="invariant-heading">{text.paperInvariants(paperInvariants.figure)}</h3>
+          <InvariantList invariants={inPaper} safety={safety} />
+          <h3 class="invariant-heading">{text.otherInvariants}</h3>
+        </>
+      )}
+      <InvariantList invariants={others} safety={safety} />
       <p class="muted">
         {getProtocolKind(cluster) !== 'custom' && text.tolerance(safety.byzantineTolerated)}
         {safety.excluded.length > 0 && ` ${text.leftOut(safety.excluded.length)}`}
       </p>
     </section>
+  );
+}
+
+function InvariantList({
+  invariants,
+  safety,
+}: Pick<SafetyReport, 'invariants'> & { readonly safety: SafetyReport }) {
+  const cluster = useCluster();
+  const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
+    invariants.filter(({ verdict }) => verdict === wanted);
+  return (
+    <ul class="invariant-list">
+      {invariantsWith('violated').map((result) => (
+        <ViolatedInvariant key={result.invariant} invariant={result} safety={safety} />
+      ))}
+      {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((result) => (
+        <li key={result.invariant}>
+          <Verdict invariant={result} />
+          <p class="muted">{describeInvariant(getRunProtocolText(cluster).invariants, result).description}</p>
+        </li>
+      ))}
+      {getProtocolKind(cluster) === 'broadcast' && <BroadcastAgreement />}
+    </ul>
   );
 }
 
@@ -174,6 +195,7 @@ function LikelyCause({ invariant, safety }: InvariantProps) {
   const text = safetyText.value;
   const toleranceWarning = describeExceededTolerance(safety, cluster);
   if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
+  if (safety.disabledRules.length > 0) return <>: {text.ruleIsOff}</>;
   if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
   if (invariant.kind === 'output-safety' || invariant.kind === 'node-rules')
     return <>: {customText.value.causes[invariant.kind]}</>;
@@ -199,11 +221,13 @@ function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
         {invariant.count > 1 && <small> {text.andMore(invariant.count - 1)}</small>}
       </p>
       <div class="buttons">
-        {found.sides.map(({ event }) => (
-          <Button key={`${event.node} ${event.seq}`} onClick={() => jump(stores, event, description)}>
-            {text.show(stores.roster.nameOf(event.node))}
-          </Button>
-        ))}
+        {found.sides
+          .filter(({ event }, i) => event !== found.sides[i - 1]?.event)
+          .map(({ event }) => (
+            <Button key={`${event.node} ${event.seq}`} onClick={() => jump(stores, event, description)}>
+              {text.show(stores.roster.nameOf(event.node))}
+            </Button>
+          ))}
       </div>
     </div>
   );
@@ -250,6 +274,7 @@ function reasonOf(
   const [one, other] = sides;
   if (one === undefined || other === undefined) return '';
   const last = subject.split(' ').at(-1) ?? '';
+  const [index = '', term = ''] = subject.split(' ');
   const speakers = sides.map(({ nodes }) => nodes.map(name));
   const [first = [], second = []] = speakers;
   const me = name(one.event.node);
@@ -268,6 +293,14 @@ function reasonOf(
       return reasons.applied(last, first, clipText(one.value, 6), second, clipText(other.value, 6));
     case 'prepared':
       return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
+    case 'append-only':
+      return reasons.removed(me, index, term);
+    case 'log-matching':
+      return reasons.mismatch(me, name(other.event.node), index, term);
+    case 'leader-complete':
+      return reasons.incomplete(me, name(other.event.node), index, term);
+    case 'executed-once':
+      return reasons.executedTwice(name(last), one.value, other.value);
     case 'in-order':
       return reasons.inOrder(me, other.value, one.value);
     case 'epoch-monotonic':

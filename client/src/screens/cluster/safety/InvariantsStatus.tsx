@@ -15,7 +15,11 @@ export function InvariantsStatus({ onlyIfViolated = false }: { readonly onlyIfVi
   if (safety === null) return null;
   const { invariants, missing } = safety;
   const violated = invariants.filter(({ verdict }) => verdict === 'violated').length;
-  if (violated > 0) return <span class="verdict violated">✗ {text.violatedInShort(violated)}</span>;
+  const warnings = [
+    ...(safety.disabledRules.length > 0 ? [text.unsafeInShort] : []),
+    ...(violated > 0 ? [`✗ ${text.violatedInShort(violated)}`] : []),
+  ];
+  if (warnings.length > 0) return <span class="verdict violated">{warnings.join(' · ')}</span>;
   if (onlyIfViolated || missing > 0 || invariants.some(({ verdict }) => verdict !== 'holds')) return null;
   return <span class="muted">✓ {text.holdInShort(invariants.length)}</span>;
 }

@@ -7,6 +7,22 @@ const listCommands = (commands: readonly string[]): string =>
 
 export const safety: typeof safetyText.value = {
   title: '안전성',
+  paperInvariants: (figure) => `논문의 그림 ${figure}`,
+  otherInvariants: '그 밖의 검사',
+  unsafeInShort: '안전 규칙 꺼짐',
+  unsafe: (rules) => `안전하지 않은 실행입니다. 꺼진 규칙: ${rules.join(', ')}.`,
+  ruleIsOff: '안전 규칙이 꺼져 있습니다',
+  rules: {
+    'election-restriction': '선거 제한',
+    'commit-current-term-only': '현재 임기의 엔트리만 직접 커밋',
+    'log-consistency-check': '로그 일관성 검사',
+    'joint-consensus': '공동 합의(joint consensus)',
+    deduplication: '중복 요청 제거',
+    'adopt-accepted-value': '이미 수락된 값 이어받기',
+    'keep-promise': '수락자의 약속 준수',
+    'reject-older-epochs': '이전 에포크 거부',
+    'most-recent-history': '최신 히스토리 선택',
+  },
   details: '자세히',
   dismiss: '알림 닫기',
   holdInShort: (all) => `불변식 ${all}개 유지`,
@@ -22,6 +38,10 @@ export const safety: typeof safetyText.value = {
     fifo: '메시지가 보낸 순서와 다르게 전달되었습니다.',
     'fifo-order': '메시지가 보낸 순서와 다르게 전달되었습니다.',
     'election-safety': '한 임기에 리더가 둘입니다.',
+    'leader-append-only': '리더가 자기 로그의 엔트리를 지웠습니다.',
+    'log-matching': '인덱스와 임기가 같은 엔트리가 있는데도 두 로그가 다릅니다.',
+    'leader-completeness': '리더에게 커밋된 엔트리가 없습니다.',
+    'at-most-once': '같은 명령이 두 번 실행되었습니다.',
     'one-vote-per-term': '한 노드가 한 임기에 두 번 투표했습니다.',
     'state-machine-safety': '두 노드가 서로 다른 엔트리를 적용했습니다.',
     'term-monotonic': '노드의 임기가 줄었습니다.',
@@ -91,6 +111,14 @@ export const safety: typeof safetyText.value = {
       `뷰 ${view}, 순번 ${number}에서 ${appendKoreanParticle(one.join(', '), '이/가')} prepare한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
     committed: (sequence, one, other) =>
       `순번 ${sequence}에서 ${appendKoreanParticle(one.join(', '), '이/가')} 커밋한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
+    removed: (leader, index, term) =>
+      `임기 ${term}의 리더 ${appendKoreanParticle(leader, '이/가')} ${index}번 엔트리를 지웠습니다.`,
+    mismatch: (one, other, index, term) =>
+      `${one}, ${other} 모두 임기 ${term}의 ${index}번 엔트리가 있지만, 거기까지의 로그가 서로 다릅니다.`,
+    incomplete: (holder, leader, index, term) =>
+      `${appendKoreanParticle(holder, '이/가')} 커밋되었다고 보고한 ${index}번 엔트리가 임기 ${term}의 리더 ${leader}에게 없습니다.`,
+    executedTwice: (client, one, other) =>
+      `${client}의 명령이 ${one}번과 ${other}번 엔트리에서 두 번 실행되었습니다.`,
     inOrder: (me, now, before) =>
       `${appendKoreanParticle(me, '이/가')} ${before}번 엔트리 바로 다음에 ${now}번을 적용했습니다.`,
     epoch: (me, before, now) =>

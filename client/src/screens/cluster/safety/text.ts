@@ -30,6 +30,10 @@ const violations: { readonly [code: string]: string } = {
   fifo: 'Messages were delivered out of order.',
   'fifo-order': 'Messages were delivered out of order.',
   'election-safety': 'One term has two leaders.',
+  'leader-append-only': 'A leader removed an entry from its own log.',
+  'log-matching': 'Two logs match in an entry’s index and term, but differ up to it.',
+  'leader-completeness': 'A leader lacks a committed entry.',
+  'at-most-once': 'A command was executed twice.',
   'one-vote-per-term': 'A node voted twice in one term.',
   'state-machine-safety': 'Two nodes applied different entries.',
   'term-monotonic': 'A node’s term decreased.',
@@ -48,6 +52,22 @@ const violations: { readonly [code: string]: string } = {
 /** Text for the safety panel, which shows whether each invariant holds. */
 export const safetyText = defineText('safety', {
   title: 'Safety',
+  paperInvariants: (figure: number) => `Figure ${figure} of the paper`,
+  otherInvariants: 'Other checks',
+  unsafeInShort: 'Unsafe: rule off',
+  unsafe: (rules: readonly string[]) => `This run is unsafe. Switched off: ${joinNames(rules)}.`,
+  ruleIsOff: 'a safety rule is switched off',
+  rules: {
+    'election-restriction': 'election restriction',
+    'commit-current-term-only': 'counting replicas only for the current term',
+    'log-consistency-check': 'log consistency check',
+    'joint-consensus': 'joint consensus',
+    deduplication: 'deduplication of requests',
+    'adopt-accepted-value': 'adopting the highest accepted value',
+    'keep-promise': 'keeping promises',
+    'reject-older-epochs': 'rejecting older epochs',
+    'most-recent-history': 'choosing the most recent history',
+  },
   details: 'Details',
   dismiss: 'Dismiss',
   holdInShort: (all: number) => formatCount(all, 'invariant holds', 'invariants hold'),
@@ -128,6 +148,14 @@ export const safetyText = defineText('safety', {
       `At sequence number ${number} in view ${view}, ${joinNames(one)} prepared a different request than ${joinNames(other)}.`,
     committed: (sequence: string, one: readonly string[], other: readonly string[]) =>
       `At sequence number ${sequence}, ${joinNames(one)} committed a different request than ${joinNames(other)}.`,
+    removed: (leader: string, index: string, term: string) =>
+      `${leader} removed entry ${index} while it was the leader of term ${term}.`,
+    mismatch: (one: string, other: string, index: string, term: string) =>
+      `${one} and ${other} both have entry ${index} from term ${term}, but their logs are not identical up to it.`,
+    incomplete: (holder: string, leader: string, index: string, term: string) =>
+      `${holder} reported entry ${index} as committed, but ${leader}, the leader of term ${term}, does not have it.`,
+    executedTwice: (client: string, one: string, other: string) =>
+      `${client}’s command was executed as entry ${one} and again as entry ${other}.`,
     inOrder: (me: string, now: string, before: string) =>
       `${me} applied entry ${now} directly after entry ${before}.`,
     epoch: (me: string, before: string, now: string) => `${me} went back from ${before} to ${now}.`,

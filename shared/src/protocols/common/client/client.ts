@@ -10,7 +10,7 @@ import {
   type ProcessInit,
   type RequestId,
 } from '../../../core/index.js';
-import { isSessionExpiryClaim } from '../../../store/index.js';
+import { getImplicitSessionId, isSessionExpiryClaim } from '../../../store/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 import { initialClusterConfigurationId } from './configuration-id.js';
 import { chooseReadMode, convertToLeaderRead } from './local-reads.js';
@@ -152,6 +152,7 @@ function beginIncarnation(step: ClientStepContext, stored: unknown): void {
   const { state } = step;
   state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
   state.nextRequest = state.incarnation * requestsPerIncarnation + 1;
+  if (state.options.implicitSessions) state.session = getImplicitSessionId(state.incarnation, state.seed);
   const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
   state.lastWrite = incarnationWrite;
   step.effects.push({ type: 'persist', write: incarnationWrite, ops });

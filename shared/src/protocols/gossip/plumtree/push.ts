@@ -9,7 +9,13 @@ import {
 import { receiveBroadcast } from '../receipt/receive.js';
 import { findStoredMessage } from '../receipt/store.js';
 import { hasReceived } from '../receipt/streams.js';
-import { gossipTimerNames, type OverlayStepContext, send, setTimer } from '../step.js';
+import {
+  gossipTimerNames,
+  type OverlayStepContext,
+  sampleWithoutReplacement,
+  send,
+  setTimer,
+} from '../step.js';
 import { isNeighbour, makeLinkEager, makeLinkLazy } from './links.js';
 import { findMissingMessage, stopTrackingMissingMessage } from './missing.js';
 import { tryConsumeReplyQuota } from './quota.js';
@@ -84,12 +90,13 @@ function optimize(step: OverlayStepContext, from: NodeId, message: BroadcastMess
  */
 function push(step: OverlayStepContext, gossip: PlumtreeGossipMessage, from: NodeId | null): void {
   const { tree } = step.state;
-  for (const node of tree.eager) if (node !== from) send(step, node, gossip);
-  if (tree.floods) {
-    for (const node of tree.lazy) if (node !== from) send(step, node, gossip);
-    return;
-  }
-  const owedTo = tree.lazy.filter((node) => node !== from);
+  const { fanOutMax } = step.state.options;
+  const neighbours = [...tree.eager, ...tree.lazy].filter((node) => node !== from);
+  const eager = tree.floods ? neighbours : tree.eager.filter((node) => node !== from);
+  const targets = fanOutMax === 0 ? eager : sampleWithoutReplacement(tree.random, eager, fanOutMax);
+  for (const node of targets) send(step, node, gossip);
+  if (tree.floods) return;
+  const owedTo = neighbours.filter((node) => !targets.includes(node));
   if (owedTo.length === 0) return;
   if (tree.lazyQueue.length === 0) setTimer(step, gossipTimerNames.lazyPush, step.state.options.lazyPushMs);
   tree.lazyQueue.push({ announcement: { ...toMessageId(gossip.message), round: gossip.round }, owedTo });

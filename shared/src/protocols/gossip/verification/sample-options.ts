@@ -11,11 +11,11 @@ import { type GossipOptions, minAntiEntropyIntervalMs, optionSpecs, parseOptions
 /** Samples random gossip options for one simulation from their full ranges. */
 export function sampleOptions(random: RandomState): GossipOptions {
   const sampled: { [name: string]: unknown } = {};
-  const { variant: _, fanOutAmong, ...numbersAndFlags } = optionSpecs;
+  const { variant: _, fanOutMax, fanOutAmong, ...numbersAndFlags } = optionSpecs;
   for (const [name, option] of Object.entries<IntegerOptionSpec | boolean>(numbersAndFlags))
     sampled[name] = typeof option === 'boolean' ? nextBoolean(random, 0.4) : sampleNumber(random, option);
   const antiEntropyMs = Number(sampled['antiEntropyMs']);
-  return parseOptions({
+  const options = parseOptions({
     ...sampled,
     variant: pickRandom(random, ['plumtree', 'plumtree', 'plumtree', 'plumtree', 'flooding', 'fan-out']),
     fanOutAmong: pickRandom(random, fanOutAmong),
@@ -23,6 +23,8 @@ export function sampleOptions(random: RandomState): GossipOptions {
     antiEntropyMs: antiEntropyMs === 0 ? 0 : Math.max(antiEntropyMs, minAntiEntropyIntervalMs),
     storedBytesMax: Math.max(Number(sampled['storedBytesMax']), Number(sampled['payloadBytesMax'])),
   });
+  // The checks of an overlay assume that a node pushes to every eager neighbour.
+  return options.variant === 'fan-out' ? { ...options, fanOutMax: sampleNumber(random, fanOutMax) } : options;
 }
 
 /**

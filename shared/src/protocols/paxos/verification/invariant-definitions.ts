@@ -31,5 +31,5 @@ export const traceInvariants: readonly TraceInvariant[] = [
     subject: 'ballot',
   },
   { ...getInvariant(paxosInvariants, 'one-value-chosen'), kind: 'one-value', note: 'chosen', subject: null },
-  { ...getInvariant(paxosInvariants, 'promise-kept'), kind: 'epoch-monotonic' },
+  { ...getInvariant(paxosInvariants, 'promise-kept'), kind: 'epoch-monotonic', note: 'accepted' },
 ];

@@ -1,4 +1,4 @@
-import type { Effect, Epoch, NodeId, RequestId, WriteId } from '../../../core/index.js';
+import type { Effect, Epoch, NodeId, ProcessInit, RequestId, WriteId } from '../../../core/index.js';
 import { createEmptySessionResources, type SessionResources } from '../../common/client/index.js';
 import type { PbftMessage, Request } from '../messages.js';
 import type { PbftOptions } from '../options.js';
@@ -55,6 +55,8 @@ export type InFlightRequest = {
 /** The state of a PBFT client, as plain serializable data. */
 export type ClientState = {
   readonly self: NodeId;
+  /** A random number that changes on each restart of the client. */
+  readonly seed: number;
   readonly options: PbftOptions;
   readonly group: ReplicaGroup;
   /**
@@ -91,9 +93,10 @@ export type PbftClientStepContext = {
 
 export const incarnationWriteId: WriteId = 1;
 
-export function createClient(self: NodeId, voters: readonly NodeId[], options: PbftOptions): ClientState {
+export function createClient({ self, voters, options, seed }: ProcessInit<PbftOptions>): ClientState {
   return {
     self,
+    seed,
     options,
     group: createReplicaGroup(voters),
     incarnation: 0,

@@ -6,7 +6,7 @@ import {
   type ProcessEvent,
   type RequestId,
 } from '../../../core/index.js';
-import { isSessionExpiryClaim } from '../../../store/index.js';
+import { getImplicitSessionId, isSessionExpiryClaim } from '../../../store/index.js';
 import { updateSessionRenewalForCommand } from '../../common/client/index.js';
 import type { PbftMessage } from '../messages.js';
 import type { PbftOptions } from '../options.js';
@@ -35,7 +35,7 @@ const requestsPerIncarnation = 2 ** 32;
  * timeout it retransmits to all replicas. It accepts a result once enough replicas agree on it.
  */
 export const pbftClient: Process<ClientState, PbftMessage, PbftOptions> = {
-  create: ({ self, voters, options }) => createClient(self, voters, options),
+  create: createClient,
   step,
   observe,
 };
@@ -81,6 +81,7 @@ function startIncarnation(step: PbftClientStepContext, stored: unknown): void {
   state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
   state.nextNumber = state.incarnation * requestsPerIncarnation + 1;
   state.nextRead = state.nextNumber;
+  if (state.options.implicitSessions) state.session = getImplicitSessionId(state.incarnation, state.seed);
   const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
   step.effects.push({ type: 'persist', write: incarnationWriteId, ops });
 }

@@ -1,4 +1,4 @@
-import { assert, type Epoch, type Index, type NodeId } from '../../../core/index.js';
+import { assert, type Epoch, hasDisabledRules, type Index, type NodeId } from '../../../core/index.js';
 import type { ClusterConfigurationId } from '../../common/client/index.js';
 import { type Configuration, type ConfigurationEntry, getAllVoters, isVoter } from '../configuration.js';
 import type { RaftState } from '../state.js';
@@ -14,7 +14,8 @@ export function addConfiguration(
   index: Index,
   configuration: Configuration,
 ): void {
-  pruneBefore(state, state.appliedIndex);
+  // With a rule switched off, even an applied configuration can be rolled back.
+  if (!hasDisabledRules(state)) pruneBefore(state, state.appliedIndex);
   state.configurations.push({ term, index, configuration });
   state.configuration = configuration;
 }

@@ -1,4 +1,4 @@
-import { addTraceNote, type NodeId } from '../../../core/index.js';
+import { addTraceNote, isRuleDisabled, type NodeId } from '../../../core/index.js';
 import { type ClusterConfigurationId, isNewerConfiguration } from '../../common/client/index.js';
 import { endLease } from '../../common/log/index.js';
 import {
@@ -13,6 +13,7 @@ import * as logs from '../log.js';
 import { getFollowerProgress, isRecentlyActive } from '../progress.js';
 import {
   appendAsLeader,
+  ensureEntryOfCurrentTerm,
   replicateToAllFollowers,
   sendHeartbeat,
   syncProgressWithConfiguration,
@@ -73,6 +74,7 @@ function canCancelChange({ voters, incoming }: Configuration, target: readonly N
 export function advanceReconfiguration(step: RaftStepContext, leader: LeaderRole): void {
   const { state } = step;
   const { configuration, commitIndex, currentTerm, log, self } = state;
+  if (isChangeUnfinished(step, leader)) ensureEntryOfCurrentTerm(step, leader);
   if (leader.transfer !== null || getLatestConfiguration(state).index > commitIndex) return;
   if (logs.getTermAtIndex(log, commitIndex) !== currentTerm) return;
   releaseRemovedServers(step, leader);
@@ -81,6 +83,12 @@ export function advanceReconfiguration(step: RaftStepContext, leader: LeaderRole
   // A leader that is no longer a voter hands over before it handles any further change.
   if (!isVoter(configuration, self)) handOverLeadership(step, leader);
   else if (leader.change !== null) advanceTowardsTarget(step, leader, leader.change);
+}
+
+/** Returns whether a membership change has steps left, including a change that an earlier leader began. */
+function isChangeUnfinished({ state }: RaftStepContext, { change }: LeaderRole): boolean {
+  const { index, configuration } = getLatestConfiguration(state);
+  return change !== null || configuration.incoming !== null || index > state.commitIndex;
 }
 
 function finishIfReached(step: RaftStepContext, leader: LeaderRole): void {
@@ -110,6 +118,7 @@ function advanceTowardsTarget(step: RaftStepContext, leader: LeaderRole, change:
   if (areSameNodes(voters, target)) return leaveJoint(step, leader, voters);
   change.newcomers ??= newcomers.map((node) => beginCatchUp(step, node));
   if (nodesBlockingChange(step, leader, change).length > 0) return;
+  if (isRuleDisabled(state, 'joint-consensus')) return leaveJoint(step, leader, target);
   addTraceNote(step, 'joint-entered', { voters: voters.join(' '), incoming: target.join(' ') });
   appendConfiguration(step, leader, { voters, incoming: target, learners: [] });
 }

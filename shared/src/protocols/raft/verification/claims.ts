@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { LazyClaim, NodeId } from '../../../core/index.js';
+import { type LazyClaim, type NodeId, WeakCache } from '../../../core/index.js';
 import { encodeCanonical } from '../../../wire/index.js';
 import type { LogEntry } from '../log.js';
 import type { RaftMessage } from '../messages.js';
@@ -30,6 +30,10 @@ export function extractRaftEquivocationClaims(message: RaftMessage, self: NodeId
   }
 }
 
-function entryDigest(entry: LogEntry): string {
-  return bytesToHex(sha256(encodeCanonical(entry)).subarray(0, digestBytes));
+const digests = new WeakCache<LogEntry, string>();
+
+export function entryDigest(entry: LogEntry): string {
+  const digest = digests.get(entry) ?? bytesToHex(sha256(encodeCanonical(entry)).subarray(0, digestBytes));
+  digests.set(entry, digest);
+  return digest;
 }

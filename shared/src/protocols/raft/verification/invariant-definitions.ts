@@ -44,6 +44,9 @@ export const traceInvariants: readonly TraceInvariant[] = [
     role: 'leader',
     rivalNote: 'second-leader',
   },
+  { ...getInvariant(raftInvariants, 'leader-append-only'), kind: 'append-only' },
+  { ...getInvariant(raftInvariants, 'log-matching'), kind: 'log-matching' },
+  { ...getInvariant(raftInvariants, 'leader-completeness'), kind: 'leader-complete' },
   { ...getInvariant(raftInvariants, 'one-vote-per-term'), kind: 'votes', note: 'vote-granted' },
   ...getLogTraceInvariants(raftInvariants, {
     agreement: 'state-machine-safety',

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { createMessageParser, InvalidMessageError, seedRandom } from '../../../../core/index.js';
+import {
+  createMessageParser,
+  InvalidMessageError,
+  parseNamedOptions,
+  seedRandom,
+} from '../../../../core/index.js';
 import {
   encodeEnvelope,
   encodeOpenSession,
@@ -102,9 +107,7 @@ test.each<[string, unknown]>([
 });
 
 test('the client’s retry options are rejected if they are inconsistent with each other', () => {
-  const defaults = Object.fromEntries(
-    Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]),
-  ) as ClientOptions;
+  const defaults: ClientOptions = parseNamedOptions('The client', clientOptionSpecs, {});
   expect(() => checkClientOptions({ ...defaults, retryMinMs: 2_000 })).not.toThrow();
   expect(() => checkClientOptions({ ...defaults, retryMinMs: 2_001 })).toThrow(
     'retryMinMs must not be above retryMaxMs',
