@@ -11,12 +11,18 @@ export const electionTimer = 'election';
 const slowClientRetries = { retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 /**
- * Starts Multi-Paxos in slow motion with five voters, and returns them. Election timeouts are held back, so
+ * Starts Multi-Paxos in slow motion with three voters, and returns them. Election timeouts are held back, so
  * no node starts phase 1 until `electLeader` is called.
  */
-export async function startMultiPaxos(stage: Stage, options: Partial<MultiPaxosOptions>): Promise<Nodes<5>> {
+export async function startMultiPaxos(stage: Stage, options: Partial<MultiPaxosOptions>): Promise<Nodes<3>> {
   // At full speed, an election timer could expire before the hold is in place.
-  const voters = await startRun(stage, 'multi-paxos', 5, { ...slowClientRetries, ...options }, watchingSpeed);
+  const voters = await startRun(
+    stage,
+    'multi-paxos',
+    3,
+    { implicitSessions: true, ...slowClientRetries, ...options },
+    watchingSpeed,
+  );
   await stage.hold({ event: 'timeout', timer: electionTimer });
   await stage.until(() => voters.every((node) => stage.observe(node) !== undefined));
   return voters;

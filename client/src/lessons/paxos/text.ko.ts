@@ -5,5 +5,6 @@ export const paxosFigure: typeof paxosFigureText.value = {
   chosen: (value) => `${value} 선택됨`,
   promised: (ballot) => `${ballot}번 약속`,
   accepted: (ballot, value) => `${ballot}번 ${value} 수락`,
-  acceptedNothing: '수락한 값 없음',
+  acceptedNumber: (ballot) => `${ballot}번 수락`,
+  proposer: '제안자',
 };

@@ -5,5 +5,6 @@ export const paxosFigureText = defineText('paxosFigure', {
   chosen: (value: string) => `${value} is chosen`,
   promised: (ballot: number) => `promised ${ballot}`,
   accepted: (ballot: number, value: string) => `accepted ${ballot}, ${value}`,
-  acceptedNothing: 'accepted nothing',
+  acceptedNumber: (ballot: number) => `accepted ${ballot}`,
+  proposer: 'proposer',
 });

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { leases } from './lesson.js';
 
 testLesson('a leader with a slow clock serves a stale read under its lease', leases, (at) => {
@@ -21,12 +21,18 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
       verdict === 'violated' ? invariant : [],
     );
   const pizzaSlot = at('lease').observe(leader)?.commitIndex;
-  const bulgogiSlot = at('predict').observe(successor)?.commitIndex;
-  expect(bulgogiSlot).toBeGreaterThan(Number(pizzaSlot));
+  const teaSlot = at('predict').observe(successor)?.commitIndex;
+  expect(teaSlot).toBeGreaterThan(Number(pizzaSlot));
   expect(at('predict').notes('read-by-lease')).toEqual([]);
   expect(violatedAt('predict')).toEqual([]);
   expect(at('stale').notes('read-by-lease')).toMatchObject([{ node: leader, data: { index: pizzaSlot } }]);
 
-  expect(at('conclusion').observe(leader)).toMatchObject({ leader: successor, commitIndex: bulgogiSlot });
+  expect(at('stale').labels).toEqual(expect.arrayContaining(['stale', 'OK', 'two leaders']));
   expect(violatedAt('conclusion')).toEqual(['fresh-reads']);
+});
+
+testExperiment(leases, ({ value, result, safety }) => {
+  const verdict = safety?.invariants.find(({ invariant }) => invariant === 'fresh-reads')?.verdict;
+  expect(result.isViolation).toBe(value >= 40);
+  expect(verdict === 'violated').toBe(result.isViolation);
 });

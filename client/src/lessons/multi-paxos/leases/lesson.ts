@@ -1,85 +1,120 @@
 import type { NodeId } from '@quorate/shared/core';
 import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
-import { watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import { exampleOverwrittenValue } from '../../scenarios/stale-read/script.js';
-import { without } from '../../stage/nodes.js';
+import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { electionTimer, electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
+import { drawLease } from './figures.js';
 import { text } from './text.js';
+import { driftPercent, grantMs, leaseMs } from './timing.js';
 
-/** How long an acceptor's grant lasts. It is also the minimum election timeout. */
-const grantMs = 200;
-const driftPercent = 10;
-/** Factor by which the leader's clock is slowed. Its lease then outlasts the lesson, even on slow tabs. */
-const slowdown = 50;
-/** Time after which an expired grant has scrolled out of the lease chart. */
-const chartHistoryMs = 700;
-const options = { electionTimeoutMinMs: grantMs, electionTimeoutMaxMs: 220, clockDriftPercent: driftPercent };
+/** The lease then outlasts the lesson, even on slow tabs. */
+const lessonSlowPercent = 90;
+/** Plays one lease in about five seconds. */
+const speed = 1 / 12;
+/** Real time to wait for the reply to a read. */
+const readMs = 1_000;
+const options = {
+  electionTimeoutMinMs: grantMs,
+  electionTimeoutMaxMs: grantMs,
+  heartbeatMs: 100,
+  clockDriftPercent: driftPercent,
+};
+const { path } = exampleOverwrittenValue;
 
 /** A leader whose clock is too slow serves a stale read under its lease (Paxos Made Live, section 5.2). */
 export const leases = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/multi-paxos/leader.ts',
     functionName: 'takeReads',
     load: () => import('../../../../../shared/src/protocols/multi-paxos/leader.ts?raw'),
   },
   steps: {
-    reads: {},
-    lease: { panel: 'leases' },
-    drift: { panel: 'leases' },
-    // The lease chart would warn of stale reads.
-    predict: { panel: 'nodes', answer: 'stale' },
-    stale: { panel: 'leases' },
-    conclusion: { panel: 'nodes' },
+    lease: { figure: drawLease },
+    drift: { figure: drawLease },
+    predict: { figure: drawLease, answer: 'stale' },
+    stale: { figure: drawLease },
+    explore: {},
+    conclusion: { figure: drawLease },
   },
   async *play(stage) {
-    const { pizza, bulgogi } = exampleValues.value;
-    const { path } = exampleOverwrittenValue;
-    const voters = await startMultiPaxos(stage, options);
+    const { pizza, tea } = exampleValues.value;
+    const voters = await startWithLease(stage);
     const [leader, successor] = voters;
-    const majority = without(voters, leader);
-    // A node that has just started waits out a whole grant, in case it gave one before a crash.
-    await stage.setSpeed(1);
-    await untilGrantsExpired(stage, voters);
-    await stage.sleep(chartHistoryMs);
-    yield { step: 'reads', facts: { leader, pizza } };
+    yield { step: 'lease', facts: { leader, grantMs, leaseMs } };
 
-    await stage.setSpeed(watchingSpeed);
-    await electLeader(stage, leader);
-    await submitUntilLearned(stage, leader, { op: 'put', path, value: pizza }, voters);
-    await untilLeaseExtended(stage, leader);
-    await untilLeaseExtended(stage, leader);
-    yield { step: 'lease', facts: { leader, grantMs } };
+    await isolateLeader(stage, voters, lessonSlowPercent);
+    yield { step: 'drift', facts: { leader, slowPercent: lessonSlowPercent } };
 
-    const slowClock = { kind: 'clock', node: leader, rate: 1 / slowdown } as const;
-    await stage.hold({ event: 'timeout', timer: 'heartbeat' }, [leader]);
-    await stage.setFaults([slowClock, ...createPartitionFaults([leader], majority, stage.clients)]);
-    // Resuming ends the lease of a leader whose clock is still correct.
-    await stage.until(() => stage.events().some(({ type, node }) => type === 'cuts' && node === leader));
-    await stage.resume();
-    await untilGrantsExpired(stage, majority);
-    yield { step: 'drift', facts: { leader, slowdown } };
-
-    await electLeader(stage, successor);
-    const entry = await submitUntilLearned(stage, successor, { op: 'put', path, value: bulgogi }, majority);
-    yield { step: 'predict', facts: { leader, successor, pizza, bulgogi }, entry };
+    await overwriteValue(stage, voters);
+    yield { step: 'predict', facts: { leader, successor, pizza, tea } };
 
     await stage.resume();
-    await untilLeaseExtended(stage, successor);
     await stage.submit(leader, { op: 'get', path });
-    await untilLeaseExtended(stage, successor);
-    yield { step: 'stale', facts: { leader, pizza, bulgogi } };
+    yield { step: 'stale', facts: { leader, pizza, tea } };
+    yield { step: 'explore', facts: { leader } };
+    yield { step: 'conclusion', facts: { driftPercent } };
+  },
+  experiment: {
+    control: 'slider',
+    values: [0, 10, 20, 30, 40, 50, 60],
+    nodeCount: 3,
+    figure: drawLease,
+    async *run(stage, slowPercent) {
+      const voters = await startWithLease(stage);
+      yield;
 
-    await stage.setFaults([]);
-    await stage.resume();
-    await stage.until(() => (stage.observe(leader)?.commitIndex ?? 0) >= entry);
-    yield { step: 'conclusion', facts: { leader, bulgogi, driftPercent }, entry };
+      await isolateLeader(stage, voters, slowPercent);
+      await overwriteValue(stage, voters);
+      stage.beginSubmit(voters[0], { op: 'get', path });
+      await stage.sleep(readMs);
+      return {
+        isViolation: stage.events().some((event) => event.type === 'note' && event.code === 'read-by-lease'),
+      };
+    },
   },
 });
+
+/** Elects the first voter, which writes a value and acquires a lease. */
+async function startWithLease(stage: Stage): Promise<Nodes<3>> {
+  const voters = await startMultiPaxos(stage, options);
+  const [leader] = voters;
+  // A node that has just started waits out a whole grant, in case it gave one before a crash.
+  await stage.setSpeed(1);
+  await untilGrantsExpired(stage, voters);
+  await stage.setSpeed(speed);
+  await electLeader(stage, leader);
+  await submitUntilLearned(stage, leader, { op: 'put', path, value: exampleValues.value.pizza }, voters);
+  await untilLeaseExtended(stage, leader);
+  return voters;
+}
+
+/** Slows the leader's clock and partitions it, and runs until the other nodes' grants have expired. */
+async function isolateLeader(
+  stage: Stage,
+  [leader, ...others]: Nodes<3>,
+  slowPercent: number,
+): Promise<void> {
+  await stage.hold({ event: 'timeout', timer: 'heartbeat' }, [leader]);
+  const slowClock = { kind: 'clock', node: leader, rate: 1 - slowPercent / 100 } as const;
+  await stage.setFaults([slowClock, ...createPartitionFaults([leader], others, stage.clients)]);
+  // Resuming ends the lease of a leader whose clock is still correct.
+  await stage.until(() => stage.events().some(({ type, node }) => type === 'cuts' && node === leader));
+  await stage.resume();
+  await untilGrantsExpired(stage, others);
+}
+
+async function overwriteValue(stage: Stage, [, successor, third]: Nodes<3>): Promise<void> {
+  await electLeader(stage, successor);
+  await submitUntilLearned(stage, successor, { op: 'put', path, value: exampleValues.value.tea }, [
+    successor,
+    third,
+  ]);
+}
 
 /** Waits until the nodes' election timers have expired. A grant never outlasts that timer. */
 async function untilGrantsExpired(stage: Stage, nodes: readonly NodeId[]): Promise<void> {

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { acceptedValueSurvives } from './lesson.js';
 
 testLesson('a later proposer adopts a value that one acceptor has accepted', acceptedValueSurvives, (at) => {
-  const { first, unknown, holder, empty } = at('crash').facts;
+  const { first, unknown, holder } = at('partial').facts;
   const { next, pizza, tea, earlier, ballot } = at('predict').facts;
   const { notes, observe } = at('predict');
   expect(notes('accepted')).toMatchObject([{ node: holder, data: { ballot: earlier, value: pizza } }]);
@@ -14,8 +14,7 @@ testLesson('a later proposer adopts a value that one acceptor has accepted', acc
   expect(at('adopted').notes('value-bound')).toMatchObject([
     { node: next, data: { ballot, earlier, value: pizza } },
   ]);
-  for (const acceptor of [holder, empty])
-    expect(at('reason').observe(acceptor)?.detail).toMatchObject({ accepted: ballot, acceptedValue: pizza });
+  expect(at('adopted').labels).toContain(`Accept ${ballot}, ${pizza}`);
   expect(
     at('conclusion')
       .notes('chosen')
@@ -25,4 +24,10 @@ testLesson('a later proposer adopts a value that one acceptor has accepted', acc
     by: first,
     value: pizza,
   });
+});
+
+testExperiment(acceptedValueSurvives, ({ value, result, run }) => {
+  const chosen = [...new Set(run.notes('chosen').map(({ data }) => data['value']))];
+  expect(chosen).toEqual(value === 'off' ? ['pizza', 'tea'] : ['pizza']);
+  expect(result).toEqual({ isViolation: value === 'off', earlier: 'pizza', later: chosen.at(-1) });
 });

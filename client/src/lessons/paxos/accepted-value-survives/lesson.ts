@@ -1,11 +1,9 @@
-import { closeUpSpeed, showMessagesInFlight } from '../../common/start.js';
-import { defineLesson } from '../../lesson.js';
+import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
+import { defineLesson, ruleValues } from '../../lesson.js';
 import { exampleValues } from '../../text.js';
-import { sendHeldMessages, sendPrepare, startPaxos, untilEachStateMatches, untilPhase } from '../set-up.js';
+import { sendPrepare, startPaxos, untilEachStateMatches, untilPhase } from '../set-up.js';
+import { drawFirstProposal, drawSecondProposal } from './figures.js';
 import { text } from './text.js';
-
-/** Time for an Accepted message to arrive, so that the first step does not show it in flight. */
-const deliveryMs = 50;
 
 /** A proposer must adopt the accepted value that a promise reports (Paxos Made Simple, section 2.2). */
 export const acceptedValueSurvives = defineLesson({
@@ -17,12 +15,11 @@ export const acceptedValueSurvives = defineLesson({
     load: () => import('../../../../../shared/src/protocols/paxos/proposer.ts?raw'),
   },
   steps: {
-    partial: { panel: 'nodes' },
-    crash: { panel: 'nodes' },
-    predict: { panel: 'nodes', answer: 'adopted' },
-    adopted: { panel: 'nodes' },
-    reason: { panel: 'nodes' },
-    conclusion: { panel: 'nodes' },
+    partial: { figure: drawFirstProposal },
+    predict: { figure: drawSecondProposal, answer: 'adopted' },
+    adopted: { figure: drawSecondProposal },
+    explore: {},
+    conclusion: { figure: drawSecondProposal },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -33,11 +30,9 @@ export const acceptedValueSurvives = defineLesson({
     const earlier = await untilPhase(stage, first, 2);
     await untilEachStateMatches(stage, [unknown, empty], ({ promised }) => promised === earlier);
     await untilEachStateMatches(stage, [holder], ({ accepted }) => accepted !== null);
-    await stage.runFor(deliveryMs);
-    yield { step: 'partial', facts: { first, holder, pizza, earlier } };
     yield {
-      step: 'crash',
-      facts: { first, unknown, holder, empty },
+      step: 'partial',
+      facts: { first, holder, unknown, pizza },
       task: { action: 'closeTab', nodes: [first, unknown] },
     };
 
@@ -45,18 +40,40 @@ export const acceptedValueSurvives = defineLesson({
     const ballot = await sendPrepare(stage, next, tea);
     yield { step: 'predict', facts: { next, pizza, tea, earlier, ballot } };
 
-    const acceptances = await stage.hold({ event: 'send', kind: 'Accepted' }, [holder, empty]);
     await stage.runTo({ event: 'send', kind: 'Accept' }, [next]);
-    await showMessagesInFlight(stage);
-    yield { step: 'adopted', facts: { next, holder, empty, pizza, earlier, ballot } };
-
-    await stage.resume();
-    await untilEachStateMatches(stage, [holder, empty], ({ accepted }) => accepted?.ballot === ballot);
-    await sendHeldMessages(stage, acceptances);
-    yield { step: 'reason', facts: { next, holder, unknown, pizza, tea } };
+    yield { step: 'adopted', facts: { next, holder, unknown, pizza } };
+    yield { step: 'explore', facts: { next, unknown, pizza } };
 
     await stage.resume();
     await untilEachStateMatches(stage, [next, holder, empty], ({ chosen }) => chosen !== null);
-    yield { step: 'conclusion', facts: { holder, pizza, tea } };
+    yield { step: 'conclusion', facts: { pizza } };
+  },
+  experiment: {
+    control: 'rule',
+    values: ruleValues,
+    nodeCount: 5,
+    figure: drawSecondProposal,
+    async *run(stage, rule) {
+      const { pizza, tea } = exampleValues.value;
+      const [first, next, , unknown, empty] = await startPaxos(stage, {
+        unsafeDisabledRules: rule === 'off' ? ['adopt-accepted-value'] : [],
+      });
+      await stage.hold({ event: 'send', kind: 'Accept', to: [empty] }, [first]);
+      await stage.hold({ event: 'send', kind: 'Accepted', exceptTo: [first] }, [unknown]);
+      await stage.hold({ event: 'send', kind: 'Chosen' });
+      const propose = async (proposer: string, value: string): Promise<string> => {
+        await stage.resume();
+        stage.beginSubmit(proposer, value);
+        await untilEachStateMatches(stage, [proposer], ({ chosen }) => chosen !== null);
+        return String(stage.observe(proposer)?.detail['chosenValue']);
+      };
+      const earlier = await propose(first, pizza);
+      await stage.crash(first, unknown);
+      yield;
+
+      await stage.setSpeed(watchingSpeed);
+      const later = await propose(next, tea);
+      return { isViolation: later !== earlier, earlier, later };
+    },
   },
 });

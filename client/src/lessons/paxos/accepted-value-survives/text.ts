@@ -9,11 +9,9 @@ export const text = defineText('acceptedValueSurvivesLesson', {
     adopted: ['Adopting an accepted value'],
   },
   steps: {
-    partial: ({ first, holder, pizza, earlier }: NamedFacts<'first' | 'holder' | 'pizza', 'earlier'>) => ({
-      body: `${first} completed phase 1 and sent Accept(${earlier}, ${pizza}), but only ${holder} has received and accepted it. One of three [acceptors](acceptor) is not a [majority](majority), so ${pizza} is not [chosen](chosen).`,
-    }),
-    crash: ({ first, unknown, holder, empty }: NamedFacts<'first' | 'unknown' | 'holder' | 'empty'>) => ({
-      body: `Now ${first} crashes, and its other Accept messages are lost. The acceptor ${unknown} crashes too. That leaves ${holder} and ${empty}, which are still a majority.`,
+    partial: ({ first, holder, unknown, pizza }: NamedFacts<'first' | 'holder' | 'unknown' | 'pizza'>) => ({
+      headline: `Only ${holder} has accepted ${pizza}.`,
+      body: `${first} completed phase 1, but its Accept has reached only one of three [acceptors](acceptor). That is not a [majority](majority), so ${pizza} is not [chosen](chosen). Now ${first} and ${unknown} crash.`,
     }),
     predict: ({
       next,
@@ -22,12 +20,17 @@ export const text = defineText('acceptedValueSurvivesLesson', {
       earlier,
       ballot,
     }: NamedFacts<'next' | 'pizza' | 'tea', 'earlier' | 'ballot'>) => ({
+      headline: `${next} starts a new proposal.`,
       body: `The other [proposer](proposer), ${next}, wants ${tea}. It sends Prepare(${ballot}). That [proposal number](proposalNumber) is higher than ${earlier}, so both running acceptors will reply with a [promise](promise).`,
       question: `Which value will ${next} propose in phase 2?`,
       choices: {
         adopted: {
-          label: `${pizza}, because one acceptor has accepted it.`,
+          label: `${pizza}, because a promise will report it.`,
           reply: 'One promise that reports an accepted value is enough to bind the proposer.',
+        },
+        oldest: {
+          label: `${pizza}, because it was proposed first.`,
+          reply: `Being first does not matter. If no promise reported ${pizza}, ${next} could propose ${tea}.`,
         },
         higher: {
           label: `${tea}, because the higher proposal number wins.`,
@@ -39,27 +42,31 @@ export const text = defineText('acceptedValueSurvivesLesson', {
         },
       },
     }),
-    adopted: ({
-      next,
-      holder,
-      empty,
-      pizza,
-      earlier,
-      ballot,
-    }: NamedFacts<'next' | 'holder' | 'empty' | 'pizza', 'earlier' | 'ballot'>) => ({
-      body: `A promise reports the acceptor’s highest-numbered accepted proposal. ${holder} reported (${earlier}, ${pizza}), and ${empty} reported none. A proposer must adopt the value of the highest-numbered proposal reported, so ${next} sends Accept(${ballot}, ${pizza}).`,
+    adopted: ({ next, holder, unknown, pizza }: NamedFacts<'next' | 'holder' | 'unknown' | 'pizza'>) => ({
+      headline: `${next} gives up its own value and proposes ${pizza}.`,
+      body: `${holder}’s promise reported ${pizza}. A proposer must adopt the value of the highest-numbered proposal reported. ${next} cannot know whether ${unknown} accepted ${pizza} too, which would have made it chosen.`,
     }),
-    reason: ({
-      next,
-      holder,
-      unknown,
-      pizza,
-      tea,
-    }: NamedFacts<'next' | 'holder' | 'unknown' | 'pizza' | 'tea'>) => ({
-      body: `Both acceptors have accepted ${pizza}. Why was ${tea} unsafe? ${next} had no reply from ${unknown}. If ${unknown} had accepted ${pizza} along with ${holder}, ${pizza} would already have been chosen, and ${tea} would have become a second chosen value.`,
+    explore: ({ next, unknown, pizza }: NamedFacts<'next' | 'unknown' | 'pizza'>) => ({
+      headline: 'What if a proposer kept its own value?',
+      body: `This time ${unknown} did accept ${pizza}, so it is chosen. ${next} will receive exactly the same promises as before. Switch the rule off.`,
     }),
-    conclusion: ({ holder, pizza, tea }: NamedFacts<'holder' | 'pizza' | 'tea'>) => ({
-      body: `The accepted value ${pizza} survived its proposer’s crash. It was not yet chosen, so a majority without ${holder} could safely have chosen ${tea}. But once a value is chosen, every majority includes an acceptor that accepted it, and every higher-numbered proposal has that value.`,
+    conclusion: ({ pizza }: NamedFacts<'pizza'>) => ({
+      headline: `${pizza} is chosen, although its proposer crashed.`,
+      body: 'Once a value is chosen, every majority includes an acceptor that accepted it. Because proposers adopt the highest-numbered reported value, every higher-numbered proposal has the chosen value.',
     }),
   },
+  experiment: () => ({
+    label: 'Adopt the reported value',
+    describe: ({
+      isViolation,
+      earlier,
+      later,
+    }: NamedFacts<'earlier' | 'later'> & { readonly isViolation: boolean }) =>
+      isViolation
+        ? {
+            summary: 'two values chosen',
+            headline: `Agreement is violated: both ${earlier} and ${later} are chosen.`,
+          }
+        : { summary: 'one value chosen', headline: `Both proposals choose ${later}.` },
+  }),
 });
