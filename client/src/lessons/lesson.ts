@@ -113,7 +113,7 @@ export type CodeReference = {
 type StepName<Text extends LessonText> = keyof Text['steps'] & string;
 export type FactsOf<Text extends LessonText, Name extends StepName<Text>> =
   Parameters<Text['steps'][Name]> extends [infer StepFacts] ? StepFacts : Record<string, never>;
-type ChoiceOf<Text extends LessonText, Name extends StepName<Text>> = keyof ReturnType<
+type ChoiceOf<Text extends LessonText, Name extends StepName<Text>> = string & keyof ReturnType<
   Text['steps'][Name]
 >['choices'];
 type SceneOf<Text extends LessonText> = {
@@ -147,7 +147,7 @@ export type LessonDefinition<Text extends LessonText> = {
 
 /** Any lesson. The same definition runs in a simulation and on a class's tabs. */
 export type Lesson = Omit<LessonDefinition<LessonText>, 'steps' | 'play'> & {
-  readonly steps: { readonly [step: string]: Step<never, PropertyKey> };
+  readonly steps: { readonly [step: string]: Step<never, string> };
   play(stage: Stage): AsyncGenerator<Scene, void>;
 };
 

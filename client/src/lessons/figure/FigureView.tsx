@@ -27,7 +27,6 @@ export function FigureView({ figure, label }: { readonly figure: Figure | null; 
           viewBox={`0 0 ${canvas.width} ${canvas.height}`}
           font-size={fontSize}
           aria-label={label}
-          role="graphics-document"
         >
           {drawFigure(figure, canvas).map((shape, i) => (
             <ShapeView
