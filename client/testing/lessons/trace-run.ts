@@ -8,7 +8,7 @@ import { getProtocolView } from '../../src/protocols/registry.js';
 export function traceRun(cluster: Cluster, events = cluster.trace()): TracedRun {
   const { run, protocol } = cluster.readStatus();
   const batch = { run, events, nowMs: cluster.nowMs(), hasSharedClock: true };
-  const view = applyEventsToViewState(getProtocolView(protocol ?? '').trace, emptyViewState(run), batch);
+  const view = applyEventsToViewState(getProtocolView(protocol ?? 'raft').trace, emptyViewState(run), batch);
   const nameOf = (node: string) => cluster.nodes.value.find(({ id }) => id === node)?.name ?? node;
   return new TracedRun({ ...withoutControl(cluster), trace: () => events }, view, nameOf);
 }

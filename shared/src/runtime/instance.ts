@@ -1,5 +1,6 @@
 import {
   assert,
+  clientInstanceName,
   type Effect,
   type InstanceName,
   isDeliveredBroadcast,
@@ -266,11 +267,18 @@ export class Instance implements Stepper {
   }
 
   private emit({ to, instance: target = this.name, message }: Send): void {
-    const { node, loops } = this.run;
     const { breakpoints, outbound } = this.targets;
-    if (to === node.self) return loops.get(target)?.dispatchLocal({ type: 'deliver', from: to, message });
+    if (to === this.run.node.self) return this.sendLocally(target, message);
     if (this.name === serverInstanceName && breakpoints.holdMessage({ to, target, message })) return;
     outbound.send(this.name, to, target, message);
+  }
+
+  private sendLocally(target: InstanceName, message: unknown): void {
+    const { node, loops, spec, tracer } = this.run;
+    const isClientExchange = (this.name === clientInstanceName) !== (target === clientInstanceName);
+    if (node.tracing && isClientExchange)
+      tracer.trace(this.name, { type: 'sentLocally', info: spec.protocol.describe(message) });
+    loops.get(target)?.dispatchLocal({ type: 'deliver', from: node.self, message });
   }
 
   /** Sends the latest snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer. */

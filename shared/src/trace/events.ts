@@ -131,6 +131,8 @@ export type TraceEventBody =
       readonly by: MessageFaultKind;
       readonly fault: string;
     }
+  /** A node's client sent a message to the same node's server, or the reverse. It is delivered at once. */
+  | { readonly type: 'sentLocally'; readonly info: MessageDisplayInfo }
   /** A breakpoint withholds an outgoing message. If it is released, a `sent` event with the same `info` follows. */
   | {
       readonly type: 'held';

@@ -45,6 +45,7 @@ export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority 
     case 'proposed':
       return 'display';
     case 'held':
+    case 'sentLocally':
     case 'sent':
     case 'arrived':
     case 'delivered':

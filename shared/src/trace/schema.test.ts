@@ -69,6 +69,7 @@ const bodies: {
   arrived: { type: 'arrived', ...message, dueAtMs: 3 },
   delivered: { type: 'delivered', ...message },
   lost: { type: 'lost', message: 'n1:1:1', from: 'n1', to: 'n2', reason: 'cut' },
+  sentLocally: { type: 'sentLocally', info },
   held: { type: 'held', to: 'b', info, untilResume: false },
   breakpoint: { type: 'breakpoint', breakpoint: 'b' },
   faultApplied: { type: 'faultApplied', message: 'n1:1:1', by: 'delay', fault: 'f' },

@@ -190,6 +190,7 @@ const schemas = {
     by: v.picklist(['cut', 'drop', 'delay', 'duplicate']),
     fault: name,
   }),
+  sentLocally: event('sentLocally', { info }),
   held: event('held', { to: name, info, untilResume: v.boolean() }),
   breakpoint: event('breakpoint', { breakpoint: name }),
   timerFired: event('timerFired', { timer: name }),

@@ -16,7 +16,7 @@ export type TracedMessage = MessageDisplayInfo & {
   readonly fate: MessageFate;
   /** The sender's Lamport clock, which orders a message after its causes. */
   readonly clock: number;
-  /** The message for the inspector, with its times. Absent until it has been sent. */
+  /** The message for the inspector, with its times. Absent unless it has been sent over the network. */
   readonly tracked?: TrackedMessage | undefined;
 };
 
@@ -56,9 +56,11 @@ export function listTracedMessages(
     const fate = event.untilResume ? 'ready' : 'held';
     return { ...describe(event), id, fate: context.isRunning(event) ? fate : 'unsent' };
   });
-  return [...sent.map((event) => describeSent(event, outcomes.get(event.message), context)), ...waiting].sort(
-    (a, b) => a.clock - b.clock,
-  );
+  return [
+    ...sent.map((event) => describeSent(event, outcomes.get(event.message), context)),
+    ...waiting,
+    ...events.flatMap((event) => (event.type === 'sentLocally' ? describeLocal(event) : [])),
+  ].sort((a, b) => a.clock - b.clock);
 }
 
 function getContentKey({ node, incarnation, to, info }: EventOf<'sent' | 'held'>): string {
@@ -74,6 +76,21 @@ function describe({
 }: EventOf<'sent' | 'held'>): Omit<TracedMessage, 'id' | 'fate'> {
   const from = instance === clientInstanceName ? getClientId(node) : node;
   return { ...info, clock, from, to: replyKinds.includes(info.kind) ? getClientId(to) : to };
+}
+
+function describeLocal({
+  node,
+  incarnation,
+  seq,
+  instance,
+  info,
+  clock,
+}: EventOf<'sentLocally'>): TracedMessage {
+  const ends =
+    instance === clientInstanceName
+      ? { from: getClientId(node), to: node }
+      : { from: node, to: getClientId(node) };
+  return { ...info, ...ends, clock, id: `local:${node}:${incarnation}:${seq}`, fate: 'delivered' };
 }
 
 function describeSent(event: EventOf<'sent'>, outcome: Outcome | undefined, context: Context): TracedMessage {

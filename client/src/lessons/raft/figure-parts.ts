@@ -3,7 +3,7 @@ import type { Actor } from '../figure/parts/actor.js';
 import type { Arrow } from '../figure/parts/arrow.js';
 import { voteCount } from '../figure/parts/details.js';
 import type { LogRow } from '../figure/parts/logs.js';
-import { keepLatest } from '../figure/traced-messages.js';
+import { keepLatest, type TracedMessage } from '../figure/traced-messages.js';
 import type { TracedRun } from '../figure/traced-run.js';
 import { raftFigureText } from './text.js';
 
@@ -70,7 +70,10 @@ export function describeAppends(run: TracedRun, leader: NodeId): readonly Arrow[
     .messages('AppendEntries')
     .filter(({ from, to, entries }) => from === leader && entries > 0 && run.isUp(to));
   const { cells } = run.log(leader);
-  return keepLatest(appends).map((append) => {
+  // A retransmission is omitted once the follower has the entries.
+  const isNeeded = ({ to, fate, epoch }: TracedMessage) =>
+    fate === 'delivered' || run.log(to).cells[cells.length - 1]?.tone !== epoch;
+  return keepLatest(appends.filter(isNeeded)).map((append) => {
     const first = Number(append.summary['prevLogIndex']);
     const commands = cells.slice(first, first + append.entries).map(({ text }) => text);
     return { ...append, tone: append.epoch, label: `AppendEntries\n${commands.join(', ')}` };

@@ -62,7 +62,7 @@ export function logs(spec: Logs): Panel {
   const headings =
     typeof columns === 'number' ? Array.from({ length: columns }, (_, i) => `${i + 1}`) : columns;
   const fixed = { width: nameWidth + noteWidth, height: (legend === null ? 1 : 2) * lineHeight };
-  const minRowHeight = cellHeight + (spec.hasHistory ? lineHeight + 1 : 2.5);
+  const minRowHeight = cellHeight + (spec.hasHistory ? lineHeight + 3 : 2.5);
   const getSize = (cellWidth: number, rowHeight: number) => ({
     width: fixed.width + headings.length * cellWidth,
     height: fixed.height + rows.length * rowHeight,
@@ -118,10 +118,11 @@ function drawCell(
       isStruck: isSkipped,
     }),
   ];
-  const y = box.y + box.height + lineHeight / 2;
+  const y = box.y + box.height + lineHeight / 2 - 1;
   if (hasHistory && isSkipped) shapes.push(drawText(figureText.value.skipped, { x: centre.x, y }));
   else if (hasHistory && overwritten !== undefined) shapes.push(struck(y));
-  return shapes;
+  else return shapes;
+  return [drawBox({ ...box, height: box.height + lineHeight - 1 }, 'line', 'muted'), ...shapes];
 }
 
 function drawLegend(text: string, { x, y, height }: Box): readonly Shape[] {

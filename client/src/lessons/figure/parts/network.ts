@@ -48,8 +48,8 @@ export type Network = {
 /** Places for three nodes. The top left corner remains free for a client. */
 export const triangle = {
   top: { x: 0.5, y: 0.18, side: 'right' },
-  left: { x: 0.13, y: 0.66 },
-  right: { x: 0.87, y: 0.66 },
+  left: { x: 0.13, y: 0.64 },
+  right: { x: 0.87, y: 0.64 },
 } as const satisfies Record<string, Place>;
 
 type PlacedActor = {
@@ -65,7 +65,7 @@ const captionGap = 6;
 
 /** Returns a panel of nodes and clients with labelled messages between them. */
 export function network(spec: Network): Panel {
-  return { minSize: spec.minSize ?? { width: 320, height: 230 }, draw: (box) => drawNetwork(spec, box) };
+  return { minSize: spec.minSize ?? { width: 320, height: 224 }, draw: (box) => drawNetwork(spec, box) };
 }
 
 function drawNetwork(spec: Network, box: Box): readonly Shape[] {

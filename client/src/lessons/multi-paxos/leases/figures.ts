@@ -123,7 +123,7 @@ function drawTimeAxis(run: TracedRun): Panel {
   const [leader = '', successor = ''] = run.voters;
   const labels = text.value.figure;
   const from = findRenewal(run)?.sentMs ?? run.nowMs;
-  const elected = run.eventsOf('role', successor).find(({ role }) => role === 'leader');
+  const elected = run.eventsOf('role', successor).find((event) => event.role === 'leading');
   const leading = { from: elected === undefined ? run.nowMs : run.getTimeMs(elected), to: run.nowMs };
   const overlap = { from: leading.from, to: Math.min(run.nowMs, getLeaseEndMs(run)) };
   return bars({

@@ -31,8 +31,8 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
   expect(violatedAt('conclusion')).toEqual(['fresh-reads']);
 });
 
-testExperiment(leases, ({ value, result, safety }) => {
-  const verdict = safety?.invariants.find(({ invariant }) => invariant === 'fresh-reads')?.verdict;
+testExperiment(leases, ({ value, result, run }) => {
+  expect(run.voters.map((node) => run.getAppliedCommand(node))).toEqual(['pizza', 'tea', 'tea']);
   expect(result.isViolation).toBe(value >= 40);
-  expect(verdict === 'violated').toBe(result.isViolation);
+  expect(run.notes('read-by-lease')).toMatchObject(result.isViolation ? [{ data: { index: 1 } }] : []);
 });

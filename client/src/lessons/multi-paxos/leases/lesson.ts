@@ -68,6 +68,9 @@ export const leases = defineLesson({
       const voters = await startWithLease(stage);
       yield;
 
+      // The pause has ended the lease.
+      await stage.resume();
+      await untilLeaseExtended(stage, voters[0]);
       await isolateLeader(stage, voters, slowPercent);
       await overwriteValue(stage, voters);
       stage.beginSubmit(voters[0], { op: 'get', path });
@@ -89,6 +92,7 @@ async function startWithLease(stage: Stage): Promise<Nodes<3>> {
   await stage.setSpeed(speed);
   await electLeader(stage, leader);
   await submitUntilLearned(stage, leader, { op: 'put', path, value: exampleValues.value.pizza }, voters);
+  await untilLeaseExtended(stage, leader);
   await untilLeaseExtended(stage, leader);
   return voters;
 }

@@ -7,7 +7,10 @@ import { describeAppends, describeElection, describeLogs, describeNode } from '.
 
 export function drawReplication(run: TracedRun): Figure {
   const [leader = ''] = run.voters;
-  return drawCluster(run, run.isUp(leader) ? describeAppends(run, leader) : []);
+  return drawCluster(
+    run,
+    run.isUp(leader) ? describeAppends(run, leader).filter(({ to }) => !run.isCut(leader, to)) : [],
+  );
 }
 
 /** Draws the election of the node that is behind, and then the entries that it sends if it has won. */
@@ -36,5 +39,6 @@ function drawCluster(run: TracedRun, arrows: readonly Arrow[]): Figure {
     { ...describeNode(run, successor), ...triangle.left },
     { ...describeNode(run, behind), ...triangle.right },
   ];
-  return [network({ actors, arrows }), logs({ rows: describeLogs(run), columns: 2, hasHistory: true })];
+  const cuts = run.isUp(leader) && run.isCut(leader, behind) ? [[leader, behind] as const] : [];
+  return [network({ actors, arrows, cuts }), logs({ rows: describeLogs(run), columns: 2, hasHistory: true })];
 }

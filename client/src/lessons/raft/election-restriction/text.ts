@@ -11,7 +11,7 @@ export const text = defineText('electionRestrictionLesson', {
   steps: {
     missing: ({ leader, behind, tea }: NamedFacts<'leader' | 'behind' | 'tea'>) => ({
       headline: `${tea} is committed, but ${behind} does not have it.`,
-      body: `The [leader](leader), ${leader}, stored ${tea} on a [majority](majority), two of three, so that [entry](logEntry) is [committed](commit). The copy for ${behind} was lost. Now ${leader} crashes.`,
+      body: `The [leader](leader), ${leader}, stored ${tea} on a [majority](majority), two of three, so that [entry](logEntry) is [committed](commit). The link to ${behind} is cut. Now ${leader} crashes.`,
     }),
     predict: ({ behind, successor, term, tea }: NamedFacts<'behind' | 'successor' | 'tea', 'term'>) => ({
       headline: `${behind} times out first and asks for votes.`,
