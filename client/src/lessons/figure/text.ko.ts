@@ -7,7 +7,7 @@ export const figure: typeof figureText.value = {
   partition: '파티션',
   count: (count, total) => `${total}표 중 ${count}표`,
   index: '인덱스',
-  knownCommitted: '커밋된 것을 아는 엔트리',
+  knownCommitted: '채운 칸: 커밋 확인됨',
   skipped: '건너뜀',
   now: '현재',
   internalEntries: { 'no-op': 'no-op', session: '세션', configuration: '구성' },

@@ -7,7 +7,7 @@ export const figureText = defineText('figure', {
   partition: 'partition',
   count: (count: number, total: number) => `${count} of ${total}`,
   index: 'index',
-  knownCommitted: 'known to be committed',
+  knownCommitted: 'filled: known committed',
   skipped: 'skipped',
   now: 'now',
   internalEntries: { 'no-op': 'no-op', session: 'session', configuration: 'config' },

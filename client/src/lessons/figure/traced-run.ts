@@ -94,6 +94,15 @@ export class TracedRun {
     return this.#messages.filter(({ kind }) => kinds.includes(kind));
   }
 
+  /** Returns the latest request of a node's client, followed by the successful reply to it, if any. */
+  getClientExchange(node: NodeId): readonly TracedMessage[] {
+    const client = getClientId(node);
+    const messages = this.messages('ClientRequests', 'ClientResponses').filter(
+      ({ from, to, answer }) => from === client || (to === client && answer === 'yes'),
+    );
+    return messages.slice(messages.findLastIndex(({ from }) => from === client)).slice(0, 2);
+  }
+
   getTimeMs({ node, wallMs }: TraceEvent): number {
     return localToClusterTime(this.view.clock, eventToLocalTime(this.view.clock, node, wallMs));
   }

@@ -21,6 +21,8 @@ export type LogCell = {
   readonly isCommitted?: boolean;
   /** Whether the state machine has skipped the entry as a duplicate. */
   readonly isSkipped?: boolean;
+  /** Draws a frame around the position that the step is about. */
+  readonly isMarked?: boolean;
   /** The entry that was here before, shown struck out. */
   readonly overwritten?: string | undefined;
 };
@@ -39,7 +41,7 @@ export type Logs = {
   readonly columns: number | readonly string[];
   /** The heading of the first column. The default is "index". */
   readonly heading?: string;
-  /** What a filled cell means. The default is "known to be committed", and null omits the line. */
+  /** What a filled cell means. By default, the node knows that it is committed. Null omits the line. */
   readonly legend?: string | null;
   /** Reserves a line in each row for overwritten and skipped entries. */
   readonly hasHistory?: boolean;
@@ -79,21 +81,26 @@ export function logs(spec: Logs): Panel {
       return [
         drawText(name, { x: box.x, y: y + height / 2 }, { align: 'start', isBold: true, tone }),
         ...headings.flatMap((_, i) =>
-          drawCell(cells[i] ?? {}, { x: getX(i) + 2, y, width: width - 4, height }, spec),
+          drawMarkedCell(cells[i] ?? {}, { x: getX(i) + 2, y, width: width - 4, height }, spec),
         ),
         ...(note === undefined ? [] : drawDetail(note, { x: getX(headings.length) + 6, y: y + height / 2 })),
       ];
     };
     const y = box.y + lineHeight / 2;
-    const hasCommitted = rows.some(({ cells }) => cells.some(({ isCommitted }) => isCommitted));
+    const committed = rows.flatMap(({ cells }) => cells).find(({ isCommitted }) => isCommitted);
     return [
       drawText(heading, { x: box.x, y }, { align: 'start', tone: 'muted' }),
       ...headings.map((text, i) => drawText(text, { x: getX(i + 0.5), y }, { tone: 'muted' })),
       ...rows.flatMap(drawRow),
-      ...(legend !== null && hasCommitted ? drawLegend(legend, box) : []),
+      ...(legend !== null && committed !== undefined ? drawLegend(legend, committed.tone ?? 1, box) : []),
     ];
   };
   return { minSize: getSize(cellWidths.min, minRowHeight), draw };
+}
+
+function drawMarkedCell(cell: LogCell, box: Box, spec: Logs): readonly Shape[] {
+  const frame = centreBox(getCentre(box), { width: box.width + 4, height: box.height + 4 });
+  return [...drawCell(cell, box, spec), ...(cell.isMarked ? [drawBox(frame, 'thick', 'plain', 6)] : [])];
 }
 
 function drawCell(
@@ -125,10 +132,10 @@ function drawCell(
   return [drawBox({ ...box, height: box.height + lineHeight - 1 }, 'line', 'muted'), ...shapes];
 }
 
-function drawLegend(text: string, { x, y, height }: Box): readonly Shape[] {
+function drawLegend(text: string, tone: Tone, { x, y, height }: Box): readonly Shape[] {
   const middle = y + height - lineHeight / 2;
   return [
-    drawBox({ x: x + 1, y: middle - 4, width: 12, height: 8 }, 'solid', 'muted', 2),
+    drawBox({ x: x + 1, y: middle - 4, width: 12, height: 8 }, 'solid', tone, 2),
     drawText(text, { x: x + 19, y: middle }, { align: 'start', tone: 'muted' }),
   ];
 }

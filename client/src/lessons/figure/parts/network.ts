@@ -30,6 +30,8 @@ export type Network = {
   readonly actors: readonly (Actor & Place)[];
   /** Arrows of actors that are not in the panel are skipped. Use `sequence` for more than two per link. */
   readonly arrows?: readonly Arrow[];
+  /** Numbers the labels in the order of `arrows`. Labels with the same first line share a number. */
+  readonly isNumbered?: boolean;
   /** Pairs of actors whose link is cut. */
   readonly cuts?: readonly (readonly [string, string])[];
   /** The position of a vertical partition line, as a fraction of the width. */
@@ -69,7 +71,8 @@ export function network(spec: Network): Panel {
 }
 
 function drawNetwork(spec: Network, box: Box): readonly Shape[] {
-  const { actors, arrows = [], cuts = [], radius = nodeRadius } = spec;
+  const { actors, cuts = [], radius = nodeRadius } = spec;
+  const arrows = listArrows(spec);
   const placed = actors.map((actor) => placeActor(actor, radius, box));
   const findEnds = (...ids: readonly string[]) =>
     ids.map((id) => placed.find(({ actor }) => actor.id === id));
@@ -99,6 +102,16 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
     ...placed.flatMap((each) => [...drawActor(each.actor, each.centre, radius), ...drawCaption(each)]),
     ...drawLabels(routes, obstacles, box),
   ];
+}
+
+function listArrows({ arrows = [], isNumbered }: Network): readonly Arrow[] {
+  const getTitle = ({ label }: Arrow) => label?.split('\n')[0] ?? '';
+  const titles = [...new Set(arrows.map(getTitle))].filter((title) => title !== '');
+  if (!isNumbered || titles.length < 2) return arrows;
+  return arrows.map((arrow) => ({
+    ...arrow,
+    label: arrow.label && `${titles.indexOf(getTitle(arrow)) + 1}. ${arrow.label}`,
+  }));
 }
 
 function placeActor(actor: Actor & Place, radius: number, box: Box): PlacedActor {
