@@ -64,5 +64,17 @@ export type LessonReplay = {
   readonly isSimulated?: boolean;
 };
 
+/** What the pages show while a lesson waits. It affects neither the run nor the poll. */
+export type LessonView = {
+  /** The number of a step that the lesson has reached, from 1. */
+  readonly step: number;
+  /** The index of the chosen value of the lesson's experiment. A new `serial` plays it again. */
+  readonly trial?: { readonly index: number; readonly serial: number; readonly isSkipped: boolean };
+};
+
 /** The current lesson of a room or a group. `by` is the tab that runs its script, and has yet to handle `request`. */
-export type LessonInfo = LessonProgress & { readonly by: string; readonly request?: LessonRequest };
+export type LessonInfo = LessonProgress & {
+  readonly by: string;
+  readonly request?: LessonRequest;
+  readonly view?: LessonView;
+};

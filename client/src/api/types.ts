@@ -15,7 +15,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, PauseReason, SafetyReport } from './cluster.js';
 import type { EquivocationEvidence } from './evidence.js';
 import type { GroupsApi } from './groups.js';
-import type { LessonProgress } from './lessons.js';
+import type { LessonProgress, LessonView } from './lessons.js';
 import type { PollsApi } from './polls.js';
 import type { RoomInfo, StudentPermissions, SuggestedCommandValues } from './room.js';
 
@@ -325,6 +325,8 @@ export interface QuorateApi extends ClientApi, RunControlApi {
   readonly polls: PollsApi;
   /** Shows a lesson's progress on every screen, or removes it if null. Host and co-hosts only. */
   setLesson(lesson: LessonProgress | null): Promise<void>;
+  /** Shows an earlier step or a trial on every page, until the next `setLesson`. Ignored unless the lesson waits. */
+  setLessonView(view: LessonView): Promise<void>;
   /** Sets what students are allowed to do. Host and co-hosts only. */
   setStudentPermissions(studentPermissions: StudentPermissions): Promise<void>;
   /** Sets the preset values that anyone can submit with one click. Host and co-hosts only. */

@@ -29,10 +29,6 @@ export class NavigationStore {
   readonly overlay: Signal<string | null> = signal(null);
   /** The name of the panel that the user chose to show beside the cluster diagram, or null for the default. */
   readonly panel: Signal<string | null> = signal(loadPreference(panelKey));
-  /**
-   * The name of the panel that the teacher has selected to override the current lesson step's panel, or null.
-   */
-  readonly stepPanel: Signal<string | null> = signal(null);
   /** Whether the user has switched this tab to the projector view. */
   readonly isProjectorMode: Signal<boolean> = signal(false);
   readonly view: ReadonlySignal<ViewName>;

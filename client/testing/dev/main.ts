@@ -1,4 +1,5 @@
 import { mountRoomPage } from '../../src/app/mount-room.js';
+import { findLesson } from '../../src/lessons/curriculum.js';
 import { textbookRaft } from '../../src/protocols/raft/options.js';
 import { type SimulatedRoom, simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import { SimulatedConnection } from './simulated-connection.js';
@@ -15,7 +16,7 @@ import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
  *   afterwards.
  * - `groups=6` shows the teacher's overview with that many example groups.
  * - `lesson=split-vote` teaches a lesson to at least `tabs` tabs instead. Control it with `simulatedClass`;
- *   see simulated-class.ts.
+ *   see simulated-class.ts. `solo=split-vote` shows the lesson as a learner takes it alone.
  *
  * Scripts can control any tab, for example with `dev.sim.tab(3).quorate` or `dev.sim.tab(3).close()`.
  */
@@ -30,6 +31,11 @@ async function enter(): Promise<void> {
   const place = document.getElementById('app');
   if (place === null) throw new Error('the page has no #app element');
   const lesson = query.get('lesson');
+  const solo = findLesson(query.get('solo') ?? '');
+  if (solo !== undefined) {
+    const { startLesson } = await import('../../src/app/start-lesson.js');
+    return startLesson(solo, { step: 1, choices: {} }, place);
+  }
   if (lesson !== null) {
     const { SimulatedClass } = await import('./simulated-class.js');
     Object.assign(window, { simulatedClass: await SimulatedClass.start(lesson, place, tabs) });

@@ -4,6 +4,7 @@ import { latestTeachingSession } from '../../src/lessons/classroom/actions.js';
 import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
 import { TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
 import { type CourseEntry, findLesson } from '../../src/lessons/curriculum.js';
+import { experimentStep } from '../../src/lessons/lesson.js';
 import { listExampleNames } from '../../src/model/membership/example-names.js';
 import { createStores, type Stores } from '../../src/stores/index.js';
 import { requireRoom } from '../../src/stores/room.js';
@@ -72,12 +73,18 @@ export class SimulatedClass {
   }
 
   /**
-   * Makes the students answer an open poll, and presses the teacher's Next button. Returns false if the
-   * lesson had already ended.
+   * Makes the students answer an open poll, and presses the teacher's Next button. At the experiment, it first
+   * tries the last value. Returns false if the lesson had already ended.
    */
   async next(): Promise<boolean> {
     const lesson = this.#lesson;
     if (isLastStep(lesson)) return false;
+    if (lesson.scene?.step === experimentStep && lesson.view === undefined) {
+      const index = (lesson.entry.lesson.experiment?.values.length ?? 1) - 1;
+      const trial = { index, serial: 1, isSkipped: true };
+      await this.#waitFor(this.#sim.host.quorate.setLessonView({ step: lesson.scenes.length, trial }));
+      return true;
+    }
     if (lesson.poll !== null && isPollOpen(lesson))
       for (const [i, { quorate }] of this.#sim.tabs.slice(1).entries())
         await this.#sim.waitFor(quorate.polls.answer(i % lesson.poll.choices.length));
@@ -98,12 +105,14 @@ export class SimulatedClass {
     this.#unmount?.();
     await setLanguage(language);
     this.#unmount = mountCluster(stores, this.#element);
-    while (this.#element.querySelector('main:not(.home)') === null) await nextFrame();
-    await waitForPanels(stores);
+    const { scenes = [], view } = this.#sim.host.quorate.room().lesson ?? {};
+    const awaited = [
+      scenes.length === 0 ? 'main:not(.home)' : '.scene[data-running="false"]',
+      ...(view?.trial === undefined ? [] : ['.trial-list']),
+    ];
+    while (awaited.some((selector) => this.#element.querySelector(selector) === null)) await nextFrame();
     await document.fonts.ready;
     await waitForQuietFrames();
-    // A resized canvas stays blank until the view store's next frame, which a busy machine delays.
-    await waitForPanels(stores);
   }
 
   get #lesson() {
@@ -126,18 +135,7 @@ function createTabStores(sim: SimulatedRoom, tab: VirtualTab): Stores {
   return stores;
 }
 
-/** Waits until the panels, whose updates are throttled, show the same state as the diagram. */
-function waitForPanels({ viewStore }: Stores): Promise<void> {
-  return new Promise((resolve) => {
-    const stop = viewStore.onFrame(({ view }) => {
-      if (view !== viewStore.now.peek()) return;
-      stop();
-      resolve();
-    });
-  });
-}
-
-/** Waits until the DOM stops changing. Panels render again after they have measured themselves. */
+/** Waits until the DOM stops changing. A figure renders again after it has measured itself. */
 async function waitForQuietFrames(): Promise<void> {
   let quietFrames = 0;
   const observer = new MutationObserver(() => {

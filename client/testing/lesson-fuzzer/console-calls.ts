@@ -53,6 +53,7 @@ export function sampleArguments(api: QuorateApi, method: string, choose: Choose)
     reconfigure: [[node]],
     transferLeadership: [node],
     step: [{ node, fire: 'election' }],
+    setLessonView: [{ step: 1 }],
     setLesson: [choose([null, { ...lesson, group: undefined }])],
     'speed.set': [choose([1, 0.001])],
     'byzantine.add': [node, choose(byzantineStrategies)],

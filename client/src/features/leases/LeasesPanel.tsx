@@ -17,14 +17,14 @@ import './leases.css';
 /** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
 const minSpanMs = 1_200;
 /** A longer span would make the recent past unreadable, so long leases extend beyond the chart. */
-const defaultMaxSpanMs = 4_800;
+const maxSpanMs = 4_800;
 const passedShare = 0.6;
 
 /**
  * Charts the leases that each node holds and has granted. The time axis shows true time, not the nodes'
  * possibly skewed clocks.
  */
-export function LeasesPanel({ maxSpanMs = defaultMaxSpanMs }: { readonly maxSpanMs?: number }) {
+export function LeasesPanel() {
   const { viewStore } = useStores();
   const text = leasesText.value;
   const run = useDisplayedRun();

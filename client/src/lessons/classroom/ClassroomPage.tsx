@@ -1,36 +1,37 @@
 import type { ComponentChildren } from 'preact';
-import { useErrorBoundary, useMemo, useState } from 'preact/hooks';
+import { useErrorBoundary, useState } from 'preact/hooks';
 import type { LessonInfo } from '../../api/types.js';
-import { withoutControl } from '../../cluster/cluster.js';
 import { ActionButton } from '../../screens/actions/action.js';
-import { Legend } from '../../screens/cluster/diagram/Legend.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
-import { StoresProvider, useStores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { getCurrentGroup, getRoomInfo, getRoomLesson, isStudyGroup, isTeacher } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
-import type { Scene } from '../lesson.js';
-import { SceneView } from '../player/SceneView.js';
-import { LessonHeading, StepBody, useStepText } from '../player/StepView.js';
+import { ExperimentView } from '../player/ExperimentView.js';
+import { StepArea } from '../player/StepArea.js';
+import { LessonHeading, StepBody, StepQuestion, useStepText } from '../player/StepView.js';
 import { playerText } from '../player/text.js';
-import { createRequestAction, formatNodeNames, leaveLessonAction } from './actions.js';
+import { createExperimentControls, createRequestAction, leaveLessonAction } from './actions.js';
+import { ClassScene } from './ClassScene.js';
 import {
   type ClassLesson,
   findAssignedLesson,
-  findTabsToInviteBack,
+  getShownLesson,
   isLastStep,
   isPollOpen,
+  isReviewing,
   resolveClassLesson,
 } from './class-lesson.js';
 import { LessonButtons } from './LessonButtons.js';
 import { LessonCluster } from './LessonCluster.js';
-import { LessonNotices, TaskPrompt } from './LessonNotices.js';
+import { InviteBack, LessonNotices, TaskPrompt } from './LessonNotices.js';
 import { LessonPoll, LessonPollResult } from './LessonPoll.js';
 import { OwnNodeHint } from './OwnNodeHint.js';
 import { SettingUp } from './SettingUp.js';
-import { findReplacementPanel } from './StepPanelSelect.js';
 import { classroomText } from './text.js';
+import { useClassExperiment } from './use-simulations.js';
 import '../player/lesson-page.css';
 import './classroom.css';
+import './projected-lesson.css';
 
 type Props = { readonly lesson: ClassLesson };
 
@@ -84,93 +85,84 @@ function UnknownLesson() {
 
 /** Shows the lesson on a laptop or phone, with controls for the teacher or the group, and poll choices for a student. */
 function TabLesson({ lesson }: Props) {
-  const { room } = useStores();
+  const stores = useStores();
+  const { room } = stores;
   const group = getCurrentGroup(room);
   const groupName = group === null || isStudyGroup(room) ? undefined : groupText.value.name(group.number);
-  const { entry, scenes, scene } = lesson;
-  const isWatching = !isTeacher(room) && scene !== undefined && !isPollOpen(lesson) && !isLastStep(lesson);
+  const shown = getShownLesson(lesson);
+  const { entry, scenes, scene } = shown;
+  const experiment = useClassExperiment(shown);
+  const getText = useStepText(entry.lesson);
+  const text = scene && getText(scene);
+  const isLive = scene !== undefined && experiment === null && !isReviewing(lesson);
+  const isWatching = isLive && !isTeacher(room) && !isPollOpen(lesson) && !isLastStep(lesson);
   return (
     <main class="lesson">
       <div class="panel lesson-text">
         <LessonHeading entry={entry} step={scenes.length} groupName={groupName} />
-        {lesson.isSimulated === true && <p class="muted">{classroomText.value.isSimulated}</p>}
-        <LessonNotices lesson={lesson} />
-        <TaskPrompt lesson={lesson} />
-        <div class="lesson-step" aria-live="polite">
-          <LessonPollResult lesson={lesson} />
-          {scene !== undefined && <StepExplanation lesson={lesson} scene={scene} />}
-          <LessonPoll lesson={lesson} />
+        <StepArea step={scenes.length}>
+          <LessonNotices lesson={lesson} />
+          <TaskPrompt lesson={lesson} />
+          {(isTeacher(room) || lesson.group !== undefined) && <InviteBack lesson={lesson} />}
+          <LessonPollResult lesson={shown} />
+          {text !== undefined && <StepBody text={text} />}
+          {text !== undefined && isReviewing(lesson) && (
+            <StepQuestion text={text} chosen={undefined} onChoose={null} />
+          )}
+          <LessonPoll lesson={shown} />
+          {experiment !== null && (
+            <ExperimentView experiment={experiment} controls={createExperimentControls(stores, lesson)} />
+          )}
           {isWatching && <OwnNodeHint lesson={lesson} />}
-        </div>
+          {isLastStep(shown) && <ConclusionFooter lesson={lesson} />}
+        </StepArea>
         {(isTeacher(room) || lesson.group !== undefined) && (
           <div class="lesson-buttons">
             <LessonButtons lesson={lesson} />
           </div>
         )}
       </div>
-      <ClassScene lesson={lesson}>
-        {isLastStep(lesson) ? <ConclusionFooter lesson={lesson} /> : undefined}
-      </ClassScene>
+      <ClassScene lesson={lesson} experiment={experiment} />
     </main>
   );
 }
 
-/** The lesson in the projector view. The text spans the whole width, so that it can be large. */
+/** The lesson in the projector view: one sentence, the figure, and a strip for the poll, a task or the experiment. */
 function ProjectorLesson({ lesson }: Props) {
-  const stores = useStores();
   const invite = useInvite();
-  const absent = findTabsToInviteBack(stores.cluster, lesson);
-  const { entry, scenes, scene } = lesson;
+  const shown = getShownLesson(lesson);
+  const { entry, scenes, scene, poll, result } = shown;
   const { steps, text } = entry.lesson;
+  const experiment = useClassExperiment(shown);
+  const getText = useStepText(entry.lesson);
+  const table =
+    scene !== undefined && (poll ?? result ?? experiment) === null ? getText(scene).table : undefined;
+  const showsExperiment = experiment !== null && (result === null || experiment.chosen.value !== undefined);
   return (
     <main class="projected-lesson" inert>
-      <header>
-        <h1>{text.value.title}</h1>
-        {scene !== undefined && <p>{playerText.value.step(scenes.length, Object.keys(steps).length)}</p>}
-        {lesson.isSimulated === true && <strong>{classroomText.value.simulated}</strong>}
-        <span class="space" />
+      <ClassScene lesson={lesson} experiment={experiment} />
+      <div class="projected-strip">
+        {showsExperiment ? (
+          <ExperimentView experiment={experiment} controls={null} />
+        ) : (
+          <LessonPollResult lesson={shown} />
+        )}
+        {table !== undefined && <StepBody text={{ body: '', table }} />}
+        <LessonPoll lesson={shown} />
+        <TaskPrompt lesson={lesson} />
+        <InviteBack lesson={lesson} />
+        <LessonNotices lesson={lesson} />
+      </div>
+      <footer>
         <p>
-          {absent.length > 0 && (
-            <strong>{classroomText.value.inviteBack(formatNodeNames(stores, absent))} </strong>
-          )}
           {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
         </p>
-      </header>
-      {scene !== undefined && <StepExplanation lesson={lesson} scene={scene} />}
-      <ClassScene lesson={lesson} />
-      {scene !== undefined && <Legend isBrief />}
-      <LessonPollResult lesson={lesson} />
-      <LessonPoll lesson={lesson} />
-      <TaskPrompt lesson={lesson} />
-      <LessonNotices lesson={lesson} />
+        <h1>{text.value.title}</h1>
+        {scene !== undefined && (
+          <p class="projected-step">{`${scenes.length}/${Object.keys(steps).length}`}</p>
+        )}
+      </footer>
     </main>
-  );
-}
-
-function StepExplanation({ lesson, scene }: Props & { readonly scene: Scene }) {
-  return <StepBody text={useStepText(lesson.entry.lesson)(scene)} />;
-}
-
-/** Shows the cluster, or the invitation until the lesson has reached its first step. */
-function ClassScene({ lesson, children }: Props & { readonly children?: ComponentChildren }) {
-  const stores = useStores();
-  // An action in the inspector would make the lesson's text untrue, so the scene can only observe.
-  const observing = useMemo(() => ({ ...stores, cluster: withoutControl(stores.cluster) }), [stores]);
-  const { entry, scene, status } = lesson;
-  if (scene === undefined) return <SettingUp entry={entry} isRunning={status === 'running'} />;
-  const panel = entry.lesson.steps[scene.step]?.panel;
-  return (
-    <StoresProvider stores={observing}>
-      <SceneView
-        lesson={entry.lesson}
-        scene={scene}
-        isRunning={status === 'running'}
-        isPanelFirst={isPollOpen(lesson) && (panel === 'nodes' || panel === 'mergedLog')}
-        panel={findReplacementPanel(stores, lesson)?.Content}
-      >
-        {children}
-      </SceneView>
-    </StoresProvider>
   );
 }
 

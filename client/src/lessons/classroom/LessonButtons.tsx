@@ -1,18 +1,16 @@
-import { startDiscussion } from '../../features/polls/PollControls.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { Menu } from '../../ui/Menu.js';
 import {
   chooseLesson,
+  createBackAction,
   createPrimaryAction,
   createRepeatAction,
   createRerunAction,
   createSkipAction,
-  isTeaching,
   leaveLessonAction,
 } from './actions.js';
-import { type ClassLesson, isLastStep } from './class-lesson.js';
-import { StepPanelSelect } from './StepPanelSelect.js';
+import { type ClassLesson, getShownLesson, isLastStep } from './class-lesson.js';
 import { classroomText } from './text.js';
 import './classroom.css';
 
@@ -24,20 +22,17 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
   return (
     <>
       <Menu title={isLed ? '⋯' : text.menuTitle} label={text.menu}>
-        {isLed && <StepPanelSelect lesson={lesson} />}
         <ActionButton action={createRepeatAction(lesson)} />
         <ActionButton action={createSkipAction(lesson)} />
         <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />
         {isLed && <ActionButton action={{ ...chooseLesson, label: () => text.chooseAnother }} />}
         {isLed && <ActionButton action={leaveLessonAction} />}
       </Menu>
-      {!isLed && isLastStep(lesson) && (
+      <ActionButton action={createBackAction(lesson)} />
+      {!isLed && isLastStep(getShownLesson(lesson)) && (
         <p class="lesson-finished" role="status">
           {text.finished}
         </p>
-      )}
-      {lesson.poll?.phase === 'open' && isTeaching(stores, lesson) && (
-        <ActionButton action={startDiscussion} />
       )}
       <ActionButton action={createPrimaryAction(stores, lesson)} />
     </>

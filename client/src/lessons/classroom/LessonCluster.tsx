@@ -35,16 +35,13 @@ export function LessonCluster({ lesson, Page }: Props) {
   const poll = getRoomInfo(stores.room)?.poll ?? null;
   return (
     <StoresProvider stores={shown.current.simulation?.stores ?? stores}>
-      <Page
-        key={shown.current.simulation}
-        lesson={resolveClassLesson({ lesson: { ...lesson, scenes, status }, poll }) ?? lesson}
-      />
+      <Page lesson={resolveClassLesson({ lesson: { ...lesson, scenes, status }, poll }) ?? lesson} />
     </StoresProvider>
   );
 }
 
 /**
- * Prefers the page's own steps, which use its language for the example commands, as its diagram does. Steps that
+ * Prefers the page's own steps, which use its language for the example commands, as its figure does. Steps that
  * ran on the room's tabs stay as the class saw them.
  */
 function mergeScenes({ room }: Stores, { scenes }: ClassLesson, own: readonly Scene[]): readonly Scene[] {
@@ -76,7 +73,5 @@ function useSimulation(lesson: ClassLesson): LessonSimulation | null {
       setLatest((await import('./simulation.js')).createLessonSimulation(lesson, stores));
     });
   }, [simulation, isSimulated, entry, played, status]);
-  // The page's selection outlives the simulation whose nodes and entries it refers to.
-  useEffect(() => () => stores.selection.clear(), [simulation]);
   return simulation;
 }

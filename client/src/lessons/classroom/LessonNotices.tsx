@@ -24,6 +24,8 @@ import {
   findWayForward,
   getCurrentTask,
   isLastStep,
+  isPollOpen,
+  isReviewing,
 } from './class-lesson.js';
 import { classroomText } from './text.js';
 import './classroom.css';
@@ -39,7 +41,7 @@ export function TaskPrompt({ lesson }: Props) {
   const { cluster, roster, navigation } = stores;
   const text = classroomText.value;
   const task = getCurrentTask(lesson);
-  if (task === undefined || lesson.isSimulated === true) return null;
+  if (task === undefined || lesson.isSimulated === true || isReviewing(lesson)) return null;
   // The teacher's Next button does the task for a teacher's own node.
   const nodes = findPendingNodes(cluster, task).filter(
     (id) => lesson.group !== undefined || (id !== lesson.by && !roster.tab(id)?.host),
@@ -89,7 +91,7 @@ export function LessonNotices({ lesson }: Props) {
     return <Notice text={text.scriptLost} />;
   const wayForward = findWayForward(lesson);
   if (wayForward !== null) return <Delay lesson={lesson} replay={wayForward} />;
-  if (lesson.group !== undefined) return navigation.isProjector ? null : <InviteBack lesson={lesson} />;
+  if (lesson.group !== undefined) return null;
   if (missingTabs > 0 && !isLastStep(lesson))
     return (
       <Notice text={text.missingTabs(entry.lesson.nodeCount, missingTabs)}>
@@ -119,12 +121,17 @@ function Delay({ lesson, replay }: Props & { readonly replay: LessonReplay }) {
   );
 }
 
-/** Reminds a group, which has no projector, of the members who closed their tabs for an earlier step. */
-function InviteBack({ lesson }: Props) {
+/** Invites back the students who closed their tabs for an earlier step, so that they can answer the poll. */
+export function InviteBack({ lesson }: Props) {
   const stores = useStores();
   const absent = findTabsToInviteBack(stores.cluster, lesson);
   if (absent.length === 0) return null;
-  return <p role="status">{classroomText.value.mayReturn(formatNodeNames(stores, absent))}</p>;
+  const invite = classroomText.value[isPollOpen(lesson) ? 'returnToAnswer' : 'mayReturn'];
+  return (
+    <p class="invite-back" role="status">
+      {invite(formatNodeNames(stores, absent))}
+    </p>
+  );
 }
 
 function TeacherNotice({ lesson }: Props) {
@@ -147,7 +154,7 @@ type NoticeProps = {
 
 function Notice(props: NoticeProps) {
   return (
-    <section class={`lesson-notice ${props.isCalm === true ? 'is-calm' : ''}`}>
+    <section ref={scrollIntoView} class={`lesson-notice ${props.isCalm === true ? 'is-calm' : ''}`}>
       <p role="status">{props.text}</p>
       {props.children}
     </section>

@@ -1,14 +1,15 @@
 import { useEffect } from 'preact/hooks';
 import type { PollInfo, RoomInfo } from '../../api/types.js';
+import { startDiscussion } from '../../features/polls/PollControls.js';
 import { getResultKey } from '../../features/polls/poll-results.js';
 import { getChoiceLetter } from '../../features/polls/poll-text.js';
 import { pollsText } from '../../features/polls/text.js';
 import { usePollAnswer } from '../../features/polls/use-poll-answer.js';
 import { getPollQuestion } from '../../room/index.js';
+import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { scrollIntoView } from '../common/scroll-into-view.js';
 import type { StepText } from '../lesson.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../player/StepView.js';
 import { without } from '../stage/nodes.js';
@@ -41,7 +42,7 @@ export function LessonPoll({ lesson }: Props) {
     poll.phase === 'discuss' ? text.discussNow : canAnswer && text.canChange,
   ];
   return (
-    <div class="lesson-poll" ref={canAnswer ? scrollIntoView : null}>
+    <div class="lesson-poll">
       {poll.phase === 'discuss' && poll.counts !== null && !navigation.isProjector ? (
         <Distribution poll={poll} text={getText(scene)} />
       ) : (
@@ -52,6 +53,9 @@ export function LessonPoll({ lesson }: Props) {
         />
       )}
       <p class={poll.phase === 'discuss' ? '' : 'muted'}>{status.filter(Boolean).join(' · ')}</p>
+      {poll.phase === 'open' && isTeaching(stores, lesson) && !navigation.isProjector && (
+        <ActionButton action={startDiscussion} />
+      )}
     </div>
   );
 }
@@ -99,8 +103,6 @@ function Distribution(props: { readonly poll: PollInfo; readonly text: StepText 
   const { counts, correctChoice } = props.poll;
   const { first, last } = counts ?? { first: null, last: [] };
   const total = last.reduce((sum, count) => sum + count, 0);
-  const wrongCounts = last.map((count, i) => (i === correctChoice ? 0 : count));
-  const commonMistake = wrongCounts.indexOf(Math.max(1, ...wrongCounts));
   return (
     <section class="distribution">
       <h2>
@@ -110,7 +112,7 @@ function Distribution(props: { readonly poll: PollInfo; readonly text: StepText 
         {Object.values(choices).map(({ label }, i) => (
           <li
             key={i}
-            class={i === correctChoice ? 'right-answer' : i === commonMistake ? 'common-mistake' : ''}
+            class={i === correctChoice ? 'right-answer' : ''}
             style={{ '--fraction': (last[i] ?? 0) / Math.max(1, total) }}
           >
             {i === correctChoice ? (

@@ -2,13 +2,15 @@ import { signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { isTabResponding } from '../../api/availability.js';
-import type { LessonReplay, LessonRequest } from '../../api/lessons.js';
+import type { LessonReplay, LessonRequest, LessonView } from '../../api/lessons.js';
 import { LiveCluster } from '../../cluster/live-cluster.js';
 import { type Action, controlRoom, controlRun } from '../../screens/actions/action.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
 import { type CourseEntry, course } from '../curriculum.js';
-import { nextStepShortcut } from '../player/actions.js';
+import { experimentStep } from '../lesson.js';
+import { nextStepShortcut, previousStepShortcut } from '../player/actions.js';
+import type { ExperimentControls } from '../player/ExperimentView.js';
 import { playerText } from '../player/text.js';
 import {
   type ClassLesson,
@@ -17,9 +19,11 @@ import {
   findTabsToReopen,
   getCurrentTask,
   getNextButtonEffect,
+  getShownLesson,
   getTargetStep,
   isLastStep,
   isPollOpen,
+  isReviewing,
   resolveClassLesson,
 } from './class-lesson.js';
 import { leaveLesson, type TeachingOptions, TeachingSession } from './teaching-session.js';
@@ -147,8 +151,49 @@ export const leaveLessonAction: Action = {
   }),
 };
 
+/** Returns whether this tab may choose which step and which trial every page shows. */
+function canSetView({ room }: Stores, { group }: ClassLesson): boolean {
+  return group === undefined ? canManageRoom(room) : getRoomInfo(room)?.canControl === true;
+}
+
+/** Returns the action that shows a step which the script has already reached. */
+function createShowAction(lesson: ClassLesson, offset: -1 | 1): Action {
+  const step = getShownLesson(lesson).scenes.length + offset;
+  return {
+    label: () => playerText.value[offset < 0 ? 'back' : 'next'],
+    kind: () => (offset < 0 ? 'plain' : 'main'),
+    shortcut: offset < 0 ? previousStepShortcut : nextStepShortcut,
+    isAvailable: (stores) => lesson.scene !== undefined && canSetView(stores, lesson),
+    disabledReason: (stores) => {
+      if (step < 1) return playerText.value.isFirstStep;
+      const isWaiting = lesson.status === 'waiting' && lesson.request === undefined;
+      return isWaiting ? getGroupPauseReason(stores) : playerText.value.isRunning;
+    },
+    perform: controlRoom((api) => api.setLessonView({ step })),
+  };
+}
+
+export function createBackAction(lesson: ClassLesson): Action {
+  return createShowAction(lesson, -1);
+}
+
+/** Returns the controls that publish a choice in the experiment, or null if this tab only follows. */
+export function createExperimentControls(stores: Stores, lesson: ClassLesson): ExperimentControls | null {
+  if (!canSetView(stores, lesson) || getGroupPauseReason(stores) !== null) return null;
+  const { entry, scenes, view } = getShownLesson(lesson);
+  const { index = 0, serial = 0 } = view?.trial ?? {};
+  const values: readonly unknown[] = entry.lesson.experiment?.values ?? [];
+  const publish = (trial: NonNullable<LessonView['trial']>): void =>
+    stores.commands.act(() => requireRoom(stores.room).api.setLessonView({ step: scenes.length, trial }));
+  return {
+    choose: (value) => publish({ index: values.indexOf(value), serial: serial + 1, isSkipped: false }),
+    skip: () => publish({ index, serial, isSkipped: true }),
+  };
+}
+
 /** Returns the primary action: the next step, the next lesson, or a new run after an interruption. */
 export function createPrimaryAction(stores: Stores, lesson: ClassLesson): Action {
+  if (isReviewing(lesson)) return createShowAction(lesson, 1);
   if (lesson.group !== undefined && lesson.status !== 'interrupted') return createGroupNextAction(lesson);
   if (lesson.status === 'interrupted' || (isTeachingTabLost(stores, lesson) && !isLastStep(lesson)))
     return { ...createRepeatAction(lesson), kind: () => 'main' };
@@ -156,6 +201,10 @@ export function createPrimaryAction(stores: Stores, lesson: ClassLesson): Action
   const following = course[course.indexOf(lesson.entry) + 1];
   const action = following && createStartAction(following, () => playerText.value.nextLesson);
   return { ...(action ?? chooseLesson), kind: () => 'main', disabledReason: getBusyReason };
+}
+
+function awaitsTrial({ scene, view }: ClassLesson): boolean {
+  return scene?.step === experimentStep && view?.trial === undefined;
 }
 
 function createNextAction(lesson: ClassLesson): Action {
@@ -172,7 +221,7 @@ function createNextAction(lesson: ClassLesson): Action {
         return playerText.value.tasks[task.action](formatNodeNames(stores, pending));
       return poll === null ? playerText.value.next : playerText.value.run;
     },
-    kind: () => 'main',
+    kind: () => (awaitsTrial(lesson) ? 'plain' : 'main'),
     shortcut: nextStepShortcut,
     isAvailable: (stores) => isTeaching(stores, lesson),
     disabledReason: (stores) => getBlockedReason(stores, lesson),
@@ -193,7 +242,7 @@ function createGroupNextAction(lesson: ClassLesson): Action {
       : createNextAction(lesson).label(stores);
   return {
     ...createRequestAction('next', label, group?.revision),
-    kind: () => (unanswered > 0 ? 'plain' : 'main'),
+    kind: () => (unanswered > 0 || awaitsTrial(lesson) ? 'plain' : 'main'),
     shortcut: nextStepShortcut,
     isAvailable: ({ room }) =>
       getRoomInfo(room)?.canControl === true && scene !== undefined && !isLastStep(lesson),

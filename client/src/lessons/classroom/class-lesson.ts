@@ -41,6 +41,18 @@ export function resolveClassLesson(room: Pick<RoomInfo, 'lesson' | 'poll'> | nul
   };
 }
 
+/** Returns whether the pages show an earlier step than the one that the script has reached. */
+export function isReviewing({ view, scenes, status }: ClassLesson): boolean {
+  return status === 'waiting' && view !== undefined && view.step < scenes.length;
+}
+
+/** Returns the lesson as it is displayed. After Back, it ends at an earlier step and has no poll. */
+export function getShownLesson(lesson: ClassLesson): ClassLesson {
+  if (!isReviewing(lesson)) return lesson;
+  const scenes = lesson.scenes.slice(0, lesson.view?.step);
+  return { ...lesson, scenes, scene: scenes.at(-1), poll: null, result: null };
+}
+
 /** Returns the lesson that is assigned to the group in view, if any. */
 export function findAssignedLesson(
   room: Pick<RoomInfo, 'group' | 'groupWork'> | null,
@@ -121,7 +133,7 @@ export function findTabsToInviteBack(cluster: Cluster, lesson: ClassLesson): rea
   const closed = lesson.scenes
     .slice(0, -1)
     .flatMap(({ task }) => (task?.action === 'closeTab' ? task.nodes : []));
-  const busy = lesson.scene?.task?.nodes ?? [];
+  const busy = getCurrentTask(lesson)?.nodes ?? [];
   return findAbsentNodes(cluster, [...new Set(closed)]).filter((node) => !busy.includes(node));
 }
 

@@ -5,7 +5,13 @@ import type { Feature } from '../../screens/feature.js';
 import { useStores } from '../../stores/index.js';
 import { getRoomInfo, getRoomLesson, requireRoom } from '../../stores/room.js';
 import { chooseByKey } from '../player/actions.js';
-import { chooseLesson, createPrimaryAction, isTeaching, resumeTeaching } from './actions.js';
+import {
+  chooseLesson,
+  createBackAction,
+  createPrimaryAction,
+  isTeaching,
+  resumeTeaching,
+} from './actions.js';
 import { ClassroomPage } from './ClassroomPage.js';
 import { findAssignedLesson, resolveClassLesson } from './class-lesson.js';
 import { GroupLessonDriver } from './group-lesson-driver.js';
@@ -29,7 +35,15 @@ export const classroom: Feature = {
   // The usual shortcuts, such as the one that resumes the run, would interfere with the script.
   replacementActions: (stores) => {
     const lesson = resolveClassLesson(getRoomInfo(stores.room));
-    return lesson && [createPrimaryAction(stores, lesson), chooseByKey, toggleProjector, toggleRoomCode];
+    return (
+      lesson && [
+        createPrimaryAction(stores, lesson),
+        createBackAction(lesson),
+        chooseByKey,
+        toggleProjector,
+        toggleRoomCode,
+      ]
+    );
   },
 };
 

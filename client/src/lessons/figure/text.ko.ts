@@ -1,6 +1,7 @@
 import type { figureText } from './text.js';
 
 export const figure: typeof figureText.value = {
+  failed: '노드가 보고한 내용으로는 그림을 그릴 수 없습니다.',
   client: '클라이언트',
   crashed: '다운',
   byzantine: '비잔틴',

@@ -1,6 +1,7 @@
 import { defineText } from '../../ui/text/language.js';
 
 export const figureText = defineText('figure', {
+  failed: 'This figure cannot be drawn from what the nodes have reported.',
   client: 'Client',
   crashed: 'crashed',
   byzantine: 'Byzantine',

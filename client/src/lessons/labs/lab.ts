@@ -1,7 +1,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { FunctionComponent } from 'preact';
-import type { Facts, PanelName, StepText } from '../lesson.js';
+import type { Facts, StepText } from '../lesson.js';
 import type { Stage } from '../stage/stage.js';
 
 /** The instruction of one step. If it has a question, the players' choices become the round's `answers`. */
@@ -110,7 +110,7 @@ export type Round<RoundFacts = Facts> = {
   /** Whether each verdict completes the round or calls for another attempt. */
   readonly verdicts: { readonly [verdict: string]: 'solved' | 'lost' };
   /** The panel beside the cluster diagram. */
-  readonly panel?: PanelName;
+  readonly panel?: 'nodes' | 'deliveries';
   /**
    * The picture of a solved round. The default is the live cluster. Draw it from the facts, because a
    * reopened tab may lack the trace.

@@ -1,20 +1,25 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { navigateTo } from '../../features/playground/playground-url.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { ContentsLink } from '../../screens/frame/ContentsLink.js';
 import { PreferenceButtons } from '../../screens/frame/PreferenceButtons.js';
-import { useCommands } from '../../stores/index.js';
+import { useCommands, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { NextLink } from '../contents/NextLink.js';
-import type { CodeReference } from '../lesson.js';
+import { type CodeReference, experimentStep, type Scene } from '../lesson.js';
 import { AssignmentLinks } from './AssignmentLinks.js';
 import type { LessonActions } from './actions.js';
+import { ExperimentView } from './ExperimentView.js';
+import { ExperimentSession } from './experiment-session.js';
 import type { LessonSession } from './lesson-session.js';
 import { SceneView } from './SceneView.js';
+import { StepArea } from './StepArea.js';
 import { LessonHeading, PredictionFeedback, StepBody, StepQuestion, useStepText } from './StepView.js';
 import { extractFunction } from './source-code.js';
+import { getStepSource } from './step-source.js';
 import { playerText } from './text.js';
+import { useSnapshot } from './use-snapshot.js';
 import './lesson-page.css';
 
 type Props = { readonly session: LessonSession; readonly actions: LessonActions };
@@ -22,35 +27,36 @@ type Props = { readonly session: LessonSession; readonly actions: LessonActions 
 /** The page on which a learner takes a lesson alone: one step's text beside the simulated cluster. */
 export function LessonPage({ session, actions }: Props) {
   const commands = useCommands();
-  const text = playerText.value;
   const { entry } = session;
   const { lesson } = entry;
   const getText = useStepText(lesson);
   const scenes = session.scenes.value;
   const [previous, scene] = [scenes.at(-2), scenes.at(-1)];
   const isRunning = session.isRunning.value;
-  // On a phone, the learner may have scrolled down to a question, and the cluster is at the top.
-  // `useEffect` runs after painting, so it could undo the learner's first scroll on the new step.
-  useLayoutEffect(() => {
-    scrollTo({ top: 0 });
-  }, [scene, isRunning]);
+  const experiment = useExperiment(session);
   if (scene === undefined) return null;
   const stepText = getText(scene);
   const choices = session.choices.value;
   const prediction = previous && choices[previous.step];
   const isLast = scenes.length === Object.keys(lesson.steps).length;
+  const isUntried = experiment?.outcomes.length === 0;
   return (
     <>
       <header class="bar">
         <span class="brand">Quorate</span>
         <ContentsLink />
         <span class="space" />
+        {!isLast && (
+          <span class="playground-link">
+            <PlaygroundButton session={session} label={playerText.value.openInPlayground} />
+          </span>
+        )}
         <PreferenceButtons />
       </header>
       <main class="lesson">
         <div class="panel lesson-text">
           <LessonHeading entry={entry} step={scenes.length} />
-          <div class="lesson-step" aria-live="polite">
+          <StepArea step={scenes.length}>
             {previous !== undefined && prediction !== undefined && (
               <PredictionFeedback lesson={lesson} asked={previous} chosen={prediction} />
             )}
@@ -60,30 +66,82 @@ export function LessonPage({ session, actions }: Props) {
               chosen={choices[scene.step]}
               onChoose={isRunning ? null : (choice) => session.choose(scene.step, choice)}
             />
-            {isLast && (
-              <p class="muted">
-                {lesson.text.value.source} · <CodeButton code={lesson.code} />
-                <AssignmentLinks entry={entry} />
-              </p>
+            {experiment !== null && (
+              <ExperimentView
+                experiment={experiment}
+                controls={{
+                  choose: (value) => commands.act(() => experiment.choose(value)),
+                  skip: () => experiment.skip(),
+                }}
+              />
             )}
-          </div>
+            {isLast && <Conclusion session={session} />}
+          </StepArea>
           <div class="lesson-buttons">
             <ActionButton action={actions.back} />
-            <ActionButton action={actions.next} />
+            <ActionButton action={isUntried ? { ...actions.next, kind: () => 'plain' } : actions.next} />
             {isLast && <NextLink after={`lesson:${entry.id}`} />}
           </div>
         </div>
-        <SceneView lesson={lesson} scene={scene} isRunning={isRunning} isPanelFirst={!isRunning}>
-          <p class="muted">{text.inspect}</p>
-          <Button
-            disabledReason={isRunning ? text.isRunning : null}
-            onClick={() => commands.act(() => navigateTo(session.formatPlaygroundLink()))}
-          >
-            {isLast ? text.tryIt : text.openInPlayground}
-          </Button>
-        </SceneView>
+        <SoloScene {...{ session, scene, experiment }} />
       </main>
     </>
+  );
+}
+
+type SessionProps = Pick<Props, 'session'>;
+
+/** Returns the lesson's experiment while its step is shown, and otherwise null. */
+function useExperiment({ entry, scenes, isRunning }: LessonSession): ExperimentSession | null {
+  const stores = useStores();
+  const isShown = scenes.value.at(-1)?.step === experimentStep && !isRunning.value;
+  const experiment = useMemo(
+    () => (isShown ? new ExperimentSession(entry.lesson, stores) : null),
+    [isShown, entry, stores],
+  );
+  useLayoutEffect(() => {
+    stores.commands.actInBackground(async () => experiment?.choose());
+    return () => experiment?.cancel();
+  }, [experiment]);
+  return experiment;
+}
+
+function SoloScene(
+  props: SessionProps & { readonly scene: Scene; readonly experiment: ExperimentSession | null },
+) {
+  const { session, scene, experiment } = props;
+  const stores = useStores();
+  const { lesson } = session.entry;
+  const isRunning = session.isRunning.value;
+  const snapshot = useSnapshot(experiment?.source ?? getStepSource(stores, lesson, scene, isRunning));
+  const { headline } = useStepText(lesson)(scene);
+  return (
+    <SceneView headline={isRunning ? playerText.value.running : headline} {...{ snapshot, experiment }} />
+  );
+}
+
+function Conclusion({ session }: SessionProps) {
+  const { entry } = session;
+  return (
+    <>
+      <p class="muted">
+        {entry.lesson.text.value.source} · <CodeButton code={entry.lesson.code} />
+        <AssignmentLinks entry={entry} />
+      </p>
+      <PlaygroundButton session={session} label={playerText.value.tryIt} />
+    </>
+  );
+}
+
+function PlaygroundButton({ session, label }: SessionProps & { readonly label: string }) {
+  const commands = useCommands();
+  return (
+    <Button
+      disabledReason={session.isRunning.value ? playerText.value.isRunning : null}
+      onClick={() => commands.act(() => navigateTo(session.formatPlaygroundLink()))}
+    >
+      {label}
+    </Button>
   );
 }
 

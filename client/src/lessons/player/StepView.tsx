@@ -49,11 +49,11 @@ export function LessonHeading({
 }
 
 /** Shows a step's explanation and its table of results. */
-export function StepBody({ text: { body, table } }: { readonly text: StepText }) {
+export function StepBody({ text: { body, table } }: { readonly text: Pick<StepText, 'body' | 'table'> }) {
   const [header = [], ...rows] = table ?? [];
   return (
     <div class="step-body">
-      <TextWithTerms key={body} text={body} />
+      {body !== '' && <TextWithTerms key={body} text={body} />}
       {table !== undefined && (
         <table>
           <thead>
@@ -100,7 +100,7 @@ type QuestionProps = {
 export function StepQuestion({ text: { question, choices = {} }, chosen, onChoose }: QuestionProps) {
   if (question === undefined) return null;
   return (
-    <fieldset class="step-question" disabled={onChoose === null}>
+    <fieldset class="step-question" tabindex={-1} disabled={onChoose === null}>
       <legend>
         <Sentence text={question} />
       </legend>

@@ -8,6 +8,8 @@ export const nextStepShortcut: Shortcut = {
   help: () => playerText.value.next,
 };
 
+export const previousStepShortcut: Shortcut = { keys: ['ArrowLeft', 'PageUp'] };
+
 const choiceKeys = ['a', 'b', 'c', 'd'];
 
 function findChoiceButton(key: string | null): HTMLElement | undefined {
@@ -34,7 +36,7 @@ export function createLessonActions(session: LessonSession, goBack: () => Promis
   return {
     back: {
       label: () => playerText.value.back,
-      shortcut: { keys: ['ArrowLeft', 'PageUp'] },
+      shortcut: previousStepShortcut,
       disabledReason: () => {
         if (session.isRunning.value) return playerText.value.isRunning;
         return session.position.step === 1 ? playerText.value.isFirstStep : null;

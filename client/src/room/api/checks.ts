@@ -5,7 +5,6 @@ import { QuorateError } from '../../api/error.js';
 import type { StartOptions, SuggestedCommandValues, TabInfo } from '../../api/types.js';
 import { validateVoters } from '../../api/validation.js';
 import { isParticipant } from '../document/document.js';
-import { LessonProgressSchema } from '../document/lesson.js';
 import type { Room } from '../room.js';
 import { normalizeNameForComparison } from '../tabs/unique-names.js';
 
@@ -44,8 +43,11 @@ export function checkDisplayName(given: string): string {
 }
 
 /** Validates a lesson's progress. Throws `bad-options`; scripts can pass a value of any type. */
-export function checkLessonProgress(given: unknown): v.InferOutput<typeof LessonProgressSchema> {
-  const progress = v.safeParse(LessonProgressSchema, given);
+export function checkLessonData<Schema extends v.GenericSchema>(
+  schema: Schema,
+  given: unknown,
+): v.InferOutput<Schema> {
+  const progress = v.safeParse(schema, given);
   if (progress.success) return progress.output;
   throw new QuorateError('bad-options', `Invalid lesson: ${describeValidationIssues(progress.issues)}.`);
 }

@@ -2,6 +2,7 @@ import type { AdminAction } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../../api/error.js';
+import type { LessonView } from '../../api/lessons.js';
 import { pauseReasons } from '../../api/limits.js';
 import { encodeBroadcast, encodeProposal, encodeSubmission } from '../../api/node-client.js';
 import { toResultBytesOrError } from '../../api/request-errors.js';
@@ -38,6 +39,7 @@ import {
   type RunEntry,
   studentPermissionLevels,
 } from '../document/document.js';
+import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import type { Room } from '../room.js';
 import {
@@ -49,7 +51,7 @@ import {
 } from './async-commands.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
-import { checkLessonProgress, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
+import { checkLessonData, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
 import { RoomFaultsApi } from './faults.js';
 import { RoomGroupsApi } from './groups.js';
 import { createMembersApi } from './members.js';
@@ -232,7 +234,14 @@ export class Quorate implements QuorateApi {
   }
 
   async setLesson(given: LessonProgress | null): Promise<void> {
-    await this.#change({ kind: 'setLesson', lesson: given === null ? null : checkLessonProgress(given) });
+    await this.#change({
+      kind: 'setLesson',
+      lesson: given === null ? null : checkLessonData(LessonProgressSchema, given),
+    });
+  }
+
+  async setLessonView(view: LessonView): Promise<void> {
+    await this.#change({ kind: 'setLessonView', view: checkLessonData(LessonViewSchema, view) });
   }
 
   async setStudentPermissions(given: StudentPermissions): Promise<void> {

@@ -117,6 +117,10 @@ function computeChangedFields(
     case 'setLesson':
       if (change.lesson !== null) assertNoGroupWork(document);
       return { lesson: change.lesson && replaceLesson(document.lesson, { ...change.lesson, by: signer }) };
+    case 'setLessonView':
+      return document.lesson?.status === 'waiting'
+        ? { lesson: { ...document.lesson, view: change.view } }
+        : {};
     case 'requestLesson':
       return { lesson: addLessonRequest(document.lesson, change.request, change.revision) };
     case 'setSeating':

@@ -61,10 +61,16 @@ export const LessonRequestSchema = v.union([
   }),
 ]);
 
+export const LessonViewSchema = v.object({
+  step: StepNumberSchema,
+  trial: v.exactOptional(v.object({ index: CounterSchema, serial: CounterSchema, isSkipped: v.boolean() })),
+});
+
 export const LessonSchema = v.object({
   ...LessonProgressSchema.entries,
   by: NodeIdSchema,
   request: v.exactOptional(LessonRequestSchema),
+  view: v.exactOptional(LessonViewSchema),
 });
 type StoredLesson = v.InferOutput<typeof LessonSchema>;
 

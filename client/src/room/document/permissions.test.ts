@@ -27,6 +27,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'recount',
   'withdraw',
   'setLesson',
+  'setLessonView',
   'requestLesson',
   'setSeating',
   'seat',

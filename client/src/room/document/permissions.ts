@@ -33,6 +33,7 @@ const activityRoles = {
   recount: 'co-host',
   withdraw: 'co-host',
   setLesson: 'co-host',
+  setLessonView: 'co-host',
   requestLesson: 'co-host',
   setLab: 'co-host',
   answer: 'co-host',

@@ -1,4 +1,4 @@
-import { computed, effect, untracked } from '@preact/signals';
+import { effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { ProjectorPanel } from '../../api/types.js';
 import { type Stores, useStores } from '../../stores/index.js';
@@ -16,25 +16,15 @@ export function ProjectorPanelSender() {
 }
 
 /**
- * Sends the selected panel to the projector views whenever it changes. During a lesson, the selection is
- * reset at each step. A co-host's tab sends no panel until the co-host selects one. Returns a function that
- * stops sending.
+ * Sends the selected panel to the projector views whenever it changes. A co-host's tab sends no panel until the
+ * co-host selects one. Returns a function that stops sending.
  */
 export function sendSelectedPanel(stores: Stores): () => void {
   const { room, navigation } = stores;
-  const step = computed(() => `${getRoomLesson(room)?.id} ${getRoomLesson(room)?.scenes.length}`);
-  let previous = { step: step.peek(), panel: navigation.panel.peek() };
+  const initial = navigation.panel.peek();
   let hasSelected = false;
   return effect(() => {
-    if (step.value !== previous.step) {
-      navigation.stepPanel.value = null;
-      hasSelected = false;
-    }
-    hasSelected ||=
-      navigation.panel.value !== previous.panel ||
-      navigation.stepPanel.value !== null ||
-      navigation.groupPage.value !== null;
-    previous = { step: step.value, panel: navigation.panel.value };
+    hasSelected ||= navigation.panel.value !== initial || navigation.groupPage.value !== null;
     const selected = hasSelected || isHost(room) ? describeSelectedPanel(stores) : null;
     untracked(() => room?.setProjectorPanel(selected));
   });
@@ -44,7 +34,7 @@ function describeSelectedPanel(stores: Stores): ProjectorPanel | null {
   const { room, navigation } = stores;
   const page = navigation.groupPage.value;
   if (page !== null) return { name: page.name, data: String(page.number) };
-  const name = (getRoomLesson(room) === null ? navigation.panel : navigation.stepPanel).value;
+  const name = getRoomLesson(room) === null ? navigation.panel.value : null;
   if (name === null) return null;
   const { projection, isAvailable } = getAllPanels().find((panel) => panel.name === name) ?? {};
   if (projection === undefined || isAvailable?.(stores) === false) return { name, data: null };
@@ -52,7 +42,7 @@ function describeSelectedPanel(stores: Stores): ProjectorPanel | null {
 }
 
 /** Returns the available panels that every tab can draw from the trace alone. The first is the default. */
-export function getTracePanels(stores: Stores): readonly Panel[] {
+function getTracePanels(stores: Stores): readonly Panel[] {
   return getAvailablePanels(stores).filter(({ projection }) => projection === undefined);
 }
 

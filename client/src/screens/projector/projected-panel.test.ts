@@ -11,7 +11,7 @@ test.each([
   (_, isHost, first) => {
     const setProjectorPanel = vi.fn();
     const room = { info: signal({ host: isHost, lesson: null }), setProjectorPanel };
-    const navigation = { panel: signal('events'), stepPanel: signal(null), groupPage: signal(null) };
+    const navigation = { panel: signal('events'), groupPage: signal(null) };
     const stop = sendSelectedPanel({ room, navigation } as unknown as Stores);
     navigation.panel.value = 'messages';
     stop();

@@ -1,15 +1,18 @@
 import { useMemo } from 'preact/hooks';
 import { withoutControl } from '../../../cluster/cluster.js';
+import { DeliveriesPanel } from '../../../protocols/common/broadcast/DeliveriesPanel.js';
 import { ClusterPanel } from '../../../screens/cluster/diagram/ClusterPanel.js';
 import { Inspector } from '../../../screens/cluster/inspector/Inspector.js';
+import { NodeStates } from '../../../screens/cluster/results/ResultsPane.js';
+import { useDisplayedRun } from '../../../screens/use-displayed-run.js';
 import { StoresProvider, useStores } from '../../../stores/index.js';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
-import type { PanelName } from '../../lesson.js';
-import { panels } from '../../player/SceneView.js';
 import { findOutcome, findStep } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
 import './lab.css';
+
+const panels = { nodes: NodeStates, deliveries: CompactDeliveries };
 
 /** Shows the step's own view, the picture of a solved round, or otherwise the live cluster. */
 export function LabPicture({ view: { active, progress, round, self, isSolo, isPaused, act } }: LabViewProps) {
@@ -31,7 +34,7 @@ export function LabPicture({ view: { active, progress, round, self, isSolo, isPa
   );
 }
 
-function LiveScene({ panel }: { readonly panel: PanelName | undefined }) {
+function LiveScene({ panel }: { readonly panel: keyof typeof panels | undefined }) {
   const stores = useStores();
   // The inspector only observes, so that a member cannot crash a classmate's node from it.
   const observing = useMemo(() => ({ ...stores, cluster: withoutControl(stores.cluster) }), [stores]);
@@ -61,4 +64,8 @@ function LiveScene({ panel }: { readonly panel: PanelName | undefined }) {
       </div>
     </StoresProvider>
   );
+}
+
+function CompactDeliveries() {
+  return <DeliveriesPanel run={useDisplayedRun()} isCompact />;
 }

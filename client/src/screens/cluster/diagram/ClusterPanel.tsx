@@ -41,8 +41,6 @@ type Props = {
   readonly hasInspector?: boolean;
   /** Whether the user's own node is labelled "this tab". */
   readonly labelsOwnNode?: boolean;
-  /** Whether the legend omits the messages that are no longer on screen. */
-  readonly hasBriefLegend?: boolean;
   /** Called when a node is clicked, instead of opening its inspector. */
   readonly onNodeClick?: (node: string) => void;
 };
@@ -52,7 +50,6 @@ export function ClusterPanel({
   hasStatus = true,
   hasInspector = false,
   labelsOwnNode = true,
-  hasBriefLegend = false,
   onNodeClick,
 }: Props) {
   const { cluster, viewStore, navigation, selection } = useStores();
@@ -123,7 +120,7 @@ export function ClusterPanel({
         {hasInspector && <MessagePicker diagram={ref} drawn={drawn} isFrozen={isFrozen} />}
       </div>
       <footer>
-        <Legend isBrief={hasBriefLegend} />
+        <Legend />
         {hasStatus && <StatusLine {...{ isFrozen, hasInspector }} />}
       </footer>
       <ClusterTable members={members} />

@@ -19,13 +19,8 @@ import './ring.css';
 
 type Props = { readonly members: readonly ClusterMember[]; readonly links: readonly DiagramLink[] };
 
-type LegendOptions = {
-  /** Whether to omit the messages that arrived before the run last paused, as a lesson's step does. */
-  readonly isBrief?: boolean;
-};
-
 /** The legend of the cluster diagram. It lists only the marks that the diagram has used. */
-export function Legend({ isBrief = false }: LegendOptions) {
+export function Legend() {
   const { viewStore } = useStores();
   const members = useDrawnMembers();
   const { completed } = viewStore.panels.value;
@@ -33,7 +28,7 @@ export function Legend({ isBrief = false }: LegendOptions) {
   const props = { members, links };
   return (
     <ul class="legend">
-      <MessageItems {...props} isBrief={isBrief} />
+      <MessageItems {...props} />
       <LinkItems {...props} />
       <NodeItems {...props} />
     </ul>
@@ -53,10 +48,7 @@ function Item({ label, children }: { readonly label: string; readonly children: 
  * Returns a sample message for each marker that has been drawn in this run, including `lost` and `duplicated`.
  * Markers stay listed, so that the legend does not keep changing its height.
  */
-function useUsedMarkers(
-  members: readonly ClusterMember[],
-  isBrief: boolean,
-): ReadonlyMap<string, MessageDisplayInfo> {
+function useUsedMarkers(members: readonly ClusterMember[]): ReadonlyMap<string, MessageDisplayInfo> {
   const { cluster, viewStore } = useStores();
   const { diagram } = getRunProtocol(cluster);
   const { run, completed, flights } = viewStore.panels.value;
@@ -65,11 +57,7 @@ function useUsedMarkers(
   const scanned = useMemo<{ last?: TrackedMessage | undefined }>(() => ({}), [used, [...drawn].join()]);
   const added = completed.slice(scanned.last === undefined ? 0 : completed.lastIndexOf(scanned.last) + 1);
   scanned.last = completed.at(-1);
-  if (isBrief && cluster.status.value.paused) used.clear();
-  for (const { from, to, info, end, reason, appliedFaults } of [
-    ...(isBrief ? [] : added),
-    ...flights.values(),
-  ]) {
+  for (const { from, to, info, end, reason, appliedFaults } of [...added, ...flights.values()]) {
     if (from === to || !drawn.has(from) || !drawn.has(to)) continue;
     used.set(getMarkerName(diagram, info), info);
     // The diagram draws no cross for a node that has yet to start.
@@ -79,10 +67,10 @@ function useUsedMarkers(
   return used;
 }
 
-function MessageItems({ members, isBrief }: Props & Required<LegendOptions>) {
+function MessageItems({ members }: Props) {
   const { diagram, text } = getRunProtocol(useCluster());
   const { legend, markers } = diagramText.value;
-  const used = useUsedMarkers(members, isBrief);
+  const used = useUsedMarkers(members);
   const named = new Map<string, { readonly label: string; readonly info: MessageDisplayInfo }>();
   for (const { label, ...sample } of diagram.legend) {
     const info = { epoch: 0, entries: 0, summary: {}, ...sample };

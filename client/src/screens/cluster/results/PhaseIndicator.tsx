@@ -8,14 +8,14 @@ import { getRunProtocol } from '../../run-protocol.js';
 import { narrationText } from '../headline/text.js';
 import './results.css';
 
-/** Lists the protocol's phases and marks `phase`, by default the one that the cluster is in. */
-export function ClusterPhaseIndicator({ phase }: { readonly phase?: string | undefined }) {
+/** Lists the protocol's phases and marks the one that the cluster is in. */
+export function ClusterPhaseIndicator() {
   const cluster = useCluster();
   const protocol = getRunProtocol(cluster);
   const running = useClusterMembers().flatMap(({ look, node }) =>
     isNodeShownAsRunning(look) ? (node?.observation ?? []) : [],
   );
-  return <PhaseList protocol={protocol} current={phase ?? protocol.phase?.ofCluster(running)} />;
+  return <PhaseList protocol={protocol} current={protocol.phase?.ofCluster(running)} />;
 }
 
 /** Lists the protocol's phases and marks the one that the user's own node is in. */

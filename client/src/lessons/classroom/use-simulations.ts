@@ -1,0 +1,57 @@
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { type Stores, useStores } from '../../stores/index.js';
+import type { CourseEntry } from '../curriculum.js';
+import { experimentStep } from '../lesson.js';
+import type { ExperimentSession } from '../player/experiment-session.js';
+import type { FigureSource } from '../player/use-snapshot.js';
+import type { ClassLesson } from './class-lesson.js';
+
+/** Plays the published choice in this page's own simulation. Returns null unless the experiment's step is shown. */
+export function useClassExperiment({ entry, scene, status, view }: ClassLesson): ExperimentSession | null {
+  const stores = useStores();
+  const [simulator, setSimulator] = useState<typeof import('./simulation.js') | null>(null);
+  // Load the simulator at the lesson's start, so that the first choice plays at once.
+  useEffect(
+    () => stores.commands.actInBackground(async () => setSimulator(await import('./simulation.js'))),
+    [],
+  );
+  const isShown = scene?.step === experimentStep && status === 'waiting';
+  const experiment = useMemo(
+    () => (isShown && simulator !== null ? new simulator.ExperimentSession(entry.lesson, stores) : null),
+    [isShown, simulator, entry, stores],
+  );
+  const { index = -1, serial, isSkipped } = view?.trial ?? {};
+  const trialKey = [experiment, index, serial, formatVoterNames(stores)];
+  useLayoutEffect(() => {
+    stores.commands.actInBackground(async () => experiment?.choose(experiment.definition.values[index]));
+    return () => experiment?.cancel();
+  }, trialKey);
+  useLayoutEffect(() => {
+    if (isSkipped === true) experiment?.skip();
+  }, [...trialKey, isSkipped]);
+  return experiment;
+}
+
+/** Simulates a lesson up to the step with this number. Returns null until that is done, and if `step` is null. */
+export function useSimulatedStep(entry: CourseEntry, step: number | null): FigureSource | null {
+  const stores = useStores();
+  const [sources, setSources] = useState<{ readonly [key: string]: FigureSource | null }>({});
+  const key = `${entry.id} ${step} ${formatVoterNames(stores)}`;
+  useLayoutEffect(() => {
+    if (step === null || key in sources) return undefined;
+    let isWanted = true;
+    stores.commands.actInBackground(async () => {
+      const source = await (await import('./simulation.js')).simulateStep(entry, step, stores);
+      if (isWanted) setSources({ [key]: source });
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [key]);
+  return sources[key] ?? null;
+}
+
+/** Returns the names that a simulation copies. A page that has just joined learns them after the lesson. */
+function formatVoterNames({ cluster, roster }: Stores): string {
+  return cluster.status.value.voters.map((node) => roster.nameOf(node)).join();
+}

@@ -1,0 +1,69 @@
+import { effect } from '@preact/signals';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import type { Cluster } from '../../cluster/cluster.js';
+import type { ViewState } from '../../model/view-state/state.js';
+import type { Stores } from '../../stores/index.js';
+import { setUpSpeed } from '../common/start.js';
+import type { Figure } from '../figure/figure.js';
+import { TracedRun } from '../figure/traced-run.js';
+
+/** Minimum time between two snapshots of a source, in real ms. CSS animates the messages in between. */
+const snapshotIntervalMs = 60;
+
+/** A cluster, and the figure to draw of it. */
+export type FigureSource = {
+  readonly stores: Stores;
+  /** Changes whenever `draw` does. */
+  readonly key: string;
+  /** Whether a script is driving the cluster. */
+  readonly isRunning: boolean;
+  /** Names the rule that is switched off in this cluster, if any. */
+  readonly warning?: string | undefined;
+  draw(run: TracedRun): Figure | null;
+};
+
+export type Snapshot = FigureSource & { readonly run: TracedRun };
+
+/**
+ * Returns the latest snapshot of a source, or the given snapshot. The previous one stays while `source` is null or
+ * is setting up a run.
+ *
+ * Snapshots are taken only in animation frames, because reading the trace would make a hidden tab fetch it.
+ */
+export function useSnapshot(source: FigureSource | Snapshot | null): Snapshot | null {
+  const [snapshot, setSnapshot] = useState<Snapshot | null>(null);
+  const fixed = source !== null && 'run' in source ? source : null;
+  useLayoutEffect(() => {
+    if (fixed !== null) return setSnapshot(fixed);
+    return source === null ? undefined : takeSnapshots(source, setSnapshot);
+  }, [fixed, source?.stores, source?.key, source?.isRunning, source?.warning]);
+  return snapshot;
+}
+
+/** Calls `onSnapshot` whenever the figure may have changed. Returns a function that stops doing so. */
+function takeSnapshots(source: FigureSource, onSnapshot: (snapshot: Snapshot) => void): () => void {
+  const { cluster, viewStore, roster } = source.stores;
+  let drawn: ViewState | null = null;
+  let dueMs = 0;
+  const stopWatching = effect(() => {
+    void [cluster.nodes.value, cluster.status.value, cluster.faults.value, cluster.byzantineNodes.value];
+    drawn = null;
+    viewStore.requestRedraw();
+  });
+  const stopDrawing = viewStore.onFrame(({ view }) => {
+    if (source.isRunning ? isSettingUp(cluster, view) : view === drawn) return;
+    if (performance.now() < dueMs) return viewStore.requestRedraw();
+    dueMs = performance.now() + snapshotIntervalMs;
+    drawn = view;
+    onSnapshot({ ...source, run: new TracedRun(cluster, view, (node) => roster.nameOf(node)) });
+  });
+  return () => {
+    stopWatching();
+    stopDrawing();
+  };
+}
+
+function isSettingUp({ status }: Cluster, view: ViewState): boolean {
+  const { run, speed } = status.peek();
+  return run !== view.run || view.nodes.size === 0 || speed >= 1 || speed <= setUpSpeed;
+}
