@@ -11,7 +11,16 @@ export type Box = Point & Size;
 export type Tone = number | 'plain' | 'muted' | 'fault' | 'good';
 
 /** How a path is painted. `line` has no fill, whereas `outline` hides what is behind it. */
-export type Paint = 'solid' | 'outline' | 'dashed' | 'tint' | 'line' | 'dashed-line' | 'guide' | 'thick';
+export type Paint =
+  | 'solid'
+  | 'outline'
+  | 'dashed'
+  | 'tint'
+  | 'wash'
+  | 'line'
+  | 'dashed-line'
+  | 'guide'
+  | 'thick';
 
 export type TextStyle = {
   /** `inverse` is for text on a solid shape. */

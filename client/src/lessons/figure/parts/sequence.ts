@@ -3,14 +3,17 @@ import {
   type Box,
   centreBox,
   drawBox,
+  drawCircle,
   drawLine,
+  drawPath,
   drawText,
   estimateWidth,
   getCentre,
   lineHeight,
-  moveInside,
   type Shape,
+  type Tone,
 } from '../shapes.js';
+import { figureText } from '../text.js';
 import { type Actor, crownHeight, drawActor, listCaptionLines } from './actor.js';
 import { type Arrow, drawArrow, listLabelLines } from './arrow.js';
 import { type Detail, drawDetail, measureDetail } from './details.js';
@@ -18,127 +21,225 @@ import { type Detail, drawDetail, measureDetail } from './details.js';
 /** Something that happens at one actor, such as a write to its disk. */
 export type LocalEvent = Detail & { readonly at: string };
 
+/** Messages and events that are drawn side by side. */
+export type Row = readonly (Arrow | LocalEvent)[];
+
+/** Consecutive rows on a shaded background: a phase, or the rows that a step is about. */
+export type Band = { readonly rows: readonly Row[]; readonly tone: Tone; readonly label?: string };
+
 export type Sequence = {
   readonly actors: readonly Actor[];
-  /** What happened, oldest first. The items of one row are concurrent. Empty rows are skipped. */
-  readonly rows: readonly (readonly (Arrow | LocalEvent)[])[];
-  /** The number of rows to reserve. If there are more, the oldest are omitted. */
+  /** What happened, oldest first. Empty rows are skipped. */
+  readonly rows: readonly (Row | Band)[];
+  /** The number of rows to reserve. If there are more, the oldest are omitted. Eight fit the projector. */
   readonly rowCount: number;
   /** The number of caption lines to reserve, including the name. */
   readonly captionLines?: number;
+  /** The width to reserve on the left for the labels of bands. */
+  readonly gutterWidth?: number;
 };
 
-const radius = 11;
+/** The horizontal position of each actor. */
+type Lanes = ReadonlyMap<string, number>;
+/** Text that is centred on `x` if its row has space there. */
+type Label = { readonly x: number; readonly width: number; draw(x: number): readonly Shape[] };
+/** An arrow between two lanes, with the text above it. */
+type Span = { readonly arrow: Arrow; readonly from: number; readonly to: number; readonly text: string };
+
+const radius = 10;
+const captionTop = crownHeight + 2 * radius + 3;
 const rowHeights = { min: 25, max: 44 };
 const maxLaneWidth = 210;
+/** The space beside an outer lane, as a fraction of the distance between two nodes. */
+const margin = 0.36;
+/** The space around a client's lane, relative to a node's. */
+const clientScale = 0.7;
 /** Vertical distance between concurrent arrows that would otherwise overlap. */
-const stagger = 5;
+const stagger = 4;
+const labelGap = 5;
 
 /** Returns a sequence diagram: a vertical line for each actor, and the labelled messages in order. */
-export function sequence({ actors, rows, rowCount, captionLines = 2 }: Sequence): Panel {
-  const captionTop = crownHeight + 2 * radius + 4;
+export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth = 0 }: Sequence): Panel {
   const headerHeight = captionTop + captionLines * lineHeight;
-  const draw = (box: Box): readonly Shape[] => {
-    const laneWidth = Math.min(maxLaneWidth, box.width / (actors.length - 0.2 * Number(actors.length < 4)));
-    const lanes = new Map(
-      actors.map(({ id }, i) => [id, getCentre(box).x + (i - (actors.length - 1) / 2) * laneWidth]),
-    );
-    const rowHeight = Math.min(rowHeights.max, (box.height - headerHeight) / rowCount);
-    const top = box.y + headerHeight;
-    const drawLane = (actor: Actor): readonly Shape[] => {
-      const x = lanes.get(actor.id) ?? 0;
+  const shown = rows
+    .flatMap((source) => ('rows' in source ? source.rows : [source]).map((items) => ({ items, source })))
+    .filter(({ items }) => items.length > 0)
+    .slice(-rowCount);
+  const draw = (bounds: Box): readonly Shape[] => {
+    const box = { ...bounds, x: bounds.x + gutterWidth, width: bounds.width - gutterWidth };
+    const lanes = placeLanes(actors, box);
+    const height = Math.min(rowHeights.max, (box.height - headerHeight) / rowCount);
+    const getY = (row: number): number => box.y + headerHeight + row * height;
+    const drawBand = (band: Band): readonly Shape[] => {
+      const count = shown.filter(({ source }) => source === band).length;
+      if (count === 0) return [];
+      const y = getY(shown.findIndex(({ source }) => source === band));
+      const { tone, label } = band;
+      const at = { x: bounds.x + 5, y: y + (count * height) / 2 };
       return [
-        drawLine({ x, y: top + 2 }, { x, y: top + rowCount * rowHeight }, 'guide'),
-        ...drawActor(actor, { x, y: box.y + crownHeight + radius + 1 }, radius),
-        ...listCaptionLines(actor)
-          .slice(0, captionLines)
-          .flatMap((line, i) =>
-            drawDetail(line, {
-              x: x - measureDetail(line) / 2,
-              y: box.y + captionTop + (i + 0.5) * lineHeight,
-            }),
-          ),
+        drawBox(
+          { x: bounds.x + 1, y: y + 1, width: bounds.width - 2, height: count * height - 2 },
+          'wash',
+          tone,
+        ),
+        ...(label === undefined ? [] : [drawText(label, at, { tone, align: 'start', isBold: true })]),
       ];
     };
-    const shown = rows.filter(({ length }) => length > 0).slice(-rowCount);
     return [
-      ...actors.flatMap(drawLane),
-      ...shown.flatMap((items, i) => {
-        const row = { ...box, y: top + i * rowHeight, height: rowHeight };
-        return [
-          ...drawArrows(
-            items.filter((item) => 'from' in item),
-            lanes,
-            row,
-          ),
-          ...items.flatMap((item) => ('at' in item ? drawLocalEvent(item, lanes, row) : [])),
-        ];
-      }),
+      ...rows.flatMap((row) => ('rows' in row ? drawBand(row) : [])),
+      ...[...lanes.values()].map((x) => drawLine({ x, y: getY(0) + 2 }, { x, y: getY(rowCount) }, 'guide')),
+      ...drawHeader(actors, captionLines, lanes, bounds),
+      ...shown.flatMap(({ items }, i) => drawRow(items, lanes, { ...box, y: getY(i), height })),
     ];
   };
   return { minSize: { width: 320, height: headerHeight + rowCount * rowHeights.min }, draw };
 }
 
-/** Draws concurrent messages, shortest first. A label is repeated only on arrows that do not overlap. */
-function drawArrows(
-  arrows: readonly Arrow[],
-  lanes: ReadonlyMap<string, number>,
-  row: Box,
-): readonly Shape[] {
-  const spans = arrows
-    .flatMap((arrow) => {
-      const [from, to] = [lanes.get(arrow.from), lanes.get(arrow.to)];
-      if (from === undefined || to === undefined || from === to) return [];
-      return {
-        arrow,
-        from,
-        to,
-        left: Math.min(from, to),
-        right: Math.max(from, to),
-        text: listLabelLines(arrow).join(' '),
-      };
-    })
-    .toSorted((a, b) => a.right - a.left - (b.right - b.left));
-  const y = getCentre(row).y + 6;
-  return spans.flatMap(({ arrow, from, to, left, right, text }, i) => {
-    const earlier = spans.slice(0, i);
-    const covered = earlier.filter((other) => other.left < right && left < other.right);
-    const lineY = y + covered.length * stagger;
-    const shapes = drawArrow(arrow, { x: from, y: lineY }, { x: to, y: lineY });
-    const width = estimateWidth(text);
-    if (text === '' || (width + 8 < right - left ? covered : earlier).some((other) => other.text === text))
-      return shapes;
-    // The label goes over the part of the arrow that extends beyond the shorter ones.
-    const inner = covered.at(-1);
-    const x =
-      inner === undefined
-        ? (left + right) / 2
-        : inner.left === left
-          ? (inner.right + right) / 2
-          : (left + inner.left) / 2;
-    const box = moveInside(centreBox({ x, y: y - 10 }, { width, height: lineHeight - 2 }), row);
-    const { tone, tracked } = arrow;
+function placeLanes(actors: readonly Actor[], box: Box): Lanes {
+  const getScale = (i: number): number => (actors[i]?.isClient && actors.length > 3 ? clientScale : 1);
+  let total = 0;
+  const offsets = actors.map(({ id }, i) => {
+    total += i === 0 ? margin * getScale(i) : Math.min(getScale(i - 1), getScale(i));
+    return [id, total] as const;
+  });
+  total += margin * getScale(actors.length - 1);
+  const unit = Math.min(maxLaneWidth, box.width / total);
+  return new Map(offsets.map(([id, offset]) => [id, getCentre(box).x + (offset - total / 2) * unit]));
+}
+
+function drawHeader(actors: readonly Actor[], lineCount: number, lanes: Lanes, box: Box): readonly Shape[] {
+  const getX = ({ id }: Actor): number => lanes.get(id) ?? 0;
+  const listCaptions = (line: number) =>
+    actors.flatMap((actor): readonly Label[] => {
+      const detail = listCaptionLines(actor)[line];
+      if (detail === undefined) return [];
+      const [width, y] = [measureDetail(detail), box.y + captionTop + (line + 0.5) * lineHeight];
+      return [{ x: getX(actor), width, draw: (x) => drawDetail(detail, { x: x - width / 2, y }) }];
+    });
+  return [
+    ...actors.flatMap((actor) =>
+      drawActor(actor, { x: getX(actor), y: box.y + crownHeight + radius + 1 }, radius),
+    ),
+    ...Array.from({ length: lineCount }, (_, line) => drawSideBySide(listCaptions(line), box)).flat(),
+  ];
+}
+
+function drawRow(items: Row, lanes: Lanes, row: Box): readonly Shape[] {
+  const { y } = getCentre(row);
+  const spans = items
+    .flatMap((item) => ('from' in item ? findSpan(item, lanes) : []))
+    .toSorted((a, b) => getLength(a) - getLength(b));
+  const events = items.flatMap((item) => ('at' in item ? labelEvent(item, lanes, y) : []));
+  return [
+    ...spans.flatMap((span) => drawSpan(span, listCovered(span, spans), y + 4)),
+    ...drawSideBySide([...spans.flatMap((span) => labelSpan(span, spans, y - 5)), ...events], row),
+  ];
+}
+
+function findSpan(arrow: Arrow, lanes: Lanes): readonly Span[] {
+  const [from, to] = [lanes.get(arrow.from), lanes.get(arrow.to)];
+  if (from === undefined || to === undefined || from === to) return [];
+  // A delay is written on the arrow itself.
+  const lines = listLabelLines(arrow).slice(0, arrow.fate === 'held' ? -1 : undefined);
+  return [{ arrow, from, to, text: lines.join(' ') }];
+}
+
+function getLength({ from, to }: Span): number {
+  return Math.abs(to - from);
+}
+
+function getMiddle({ from, to }: Span): number {
+  return (from + to) / 2;
+}
+
+/** Returns the shorter arrows that an arrow overlaps. `spans` is sorted by length. */
+function listCovered(span: Span, spans: readonly Span[]): readonly Span[] {
+  return spans
+    .slice(0, spans.indexOf(span))
+    .filter(
+      (other) => 2 * Math.abs(getMiddle(span) - getMiddle(other)) + 1 < getLength(span) + getLength(other),
+    );
+}
+
+/** Returns the middle of the part of an arrow that extends beyond the shorter ones. */
+function getClearMiddle(span: Span, covered: readonly Span[]): number {
+  const [middle, inner] = [getMiddle(span), covered.at(-1)];
+  return inner === undefined
+    ? middle
+    : middle + (Math.sign(middle - getMiddle(inner)) * getLength(inner)) / 2;
+}
+
+/** Draws an arrow. A held message stops at a pause sign before its receiver. */
+function drawSpan(span: Span, covered: readonly Span[], top: number): readonly Shape[] {
+  const { arrow, from, to } = span;
+  const { fate, tone = 'muted' } = arrow;
+  const y = top + covered.length * stagger;
+  const start = { x: from, y };
+  const origin = drawCircle(start, 1.6, 'solid', tone);
+  if (fate !== 'held') return [origin, ...drawArrow(arrow, start, { x: to, y })];
+  const { held } = figureText.value.fates;
+  const [direction, width] = [Math.sign(to - from), estimateWidth(held)];
+  const hasSpace = covered.length > 0 || getLength(span) > width + 20;
+  const x = to - direction * (hasSpace ? width + 12 : 12);
+  return [
+    origin,
+    drawLine(start, { x: x - direction * 6, y }, 'dashed-line', tone),
+    drawPath(`M${x - 2} ${y - 2}v5m4 0v-5`, 'thick', tone),
+    ...(hasSpace
+      ? [drawText(held, { x: to - direction * (width / 2 + 5), y: top + 3.5 }, { tone: 'muted' })]
+      : []),
+  ];
+}
+
+/** Returns an arrow's label. Equal arrows share one if they overlap, or if it is longer than they are. */
+function labelSpan(span: Span, spans: readonly Span[], y: number): readonly Label[] {
+  const { text, arrow } = span;
+  const width = estimateWidth(text);
+  const equal = spans.filter((other) => other.text === text);
+  const isFitting = width + labelGap < getLength(span);
+  if (text === '' || (isFitting ? listCovered(span, equal).length > 0 : equal[0] !== span)) return [];
+  const ends = equal.flatMap(({ from, to }) => [from, to]);
+  const isShared = !isFitting && equal.length > 1;
+  const { tone, tracked } = arrow;
+  const draw = (x: number): readonly Shape[] => {
+    const box = centreBox({ x, y }, { width, height: lineHeight - 2 });
     return [
-      ...shapes,
-      drawText(text, getCentre(box), { tone, isBold: true }),
+      drawText(text, { x, y }, { tone, isBold: true }),
       ...(tracked === undefined
         ? []
         : [{ type: 'target', box, label: text, subject: { message: tracked } } as const]),
     ];
-  });
+  };
+  const x = isShared
+    ? (Math.min(...ends) + Math.max(...ends)) / 2
+    : getClearMiddle(span, listCovered(span, spans));
+  return [{ x, width, draw }];
 }
 
-function drawLocalEvent(
+function labelEvent(
   { at, tone = 'plain', ...detail }: LocalEvent,
-  lanes: ReadonlyMap<string, number>,
-  row: Box,
-): readonly Shape[] {
-  const x = lanes.get(at);
-  if (x === undefined) return [];
-  const { y } = getCentre(row);
-  const box = moveInside(
-    centreBox({ x, y }, { width: measureDetail(detail) + 12, height: lineHeight + 4 }),
-    row,
-  );
-  return [drawBox(box, 'outline', tone), ...drawDetail({ ...detail, tone }, { x: box.x + 6, y })];
+  lanes: Lanes,
+  y: number,
+): readonly Label[] {
+  const [lane, width] = [lanes.get(at), measureDetail(detail) + 12];
+  const draw = (x: number): readonly Shape[] => [
+    drawBox(centreBox({ x, y }, { width, height: lineHeight + 3 }), 'outline', tone),
+    ...drawDetail({ ...detail, tone }, { x: x - width / 2 + 6, y }),
+  ];
+  return lane === undefined ? [] : [{ x: lane, width, draw }];
+}
+
+/** Draws labels, moved sideways so that they neither cover each other nor leave the box. */
+function drawSideBySide(labels: readonly Label[], box: Box): readonly Shape[] {
+  let [left, right] = [box.x + 1, box.x + box.width - 1];
+  const placed = labels.map((label) => ({ ...label })).sort((a, b) => a.x - b.x);
+  for (const label of placed) {
+    label.x = Math.max(label.x, left + label.width / 2);
+    left = label.x + label.width / 2 + labelGap;
+  }
+  for (const label of placed.toReversed()) {
+    label.x = Math.min(label.x, right - label.width / 2);
+    right = label.x - label.width / 2 - labelGap;
+  }
+  return placed.flatMap(({ x, draw }) => draw(x));
 }

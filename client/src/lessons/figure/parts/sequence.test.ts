@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { findFigureProblems } from '../../../../testing/lessons/check-figure.js';
+import { drawFigure, minCanvases } from '../figure.js';
+import type { Arrow } from './arrow.js';
+import { type Sequence, sequence } from './sequence.js';
+
+const actors = ['a', 'b', 'c'].map((id) => ({ id, name: id }));
+
+function send(from: string, to: string, label: string, fate: Arrow['fate'] = 'delivered'): Arrow {
+  return { id: from + to, from, to, label, fate };
+}
+
+function listLabels(rows: Sequence['rows']): readonly string[] {
+  return drawFigure([sequence({ actors, rows, rowCount: 2, captionLines: 0 })], minCanvases.tall).flatMap(
+    (shape) => (shape.type === 'text' ? shape.text : []),
+  );
+}
+
+it('labels a broadcast once, and marks the copy that is held', () => {
+  expect(listLabels([[send('a', 'b', 'Accept'), send('a', 'c', 'Accept', 'held')]])).toEqual([
+    'delayed',
+    'Accept',
+  ]);
+});
+
+it('moves long labels apart', () => {
+  const row = [send('b', 'a', 'PROPOSAL (1, 2) bulgogi'), send('b', 'c', 'PROPOSAL (1, 3) kimbap')];
+  expect(findFigureProblems([sequence({ actors, rows: [row], rowCount: 8 })])).toEqual([]);
+});
+
+it('omits a band together with its rows', () => {
+  const bands = [1, 2, 3].map((i) => ({
+    label: `phase ${i}`,
+    tone: i,
+    rows: [[send('a', 'b', `${i}`)], []],
+  }));
+  expect(listLabels(bands)).toEqual(['phase 2', 'phase 3', '2', '3']);
+});
