@@ -3,7 +3,9 @@ import { getPaxosNodeState } from '../../protocols/paxos/ballots.js';
 import type { Actor } from '../figure/parts/actor.js';
 import type { Arrow } from '../figure/parts/arrow.js';
 import { disk } from '../figure/parts/details.js';
-import type { TracedMessage } from '../figure/traced-messages.js';
+import type { Place } from '../figure/parts/network.js';
+import { listChosenValues } from './set-up.js';
+import { keepFirst, type TracedMessage } from '../figure/traced-messages.js';
 import type { TracedRun } from '../figure/traced-run.js';
 import { paxosFigureText } from './text.js';
 
@@ -17,10 +19,28 @@ export function describeAcceptor(run: TracedRun, id: NodeId): Actor {
     value: accepted?.value.text,
     tone: accepted === null ? undefined : getTone(run, accepted.value.by),
     details: [
-      promised > 0 && !node.isCrashed && disk(text.promised(promised)),
+      promised === 0 && text.acceptor,
+      // Accepting a proposal implies promising its number.
+      promised > (accepted?.ballot ?? 0) && disk(text.promised(promised)),
       accepted !== null && disk(text.acceptedNumber(accepted.ballot)),
     ],
   };
+}
+
+/** Places three acceptors along the bottom of a network. */
+export function placeAcceptors(run: TracedRun, ids: readonly NodeId[]): readonly (Actor & Place)[] {
+  return ids.map((id, i) => ({ ...describeAcceptor(run, id), x: 0.13 + 0.36 * i, y: 0.7 }));
+}
+
+/** Returns a ballot's messages to running nodes, in one list for each of the kinds that has been sent. */
+export function listRounds(
+  run: TracedRun,
+  ballot: number,
+  ...kinds: readonly string[]
+): readonly (readonly TracedMessage[])[] {
+  return kinds
+    .map((kind) => keepFirst(run.messages(kind).filter(({ epoch, to }) => epoch === ballot && run.isUp(to))))
+    .filter(({ length }) => length > 0);
 }
 
 /** Returns a proposer with the value that it wants, and the one that it knows to be chosen. */
@@ -31,7 +51,11 @@ export function describeProposer(run: TracedRun, id: NodeId): Actor {
     ...run.node(id),
     details: [
       wanted === undefined ? text.proposer : { text: text.wants(wanted), tone: getTone(run, id) },
-      chosen != null && { text: text.chosen(chosen.text), tone: getTone(run, chosen.by), isBold: true },
+      chosen != null && {
+        text: text.chosen(chosen.text),
+        tone: listChosenValues(run.events).length > 1 ? 'fault' : 'good',
+        isBold: true,
+      },
     ],
   };
 }
@@ -40,6 +64,7 @@ export function describeProposer(run: TracedRun, id: NodeId): Actor {
 export function describeMessage(run: TracedRun, message: TracedMessage): Arrow {
   const { kind, epoch, summary } = message;
   const text = paxosFigureText.value;
+  if (kind === 'Refused') return { ...message, label: text.refused(epoch, Number(summary['promised'])) };
   const by = String(summary['by']);
   const value = findWantedValue(run, by);
   if (value === undefined) return { ...message, label: `${kind} ${epoch}` };

@@ -1,9 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
 import type { PaxosOptions } from '@quorate/shared/protocols/paxos';
 import { getPaxosNodeState, type PaxosNodeState } from '../../protocols/paxos/ballots.js';
-import { showMessagesInFlight, startRun } from '../common/start.js';
+import { startRun } from '../common/start.js';
 import type { Nodes } from '../stage/nodes.js';
-import type { Hold, Stage } from '../stage/stage.js';
+import type { Stage } from '../stage/stage.js';
 
 /** The timer after which a proposer resends its request or, after a rejection, starts a higher ballot. */
 export const retryTimer = 'ballot';
@@ -48,13 +49,23 @@ export function untilPhase(stage: Stage, proposer: NodeId, phase: 1 | 2): Promis
 /** Makes a node propose a value, and pauses before any acceptor receives its Prepare. Returns the ballot. */
 export async function sendPrepare(stage: Stage, proposer: NodeId, value: string): Promise<number> {
   await stage.runTo({ event: 'send', kind: 'Prepare' }, [proposer], () => stage.beginSubmit(proposer, value));
-  await showMessagesInFlight(stage);
   return untilPhase(stage, proposer, 1);
 }
 
-/** Releases the messages that a breakpoint has held back, and pauses before they arrive. */
-export async function sendHeldMessages(stage: Stage, hold: Hold): Promise<void> {
+/** Runs until a proposer has been rejected and has abandoned its ballot, and pauses. */
+export async function untilPreempted(stage: Stage, proposer: NodeId): Promise<void> {
+  await stage.resume();
+  await stage.until(() => stage.observe(proposer)?.role === 'proposer');
   await stage.pause();
-  await hold.release();
-  await showMessagesInFlight(stage);
+}
+
+/** Returns the values that at least two of three acceptors have accepted in one ballot, earliest first. */
+export function listChosenValues(events: readonly TraceEvent[]): readonly string[] {
+  const acceptances = events.flatMap((event) =>
+    event.type === 'note' && event.code === 'accepted' ? event : [],
+  );
+  const chosen = acceptances.filter(({ node, data }) =>
+    acceptances.some((other) => other.node !== node && other.data['ballot'] === data['ballot']),
+  );
+  return [...new Set(chosen.map(({ data }) => String(data['value'])))];
 }

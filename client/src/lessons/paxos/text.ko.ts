@@ -7,4 +7,7 @@ export const paxosFigure: typeof paxosFigureText.value = {
   accepted: (ballot, value) => `${ballot}번 ${value} 수락`,
   acceptedNumber: (ballot) => `${ballot}번 수락`,
   proposer: '제안자',
+  acceptor: '수락자',
+  learner: '학습자',
+  refused: (ballot, promised) => `거절: ${ballot} < ${promised}`,
 };

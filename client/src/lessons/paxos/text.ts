@@ -1,10 +1,13 @@
 import { defineText } from '../../ui/text/language.js';
 
 export const paxosFigureText = defineText('paxosFigure', {
-  wants: (value: string) => `wants ${value}`,
+  wants: (value: string) => `prefers ${value}`,
   chosen: (value: string) => `${value} is chosen`,
   promised: (ballot: number) => `promised ${ballot}`,
-  accepted: (ballot: number, value: string) => `accepted ${ballot}, ${value}`,
+  accepted: (ballot: number, value: string) => `has ${ballot}, ${value}`,
   acceptedNumber: (ballot: number) => `accepted ${ballot}`,
   proposer: 'proposer',
+  acceptor: 'acceptor',
+  learner: 'learner',
+  refused: (ballot: number, promised: number) => `Refused: ${ballot} < ${promised}`,
 });

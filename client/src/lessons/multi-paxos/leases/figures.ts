@@ -6,7 +6,7 @@ import { bars } from '../../figure/parts/bars.js';
 import { clock, type Detail } from '../../figure/parts/details.js';
 import { network } from '../../figure/parts/network.js';
 import { figureText } from '../../figure/text.js';
-import { getClientId, keepLatest } from '../../figure/traced-messages.js';
+import { keepLatest } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import { text } from './text.js';
 import { grantMs, leaseMs } from './timing.js';
@@ -22,14 +22,14 @@ export function drawLease(run: TracedRun): Figure {
       .filter(({ from, to, fate }) => fate === 'delivered' && [from, to].every((end) => end !== third)),
   );
   const actors = [
-    { ...describeNode(run, leader, describeLeaseClock(run)), x: 0.2, y: 0.18 },
-    { ...describeNode(run, successor, describeGrantClock(run)), x: 0.7, y: 0.18 },
+    { ...describeNode(run, leader, describeLeaseClock(run)), x: 0.22, y: 0.18 },
+    { ...describeNode(run, successor, describeGrantClock(run)), x: 0.72, y: 0.18 },
     { ...describeNode(run, third), x: 0.92, y: 0.18 },
-    { ...run.client(leader, labels.reader), x: 0.2, y: 0.85 },
-    { ...run.client(successor, labels.writer), x: 0.7, y: 0.85 },
+    { ...run.client(leader, labels.reader), x: 0.22, y: 0.85 },
+    { ...run.client(successor, labels.writer), x: 0.72, y: 0.85 },
   ];
   const arrows = isPartitioned
-    ? [...describeRead(run), ...describeWrite(run)]
+    ? [...describeWrite(run), ...describeRead(run)]
     : renewal.map((message) => ({
         ...message,
         label: message.kind === 'Heartbeat' ? 'Heartbeat' : labels.grant,
@@ -38,7 +38,8 @@ export function drawLease(run: TracedRun): Figure {
     network({
       actors,
       arrows,
-      partitionAt: isPartitioned ? 0.47 : undefined,
+      isNumbered: true,
+      partitionAt: isPartitioned ? 0.48 : undefined,
       minSize: { width: 360, height: 260 },
     }),
     drawTimeAxis(run),
@@ -73,18 +74,22 @@ function getClockRate({ faults }: TracedRun): number {
 }
 
 function describeLeaseClock(run: TracedRun): Detail {
-  return describeDial(leaseMs - (getLeaseEndMs(run) - run.nowMs) * getClockRate(run), leaseMs);
+  return describeDial(
+    text.value.figure.ownLease,
+    leaseMs - (getLeaseEndMs(run) - run.nowMs) * getClockRate(run),
+    leaseMs,
+  );
 }
 
 function describeGrantClock(run: TracedRun): Detail {
-  return describeDial(run.nowMs - (findRenewal(run)?.endMs ?? 0), grantMs);
+  return describeDial(text.value.figure.grant, run.nowMs - (findRenewal(run)?.endMs ?? 0), grantMs);
 }
 
-function describeDial(elapsedMs: number, totalMs: number): Detail {
+function describeDial(name: string, elapsedMs: number, totalMs: number): Detail {
   const { expired, elapsed } = text.value.figure;
   return clock(
     elapsedMs / totalMs,
-    elapsedMs >= totalMs ? expired : elapsed(Math.max(0, Math.round(elapsedMs)), totalMs),
+    elapsedMs >= totalMs ? expired(name) : elapsed(name, Math.max(0, Math.round(elapsedMs)), totalMs),
   );
 }
 
@@ -93,7 +98,8 @@ function describeRead(run: TracedRun): readonly Arrow[] {
   const labels = text.value.figure;
   const sinceClock = run.eventsOf('cuts', leader).at(-1)?.clock ?? Number.POSITIVE_INFINITY;
   const value = run.getCommand(Number(run.notes('read-by-lease', leader).at(-1)?.data['index']));
-  return listExchange(run, leader)
+  return run
+    .getClientExchange(leader)
     .filter((message) => message.clock >= sinceClock)
     .map((message) =>
       message.to === leader
@@ -105,18 +111,11 @@ function describeRead(run: TracedRun): readonly Arrow[] {
 function describeWrite(run: TracedRun): readonly Arrow[] {
   const [, successor = ''] = run.voters;
   const label = text.value.figure.write(run.getCommand(2) ?? '');
-  return listExchange(run, successor).map((message) => ({
+  return run.getClientExchange(successor).map((message) => ({
     ...message,
     tone: 2,
     label: message.to === successor ? label : 'OK',
   }));
-}
-
-function listExchange(run: TracedRun, node: NodeId) {
-  const ends = [node, getClientId(node)];
-  return keepLatest(run.messages('ClientRequests', 'ClientResponses')).filter(
-    ({ from, to }) => ends.includes(from) && ends.includes(to),
-  );
 }
 
 function drawTimeAxis(run: TracedRun): Panel {
@@ -136,7 +135,7 @@ function drawTimeAxis(run: TracedRun): Panel {
       { label: labels.leads(run.nameOf(successor)), spans: [{ ...leading, tone: 2 }] },
     ],
     marks: [
-      overlap.to > overlap.from
+      overlap.to > overlap.from && describeRead(run).length > 0
         ? { ...overlap, tone: 'fault', label: labels.overlap }
         : { from: run.nowMs, to: run.nowMs, tone: 'muted', label: figureText.value.now },
     ],

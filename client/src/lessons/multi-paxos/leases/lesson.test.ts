@@ -27,7 +27,7 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
   expect(violatedAt('predict')).toEqual([]);
   expect(at('stale').notes('read-by-lease')).toMatchObject([{ node: leader, data: { index: pizzaSlot } }]);
 
-  expect(at('stale').labels).toEqual(expect.arrayContaining(['stale', 'OK', 'two leaders']));
+  expect(at('stale').labels).toEqual(expect.arrayContaining(['stale', '2. OK', 'unsafe overlap']));
   expect(violatedAt('conclusion')).toEqual(['fresh-reads']);
 });
 

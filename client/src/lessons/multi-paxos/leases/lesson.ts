@@ -54,6 +54,7 @@ export const leases = defineLesson({
     yield { step: 'predict', facts: { leader, successor, pizza, tea } };
 
     await stage.resume();
+    await untilLeaseExtended(stage, successor);
     await stage.submit(leader, { op: 'get', path });
     yield { step: 'stale', facts: { leader, pizza, tea } };
     yield { step: 'explore', facts: { leader } };
@@ -61,7 +62,7 @@ export const leases = defineLesson({
   },
   experiment: {
     control: 'slider',
-    values: [0, 10, 20, 30, 40, 50, 60],
+    values: [0, 5, 20, 30, 40, 50, 60],
     nodeCount: 3,
     figure: drawLease,
     async *run(stage, slowPercent) {
@@ -76,6 +77,7 @@ export const leases = defineLesson({
       stage.beginSubmit(voters[0], { op: 'get', path });
       await stage.sleep(readMs);
       return {
+        isWithinBound: 100 / (100 - slowPercent) <= 1 + driftPercent / 100,
         isViolation: stage.events().some((event) => event.type === 'note' && event.code === 'read-by-lease'),
       };
     },

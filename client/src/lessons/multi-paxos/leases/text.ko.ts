@@ -12,11 +12,11 @@ export const leasesLesson: typeof text.value = {
   },
   steps: {
     lease: ({ leader, grantMs, leaseMs }) => ({
-      headline: `리스가 있는 동안 ${josa(leader, '은/는')} 혼자 읽기에 응답합니다.`,
-      body: `[하트비트](heartbeat)에 응답한 노드는 ${grantMs}ms 동안 다른 [리더](leader)를 지지하지 않습니다. [과반수](majority)가 응답하면 ${josa(leader, '은/는')} [리스(lease)](lease)를 얻고, 하트비트마다 갱신합니다. 안전을 위해 ${leaseMs}ms까지만 사용합니다.`,
+      headline: `리스가 있는 동안 ${josa(leader, '은/는')} 혼자 읽기에 응답할 수 있습니다.`,
+      body: `[하트비트](heartbeat)에 응답한 노드는 ${grantMs}ms 동안 다른 [리더](leader)를 지지하지 않습니다. [과반수](majority)가 이렇게 승인하면 ${josa(leader, '은/는')} [리스(lease)](lease)를 얻고, 하트비트마다 갱신합니다. 안전을 위해 ${leaseMs}ms까지만 사용합니다.`,
     }),
     drift: ({ leader, slowPercent }) => ({
-      headline: `부여한 리스는 만료되었지만 ${leader}의 시계는 느립니다.`,
+      headline: `리스 승인은 만료되었지만 ${leader}의 시계는 느립니다.`,
       body: `[파티션](partition) 때문에 갱신이 끊겼습니다. 리스 기간은 각자 자기 시계로 재는데, ${leader}의 시계는 ${slowPercent}% 느립니다. 속도 차이가 [시계 드리프트(clock drift)](clockDrift)이고, 그래서 벌어진 시각 차이가 시계 오차(clock skew)입니다.`,
     }),
     predict: ({ leader, successor, pizza, tea }) => ({
@@ -25,19 +25,19 @@ export const leasesLesson: typeof text.value = {
       question: '이 클라이언트는 어떤 응답을 받을까요?',
       choices: {
         blocked: {
-          label: '응답 없음. 과반수와 통신할 수 없습니다.',
+          label: '응답 없음',
           reply: '리스가 없다면 그렇습니다. 리스를 가진 리더는 다른 노드에 확인하지 않습니다.',
         },
         stale: {
-          label: `${pizza}. ${leader}의 사본에 있는 값입니다.`,
+          label: pizza,
           reply: `${leader}의 시계로는 리스가 아직 유효합니다.`,
         },
         expired: {
-          label: '응답 없음. 부여한 리스가 만료되었습니다.',
-          reply: `만료되었지만 ${josa(leader, '은/는')} 자기 시계만 볼 수 있습니다.`,
+          label: `${successor}에게 요청하라는 안내`,
+          reply: `${josa(leader, '은/는')} 선거에 관한 메시지를 받은 적이 없습니다.`,
         },
         fresh: {
-          label: `${tea}. 마지막으로 선택된 값입니다.`,
+          label: tea,
           reply: `그래야 하지만, ${josa(leader, '은/는')} ${tea}에 관한 메시지를 받은 적이 없습니다.`,
         },
       },
@@ -58,25 +58,31 @@ export const leasesLesson: typeof text.value = {
   experiment: ([leader]) => ({
     label: `${leader}의 시계`,
     formatValue: (percent) => (percent === 0 ? '정확함' : `${percent}% 느림`),
-    describe: ({ isViolation }) =>
+    describe: ({ isViolation, isWithinBound }) =>
       isViolation
         ? {
             summary: '오래된 읽기',
-            headline: `쓰기가 끝난 뒤에도 ${leader}의 리스가 남아 오래된 값이 읽힙니다.`,
+            headline: `읽을 때까지 ${leader}의 리스가 남아 오래된 값이 읽힙니다.`,
           }
-        : { summary: '응답 없음', headline: `읽기 전에 ${leader}의 리스가 끝나서 응답하지 않습니다.` },
+        : {
+            summary: '응답 없음',
+            headline: isWithinBound
+              ? `${leader}의 리스가 먼저 끝나서 응답하지 않습니다.`
+              : '드리프트가 한도를 넘었지만 이번 읽기는 리스가 끝난 뒤였습니다.',
+          },
   }),
   figure: {
     reader: '읽는 클라이언트',
     writer: '쓰는 클라이언트',
-    grant: '리스 부여',
+    grant: '승인',
     read: '읽기',
     write: (value) => `쓰기\n${value}`,
     stale: (value) => `${value}\n오래된 값`,
-    expired: '만료',
-    elapsed: (ms, totalMs) => `${ms}/${totalMs}ms`,
+    ownLease: '리스',
+    expired: (name) => `${name} 만료`,
+    elapsed: (name, ms, totalMs) => `${name} ${ms}/${totalMs}ms`,
     lease: (name, slowPercent) => `${name}의 리스${slowPercent > 0 ? `, 시계 ${slowPercent}% 느림` : ''}`,
     leads: (name) => `${name}의 리더 기간`,
-    overlap: '리더가 둘',
+    overlap: '위험한 겹침',
   },
 };

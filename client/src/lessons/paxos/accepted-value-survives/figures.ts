@@ -2,37 +2,30 @@ import type { Figure } from '../../figure/figure.js';
 import { network } from '../../figure/parts/network.js';
 import type { TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import { describeAcceptor, describeMessage, describeProposer } from '../figure-parts.js';
+import { describeMessage, describeProposer, listRounds, placeAcceptors } from '../figure-parts.js';
 
 export function drawFirstProposal(run: TracedRun): Figure {
-  return drawCluster(run, run.messages('Accept'));
+  return drawCluster(run, listRounds(run, 1, 'Accept').flat());
 }
 
-/** Draws the last two rounds of messages between the second proposer and the running acceptors. */
 export function drawSecondProposal(run: TracedRun): Figure {
-  const [, next] = run.voters;
-  const rounds = ['Prepare', 'Promise', 'Accept'].map((kind) =>
-    run.messages(kind).filter(({ from, to }) => to === next || (from === next && run.isUp(to))),
-  );
-  return drawCluster(
-    run,
-    rounds
-      .filter(({ length }) => length > 0)
-      .slice(-2)
-      .flat(),
-  );
+  return drawCluster(run, listRounds(run, 2, 'Prepare', 'Promise', 'Accept').at(-1) ?? []);
+}
+
+/** Draws the last two rounds of the first proposer's second attempt. */
+export function drawRetry(run: TracedRun): Figure {
+  const rounds = listRounds(run, run.voters.length + 1, 'Prepare', 'Promise', 'Accept');
+  return drawCluster(run, rounds.slice(-2).flat());
 }
 
 function drawCluster(run: TracedRun, messages: readonly TracedMessage[]): Figure {
-  const [first = '', next = '', holder = '', unknown = '', empty = ''] = run.voters;
+  const [first = '', second = '', unknown = '', later = '', earlier = ''] = run.voters;
   const actors = [
-    { ...describeProposer(run, first), x: 0.08, y: 0.13, side: 'right' as const },
-    { ...describeProposer(run, next), x: 0.63, y: 0.13, side: 'right' as const },
-    ...[unknown, holder, empty].map((id, i) => ({
-      ...describeAcceptor(run, id),
-      x: 0.13 + 0.36 * i,
-      y: 0.7,
-    })),
+    { ...describeProposer(run, second), x: 0.08, y: 0.13, side: 'right' as const },
+    { ...describeProposer(run, first), x: 0.63, y: 0.13, side: 'right' as const },
+    ...placeAcceptors(run, [unknown, later, earlier]),
   ];
-  return [network({ actors, arrows: messages.map((message) => describeMessage(run, message)) })];
+  return [
+    network({ actors, isNumbered: true, arrows: messages.map((message) => describeMessage(run, message)) }),
+  ];
 }

@@ -2,32 +2,26 @@ import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { acceptedValueSurvives } from './lesson.js';
 
-testLesson('a later proposer adopts a value that one acceptor has accepted', acceptedValueSurvives, (at) => {
-  const { first, unknown, holder } = at('partial').facts;
-  const { next, pizza, tea, earlier, ballot } = at('predict').facts;
-  const { notes, observe } = at('predict');
-  expect(notes('accepted')).toMatchObject([{ node: holder, data: { ballot: earlier, value: pizza } }]);
-  expect([observe(first), observe(unknown)]).toEqual([undefined, undefined]);
-  expect(observe(next)).toMatchObject({ role: 'preparing', detail: { wanted: tea } });
-  expect(notes('value-bound')).toEqual([]);
+testLesson('a proposer adopts the highest-numbered of the reported values', acceptedValueSurvives, (at) => {
+  const { first, pizza, tea, ballot } = at('predict').facts;
+  expect(at('predict').notes('accepted')).toMatchObject([
+    { node: at('partial').facts.earlier, data: { ballot: 1, value: pizza } },
+    { node: at('rival').facts.later, data: { ballot: 2, value: tea } },
+  ]);
+  expect(at('predict').observe(first)).toMatchObject({ role: 'preparing', detail: { wanted: pizza } });
+  expect(at('predict').notes('value-bound')).toEqual([]);
 
   expect(at('adopted').notes('value-bound')).toMatchObject([
-    { node: next, data: { ballot, earlier, value: pizza } },
+    { node: first, data: { ballot, earlier: 2, value: tea } },
   ]);
-  expect(at('adopted').labels).toContain(`Accept ${ballot}, ${pizza}`);
-  expect(
-    at('conclusion')
-      .notes('chosen')
-      .find(({ node }) => node === next)?.data,
-  ).toMatchObject({
-    ballot,
-    by: first,
-    value: pizza,
-  });
+  expect(at('adopted').labels).toEqual(
+    expect.arrayContaining(['has 1, pizza', 'has 2, tea', '2. Accept 6, tea']),
+  );
+  expect(at('conclusion').observe(first)?.detail['chosenValue']).toBe(tea);
 });
 
 testExperiment(acceptedValueSurvives, ({ value, result, run }) => {
   const chosen = [...new Set(run.notes('chosen').map(({ data }) => data['value']))];
-  expect(chosen).toEqual(value === 'off' ? ['pizza', 'tea'] : ['pizza']);
-  expect(result).toEqual({ isViolation: value === 'off', earlier: 'pizza', later: chosen.at(-1) });
+  expect(chosen).toEqual(value === 'off' ? ['tea', 'pizza'] : ['tea']);
+  expect(result).toEqual({ isViolation: value === 'off', chosen });
 });

@@ -1,11 +1,21 @@
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson, ruleValues } from '../../lesson.js';
 import { exampleValues } from '../../text.js';
-import { sendPrepare, startPaxos, untilEachStateMatches, untilPhase } from '../set-up.js';
-import { drawFirstProposal, drawSecondProposal } from './figures.js';
+import {
+  listChosenValues,
+  retryTimer,
+  startPaxos,
+  untilEachStateMatches,
+  untilPhase,
+  untilPreempted,
+} from '../set-up.js';
+import { drawFirstProposal, drawRetry, drawSecondProposal } from './figures.js';
+import type { NodeId } from '@quorate/shared/core';
+import type { Nodes } from '../../stage/nodes.js';
+import type { Hold, Stage } from '../../stage/stage.js';
 import { text } from './text.js';
 
-/** A proposer must adopt the accepted value that a promise reports (Paxos Made Simple, section 2.2). */
+/** A proposer must adopt the highest-numbered value that the promises report (Paxos Made Simple, section 2.2). */
 export const acceptedValueSurvives = defineLesson({
   text,
   nodeCount: 5,
@@ -16,64 +26,94 @@ export const acceptedValueSurvives = defineLesson({
   },
   steps: {
     partial: { figure: drawFirstProposal },
-    predict: { figure: drawSecondProposal, answer: 'adopted' },
-    adopted: { figure: drawSecondProposal },
+    rival: { figure: drawSecondProposal },
+    predict: { figure: drawRetry, answer: 'tea' },
+    adopted: { figure: drawRetry },
     explore: {},
-    conclusion: { figure: drawSecondProposal },
+    conclusion: { figure: drawRetry },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
-    // Only `holder` accepts the first proposal. `unknown` crashes, so the next proposer cannot ask it.
-    const [first, next, holder, unknown, empty] = await startPaxos(stage);
-    await stage.hold({ event: 'send', kind: 'Accept', exceptTo: [holder] }, [first]);
-    stage.beginSubmit(first, pizza);
-    const earlier = await untilPhase(stage, first, 2);
-    await untilEachStateMatches(stage, [unknown, empty], ({ promised }) => promised === earlier);
-    await untilEachStateMatches(stage, [holder], ({ accepted }) => accepted !== null);
+    const voters = await startPaxos(stage);
+    const [first, second, unknown, later, earlier] = voters;
+    const delayed = await proposePizza(stage, voters);
+    yield { step: 'partial', facts: { first, earlier, pizza } };
+
+    await stage.setSpeed(watchingSpeed);
+    await proposeTea(stage, voters, [later]);
     yield {
-      step: 'partial',
-      facts: { first, holder, unknown, pizza },
-      task: { action: 'closeTab', nodes: [first, unknown] },
+      step: 'rival',
+      facts: { second, unknown, later, tea },
+      task: { action: 'closeTab', nodes: [second, unknown] },
     };
 
-    await stage.setSpeed(closeUpSpeed);
-    const ballot = await sendPrepare(stage, next, tea);
-    yield { step: 'predict', facts: { next, pizza, tea, earlier, ballot } };
+    const ballot = await retry(stage, first, delayed);
+    yield { step: 'predict', facts: { first, pizza, tea, ballot } };
 
-    await stage.runTo({ event: 'send', kind: 'Accept' }, [next]);
-    yield { step: 'adopted', facts: { next, holder, unknown, pizza } };
-    yield { step: 'explore', facts: { next, unknown, pizza } };
+    await stage.setSpeed(closeUpSpeed);
+    await stage.runTo({ event: 'send', kind: 'Accept' }, [first]);
+    yield { step: 'adopted', facts: { first, unknown, tea } };
+    yield { step: 'explore', facts: { first, unknown, tea } };
 
     await stage.resume();
-    await untilEachStateMatches(stage, [next, holder, empty], ({ chosen }) => chosen !== null);
-    yield { step: 'conclusion', facts: { pizza } };
+    await untilEachStateMatches(stage, [first, earlier, later], ({ chosen }) => chosen !== null);
+    yield { step: 'conclusion', facts: { tea } };
   },
   experiment: {
     control: 'rule',
     values: ruleValues,
     nodeCount: 5,
-    figure: drawSecondProposal,
+    figure: drawRetry,
     async *run(stage, rule) {
-      const { pizza, tea } = exampleValues.value;
-      const [first, next, , unknown, empty] = await startPaxos(stage, {
+      const voters = await startPaxos(stage, {
         unsafeDisabledRules: rule === 'off' ? ['adopt-accepted-value'] : [],
       });
-      await stage.hold({ event: 'send', kind: 'Accept', to: [empty] }, [first]);
-      await stage.hold({ event: 'send', kind: 'Accepted', exceptTo: [first] }, [unknown]);
+      const [first, second, unknown, later] = voters;
+      // Only the second proposer learns that its value is chosen.
+      await stage.hold({ event: 'send', kind: 'Accepted', exceptTo: [second] }, [unknown]);
       await stage.hold({ event: 'send', kind: 'Chosen' });
-      const propose = async (proposer: string, value: string): Promise<string> => {
-        await stage.resume();
-        stage.beginSubmit(proposer, value);
-        await untilEachStateMatches(stage, [proposer], ({ chosen }) => chosen !== null);
-        return String(stage.observe(proposer)?.detail['chosenValue']);
-      };
-      const earlier = await propose(first, pizza);
-      await stage.crash(first, unknown);
+      const delayed = await proposePizza(stage, voters);
+      await proposeTea(stage, voters, [unknown, later]);
+      await untilEachStateMatches(stage, [second], ({ chosen }) => chosen !== null);
+      await stage.crash(second, unknown);
+      await stage.setSpeed(watchingSpeed);
+      await retry(stage, first, delayed);
       yield;
 
-      await stage.setSpeed(watchingSpeed);
-      const later = await propose(next, tea);
-      return { isViolation: later !== earlier, earlier, later };
+      await stage.resume();
+      await untilEachStateMatches(stage, [first], ({ chosen }) => chosen !== null);
+      const chosen = listChosenValues(stage.events());
+      return { isViolation: chosen.length > 1, chosen };
     },
   },
 });
+
+/** Lets the first proposer's Accept reach only the last acceptor. Returns the hold on its other copies. */
+async function proposePizza(stage: Stage, [first, , unknown, later, earlier]: Nodes<5>): Promise<Hold> {
+  const delayed = await stage.hold({ event: 'send', kind: 'Accept', exceptTo: [earlier] }, [first]);
+  stage.beginSubmit(first, exampleValues.value.pizza);
+  await untilEachStateMatches(stage, [unknown, later], ({ promised }) => promised > 0);
+  await untilEachStateMatches(stage, [earlier], ({ accepted }) => accepted !== null);
+  return delayed;
+}
+
+/** Lets the second proposer complete phase 1 without the last acceptor, and its Accept reach only `reached`. */
+async function proposeTea(
+  stage: Stage,
+  [, second, , , earlier]: Nodes<5>,
+  reached: readonly NodeId[],
+): Promise<void> {
+  await stage.hold({ event: 'send', kind: 'Prepare', to: [earlier] }, [second]);
+  await stage.hold({ event: 'send', kind: 'Accept', exceptTo: reached }, [second]);
+  await stage.resume();
+  stage.beginSubmit(second, exampleValues.value.tea);
+  await untilEachStateMatches(stage, reached, ({ accepted }) => accepted !== null);
+}
+
+/** Delivers a proposer's delayed Accept, which is rejected, and pauses once it has started a higher ballot. */
+async function retry(stage: Stage, proposer: NodeId, delayed: Hold): Promise<number> {
+  await delayed.release();
+  await untilPreempted(stage, proposer);
+  await stage.fireTimer(proposer, retryTimer);
+  return untilPhase(stage, proposer, 1);
+}

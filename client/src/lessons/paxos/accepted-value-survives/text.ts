@@ -9,49 +9,44 @@ export const text = defineText('acceptedValueSurvivesLesson', {
     adopted: ['Adopting an accepted value'],
   },
   steps: {
-    partial: ({ first, holder, unknown, pizza }: NamedFacts<'first' | 'holder' | 'unknown' | 'pizza'>) => ({
-      headline: `Only ${holder} has accepted ${pizza}.`,
-      body: `${first} completed phase 1, but its Accept has reached only one of three [acceptors](acceptor). That is not a [majority](majority), so ${pizza} is not [chosen](chosen). Now ${first} and ${unknown} crash.`,
+    partial: ({ first, earlier, pizza }: NamedFacts<'first' | 'earlier' | 'pizza'>) => ({
+      headline: `Only ${earlier} has accepted ${pizza}.`,
+      body: `${first} completed phase 1, but its Accept has reached only one of three [acceptors](acceptor). That is not a [majority](majority), so ${pizza} is not [chosen](chosen).`,
     }),
-    predict: ({
-      next,
-      pizza,
-      tea,
-      earlier,
-      ballot,
-    }: NamedFacts<'next' | 'pizza' | 'tea', 'earlier' | 'ballot'>) => ({
-      headline: `${next} starts a new proposal.`,
-      body: `The other [proposer](proposer), ${next}, wants ${tea}. It sends Prepare(${ballot}). That [proposal number](proposalNumber) is higher than ${earlier}, so both running acceptors will reply with a [promise](promise).`,
-      question: `Which value will ${next} propose in phase 2?`,
+    rival: ({ second, unknown, later, tea }: NamedFacts<'second' | 'unknown' | 'later' | 'tea'>) => ({
+      headline: `${second} proposes ${tea}, and only ${later} accepts it.`,
+      body: `A [promise](promise) reports what the acceptor last accepted. ${unknown} and ${later} reported nothing, so ${second} was free to propose ${tea}. Next, ${second} and ${unknown} crash.`,
+    }),
+    predict: ({ first, pizza, tea, ballot }: NamedFacts<'first' | 'pizza' | 'tea', 'ballot'>) => ({
+      headline: `${first} tries again with a higher number.`,
+      body: `${first}’s delayed Accept was refused, so it sends Prepare ${ballot}. Both running acceptors will promise.`,
+      question: `Which value may ${first} propose in phase 2?`,
       choices: {
-        adopted: {
-          label: `${pizza}, because a promise will report it.`,
-          reply: 'One promise that reports an accepted value is enough to bind the proposer.',
+        pizza: {
+          label: `Only ${pizza}`,
+          reply: 'Being first, or being the proposer’s own, gives a value no priority.',
         },
-        oldest: {
-          label: `${pizza}, because it was proposed first.`,
-          reply: `Being first does not matter. If no promise reported ${pizza}, ${next} could propose ${tea}.`,
+        tea: { label: `Only ${tea}`, reply: 'It was accepted with the higher proposal number.' },
+        either: {
+          label: 'Either of them',
+          reply: `You can see that neither is chosen, but ${first} cannot.`,
         },
-        higher: {
-          label: `${tea}, because the higher proposal number wins.`,
-          reply: 'A higher number lets a proposer proceed, but does not let it pick any value.',
-        },
-        unchosen: {
-          label: `${tea}, because no majority has accepted ${pizza}.`,
-          reply: `You can see that, but ${next} cannot. It has replies from only two acceptors.`,
+        neither: {
+          label: 'Neither of them',
+          reply: 'Two promises are a majority, even if they report different values.',
         },
       },
     }),
-    adopted: ({ next, holder, unknown, pizza }: NamedFacts<'next' | 'holder' | 'unknown' | 'pizza'>) => ({
-      headline: `${next} gives up its own value and proposes ${pizza}.`,
-      body: `${holder}’s promise reported ${pizza}. A proposer must adopt the value of the highest-numbered proposal reported. ${next} cannot know whether ${unknown} accepted ${pizza} too, which would have made it chosen.`,
+    adopted: ({ first, unknown, tea }: NamedFacts<'first' | 'unknown' | 'tea'>) => ({
+      headline: `${first} proposes ${tea}, which has the higher number.`,
+      body: `A [proposer](proposer) must adopt the value of the highest-numbered proposal that the promises report. ${first} cannot know whether ${unknown} accepted ${tea} too, which would have made it chosen.`,
     }),
-    explore: ({ next, unknown, pizza }: NamedFacts<'next' | 'unknown' | 'pizza'>) => ({
-      headline: 'What if a proposer kept its own value?',
-      body: `This time ${unknown} did accept ${pizza}, so it is chosen. ${next} will receive exactly the same promises as before. Switch the rule off.`,
+    explore: ({ first, unknown, tea }: NamedFacts<'first' | 'unknown' | 'tea'>) => ({
+      headline: `What if ${unknown} had accepted ${tea} before crashing?`,
+      body: `In this other history, ${tea} is already chosen. ${first} will receive exactly the same promises as before. Switch the rule off, so that it proposes its own value.`,
     }),
-    conclusion: ({ pizza }: NamedFacts<'pizza'>) => ({
-      headline: `${pizza} is chosen, although its proposer crashed.`,
+    conclusion: ({ tea }: NamedFacts<'tea'>) => ({
+      headline: `Back in the first run, ${tea} is chosen without its proposer.`,
       body: 'Once a value is chosen, every majority includes an acceptor that accepted it. Because proposers adopt the highest-numbered reported value, every higher-numbered proposal has the chosen value.',
     }),
   },
@@ -59,14 +54,16 @@ export const text = defineText('acceptedValueSurvivesLesson', {
     label: 'Adopt the reported value',
     describe: ({
       isViolation,
-      earlier,
-      later,
-    }: NamedFacts<'earlier' | 'later'> & { readonly isViolation: boolean }) =>
+      chosen,
+    }: {
+      readonly isViolation: boolean;
+      readonly chosen: readonly string[];
+    }) =>
       isViolation
         ? {
             summary: 'two values chosen',
-            headline: `Agreement is violated: both ${earlier} and ${later} are chosen.`,
+            headline: `Agreement is violated: both ${chosen.join(' and ')} are chosen.`,
           }
-        : { summary: 'one value chosen', headline: `Both proposals choose ${later}.` },
+        : { summary: 'one value chosen', headline: `Only ${chosen[0]} is chosen.` },
   }),
 });

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { choosingOneValue } from './lesson.js';
 
 testLesson('a value is chosen by different majorities in the two phases', choosingOneValue, (at) => {
-  const { proposer, idle, early, both, late } = at('roles').facts;
+  const { proposer, learner: idle, early, both, late } = at('roles').facts;
   const { pizza, ballot } = at('prepare').facts;
   const nodesThat = (code: string, step: Parameters<typeof at>[0]) =>
     new Set(
@@ -25,6 +25,8 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
   expect(nodesThat('accepted', 'chosen')).toEqual(new Set([both, late]));
   expect(nodesThat('promised', 'chosen')).not.toContain(late);
   expect(nodesThat('chosen', 'chosen')).toEqual(new Set());
+  expect(at('promise').labels).toContain('2 of 3');
+  expect(at('chosen').labels).toContain('pizza is chosen');
 
   for (const learner of [proposer, idle, both, late])
     expect(
@@ -36,4 +38,11 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
       value: pizza,
       holders: expect.stringContaining(late),
     });
+});
+
+testExperiment(choosingOneValue, ({ value, result, run }) => {
+  const count = { nobody: 3, oneAcceptor: 2, twoAcceptors: 1, proposer: 0 }[value];
+  expect(run.notes('accepted')).toHaveLength(count);
+  expect(run.notes('chosen', run.voters[1])).toHaveLength(Number(count >= 2));
+  expect(result).toMatchObject({ count, isChosen: count >= 2 });
 });

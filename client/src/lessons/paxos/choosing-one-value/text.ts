@@ -1,6 +1,9 @@
 import { defineText } from '../../../ui/text/language.js';
 import type { NamedFacts } from '../../lesson.js';
 
+type Target = 'nobody' | 'oneAcceptor' | 'twoAcceptors' | 'proposer';
+type Result = { readonly isViolation: boolean; readonly count: number; readonly isChosen: boolean };
+
 export const text = defineText('choosingOneValueLesson', {
   title: 'Choosing one value',
   summary:
@@ -15,59 +18,70 @@ export const text = defineText('choosingOneValueLesson', {
   steps: {
     roles: ({
       proposer,
-      idle,
+      learner,
       early,
       both,
       late,
-    }: NamedFacts<'proposer' | 'idle' | 'early' | 'both' | 'late'>) => ({
-      body: `Paxos makes nodes agree on one value. It has three roles. ${proposer} and ${idle} are [proposers](proposer), which suggest values. ${early}, ${both} and ${late} are [acceptors](acceptor), which vote on them. Here, every node is also a [learner](learner), which finds out the result.`,
+    }: NamedFacts<'proposer' | 'learner' | 'early' | 'both' | 'late'>) => ({
+      headline: 'Paxos chooses one value, using three roles.',
+      body: `${proposer} is a [proposer](proposer), which suggests a value. ${early}, ${both} and ${late} are [acceptors](acceptor), which vote on it. ${learner} acts as a [learner](learner), which finds out the result. One node may have several roles.`,
     }),
     prepare: ({ proposer, late, pizza, ballot }: NamedFacts<'proposer' | 'late' | 'pizza', 'ballot'>) => ({
-      body: `${proposer} wants ${pizza}. In phase 1, it picks a [proposal number](proposalNumber), or ballot, that no other proposer uses and that grows with each attempt. It sends Prepare(${ballot}), which carries no value, to the acceptors. The Prepare for ${late} will be lost.`,
+      headline: `Phase 1: ${proposer} asks the acceptors for promises.`,
+      body: `${proposer} prefers ${pizza}, but Prepare carries no value. It has only a [proposal number](proposalNumber), here ${ballot}, which no other proposer uses. The copy for ${late} is delayed.`,
     }),
-    promise: ({
-      proposer,
-      early,
-      both,
-      pizza,
-      ballot,
-    }: NamedFacts<'proposer' | 'early' | 'both' | 'pizza', 'ballot'>) => ({
-      headline: 'Phase 1: a majority has promised.',
-      body: `${early} and ${both} each replied with a [promise](promise) to reject proposals numbered below ${ballot}. Two of three acceptors are a [majority](majority), so phase 1 is complete. Neither has accepted a value before, so ${proposer} is free to propose ${pizza}.`,
+    promise: ({ early, both, ballot }: NamedFacts<'early' | 'both', 'ballot'>) => ({
+      headline: 'Two of three have promised, which completes phase 1.',
+      body: `${early} and ${both} each wrote a [promise](promise) to disk, and then replied: they will refuse proposals numbered below ${ballot}. They are a [majority](majority), and neither reported an earlier value. Next, ${early} crashes.`,
     }),
-    crash: ({ proposer, early }: NamedFacts<'proposer' | 'early'>) => ({
-      body: `In phase 2, ${proposer} will ask the acceptors to accept its value. The value is [chosen](chosen) once a majority has done so. But before the request arrives, ${early}, one of the two acceptors that promised, crashes.`,
-    }),
-    predict: ({
-      proposer,
-      both,
-      late,
-      pizza,
-      ballot,
-    }: NamedFacts<'proposer' | 'both' | 'late' | 'pizza', 'ballot'>) => ({
-      body: `${proposer} sends Accept(${ballot}, ${pizza}). Two acceptors are running: ${both}, which has promised, and ${late}, which never received the Prepare and has promised nothing.`,
-      question: 'Will this proposal be chosen?',
+    predict: ({ proposer, both, late, pizza }: NamedFacts<'proposer' | 'both' | 'late' | 'pizza'>) => ({
+      headline: `Phase 2: ${proposer} asks them to accept ${pizza}.`,
+      body: `${both} has promised. ${late} has still not received the Prepare.`,
+      question: `Who will accept ${pizza}?`,
       choices: {
-        crashed: {
-          label: 'No. Every acceptor that promised has to accept.',
-          reply: 'Phase 2 needs a majority, but it need not be the majority that promised.',
+        none: {
+          label: 'Neither of them',
+          reply: 'Each acceptor decides alone. The crash of another one does not affect it.',
         },
-        chosen: {
-          label: `Yes. ${both} and ${late} both accept it.`,
-          reply: 'An acceptor accepts any proposal unless it has promised a higher number.',
-        },
-        unprepared: {
-          label: `No. ${late} cannot accept without promising first.`,
+        promised: {
+          label: `Only ${both}`,
           reply: 'A promise only restricts an acceptor. One that has promised nothing accepts any proposal.',
+        },
+        free: {
+          label: `Only ${late}`,
+          reply: 'A promise rules out only lower numbers, not the promised one.',
+        },
+        all: {
+          label: 'Both of them',
+          reply: 'An acceptor accepts any proposal unless it has promised a higher number.',
         },
       },
     }),
     chosen: ({ both, late, pizza }: NamedFacts<'both' | 'late' | 'pizza'>) => ({
-      headline: 'Phase 2: a majority has accepted.',
-      body: `${both} and ${late} accepted the proposal, which also counts as promising its number. They are a majority, so ${pizza} is now chosen, although no node knows that yet. Each of the two sends Accepted to the learners.`,
+      headline: `A majority has accepted, so ${pizza} is chosen.`,
+      body: `${both} and ${late} wrote the proposal to disk. That makes ${pizza} [chosen](chosen), although no node knows it yet. Each phase needs a majority, but not the same one.`,
     }),
-    conclusion: ({ pizza }: NamedFacts<'pizza'>) => ({
-      body: `Every running learner has counted acceptances from a majority, and so has learned ${pizza}. Paxos chooses a value in two phases, prepare and accept. Each phase needs a majority of the acceptors, but not necessarily the same one.`,
+    explore: () => ({
+      headline: 'Which crashes keep a value from being chosen?',
+      body: 'In this new run, all three acceptors have promised. Choose who crashes just before the Accept is sent.',
+    }),
+    conclusion: ({ learner, pizza }: NamedFacts<'learner' | 'pizza'>) => ({
+      headline: `${learner} counts two acceptances and learns ${pizza}.`,
+      body: 'Back in the first run, the acceptors notify the learners. A learner knows the chosen value once a majority has reported accepting the same proposal.',
     }),
   },
+  experiment: ([proposer, , first, , third]: readonly string[]) => ({
+    label: 'Who crashes?',
+    formatValue: (target: Target) =>
+      ({
+        nobody: 'Nobody',
+        oneAcceptor: `${third}`,
+        twoAcceptors: `${first} and ${third}`,
+        proposer: `${proposer}`,
+      })[target],
+    describe: ({ count, isChosen }: Result) => ({
+      summary: isChosen ? 'chosen' : 'nothing chosen',
+      headline: `${count} of 3 accepted, so ${isChosen ? 'the value is chosen' : 'nothing is chosen yet'}.`,
+    }),
+  }),
 });

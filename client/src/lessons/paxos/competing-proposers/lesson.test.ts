@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { competingProposers } from './lesson.js';
 
 testLesson('two proposers preempt each other until one of them waits', competingProposers, (at) => {
@@ -16,6 +16,7 @@ testLesson('two proposers preempt each other until one of them waits', competing
 
   expect(rejectionsOf(first, 'predict')).toEqual([]);
   expect(rejectionsOf(first, 'overtaken')).toEqual([second, second, second]);
+  expect(at('overtaken').labels).toContain(`Refused: ${first} < ${second}`);
 
   expect(rejectionsOf(second, 'livelock')).toContain(third);
   expect(rejectionsOf(third, 'livelock')).toContain(fourth);
@@ -33,4 +34,11 @@ testLesson('two proposers preempt each other until one of them waits', competing
     ballot: fourth,
     value: pizza,
   });
+});
+
+testExperiment(competingProposers, ({ value, result, run }) => {
+  const chosen = value === 'off' ? ['tea', 'pizza'] : ['pizza'];
+  for (const acceptor of run.voters.slice(2))
+    expect(run.notes('accepted', acceptor).map(({ data }) => data['value'])).toEqual(chosen);
+  expect(result).toEqual({ isViolation: value === 'off', chosen });
 });

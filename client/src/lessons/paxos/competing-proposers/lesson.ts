@@ -1,16 +1,19 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { MessageDisplayInfo, NodeId } from '@quorate/shared/core';
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
-import { defineLesson } from '../../lesson.js';
+import { defineLesson, ruleValues } from '../../lesson.js';
 import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
   retryTimer,
-  sendHeldMessages,
+  listChosenValues,
+  untilPreempted,
   sendPrepare,
   startPaxos,
   untilEachStateMatches,
   untilPhase,
 } from '../set-up.js';
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { drawExchanges, drawRequests } from './figures.js';
 import { text } from './text.js';
 
 /** A ballot that every acceptor has promised, and the breakpoint that holds back its Accept messages. */
@@ -26,12 +29,13 @@ export const competingProposers = defineLesson({
     load: () => import('../../../../../shared/src/protocols/paxos/proposer.ts?raw'),
   },
   steps: {
-    rivals: { panel: 'nodes' },
-    lowPrepare: { panel: 'nodes', phase: 'phase-1' },
-    predict: { panel: 'nodes', answer: 'rejected' },
-    overtaken: { panel: 'nodes' },
-    livelock: { panel: 'nodes' },
-    conclusion: { panel: 'nodes' },
+    rivals: { figure: drawExchanges },
+    lowPrepare: { figure: drawExchanges },
+    predict: { figure: drawExchanges, answer: 'nothing' },
+    overtaken: { figure: drawExchanges },
+    explore: {},
+    livelock: { figure: drawRequests },
+    conclusion: { figure: drawExchanges },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -42,18 +46,19 @@ export const competingProposers = defineLesson({
     const low = await sendPrepare(stage, winner, pizza);
     yield { step: 'rivals', facts: { winner, loser, pizza, tea, low, first: first.ballot } };
 
-    await showRejections(stage, low, acceptors);
+    await untilRejected(stage, low, acceptors);
     yield { step: 'lowPrepare', facts: { winner, low, first: first.ballot } };
 
-    const second = await retry(stage, winner, acceptors);
-    await sendHeldMessages(stage, first.accepts);
-    const ballots = { first: first.ballot, second: second.ballot };
-    yield { step: 'predict', facts: { winner, loser, tea, ...ballots } };
-
-    await showRejections(stage, first.ballot, acceptors);
-    yield { step: 'overtaken', facts: { loser, ...ballots } };
-
     await stage.setSpeed(watchingSpeed);
+    const second = await retry(stage, winner, acceptors);
+    const ballots = { first: first.ballot, second: second.ballot };
+    yield { step: 'predict', facts: { winner, loser, pizza, tea, ...ballots } };
+
+    await first.accepts.release();
+    await untilRejected(stage, first.ballot, acceptors);
+    yield { step: 'overtaken', facts: { loser, ...ballots } };
+    yield { step: 'explore', facts: {} };
+
     const third = await retry(stage, loser, acceptors);
     await second.accepts.release();
     const fourth = await retry(stage, winner, acceptors);
@@ -61,7 +66,7 @@ export const competingProposers = defineLesson({
     await untilPreempted(stage, loser);
     yield {
       step: 'livelock',
-      facts: { winner, loser, ...ballots, third: third.ballot, fourth: fourth.ballot },
+      facts: { ...ballots, third: third.ballot, fourth: fourth.ballot },
     };
 
     await stage.setSpeed(closeUpSpeed);
@@ -69,6 +74,30 @@ export const competingProposers = defineLesson({
     await stage.resume();
     await untilEachStateMatches(stage, voters, ({ chosen }) => chosen !== null);
     yield { step: 'conclusion', facts: { winner, loser, pizza } };
+  },
+  experiment: {
+    control: 'rule',
+    values: ruleValues,
+    nodeCount: 5,
+    figure: drawExchanges,
+    async *run(stage, rule) {
+      const { pizza, tea } = exampleValues.value;
+      const [winner, loser, ...acceptors] = await startPaxos(stage, {
+        unsafeDisabledRules: rule === 'off' ? ['keep-promise'] : [],
+      });
+      const first = await completePhase1(stage, loser, acceptors, () => stage.beginSubmit(loser, tea));
+      await sendPrepare(stage, winner, pizza);
+      const second = await retry(stage, winner, acceptors);
+      yield;
+
+      await stage.setSpeed(watchingSpeed);
+      for (const { accepts } of [first, second]) {
+        await accepts.release();
+        await stage.runFor(2.5 * slowMotionTransitMs);
+      }
+      const chosen = listChosenValues(stage.events());
+      return { isViolation: chosen.length > 1, chosen };
+    },
   },
 });
 
@@ -89,28 +118,26 @@ async function completePhase1(
 
 /** Runs until the proposer receives a rejection, and makes it repeat phase 1 without backing off. */
 async function retry(stage: Stage, proposer: NodeId, acceptors: readonly NodeId[]): Promise<PreparedBallot> {
-  await stage.resume();
   await untilPreempted(stage, proposer);
-  await stage.pause();
   return completePhase1(stage, proposer, acceptors, () => stage.fireTimer(proposer, retryTimer));
 }
 
-/** Waits until a proposer that is in phase 1 or 2 has abandoned its ballot. */
-async function untilPreempted(stage: Stage, proposer: NodeId): Promise<void> {
-  await stage.until(() => stage.observe(proposer)?.role === 'proposer');
+/** Runs until the proposer of a ballot has received a rejection from every acceptor. */
+async function untilRejected(stage: Stage, ballot: number, acceptors: readonly NodeId[]): Promise<void> {
+  await stage.resume();
+  await stage.untilEach(acceptors, (node) => {
+    const events = stage.events();
+    return (
+      events.some(
+        (event) => event.type === 'sent' && event.node === node && isRejection(event.info, ballot),
+      ) &&
+      events.some(
+        (event) => event.type === 'delivered' && event.from === node && isRejection(event.info, ballot),
+      )
+    );
+  });
 }
 
-/** Runs until every acceptor has rejected the ballot, and pauses before the rejections arrive. */
-async function showRejections(stage: Stage, ballot: number, acceptors: readonly NodeId[]): Promise<void> {
-  const rejections = await stage.hold({ event: 'send', kind: 'Refused' }, acceptors);
-  const countRejections = (): number =>
-    stage
-      .events()
-      .filter(
-        (event) =>
-          event.type === 'note' && event.code === 'ballot-refused' && event.data['ballot'] === ballot,
-      ).length;
-  await stage.resume();
-  await stage.until(() => countRejections() >= acceptors.length);
-  await sendHeldMessages(stage, rejections);
+function isRejection({ kind, epoch }: MessageDisplayInfo, ballot: number): boolean {
+  return kind === 'Refused' && epoch === ballot;
 }
