@@ -29,7 +29,7 @@ export function describeAcceptor(run: TracedRun, id: NodeId): Actor {
 
 /** Places three acceptors along the bottom of a network. */
 export function placeAcceptors(run: TracedRun, ids: readonly NodeId[]): readonly (Actor & Place)[] {
-  return ids.map((id, i) => ({ ...describeAcceptor(run, id), x: 0.13 + 0.36 * i, y: 0.7 }));
+  return ids.map((id, i) => ({ ...describeAcceptor(run, id), x: 0.13 + 0.36 * i, y: 0.68 }));
 }
 
 /** Returns a ballot's messages to running nodes, in one list for each of the kinds that has been sent. */

@@ -41,6 +41,7 @@ export type Network = {
     readonly ids: readonly string[];
     readonly label: string;
     readonly tone: Tone;
+    readonly isLabelBelow?: boolean;
   }[];
   /** A smaller radius fits more nodes, but hides their values. */
   readonly radius?: number;
@@ -188,19 +189,20 @@ function drawRegions(
   placed: readonly PlacedActor[],
   bounds: Box,
 ): readonly Shape[] {
-  return regions.flatMap(({ ids, label, tone }, i) => {
+  return regions.flatMap(({ ids, label, tone, isLabelBelow }, i) => {
     const boxes = placed.flatMap(({ actor, body, caption }) =>
       ids.includes(actor.id) ? [body, caption] : [],
     );
     if (boxes.length === 0) return [];
     // Labels alternate between top and bottom, so that those of two overlapping regions do not collide.
-    const [above, below] = i % 2 === 0 ? [lineHeight + 6, 4] : [4, lineHeight + 6];
+    const isAbove = !(isLabelBelow ?? i % 2 === 1);
+    const [above, below] = isAbove ? [lineHeight + 6, 4] : [4, lineHeight + 6];
     const x = Math.max(bounds.x, Math.min(...boxes.map((box) => box.x)) - 6);
     const y = Math.min(...boxes.map((box) => box.y)) - above;
     const width =
       Math.min(bounds.x + bounds.width, Math.max(...boxes.map((box) => box.x + box.width)) + 6) - x;
     const height = Math.max(...boxes.map((box) => box.y + box.height)) + below - y;
-    const at = { x: x + width / 2, y: i % 2 === 0 ? y + above / 2 : y + height - below / 2 };
+    const at = { x: x + width / 2, y: isAbove ? y + above / 2 : y + height - below / 2 };
     return [drawBox({ x, y, width, height }, 'tint', tone, 12), drawText(label, at, { isBold: true })];
   });
 }

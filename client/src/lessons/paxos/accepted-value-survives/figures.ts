@@ -23,7 +23,7 @@ function drawCluster(run: TracedRun, messages: readonly TracedMessage[]): Figure
   const actors = [
     { ...describeProposer(run, second), x: 0.08, y: 0.13, side: 'right' as const },
     { ...describeProposer(run, first), x: 0.63, y: 0.13, side: 'right' as const },
-    ...placeAcceptors(run, [unknown, later, earlier]),
+    ...placeAcceptors(run, [later, unknown, earlier]),
   ];
   return [
     network({ actors, isNumbered: true, arrows: messages.map((message) => describeMessage(run, message)) }),

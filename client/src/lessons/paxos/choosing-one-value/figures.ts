@@ -62,6 +62,11 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     ...placeAcceptors(run, acceptors),
   ];
   const ids = run.notes('accepted').map(({ node }) => node);
-  const regions = listChosenValues(run.events).map((value) => ({ ids, label: text.chosen(value), tone: 1 }));
+  const regions = listChosenValues(run.events).map((value) => ({
+    ids,
+    label: text.chosen(value),
+    tone: 1,
+    isLabelBelow: true,
+  }));
   return [network({ actors, regions, arrows: messages.map((message) => describeMessage(run, message)) })];
 }

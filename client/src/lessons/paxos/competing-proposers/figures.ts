@@ -73,5 +73,6 @@ function listExchanges(run: TracedRun): readonly Exchange[] {
   }));
   const answered = replies.flatMap((reply) => exchanges.find((each) => each.reply === reply) ?? []);
   const pending = exchanges.filter(({ reply }) => reply === undefined);
-  return [...answered, ...pending.filter(({ request }, i) => i === 0 || request.fate !== 'held')];
+  const oldestHeld = pending.find(({ request }) => request.fate === 'held') ?? [];
+  return [...answered, ...pending.filter(({ request }) => request.fate !== 'held')].concat(oldestHeld);
 }
