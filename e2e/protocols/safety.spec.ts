@@ -42,14 +42,43 @@ test('without Byzantine nodes, every tab reports that all Raft invariants hold @
     await page.waitForFunction(() => {
       const { invariants, missing } = window.quorate.safety() ?? { invariants: [], missing: 1 };
       const holding = invariants.filter(({ verdict }) => verdict === 'holds');
-      return missing === 0 && holding.length === 5;
+      return missing === 0 && holding.length === 8;
     });
   }
   const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Safety' });
   await expect(panel.getByRole('status')).toHaveText(/All 8 invariants hold/);
-  await expect(panel.getByRole('listitem')).toHaveCount(5);
+  await expect(panel.getByRole('listitem')).toHaveCount(8);
+  await expect(panel.getByRole('list').first().getByRole('listitem')).toHaveCount(5);
+});
+
+test('a textbook log has only commands after a reload, and a disabled rule is announced @full', async ({
+  browser,
+  server,
+}) => {
+  context = await browser.newContext(reducedMotionOptions);
+  tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
+  const { page: host } = getHostTab(tabs);
+  const textbook = { implicitSessions: true, leaderNoOp: false, unsafeDisabledRules: ['joint-consensus'] };
+  // A retry would add a duplicate entry.
+  const given = { ...options.raft, ...textbook, retryMinMs: 5_000, retryMaxMs: 5_000 };
+  await host.evaluate((options) => window.quorate.start({ protocol: 'raft', options }), given);
+  await host.evaluate(() => window.quorate.speed.set(1));
+  const leader = await waitForLeader(tabs);
+  const { page } = getItemOrThrow(
+    tabs.filter((tab) => tab !== leader && tab.page !== host),
+    0,
+  );
+  for (const index of [1, 2]) {
+    await page.reload();
+    await page.waitForFunction(() => window.quorate?.status().role === 'follower');
+    const result = await page.evaluate(() => window.quorate.submit({ op: 'put', path: '/x', value: 1 }));
+    expect(result).toMatchObject({ version: index });
+    await expect.poll(async () => (await leader.status()).commitIndex).toBe(index);
+  }
+  await openPanel(host, 'Safety');
+  await expect(host.getByText('This run is unsafe. Switched off: joint consensus.')).toBeVisible();
 });
 
 /**

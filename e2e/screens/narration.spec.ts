@@ -55,7 +55,7 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   await submitValue(0, 'pizza');
   await resume.click();
   const branches = page.locator('.branches > li');
-  await expect(branches.filter({ hasText: 'pizza' })).toContainText('uncommitted on Ada');
+  await expect(branches.filter({ hasText: 'pizza' })).toContainText('commit unconfirmed on Ada');
   await submitValue(4, 'bulgogi');
   await expect(branches.filter({ hasText: 'bulgogi' })).toContainText(/(?<!un)committed/);
   await expect(branches).toHaveCount(2);

@@ -85,6 +85,8 @@ export type NodeStatus = {
   readonly isRoleImplied?: boolean;
   /** False if the node is never asked for a vote, such as a Paxos node that only proposes. */
   readonly canVote?: boolean;
+  /** True if the protocol has no leader, so that the node gets no crown while it drives a ballot. */
+  readonly isLeaderless?: boolean;
   /** A label that takes priority over the role and over states such as "partitioned". */
   readonly summary?: string | undefined;
   /** A remark that follows the label. */

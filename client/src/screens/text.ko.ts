@@ -26,7 +26,7 @@ export const byzantineState: typeof byzantineStateText.value = {
     delaying: { name: '지연', text: '모든 메시지를 최대 2초 늦게 보냅니다.' },
     equivocating: {
       name: '모순된 메시지',
-      text: '노드 절반에게 같은 요청을 다른 순서로 보냅니다(equivocation).',
+      text: '다른 노드와 공모하지 않고, 노드 절반에게 같은 요청을 다른 순서로 보냅니다(equivocation).',
     },
     'corrupt-digest': { name: '다이제스트 변조', text: '존재하지 않는 요청이나 위치를 가리킵니다.' },
     'vote-for-all': { name: '무조건 찬성', text: '모든 제안에 찬성합니다.' },
@@ -38,7 +38,7 @@ export const byzantineState: typeof byzantineStateText.value = {
     targeted: { name: '표적 공격', text: '노드 절반에게는 메시지를 보내지 않거나 변조해서 보냅니다.' },
     colluding: {
       name: '공모',
-      text: '공모(collusion)하는 노드가 f개를 넘고 그중에 프라이머리나 리더가 있으면 함께 공격합니다.',
+      text: '공모(collusion)하는 노드가 f개를 넘고 그중에 프라이머리나 리더가 있으면 함께 모순된 메시지를 보냅니다.',
     },
     manual: { name: '직접 조종', text: '사람이 메시지를 하나씩 고릅니다.' },
     random: { name: '무작위', text: '메시지마다 다른 비잔틴 동작을 합니다.' },

@@ -99,3 +99,27 @@ test('broadcast protocols: the UI labels each node by whether it has delivered t
   expect(labels.sort()).toEqual(['delivered', 'delivered', 'not yet', 'not yet']);
   expect(getLobbyText(stores).counts(4, 1, 0)).toBe('4 core nodes, 1 other node');
 });
+
+test.each([
+  ['raft', /^candidate · 2 of 3 votes/],
+  ['paxos', /^2 of 3 promises/],
+])('%s: a node in a minority of two counts its own reply', async (protocol, label) => {
+  const { app, stores, others } = await start(protocol, 5);
+  const minority = others.slice(0, 2);
+  const majority = app.sim.tabs.flatMap(({ id }) => (minority.includes(id) ? [] : id));
+  for (const from of minority)
+    for (const to of majority)
+      await app.sim.waitFor(app.quorate.faults.add({ kind: 'cut', from: to, to: from }));
+  if (protocol === 'paxos') stores.commands.sendMessage('pizza');
+  await advanceTimeUntilFound(`a label matches ${label}`, () =>
+    getClusterMembers(stores).find((member) => label.test(describeMemberState(member))),
+  );
+});
+
+test('gossip starts with a fan-out below the number of peers in a small room', () => {
+  expect([3, 5, 40].map((nodes) => getChosenOptions('gossip', nodes)['fanOutMax'])).toEqual([
+    1,
+    2,
+    undefined,
+  ]);
+});

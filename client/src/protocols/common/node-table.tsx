@@ -19,6 +19,7 @@ import './node-table.css';
 export function NodeRow(
   props: PanelProps & {
     readonly member: Member;
+    readonly isLeaderless?: boolean;
     readonly badge?: ComponentChildren;
     readonly children?: ComponentChildren;
   },
@@ -39,7 +40,9 @@ export function NodeRow(
             <ByzantineIcon />
           )}
           <span class="clip">{member.name}</span>
-          {member.id === findCurrentLeader(run.state) && <CrownIcon epoch={member.tint} />}
+          {!props.isLeaderless && member.id === findCurrentLeader(run.state) && (
+            <CrownIcon epoch={member.tint} />
+          )}
           {props.badge}
         </button>
       </th>

@@ -34,13 +34,13 @@ export const wording: typeof wordingText.value = {
   partitionMinority: '리더를 소수 파티션에 두기',
 
   committedSoFar: '지금까지 커밋된 명령',
-  uncommitted: '커밋 전',
-  uncommittedCount: (count) => `커밋 전 엔트리 ${formatNumber(count)}개`,
+  uncommitted: '커밋 미확인',
+  uncommittedCount: (count) => `커밋 미확인 엔트리 ${formatNumber(count)}개`,
   committedLabel: '커밋됨',
   allDownWhy: (words) =>
     words === 0 ? '' : `커밋된 명령 ${formatNumber(words)}개는 디스크에 남아 있습니다.`,
   notCommitted: (author, word) =>
-    `${author}의 ${appendKoreanParticle(`“${word}”`, '은/는')} 아직 커밋 전입니다.`,
+    `${author}의 ${appendKoreanParticle(`“${word}”`, '은/는')} 아직 커밋이 확인되지 않았습니다.`,
   notCommittedWhy: (holders, of, needed) =>
     holders < needed
       ? `로그 ${of}개 중 ${holders}개에 있습니다. 커밋하려면 정족수인 ${needed}개에 복제해야 합니다.`
@@ -68,7 +68,7 @@ export const wording: typeof wordingText.value = {
   solidEntry: '실선: 커밋됨',
   dashedEntry: '점선: 커밋 미확인',
   committedEntry: '커밋됨',
-  uncommittedEntry: '커밋 전',
+  uncommittedEntry: '커밋 미확인',
   branchCommitted: (word) => `“${word}” 커밋됨`,
 
   pauseAtCandidacy: '선거가 시작될 때',

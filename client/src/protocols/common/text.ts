@@ -36,15 +36,15 @@ export const wordingText = defineText('wording', {
   partitionMinority: 'Partition the leader into a minority',
 
   committedSoFar: 'Committed so far',
-  /** The label for log entries that are not yet committed. */
-  uncommitted: 'uncommitted',
-  uncommittedCount: (count: number) => `${formatNumber(count)} uncommitted`,
+  /** The label for log entries that are not known to be committed. */
+  uncommitted: 'commit unconfirmed',
+  uncommittedCount: (count: number) => `${formatNumber(count)} not known to be committed`,
   committedLabel: 'committed',
   allDownWhy: (words: number) =>
     words === 0
       ? ''
       : `${formatCount(words, 'committed command is', 'committed commands are')} safe on disk.`,
-  notCommitted: (author: string, word: string) => `${author}’s “${word}” is uncommitted.`,
+  notCommitted: (author: string, word: string) => `${author}’s “${word}” is not known to be committed.`,
   notCommittedWhy: (holders: number, of: number, needed: number) =>
     holders < needed
       ? `It is in ${holders} of ${of} logs. Committing it needs a quorum of ${needed}.`
@@ -71,7 +71,7 @@ export const wordingText = defineText('wording', {
   solidEntry: 'solid: committed',
   dashedEntry: 'dashed: not known to be committed',
   committedEntry: 'committed',
-  uncommittedEntry: 'uncommitted',
+  uncommittedEntry: 'not known to be committed',
   branchCommitted: (word: string) => `“${word}” is committed`,
 
   pauseAtCandidacy: 'an election starts',

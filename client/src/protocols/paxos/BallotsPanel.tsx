@@ -116,7 +116,7 @@ function Row(
   const { promised, accepted, chosen } = getPaxosNodeState(observation);
   const isDivergent = chosen !== null && first !== undefined && !isSamePaxosValue(chosen, first);
   return (
-    <NodeRow run={run} member={member}>
+    <NodeRow run={run} member={member} isLeaderless>
       <td>{promised > 0 && <Ballot run={run} ballot={promised} />}</td>
       <td>{accepted !== null && <Accepted run={run} {...accepted} />}</td>
       <td class={isDivergent ? 'divergent' : ''}>

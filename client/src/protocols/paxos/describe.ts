@@ -94,15 +94,24 @@ export function describeOutcome(
 
 /**
  * Describes what a running acceptor has promised and accepted, or what another node has learned. An acceptor
- * that is also a proposer shows its own value until it accepts one.
+ * that is also a proposer shows its own value until it accepts one. During its ballot, a proposer counts replies.
  */
 export function summariseBallots({ node, look }: Member): string | undefined {
   if (!node?.observation || !isNodeShownAsRunning(look)) return undefined;
   const text = ballotsText.value;
-  const { isAcceptor, promised, accepted, chosen } = getPaxosNodeState(node.observation);
+  const { isAcceptor, promised, accepted, chosen, quorum } = getPaxosNodeState(node.observation);
+  const {
+    role,
+    votes = {},
+    detail: { wanted },
+  } = node.observation;
+  const wants = accepted === null && typeof wanted === 'string' ? [text.wants(redact(wanted))] : [];
+  const yes = Object.keys(votes).length;
+  if (role === 'preparing') return [text.promises(yes, quorum), ...wants].join(' · ');
+  // Phase 2 starts with the promise that completes a quorum.
+  if (role === 'proposing') return `${text.acceptances(yes, quorum)} · ${text.promises(quorum, quorum)}`;
   if (!isAcceptor) return chosen === null ? undefined : text.learned(redact(chosen.text));
   if (promised === 0) return undefined;
   const state = text.state(promised, accepted && redact(accepted.value.text));
-  const { wanted } = node.observation.detail;
-  return accepted === null && typeof wanted === 'string' ? `${text.wants(redact(wanted))} · ${state}` : state;
+  return [...wants, state].join(' · ');
 }

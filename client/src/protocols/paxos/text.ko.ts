@@ -109,6 +109,8 @@ export const paxosBallots: typeof ballotsText.value = {
     accepted === null
       ? `${formatNumber(promised)}번 약속`
       : `${accepted} 수락 · ${formatNumber(promised)}번 약속`,
+  promises: (yes, needed) => `약속 ${needed}개 중 ${yes}개`,
+  acceptances: (yes, needed) => `수락 ${needed}개 중 ${yes}개`,
   wants: (value) => `${value} 제안 중`,
   learned: (value) => `${value} 학습`,
   nothingChosen: '아직 선택된 값 없음',

@@ -118,6 +118,8 @@ export const ballotsText = defineText('paxosBallots', {
     accepted === null
       ? `promised ${formatNumber(promised)}`
       : `accepted ${accepted} · promised ${formatNumber(promised)}`,
+  promises: (yes: number, needed: number) => `${yes} of ${needed} promises`,
+  acceptances: (yes: number, needed: number) => `${yes} of ${needed} accepted`,
   wants: (value: string) => `wants ${value}`,
   learned: (value: string) => `learned ${value}`,
   nothingChosen: 'Nothing chosen yet',

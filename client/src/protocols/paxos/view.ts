@@ -57,6 +57,7 @@ export const paxosView: ProtocolView = {
   },
   describeNode: (member) => ({
     ...describeVoter(paxosText.value, member),
+    isLeaderless: true,
     canVote: getPaxosNodeStates([member]).every(({ isAcceptor }) => isAcceptor),
     summary: summariseBallots(member),
   }),

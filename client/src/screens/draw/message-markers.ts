@@ -51,6 +51,8 @@ export type RingScene = {
   readonly colours: Palette;
   readonly isReducedMotion: boolean;
   readonly lostText: (reason: NonNullable<TrackedMessage['reason']>) => string;
+  /** Returns the name with which a message is labelled in slow motion. */
+  readonly nameOf?: (flight: TrackedMessage) => string;
   readonly style: DiagramStyle;
 };
 
@@ -70,7 +72,7 @@ export function paintRingAnimations(
   const thinned = isTrafficDense(frame.view);
   // At real-time speed, one marker per link and direction is enough for messages without entries.
   const directions = new Set<string>();
-  const crosses: Cross[] = [];
+  const crosses: Mark[] = [];
   const drawn: DrawnMessage[] = [];
   const left = { own: maxMarkers, aside: maxAuxiliaryMarkers };
   for (const flight of recent(frame)) {
@@ -92,8 +94,26 @@ export function paintRingAnimations(
       opacity: opacityOf(flight, frame, scene),
     });
   }
-  paintDropLabels(context, crosses, scene);
+  paintLabels(context, [...crosses, ...nameMessages(drawn, frame, scene)], scene);
   return drawn;
+}
+
+/** Returns the slow messages' markers, and labels the oldest of each kind so that the label stays with it. */
+function nameMessages(drawn: readonly DrawnMessage[], frame: RenderFrame, scene: RingScene): readonly Mark[] {
+  const slow = drawn.filter(
+    ({ flight }) => flight.endMs !== null && !isQuick(flight, frame) && !isBackgroundProcess(flight.instance),
+  );
+  const oldest = new Map(slow.map(({ flight }) => [flight.info.kind, flight]));
+  const size = getMarkerSize(scene.ring);
+  return slow.map(({ flight, at: { x, y } }) => ({
+    box: { left: x - size, right: x + size, top: y - size, bottom: y + size },
+    label: oldest.get(flight.info.kind) === flight ? (scene.nameOf?.(flight) ?? '') : '',
+    opacity: opacityOf(flight, frame, scene),
+  }));
+}
+
+function getMarkerSize({ fontPx, disc }: RingLayout): number {
+  return Math.max(4, Math.min(fontPx * 0.62, disc * 0.3));
 }
 
 function opacityOf(flight: TrackedMessage, { view, outcome }: RenderFrame, { style }: RingScene): number {
@@ -174,12 +194,12 @@ function paintTimers(context: CanvasRenderingContext2D, frame: RenderFrame, scen
   }
 }
 
-/** The cross that marks a dropped message. `label` gives the reason, or is empty. */
-type Cross = { readonly box: Box; readonly label: string; readonly opacity: number };
+/** A message's marker or a dropped message's cross. `label` gives the name or the reason, or is empty. */
+type Mark = { readonly box: Box; readonly label: string; readonly opacity: number };
 
 /** What is needed to draw one frame of the cluster diagram, with the crosses and messages drawn so far. */
 type Drawing = RingScene & {
-  readonly crosses: Cross[];
+  readonly crosses: Mark[];
   readonly drawn: DrawnMessage[];
   readonly opacity: number;
 };
@@ -195,7 +215,7 @@ function paintFlight(
   if (from === undefined || to === undefined) return;
   const isLost = flight.end === 'lost';
   const rim = scene.ring.disc * 1.3;
-  const size = Math.max(4, Math.min(scene.ring.fontPx * 0.62, scene.ring.disc * 0.3));
+  const size = getMarkerSize(scene.ring);
   const end = isLost ? findDropPoint(from, to, rim, scene) : 1;
   const way = isLost ? Math.min(1, share) * end : scene.isReducedMotion ? 0.5 : share;
   const at = pointAlongLink(from, to, rim, way);
@@ -320,27 +340,22 @@ export function isTrafficDense(view: ViewState): boolean {
   return view.traffic.perSecond > denseTrafficThreshold;
 }
 
-/**
- * Maximum number of labels per frame that explain why a message was dropped. Further drops show only a cross.
- */
+/** Maximum number of labels per frame. */
 const maxLabels = 4;
 
-/** The distance between a cross and its label, in px. */
+/** The distance between a mark and its label, in px. */
 const labelGapPx = 4;
 
-/**
- * Labels each dropped message's cross with the reason for the drop. A label is only drawn where it covers no
- * node, cross or other label.
- */
-function paintDropLabels(
+/** Draws each mark's label beside it, but only where it covers no node, mark or other label. */
+function paintLabels(
   context: CanvasRenderingContext2D,
-  crosses: readonly Cross[],
+  marks: readonly Mark[],
   { ring, colours }: RingScene,
 ): void {
   const { fontPx } = ring;
-  const taken = crosses.map(({ box }) => box);
-  for (const { box, label, opacity } of crosses) {
-    if (label === '' || taken.length - crosses.length >= maxLabels) continue;
+  const taken = marks.map(({ box }) => box);
+  for (const { box, label, opacity } of marks) {
+    if (label === '' || taken.length - marks.length >= maxLabels) continue;
     context.font = `${fontPx * 0.87}px ${fontFamily}`;
     const [width, height] = [context.measureText(label).width + fontPx, fontPx * 1.4];
     const top = (box.top + box.bottom - height) / 2;

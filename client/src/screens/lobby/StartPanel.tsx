@@ -146,7 +146,10 @@ export async function startRunAndShowCluster(
   const protocol = getLobbyProtocol(stores);
   try {
     await requireControl(stores.cluster).speed.set(chosenSpeed.peek());
-    await start({ protocol, options: getChosenOptions(protocol) });
+    await start({
+      protocol,
+      options: getChosenOptions(protocol, stores.roster.tabs.filter(({ watching }) => !watching).length),
+    });
     stores.navigation.show('cluster');
   } finally {
     isStarting = false;

@@ -43,8 +43,13 @@ export function chooseProtocol(name: string): void {
   picked.value = name;
 }
 
-/** Returns the options with which the lobby starts a protocol. */
-export function getChosenOptions(protocol: string): Options {
+/** Up to this many nodes, a gossip node's neighbours are most of the room, so pushing to all would be flooding. */
+const maxSmallRoomNodes = 9;
+const usualGroupSize = 4;
+
+/** Returns the options with which the lobby starts a protocol on this many nodes. */
+export function getChosenOptions(protocol: string, nodes = usualGroupSize): Options {
+  if (protocol === 'gossip' && nodes <= maxSmallRoomNodes) return { fanOutMax: nodes <= 3 ? 1 : 2 };
   return pickedOptions.value[protocol] ?? {};
 }
 

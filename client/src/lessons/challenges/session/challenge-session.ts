@@ -28,6 +28,7 @@ export class ChallengeSession {
   readonly #grader = new ChallengeGrader();
   #attempt: ChallengeAttempt | null = null;
   #address: ChallengeRoute;
+  #isSkipping = false;
 
   constructor(address: ChallengeRoute) {
     const name = address.name === '' ? loadPlayerName() : address.name;
@@ -42,6 +43,9 @@ export class ChallengeSession {
       },
       state: this.#challengeState,
       playMove: (move) => this.#makeMove(move),
+      skipAhead: () => {
+        this.#isSkipping = true;
+      },
       undo: async () => {
         const { moves, attempts } = this.#address;
         if (moves.length === 0 || this.#challengeState.value?.isPlaying !== false) return;
@@ -78,12 +82,14 @@ export class ChallengeSession {
     )
       return;
     if (attempt.moves.length >= maxMovesPerAttempt) throw new Error(challengesText.peek().tooLong);
+    this.#isSkipping = false;
     this.#publishState(true);
     try {
       const startMs = performance.now();
-      await attempt.makeMove(
-        move,
-        (elapsedMs) => new Promise((resolve) => setTimeout(resolve, startMs + elapsedMs - performance.now())),
+      await attempt.makeMove(move, (elapsedMs) =>
+        this.#isSkipping
+          ? Promise.resolve()
+          : new Promise((resolve) => setTimeout(resolve, startMs + elapsedMs - performance.now())),
       );
     } finally {
       // Record the move even after a failure, so that Undo removes this move and not the one before it.

@@ -74,6 +74,8 @@ export interface ChallengeControls extends ChallengeSubmissions {
    * Plays the move with this index. Does nothing if another move is still playing or the index is invalid.
    */
   playMove(move: number): Promise<void>;
+  /** Finishes the move that is playing without animation. */
+  skipAhead(): void;
   /** Undoes the last move. */
   undo(): Promise<void>;
   restart(): Promise<void>;

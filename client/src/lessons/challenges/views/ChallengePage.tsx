@@ -14,6 +14,7 @@ import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { NextLink } from '../../contents/NextLink.js';
 import { locateChallenge, units } from '../../curriculum.js';
+import { playerText } from '../../player/text.js';
 import { unitsText } from '../../text.js';
 import { type ChallengeName, challenges } from '../all.js';
 import type { ChallengeControls, ChallengeState } from '../session/context.js';
@@ -167,7 +168,10 @@ function Outcome({ controls, challenge, actors }: Props & { readonly actors: rea
   return (
     <div class="challenge-verdict" role="status" ref={verdict}>
       {challenge.isPlaying ? (
-        <p class="muted">{text.watch}</p>
+        <>
+          <p class="muted">{text.watch}</p>
+          <Button onClick={() => controls.skipAhead()}>{playerText.value.skip}</Button>
+        </>
       ) : (
         <>
           {state === 'solved' && <p class="solved">{text.solved}</p>}

@@ -21,7 +21,7 @@ type Props = { readonly work: GroupWork };
 /** The panel in which the host chooses the groups' activity and seating, and starts them. */
 export function ActivityPanel({ work }: Props) {
   const text = groupLobbyText.value;
-  const chosen = getChosenActivity();
+  const chosen = getChosenActivity(work.size);
   const { minMembers } = describeActivity(chosen);
   const hasSmallGroup =
     (work.seating === 'dealt' && work.size < minMembers) ||

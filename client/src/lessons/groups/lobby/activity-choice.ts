@@ -5,10 +5,10 @@ import { chooseProtocol, getChosenOptions } from '../../../screens/lobby/protoco
 const chosen = signal<GroupActivity>({ kind: 'lab', id: 'crash-raft' });
 
 /** Returns the activity that this tab has selected. A protocol has the same options as for the whole class. */
-export function getChosenActivity(): GroupActivity {
+export function getChosenActivity(groupSize?: number): GroupActivity {
   const activity = chosen.value;
   return activity.kind === 'protocol'
-    ? { ...activity, options: getChosenOptions(activity.protocol) }
+    ? { ...activity, options: getChosenOptions(activity.protocol, groupSize) }
     : activity;
 }
 

@@ -79,7 +79,7 @@ test('explains the purpose of no-op and session entries', () => {
 
 test('describes both entries at an index where the logs conflict', () => {
   expect(describeIndex(4)).toBe(
-    'Conflict at index 4: no-op (term 2, committed) in 2 logs; tea (term 1, uncommitted) in 1 log',
+    'Conflict at index 4: no-op (term 2, committed) in 2 logs; tea (term 1, not known to be committed) in 1 log',
   );
 });
 

@@ -19,6 +19,7 @@ import { type ClusterMember, describeMemberState } from '../../members.js';
 import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { ProtocolPanel } from '../../use-displayed-run.js';
 import { MessagePicker } from '../inspector/MessagePicker.js';
+import { getMessageName } from '../inspector/node-actions.js';
 import { messageText } from '../inspector/text.js';
 import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
 import { ClientBox, clientRowEm, useLatestClient } from './ClientBox.js';
@@ -52,7 +53,8 @@ export function ClusterPanel({
   labelsOwnNode = true,
   onNodeClick,
 }: Props) {
-  const { cluster, viewStore, navigation, selection } = useStores();
+  const stores = useStores();
+  const { cluster, viewStore, navigation, selection } = stores;
   const text = diagramText.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const members = useDrawnMembers().map((member) => ({ ...member, isSelf: labelsOwnNode && member.isSelf }));
@@ -108,6 +110,7 @@ export function ClusterPanel({
                   places,
                   colours: getCurrentPalette(),
                   style: getRunProtocol(cluster).diagram,
+                  nameOf: (flight) => getMessageName(stores, flight),
                   isReducedMotion: reducedMotion.value,
                   // The reason would be too small for the projector, and the boxes of a partition already give it.
                   lostText: (reason) => (navigation.isProjector || boxes.length > 0 ? '' : text.lost[reason]),

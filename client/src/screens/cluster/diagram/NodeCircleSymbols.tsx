@@ -42,7 +42,7 @@ export function NodeCircleSymbols({ member, disc }: Props) {
       >
         {number}
       </text>
-      {(look === 'leader' || look === 'stale-leader') && (
+      {(look === 'leader' || look === 'stale-leader') && !member.isLeaderless && (
         <>
           <circle class="leader-ring" r={disc * 1.19} style={{ '--epoch': getEpochColourCssVar(tint) }} />
           <path

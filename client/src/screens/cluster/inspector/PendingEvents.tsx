@@ -116,15 +116,13 @@ function describePayload(info: MessageDisplayInfo): string {
   return info.kind === 'AppendEntries' || info.entries > 0 ? inspectorText.value.carries(info.entries) : '';
 }
 
-/** Lists a node's timers with their remaining time. */
+/** Lists a node's timers with their remaining cluster time. */
 function Timers(props: { readonly node: string }) {
   const { cluster, viewStore } = useStores();
   usePeriodicRerender(200);
   const labels = getRunProtocolText(cluster).timers;
   const timers = Object.entries(viewStore.panels.value.nodes.get(props.node)?.timers ?? {});
   const nowMs = viewStore.displayedClusterMs();
-  // Show durations in real time, as the user experiences them.
-  const { speed } = viewStore.panels.value.clock;
   return (
     <>
       {timers.map(([name, timer]) => {
@@ -145,10 +143,7 @@ function Timers(props: { readonly node: string }) {
               </svg>
               <span class="kind clip">{getOwn(labels, name) ?? name}</span>
               <span class="about clip">
-                {inspectorText.value.left(
-                  commonText.value.ms(leftMs / speed),
-                  commonText.value.ms(allMs / speed),
-                )}
+                {inspectorText.value.left(commonText.value.ms(leftMs), commonText.value.ms(allMs))}
               </span>
             </span>
             <ActionButton action={fireTimer(props.node, name)} />
