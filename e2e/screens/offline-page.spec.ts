@@ -465,3 +465,16 @@ test('a keycap chooses its answer, and a wrong prediction shows the right one @f
   await page.getByRole('button', { name: 'Skip ahead' }).click();
   await expect(page.getByText('The answer: No. The others refuse to vote.')).toBeVisible();
 });
+
+test('Skip ahead finishes a challenge’s move without waiting for its playback @full', async ({ page }) => {
+  await page.clock.install({ time: 0 });
+  await page.goto(`${file}?challenge=splitVote`);
+  const move = page.locator('.challenge-moves > button').first();
+  await move.waitFor();
+  await page.clock.pauseAt(600_000);
+  await move.click();
+  await page.clock.runFor(100);
+  await page.getByRole('button', { name: 'Skip ahead' }).click();
+  await page.clock.runFor(100);
+  await expect(page).toHaveURL(/moves=0/);
+});

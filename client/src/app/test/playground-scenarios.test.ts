@@ -183,6 +183,6 @@ test('Paxos: the label of a proposer in phase 1 shows its value', async () => {
   );
   await stage.sleep(500);
   expect(getClusterMembers(stores).map(describeMemberState)).toContainEqual(
-    expect.stringMatching(/^wants tea · promised \d+/),
+    expect.stringMatching(/^1 of 3 promises · wants tea/),
   );
 });

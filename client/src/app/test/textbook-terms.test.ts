@@ -101,7 +101,7 @@ test('broadcast protocols: the UI labels each node by whether it has delivered t
 });
 
 test.each([
-  ['raft', /^candidate · 2 of 3 votes/],
+  ['raft', /^2 of 3 votes · candidate/],
   ['paxos', /^2 of 3 promises/],
 ])('%s: a node in a minority of two counts its own reply', async (protocol, label) => {
   const { app, stores, others } = await start(protocol, 5);

@@ -117,7 +117,7 @@ export const raft: typeof raftText.value = {
     `파티션에 고립된 ${appendKoreanParticle(summarizeNames(names), '은/는')} 타임아웃이 반복되어 임기가 ${formatNumber(term)}까지 올랐습니다.`,
   removedCandidate: (node) =>
     `제거된 사실을 모르는 ${appendKoreanParticle(node, '이/가')} 리더를 계속 물러나게 합니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
-  electionStatus: (role, _epoch, yes, needed) => `${role} · ${needed}표 중 ${yes}표`,
+  electionStatus: (role, _epoch, yes, needed) => `${needed}표 중 ${yes}표 · ${role}`,
   invariants: {
     'election-safety': {
       name: '선거 안전성(Election Safety)',

@@ -123,7 +123,8 @@ export const raftText = defineText('raft', {
     `Behind the partition, ${summarizeNames(names)} ${pluralize(names.length, 'keeps', 'keep')} timing out and ${pluralize(names.length, 'is', 'are')} now in term ${formatNumber(term)}.`,
   removedCandidate: (node: string) =>
     `${node} missed its removal and keeps deposing leaders. Crash it, or run with CheckQuorum.`,
-  electionStatus: (role, _epoch, yes, needed) => `${role} · ${yes} of ${needed} votes`,
+  // The count comes first, because a narrow label drops its end.
+  electionStatus: (role, _epoch, yes, needed) => `${yes} of ${needed} votes · ${role}`,
   invariants: createInvariantTexts({
     'election-safety': 'Election Safety',
     'leader-append-only': 'Leader Append-Only',

@@ -103,8 +103,12 @@ function nameMessages(drawn: readonly DrawnMessage[], frame: RenderFrame, scene:
   const slow = drawn.filter(
     ({ flight }) => flight.endMs !== null && !isQuick(flight, frame) && !isBackgroundProcess(flight.instance),
   );
-  const oldest = new Map(slow.map(({ flight }) => [flight.info.kind, flight]));
   const size = getMarkerSize(scene.ring);
+  // The name of a covered message would seem to belong to the marker on top of it.
+  const visible = slow.filter(({ at }, i) =>
+    slow.every((other, j) => j <= i || Math.hypot(other.at.x - at.x, other.at.y - at.y) > size),
+  );
+  const oldest = new Map(visible.map(({ flight }) => [flight.info.kind, flight]));
   return slow.map(({ flight, at: { x, y } }) => ({
     box: { left: x - size, right: x + size, top: y - size, bottom: y + size },
     label: oldest.get(flight.info.kind) === flight ? (scene.nameOf?.(flight) ?? '') : '',

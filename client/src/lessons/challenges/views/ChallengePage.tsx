@@ -124,6 +124,7 @@ function MovesPanel({ controls, challenge, actors }: Props & { readonly actors: 
         <Button disabledReason={beforeFirstMove} onClick={() => commands.act(() => controls.restart())}>
           {playgroundSetupText.value.again}
         </Button>
+        {challenge.isPlaying && <Button onClick={() => controls.skipAhead()}>{playerText.value.skip}</Button>}
       </div>
       <ol class="challenge-done" aria-label={text.done}>
         {challenge.done.map((move, i) => (
@@ -168,10 +169,7 @@ function Outcome({ controls, challenge, actors }: Props & { readonly actors: rea
   return (
     <div class="challenge-verdict" role="status" ref={verdict}>
       {challenge.isPlaying ? (
-        <>
-          <p class="muted">{text.watch}</p>
-          <Button onClick={() => controls.skipAhead()}>{playerText.value.skip}</Button>
-        </>
+        <p class="muted">{text.watch}</p>
       ) : (
         <>
           {state === 'solved' && <p class="solved">{text.solved}</p>}
