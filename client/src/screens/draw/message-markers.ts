@@ -98,7 +98,7 @@ export function paintRingAnimations(
   return drawn;
 }
 
-/** Returns the slow messages' markers, and labels the oldest of each kind so that the label stays with it. */
+/** Returns the slow messages' markers, oldest first, so that a label does not jump to each new message. */
 function nameMessages(drawn: readonly DrawnMessage[], frame: RenderFrame, scene: RingScene): readonly Mark[] {
   const slow = drawn.filter(
     ({ flight }) => flight.endMs !== null && !isQuick(flight, frame) && !isBackgroundProcess(flight.instance),
@@ -108,10 +108,9 @@ function nameMessages(drawn: readonly DrawnMessage[], frame: RenderFrame, scene:
   const visible = slow.filter(({ at }, i) =>
     slow.every((other, j) => j <= i || Math.hypot(other.at.x - at.x, other.at.y - at.y) > size),
   );
-  const oldest = new Map(visible.map(({ flight }) => [flight.info.kind, flight]));
-  return slow.map(({ flight, at: { x, y } }) => ({
+  return visible.reverse().map(({ flight, at: { x, y } }) => ({
     box: { left: x - size, right: x + size, top: y - size, bottom: y + size },
-    label: oldest.get(flight.info.kind) === flight ? (scene.nameOf?.(flight) ?? '') : '',
+    label: scene.nameOf?.(flight) ?? '',
     opacity: opacityOf(flight, frame, scene),
   }));
 }
@@ -350,7 +349,7 @@ const maxLabels = 4;
 /** The distance between a mark and its label, in px. */
 const labelGapPx = 4;
 
-/** Draws each mark's label beside it, but only where it covers no node, mark or other label. */
+/** Draws each distinct label once, beside the first mark where it covers no node, mark or other label. */
 function paintLabels(
   context: CanvasRenderingContext2D,
   marks: readonly Mark[],
@@ -358,8 +357,9 @@ function paintLabels(
 ): void {
   const { fontPx } = ring;
   const taken = marks.map(({ box }) => box);
+  const painted = new Set<string>();
   for (const { box, label, opacity } of marks) {
-    if (label === '' || taken.length - marks.length >= maxLabels) continue;
+    if (label === '' || painted.has(label) || painted.size >= maxLabels) continue;
     context.font = `${fontPx * 0.87}px ${fontFamily}`;
     const [width, height] = [context.measureText(label).width + fontPx, fontPx * 1.4];
     const top = (box.top + box.bottom - height) / 2;
@@ -368,6 +368,7 @@ function paintLabels(
       .find((each) => isFree(each, ring, taken));
     if (tag === undefined) continue;
     taken.push(tag);
+    painted.add(label);
     context.globalAlpha = opacity;
     context.textAlign = 'left';
     context.textBaseline = 'middle';
