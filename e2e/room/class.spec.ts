@@ -172,20 +172,20 @@ test('in a lesson, a student closes the leader’s tab and the class predicts th
   const { page: teacher } = room.host;
   await teacher.getByRole('button', { name: 'Room', exact: true }).click();
   await pickLesson(teacher, requireLesson('election-restriction'));
-  await advanceTo(teacher, 2);
+  await advanceTo(teacher, 1);
   const leader = room.tabOf((await room.host.status()).voters[0]);
   await expect(leader.page.getByText(`${names[tabs.indexOf(leader)]}, close your tab now.`)).toBeVisible();
   await leader.close();
-  await advanceTo(teacher, 3);
+  await advanceTo(teacher, 2);
 
   const students = getOtherTabs(tabs.slice(1), leader);
   const [{ page: right }, { page: wrong }] = [getItemOrThrow(students, 0), getItemOrThrow(students, 1)];
-  await right.getByRole('button', { name: /The others refuse to vote/ }).click();
-  await wrong.getByRole('button', { name: /The first candidate to ask/ }).click();
+  await right.getByRole('button', { name: /has fewer entries/ }).click();
+  await wrong.getByRole('button', { name: /has the highest term/ }).click();
   await expect(teacher.getByText(`2 of ${students.length} answered`)).toBeVisible();
-  await advanceTo(teacher, 4);
-  await expect(teacher.locator('.answer-count')).toHaveText(['1', '0', '1']);
+  await advanceTo(teacher, 3);
+  await expect(teacher.locator('.answer-count')).toHaveText(['1', '0', '1', '0']);
   await expect(right.getByText('Correct.')).toBeVisible();
-  await expect(wrong.getByText('Asking first is not enough.')).toBeVisible();
+  await expect(wrong.getByText('A higher term is not enough.')).toBeVisible();
   await chooseFromLessonMenu(teacher, 'Leave the lesson');
 });

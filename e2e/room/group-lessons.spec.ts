@@ -12,20 +12,19 @@ test('a study group finishes a lesson although the tab that runs the script clos
   context,
   server,
 }) => {
-  const tabs = await openRoom(context, server.url, ['Ada', 'Jun', 'Minji', 'Lea', 'Oto']);
+  const tabs = await openRoom(context, server.url, ['Ada', 'Jun', 'Minji']);
   const { page: host } = getHostTab(tabs);
   for (const { page } of tabs) await page.setViewportSize({ width: 390, height: 844 });
   await host.evaluate(async () => {
-    await window.quorate.groups.split(5, { includesHost: true });
+    await window.quorate.groups.split(3, { includesHost: true });
     await window.quorate.groups.start({ kind: 'lesson', id: 'election-restriction' });
   });
   await advance(getItemOrThrow(tabs, 1).page, 2);
-  await advance(getItemOrThrow(tabs, 2).page, 3);
   await expect(host.getByRole('button', { name: /^Run it and see/ })).toBeDisabled();
   await host.keyboard.press('a');
-  await expect(host.getByRole('button', { name: /The first candidate to ask/, pressed: true })).toBeVisible();
-  for (const { page } of tabs) await page.getByRole('button', { name: /The others refuse to vote/ }).click();
-  await expect(host.getByText('5 of 5 answered')).toBeVisible();
+  await expect(host.getByRole('button', { name: /has the highest term/, pressed: true })).toBeVisible();
+  for (const { page } of tabs) await page.getByRole('button', { name: /has fewer entries/ }).click();
+  await expect(host.getByText('3 of 3 answered')).toBeVisible();
 
   const lesson = await host.evaluate(() => window.quorate.room().lesson);
   expect(lesson?.isSimulated).toBe(false);
@@ -33,12 +32,19 @@ test('a study group finishes a lesson although the tab that runs the script clos
   const closing = getItemOrThrow(tabs, ids.indexOf(lesson?.by ?? ''));
   const others = tabs.filter((tab) => tab !== closing);
   await closing.close();
-  await advance(getItemOrThrow(others, 3).page, 4);
+  await advance(getItemOrThrow(others, 1).page, 3);
   for (const { page } of others) {
     await expect(page.getByText('Correct.')).toBeVisible(stepTimeout);
-    await expect(page.getByText('This cluster is simulated.')).toBeVisible();
+    await expect(page.getByText('Simulated', { exact: true })).toBeVisible();
   }
-  await advance(getItemOrThrow(others, 0).page, 5);
+  const [{ page: first }, { page: second }] = [getItemOrThrow(others, 0), getItemOrThrow(others, 1)];
+  await second.getByRole('button', { name: 'Back' }).click();
+  await expect(first.getByLabel('Step 2 of')).toBeVisible();
+  await advance(first, 3);
+  await advance(first, 4);
+  await second.getByRole('switch').click();
+  await expect(first.getByText('committed entry lost')).toBeVisible(stepTimeout);
+  await advance(first, 5);
   for (const { page } of others) {
     await expect(page.getByText('The group has finished this lesson.')).toBeVisible();
     await expect(page.getByRole('alert')).toHaveCount(0);

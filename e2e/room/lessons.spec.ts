@@ -2,7 +2,6 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { course } from '../../client/src/lessons/curriculum.js';
 import { test } from '../support/live.js';
-import { openNodeInspector } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import {
   advanceTo,
@@ -52,13 +51,13 @@ test('in election-restriction, a student closes their tab and another answers, w
   context,
   server,
 }) => {
-  const tabs = await openRoom(context, server.url, names.slice(0, 5));
+  const tabs = await openRoom(context, server.url, names.slice(0, 3));
   const { page: teacher } = getHostTab(tabs);
   const [ada, { page: jun }] = [getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
   const code = await ada.code();
   const { page: projector } = await openTab(context, `${server.url}/?room=${code}&watch=1`);
   await pickLesson(teacher, electionRestriction);
-  await advanceTo(teacher, 2);
+  await advanceTo(teacher, 1);
   await expect(projector.getByText(code.replaceAll('-', ' '))).toBeVisible();
 
   // The tabs join concurrently, so any student may have the leader.
@@ -69,36 +68,86 @@ test('in election-restriction, a student closes their tab and another answers, w
   const instruction = `${names[tabs.indexOf(leader)]}, close your tab now.`;
   for (const page of [projector, leader.page]) await expect(page.getByText(instruction)).toBeVisible();
   await leader.close();
-  await advanceTo(teacher, 3);
+  await advanceTo(teacher, 2);
 
-  await student.getByRole('button', { name: /The first candidate to ask/ }).click();
-  await expect(projector.getByText('1 of 3 answered')).toBeVisible();
+  await student.getByRole('button', { name: /has the highest term/ }).click();
+  await expect(projector.getByText('1 of 1 answered')).toBeVisible();
   await teacher.getByRole('button', { name: 'Discuss' }).click();
   await expect(student.getByText('Convince your neighbour.')).toBeVisible();
-  await student.getByRole('button', { name: /The others refuse to vote/ }).click();
+  await student.getByRole('button', { name: /has fewer entries/ }).click();
   await student.waitForFunction(() => window.quorate.room().poll?.ownAnswer === 2);
-  await advanceTo(teacher, 4);
-  await expect(projector.locator('.answer-count')).toHaveText(['1 → 0', '0 → 0', '0 → 1']);
+  await advanceTo(teacher, 3);
+  await expect(projector.locator('.answer-count')).toHaveText(['1 → 0', '0 → 0', '0 → 1', '0 → 0']);
   await student.reload();
-  await expect(student.getByText('No node votes for a candidate whose log is behind')).toBeVisible();
+  await expect(student.getByText('so the length decides')).toBeVisible();
 
   await teacher.reload();
   await expect(getNextButton(teacher)).toHaveText(/^Next/);
   const csv = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save poll results'));
-  expect(csv).toContain('"No. The others refuse to vote.",true,0,1');
+  expect(csv).toContain('"No. Node 3 has fewer entries.",true,0,1');
   expect(csv).not.toMatch(new RegExp(names.join('|')));
 
   await chooseFromLessonMenu(teacher, 'Run this step again');
-  await expect(projector.getByText('This lesson needs 5 tabs. 1 more tab must join.')).toBeVisible();
+  await expect(projector.getByText('This lesson needs 3 tabs. 1 more tab must join.')).toBeVisible();
   const opened = context.waitForEvent('page');
   await teacher.getByRole('button', { name: 'Open 1 tab here' }).click();
   await waitForJoin(await opened);
   await expect(getNextButton(teacher)).toHaveText('Resume the lesson');
-  await advanceTo(teacher, 4);
-  await expect(projector.locator('.answer-count')).toHaveText(['1 → 0', '0 → 0', '0 → 1']);
+  await advanceTo(teacher, 3);
+  await expect(projector.locator('.answer-count')).toHaveText(['1 → 0', '0 → 0', '0 → 1', '0 → 0']);
   await chooseFromLessonMenu(teacher, 'Leave the lesson');
   await expect(teacher.getByRole('button', { name: /^Resume/ }).first()).toBeVisible();
   await expect.poll(() => teacher.evaluate(() => window.quorate.breakpoints.list())).toEqual([]);
+});
+
+test('a volunteer returns to answer, and every page follows Back and the teacher’s choice @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, ['Prof', 'Sora', 'Kofi']);
+  const host = getHostTab(tabs);
+  const { page: teacher } = host;
+  const roomUrl = `${server.url}/?room=${await host.code()}`;
+  const { page: projector } = await openTab(context, `${roomUrl}&watch=1`);
+  const figure = projector.locator('.figure');
+  const getSimulatedLabel = (page: Page) => page.getByText('Simulated', { exact: true });
+  await pickLesson(teacher, electionRestriction);
+  await advanceTo(teacher, 1);
+  const { run, voters } = await host.status();
+  const ids = await Promise.all(tabs.map((tab) => tab.id()));
+  const { page: volunteer } = getItemOrThrow(tabs, ids.indexOf(voters[0] ?? ''));
+  const volunteerUrl = volunteer.url();
+  await expect(figure).toContainText('AppendEntries');
+  await volunteer.goto('about:blank');
+  await advanceTo(teacher, 2);
+  await expect(projector.getByText('join again now to answer')).toBeVisible();
+  await volunteer.goto(volunteerUrl);
+  await volunteer.getByRole('button', { name: /has fewer entries/ }).click();
+  await expect(projector.getByText('1 of 2 answered')).toBeVisible();
+
+  await teacher.keyboard.press('ArrowLeft');
+  for (const page of [projector, volunteer]) {
+    await expect(page.locator('.scene-title')).toContainText('Prof does not have it');
+    await expect(page.locator('.figure')).toContainText('AppendEntries');
+  }
+  // Only the reloaded page has no snapshot of that step.
+  await expect(getSimulatedLabel(volunteer)).toBeVisible();
+  await expect(getSimulatedLabel(projector)).toBeHidden();
+  await teacher.keyboard.press('ArrowRight');
+  await expect(projector.getByText('1 of 2 answered')).toBeVisible();
+  await expect(figure).toContainText('RequestVote');
+
+  await advanceTo(teacher, 4);
+  await teacher.getByRole('switch').click();
+  for (const page of [teacher, projector, volunteer]) {
+    await expect(page.locator('.scene-title.violated')).toContainText('Prof wins', stepTimeout);
+    await expect(getSimulatedLabel(page)).toBeVisible();
+  }
+  await expect(volunteer.getByRole('switch')).toHaveCount(0);
+  await expect(figure).toContainText('soup');
+  await advanceTo(teacher, 5);
+  await expect(figure).not.toContainText('soup');
+  expect((await host.status()).run).toBe(run);
 });
 
 test('a class with too few tabs can take a lesson on a simulated cluster @full', async ({
@@ -110,26 +159,29 @@ test('a class with too few tabs can take a lesson on a simulated cluster @full',
   const { page: student } = getItemOrThrow(tabs, 1);
   await pickLesson(teacher, electionRestriction);
   await teacher.getByRole('button', { name: 'Simulate the cluster instead' }).click();
-  await expect(student.getByText('This cluster is simulated.')).toBeVisible(stepTimeout);
-  await advanceTo(teacher, 3);
-  await expect(student.getByText('Will Minji win the election?')).toBeVisible();
-  await student.getByRole('button', { name: /The others refuse to vote/ }).click();
+  await expect(student.getByText('Simulated', { exact: true })).toBeVisible(stepTimeout);
+  await advanceTo(teacher, 2);
+  await expect(student.getByText('Will Jun vote for Kim?')).toBeVisible();
+  await student.getByRole('button', { name: /has fewer entries/ }).click();
   await expect(teacher.getByText('1 of 1 answered')).toBeVisible();
-  await advanceTo(teacher, 4);
+  await advanceTo(teacher, 3);
   await expect(student.getByText('Correct.')).toBeVisible();
-  await openNodeInspector(teacher, 'Minji');
+  await teacher.locator('.figure').getByRole('button', { name: /^Kim/ }).click();
+  await expect(teacher.getByRole('complementary')).toBeVisible();
   await teacher.keyboard.press('Escape');
   await expect(teacher.getByRole('complementary')).toBeHidden();
 
   await chooseFromLessonMenu(teacher, 'Run this step again');
   await expect(getNextButton(teacher)).toBeDisabled();
   await expect(teacher.locator('.scene')).toBeVisible();
-  expect(await waitForStep(teacher)).toBe(4);
+  expect(await waitForStep(teacher)).toBe(3);
   await expect(student.getByText('Correct.')).toBeVisible();
   await chooseFromLessonMenu(teacher, 'Skip this step');
+  await expect(student.getByLabel('Step 4 of')).toBeVisible(stepTimeout);
+  await advanceTo(teacher, 5);
   const opened = context.waitForEvent('page', stepTimeout);
   await student.getByRole('link', { name: 'Try it yourself' }).click(stepTimeout);
-  await expect(await opened).toHaveURL(/playground\/\?tabs=5/, stepTimeout);
+  await expect(await opened).toHaveURL(/playground\/\?tabs=3/, stepTimeout);
 });
 
 test('the host saves the results of a co-host’s polls @full', async ({ browser, context, server }) => {
@@ -152,15 +204,15 @@ test('the host saves the results of a co-host’s polls @full', async ({ browser
 
   await pickLesson(assistant, electionRestriction);
   await assistant.getByRole('button', { name: 'Simulate the cluster instead' }).click();
-  await expect(host.page.getByText('This cluster is simulated.')).toBeVisible(stepTimeout);
-  await advanceTo(assistant, 3);
-  await host.page.getByRole('button', { name: /The others refuse to vote/ }).click(stepTimeout);
+  await expect(host.page.getByText('Simulated', { exact: true })).toBeVisible(stepTimeout);
+  await advanceTo(assistant, 2);
+  await host.page.getByRole('button', { name: /has fewer entries/ }).click(stepTimeout);
   await expect(assistant.getByText('1 of 1 answered')).toBeVisible();
-  await advanceTo(assistant, 4);
+  await advanceTo(assistant, 3);
   await expect(host.page.getByText('Correct.')).toBeVisible(stepTimeout);
   const csv = await readDownload(host.page, () => chooseFromTopBarMenu(host.page, 'Save poll results'));
   expect(csv).toContain('"Lunch?","pizza"');
-  expect(csv).toContain('"Will Node 3 win the election?","No. The others refuse to vote.",true,,1');
+  expect(csv).toContain('"Will Node 2 vote for Node 3?","No. Node 3 has fewer entries.",true,,1');
   await otherContext.close();
 });
 

@@ -83,8 +83,8 @@ test.describe('on a small touch screen', () => {
   test.use({ viewport: { width: 375, height: 667 }, hasTouch: true, reducedMotion: 'reduce' });
 
   test('the definition of a term opens above the lesson’s buttons @full', async ({ page }) => {
-    await page.goto(`${offlineFile}?lesson=zab-discovery&step=6`);
-    await page.getByRole('button', { name: 'synchronization', exact: true }).tap();
+    await page.goto(`${offlineFile}?lesson=election-restriction&step=3`);
+    await page.getByRole('button', { name: 'election restriction', exact: true }).tap();
     const bottom = await page.getByRole('note').evaluate((note) => note.getBoundingClientRect().bottom);
     const top = await page.locator('.lesson-buttons').evaluate((bar) => bar.getBoundingClientRect().top);
     expect(bottom).toBeLessThanOrEqual(top);
@@ -98,14 +98,14 @@ test.describe('on a small touch screen', () => {
         scrollTo(0, 50);
       }).observe(document, { childList: true, subtree: true });
     });
-    await page.goto(`${offlineFile}?lesson=zab-discovery&step=6`);
+    await page.goto(`${offlineFile}?lesson=election-restriction&step=3`);
     // This attribute is set by a deferred effect, so the first render's effects have run once it exists.
     await page.locator('html[data-screen=lesson] .lesson-step').waitFor();
     expect(await page.evaluate(() => scrollY)).toBeGreaterThan(0);
   });
 
   test('the lesson’s buttons cover no choice, and come into view after an answer @full', async ({ page }) => {
-    await page.goto(`${offlineFile}?lesson=choosing-one-value&step=5`);
+    await page.goto(`${offlineFile}?lesson=election-restriction&step=2`);
     const choices = page.locator('.step-choices');
     const buttons = page.locator('.lesson-buttons');
     const bottom = await choices.evaluate((list) => list.getBoundingClientRect().bottom);

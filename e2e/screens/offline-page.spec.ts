@@ -138,7 +138,7 @@ test('a student can enter a name in a sandboxed iframe @full', async ({ context,
 test('a presentation remote reaches the end of a lesson without making predictions @full', async ({
   page,
 }) => {
-  await page.goto(`${file}?lesson=election-restriction&step=3`);
+  await page.goto(`${file}?lesson=election-restriction&step=2`);
   await expect(page.getByRole('button', { name: /^Run/ })).toBeDisabled();
   await expect(async () => {
     await page.keyboard.press('PageDown');
@@ -287,6 +287,8 @@ test('the playground can fork a simulation at an earlier time and keeps both bra
   await expect(
     page.getByRole('heading', { name: /has crashed|became (a candidate|candidates)|^Split vote/ }),
   ).toBeVisible();
+  await page.keyboard.press('Tab');
+  await expect(page.locator('.step-choices button').first()).toBeFocused();
   await page.keyboard.press('b');
   await page.getByRole('button', { name: /Back$/ }).click();
   await expect(page).toHaveURL(/~0@/);
@@ -456,14 +458,43 @@ test('a lab can be played alone from the offline page @full', async ({ page }) =
 });
 
 test('a keycap chooses its answer, and a wrong prediction shows the right one @full', async ({ page }) => {
-  await page.goto(`${file}?lesson=election-restriction&step=3`);
-  const choice = page.getByRole('button', { name: /Yes, and then/ });
+  await page.goto(`${file}?lesson=election-restriction&step=2`);
+  const choice = page.getByRole('button', { name: /Both logs end/ });
   await choice.waitFor();
+  await page.keyboard.press('Tab');
+  await expect(page.locator('.step-choices button').first()).toBeFocused();
   await page.keyboard.press('b');
   await expect(choice).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Run it and see' }).click();
   await page.getByRole('button', { name: 'Skip ahead' }).click();
-  await expect(page.getByText('The answer: No. The others refuse to vote.')).toBeVisible();
+  await expect(page.getByText('The answer: No. Kim has fewer entries.')).toBeVisible();
+});
+
+test('a learner switches a rule off, inspects the result beside the figure, and tries again @full', async ({
+  page,
+}) => {
+  await page.goto(`${file}?lesson=election-restriction&step=4`);
+  const [figure, next] = [page.locator('.figure'), page.getByRole('button', { name: 'Next' })];
+  await expect(next).not.toHaveClass(/main/);
+  const box = await figure.boundingBox();
+  await page.getByRole('switch', { checked: true }).click();
+  await expect(page.locator('.scene[data-running="true"]')).toContainText('off (unsafe)');
+  expect(await figure.boundingBox()).toEqual(box);
+  await expect(page.locator('.scene-title.violated')).toContainText('overwrites tea');
+  await expect(next).toHaveClass(/main/);
+  expect(await figure.ariaSnapshot()).toContain('leader, term 2');
+
+  await figure.getByRole('button', { name: /^Kim/ }).click();
+  await expect(page.getByRole('complementary')).toContainText(/leader/i);
+  const top = await page.getByRole('complementary').evaluate((panel) => panel.getBoundingClientRect().top);
+  expect(await figure.evaluate((element) => element.getBoundingClientRect().bottom)).toBeLessThan(top);
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('switch', { checked: false }).click();
+  await expect(page.locator('.trial-list li')).toHaveText([
+    'on vote refused',
+    'off (unsafe) committed entry lost',
+  ]);
 });
 
 test('Skip ahead finishes a challenge’s move without waiting for its playback @full', async ({ page }) => {

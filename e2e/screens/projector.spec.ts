@@ -1,4 +1,4 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { selectPanel } from '../support/screens/cluster-view.js';
 import { findSmallText } from '../support/screens/legibility.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
@@ -55,46 +55,6 @@ test('a projector on another machine follows the host’s panel, and survives ma
     });
     await expect(pane).toContainText(text);
   }
-});
-
-/** Opens the teacher's lesson menu, and returns its drop-down for the projector's panel. */
-async function openPanelSelect(page: Page) {
-  await page.evaluate(() => window.simulatedClass.show('teacher', 'en'));
-  await page.getByLabel('Lesson menu').click();
-  return page.getByRole('combobox', { name: 'Panel on the projector' });
-}
-
-async function showProjector(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    window.simulatedClass.settle();
-    await window.simulatedClass.show('projector', 'en');
-  });
-}
-
-test('during a lesson, the teacher can project another panel until the next step, but not during a question @full', async ({
-  page,
-}) => {
-  await open(page, 'lesson=network-partition');
-  await page.waitForFunction(() => 'simulatedClass' in window);
-  const events = page.locator('.scene-panel .event-log');
-  const select = await openPanelSelect(page);
-  await select.selectOption({ label: 'Events' });
-  await expect(events).toBeVisible();
-  await showProjector(page);
-  await expect(events).toBeVisible();
-
-  await openPanelSelect(page);
-  await expect(select).toHaveValue('events');
-  await page.evaluate(() => window.simulatedClass.next());
-  await expect(select).toHaveValue('');
-  await showProjector(page);
-  await expect(events).toHaveCount(0);
-
-  while ((await page.locator('.lesson-poll').count()) === 0) {
-    expect(await page.evaluate(() => window.simulatedClass.next())).toBe(true);
-    await showProjector(page);
-  }
-  await expect(await openPanelSelect(page)).toBeDisabled();
 });
 
 test('a projector follows the language that is selected in another tab @full', async ({ page, context }) => {

@@ -146,7 +146,7 @@ async function waitForQuietFrames(): Promise<void> {
   observer.disconnect();
   for (const animation of document.getAnimations())
     if (animation.effect?.getComputedTiming().endTime === Number.POSITIVE_INFINITY) animation.cancel();
-    else animation.finish();
+    else if (animation.playState !== 'paused') animation.finish();
 }
 
 function nextFrame(): Promise<number> {

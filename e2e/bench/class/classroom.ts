@@ -13,7 +13,7 @@ export type Classroom = {
 
 /** Options for Puppeteer's waits. They use a timer, because hidden pages get no animation frames. */
 export const waitOptions = { polling: 250, timeout: 170_000 } as const;
-const nextButton = '.lesson-buttons > .button.main:not([aria-disabled=true])';
+const nextButton = '.lesson-buttons > .button:last-child:not([aria-disabled=true])';
 
 /** Opens a room of `tabs` tabs in a new browser, and closes the browser after `measure`. */
 export async function withClassroom<Result>(

@@ -68,7 +68,7 @@ export function measureProjectorFrameRate(url: string): Promise<number> {
     const frames = await projector.evaluateHandle(() => {
       const times: number[] = [];
       const count = (nowMs: number): void => {
-        if (times.length > 0 || document.querySelector('.scene canvas') !== null) times.push(nowMs);
+        if (times.length > 0 || document.querySelector('.figure svg') !== null) times.push(nowMs);
         requestAnimationFrame(count);
       };
       requestAnimationFrame(count);

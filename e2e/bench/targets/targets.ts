@@ -7,6 +7,7 @@ import { measureIdleCpu } from '../idle/idle-cpu.js';
 import type { TargetGroup, TargetOptions } from '../options.js';
 import { comparePbftWithBaseline, compareWithOtherSystems } from '../peers/peers.js';
 import { type BenchReport, log } from '../report-parts.js';
+import { measureChoices } from './choices.js';
 import { type TargetSample, tabulateTargets } from './report.js';
 
 type Measure = (url: string, options: TargetOptions) => Promise<readonly TargetSample[]>;
@@ -76,6 +77,10 @@ const groups: { readonly [group in TargetGroup]: Measure } = {
   projector: async (url) => {
     const value = await measureProjectorFrameRate(url);
     return [{ name: 'Frames per second of a throttled projector / 60', value, reference: 60, atLeast: 1 }];
+  },
+  choice: async (url) => {
+    const value = Math.max(...(await measureChoices(url)));
+    return [{ name: 'Slowest start of a choice in a lesson / 300 ms', value, reference: 300, atMost: 1 }];
   },
   lesson: async (url, { tabs }) => {
     // This throws unless every tab completes the lesson.

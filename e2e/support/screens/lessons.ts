@@ -15,7 +15,7 @@ export function requireLesson(id: string): CourseEntry {
 }
 
 export function getNextButton(teacher: Page): Locator {
-  return teacher.locator('.lesson-buttons > .button.main');
+  return teacher.locator('.lesson-buttons > .button:last-child');
 }
 
 /** Starts a lesson from the teacher's lobby. */

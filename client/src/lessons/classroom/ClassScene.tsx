@@ -40,7 +40,11 @@ function StepScene({ lesson, scene, experiment }: Props & { readonly scene: Scen
   const isLive = snapshot?.stores === stores;
   const isCurrent = isLive && !isPast && !isRunning && snapshot.key === live?.key;
   const isCatchingUp = isCurrent && lacksVoter(snapshot);
-  if (isCurrent && !isCatchingUp) history.set(scene.step, snapshot);
+  // A step's text describes the nodes before its task, so a snapshot from after a student's crash does not count.
+  const isAfterTask =
+    recorded?.key === live?.key &&
+    scene.task?.nodes.some((id) => recorded?.run.isUp(id) !== snapshot?.run.isUp(id));
+  if (isCurrent && !isCatchingUp && isAfterTask !== true) history.set(scene.step, snapshot);
 
   const { headline, question } = useStepText(entry.lesson)(scene);
   const sentence = stores.navigation.isProjector && poll !== null ? question : headline;

@@ -4,12 +4,11 @@ import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 
-/** A lesson for five nodes. Step 2 asks the leader to close their tab, and step 3 has a question. */
+/** A lesson for three nodes. Step 1 asks the leader to close their tab, and step 2 has a question. */
 const id = 'election-restriction';
 
 async function answerQuestion(size: number): Promise<LessonGroup> {
   const group = await LessonGroup.start(id, size);
-  await group.next();
   await group.next();
   await group.answer();
   return group;
@@ -26,26 +25,26 @@ describe('a lesson in a group', () => {
     await sim.waitFor(fast.member(by).quorate.groups.requestLesson('next', group?.revision ?? 0));
     await fast.sleep(2_000);
     await slow.untilStep(1);
-    expect(fast.lesson).toMatchObject({ status: 'waiting', group: { step: 2 }, isSimulated: true });
+    expect(fast.lesson).toMatchObject({ status: 'waiting', group: { step: 2 }, isSimulated: false });
   });
 
-  it.each([5, 6])('of %i keeps its answers when the tab that runs the script closes', async (size) => {
+  it.each([3, 4])('of %i keeps its answers when the tab that runs the script closes', async (size) => {
     const group = await answerQuestion(size);
     group.member(group.lesson.by).close();
     await group.next();
-    expect(group.lesson).toMatchObject({ scene: { step: 'refused' }, isSimulated: size === 5 });
-    expect(group.lesson.result?.poll.counts?.last).toEqual([size, 0, 0]);
+    expect(group.lesson).toMatchObject({ scene: { step: 'refused' }, isSimulated: size === 3 });
+    expect(group.lesson.result?.poll.counts?.last).toEqual([size, 0, 0, 0]);
   });
 
   it('reaches its step if the tab that takes over is lost too, and stays there when the first wakes up', async () => {
-    const group = await answerQuestion(6);
+    const group = await answerQuestion(4);
     const first = group.member(group.lesson.by);
     await group.press();
     await group.until(() => group.lesson.status === 'running');
     first.freeze();
     await group.until(() => group.lesson.by !== first.id);
     group.member(group.lesson.by).kill();
-    await group.untilStep(4);
+    await group.untilStep(3);
     const { by } = group.lesson;
     first.thaw();
     await group.sleep(15_000);
@@ -53,12 +52,12 @@ describe('a lesson in a group', () => {
   });
 
   it('continues on the members’ tabs after the page that runs the script has reloaded', async () => {
-    const group = await LessonGroup.start(id, 5);
+    const group = await LessonGroup.start(id, 3);
     const tab = group.member(group.lesson.by);
     tab.close();
     group.reopen(tab);
     await group.next();
-    expect(group.lesson).toMatchObject({ scene: { step: 'crash' }, isSimulated: false });
+    expect(group.lesson).toMatchObject({ scene: { step: 'predict' }, isSimulated: false });
   });
 
   it('keeps its run while the page that runs the script is hidden and the leader closes their tab', async () => {
@@ -66,14 +65,13 @@ describe('a lesson in a group', () => {
     const tab = group.member(group.lesson.by);
     const { run } = tab.quorate.status();
     tab.setHidden(true);
-    await group.next();
     group.member(group.lesson.scene?.task?.nodes[0]).close();
     await group.next();
     expect([group.lesson.scene?.step, tab.quorate.status().run]).toEqual(['predict', run]);
   });
 
   it('runs a step again without a voter that falls asleep', async () => {
-    const group = await answerQuestion(6);
+    const group = await answerQuestion(4);
     const sleeper = group.member(String(group.lesson.scene?.facts['behind']));
     sleeper.freeze();
     await group.next();
@@ -101,8 +99,8 @@ describe('the teacher', () => {
   it('moves the group to a step, from which a member can restart the lesson', async () => {
     const group = await LessonGroup.start(id, 5);
     const { sim } = group;
-    await sim.waitFor(sim.host.quorate.groups.moveTo(3));
-    await group.untilStep(3);
+    await sim.waitFor(sim.host.quorate.groups.moveTo(2));
+    await group.untilStep(2);
     expect(group.lesson.poll?.phase).toBe('open');
     await sim.waitFor(sim.tab(2).quorate.groups.requestLesson({ step: 1 }, 0));
     await group.untilStep(1);

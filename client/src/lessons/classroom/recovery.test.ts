@@ -41,7 +41,7 @@ describe('during a lesson', () => {
     pranks.submit(sim.tab(6));
     await next();
     sim.advance(1_000);
-    expect(readLog()).toBe(1);
+    expect(readLog()).toBe(0);
   });
 
   it('the console of a group’s member changes nothing, even in the page that runs the script', async () => {
@@ -105,7 +105,7 @@ describe('a step', () => {
   it.each(['reload', 'lost message'])(
     'survives a %s with its question, its answers and its roles',
     async (accident) => {
-      const { sim, quorate, read, next } = await teach('election-restriction', { step: 3 });
+      const { sim, quorate, read, next } = await teach('election-restriction', { step: 2 });
       const [{ scene }, { voters, run }] = [read(), quorate.status()];
       const tab = sim.tab(3);
       sim.advance(100);
@@ -116,15 +116,15 @@ describe('a step', () => {
       else loseMessages(tab, 8_000);
       tab.open();
       await next();
-      expect([...shown]).toEqual([3, 4]);
-      expect(read().result).toMatchObject({ asked: scene, poll: { counts: { last: [0, 1, 0] } } });
+      expect([...shown]).toEqual([2, 3]);
+      expect(read().result).toMatchObject({ asked: scene, poll: { counts: { last: [0, 1, 0, 0] } } });
       expect(quorate.status().voters).toEqual(voters);
       expect(quorate.status().run).not.toBe(run);
     },
   );
 
   it.each(['waiting', 'running'])('survives the teacher’s reload while it is %s', async (status) => {
-    const { sim, quorate, read, session } = await teach('election-restriction', { step: 3, tabs: 7 });
+    const { sim, quorate, read, session } = await teach('election-restriction', { step: 2, tabs: 7 });
     const [{ scene }, { voters, run }] = [read(), quorate.status()];
     sim.advance(100);
     await sim.waitFor(sim.tab(6).quorate.polls.answer(1));
@@ -141,7 +141,7 @@ describe('a step', () => {
       expect([read().poll?.phase, sim.host.quorate.status().run]).toEqual(['open', run]);
       await sim.waitFor(reloaded.session.next(), 60_000);
     }
-    expect(read().result).toMatchObject({ asked: scene, poll: { counts: { last: [0, 1, 0] } } });
+    expect(read().result).toMatchObject({ asked: scene, poll: { counts: { last: [0, 1, 0, 0] } } });
     expect(sim.host.quorate.status().voters).toEqual(voters);
   });
 

@@ -133,10 +133,10 @@ describe('in a room that is not a full mesh', () => {
     const phone = sim.tab(13);
     await sim.waitFor(host.quorate.members.appoint(phone.id));
     sim.advanceUntil(() => phone.quorate.room().coHost);
-    await teachLesson(sim, entry, phone, { step: 3 });
-    sim.advanceUntil(() => host.quorate.room().lesson?.scenes.length === 3);
+    await teachLesson(sim, entry, phone, { step: 2 });
+    sim.advanceUntil(() => host.quorate.room().lesson?.scenes.length === 2);
     phone.freeze();
-    const { next } = await teachLesson(sim, entry, host, { step: 3 });
+    const { next } = await teachLesson(sim, entry, host, { step: 2 });
     await next();
     expect(host.quorate.room().poll).toMatchObject({ by: host.id, phase: 'revealed' });
   });

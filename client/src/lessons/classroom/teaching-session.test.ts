@@ -5,7 +5,12 @@ import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js'
 import { formatPollResults } from '../../features/polls/poll-results.js';
 import { closeUpSpeed } from '../common/start.js';
 import { findLesson } from '../curriculum.js';
-import { findTabsToInviteBack, recordLessonPoll, resolveClassLesson } from './class-lesson.js';
+import {
+  findTabsToInviteBack,
+  getShownLesson,
+  recordLessonPoll,
+  resolveClassLesson,
+} from './class-lesson.js';
 import { leaveLesson, type TeachingOptions } from './teaching-session.js';
 
 const id = 'election-restriction';
@@ -23,7 +28,7 @@ function teach(sim: SimulatedRoom, teacher = sim.host, options?: TeachingOptions
 }
 
 /** Waits until a tab has the host's version of the room document, and returns the lesson that it shows. */
-function getShownLesson(sim: SimulatedRoom, { room }: VirtualTab) {
+function readLesson(sim: SimulatedRoom, { room }: VirtualTab) {
   sim.advanceUntil(() => room.info().version === sim.host.quorate.room().version);
   return resolveClassLesson(room.info());
 }
@@ -33,17 +38,16 @@ describe('a lesson in a room', () => {
     const sim = createClass(6);
     const { next, cluster } = await teach(sim);
     const [ada, minji, oto] = [sim.tab(1), sim.tab(3), sim.tab(5)];
-    await next();
-    expect(getShownLesson(sim, ada)?.scene?.task).toEqual({ action: 'closeTab', nodes: [ada.id] });
+    expect(readLesson(sim, ada)?.scene?.task).toEqual({ action: 'closeTab', nodes: [ada.id] });
     ada.close();
     const listInvited = () =>
-      findTabsToInviteBack(cluster, getShownLesson(sim, sim.host) ?? expect.fail('no lesson'));
+      findTabsToInviteBack(cluster, readLesson(sim, sim.host) ?? expect.fail('no lesson'));
     await next();
     sim.advanceUntil(() => listInvited().includes(ada.id), noticeTimeoutMs);
 
-    expect(getShownLesson(sim, sim.openWatcher())).toMatchObject({
+    expect(readLesson(sim, sim.openWatcher())).toMatchObject({
       scene: { step: 'predict', facts: { behind: minji.id } },
-      poll: { phase: 'open', choices: ['first', 'fetch', 'refused'] },
+      poll: { phase: 'open', choices: ['term', 'lastTerm', 'shorter', 'voted'] },
     });
     for (const { quorate } of [minji, oto]) await sim.waitFor(quorate.polls.answer(0));
     await sim.waitFor(sim.host.quorate.polls.discuss());
@@ -52,33 +56,33 @@ describe('a lesson in a room', () => {
 
     minji.close();
     minji.open();
-    expect(getShownLesson(sim, minji)?.result?.poll).toMatchObject({
+    expect(readLesson(sim, minji)?.result?.poll).toMatchObject({
       ownAnswer: 0,
       correctChoice: 2,
-      counts: { first: [2, 0, 0], last: [1, 0, 1] },
+      counts: { first: [2, 0, 0, 0], last: [1, 0, 1, 0] },
     });
     const { code } = sim.host.quorate.room();
-    recordLessonPoll(code, cluster, getShownLesson(sim, sim.host) ?? expect.fail('no lesson'));
+    recordLessonPoll(code, cluster, readLesson(sim, sim.host) ?? expect.fail('no lesson'));
     const csv = formatPollResults(code);
-    expect(csv.at(-1)?.replace(/^\d{4}-\d\d-\d\d,/, 'DATE,')).toBe(
-      'DATE,"The election restriction",1,"Will Node 3 win the election?","No. The others refuse to vote.",true,0,1',
+    expect(csv.at(-2)?.replace(/^\d{4}-\d\d-\d\d,/, 'DATE,')).toBe(
+      'DATE,"The election restriction",1,"Will Node 2 vote for Node 3?","No. Node 3 has fewer entries.",true,0,1',
     );
     expect(csv.join()).not.toMatch(new RegExp(names.join('|')));
   });
 
   it('waits for missing tabs, and leaves out a tab that stays closed', async () => {
-    const sim = createClass(6);
-    const [ada, oto] = [sim.tab(1), sim.tab(5)];
+    const sim = createClass(4);
+    const [ada, minji] = [sim.tab(1), sim.tab(3)];
     const countPresent = () => sim.host.quorate.room().tabs.filter((tab) => tab.presence === 'here').length;
     ada.close();
-    oto.close();
-    sim.advanceUntil(() => countPresent() === 4);
+    minji.close();
+    sim.advanceUntil(() => countPresent() === 2);
     const { next } = await teach(sim);
     expect(sim.host.quorate.room().lesson).toMatchObject({ status: 'waiting', scenes: [] });
-    oto.open();
+    minji.open();
     await next();
     expect(sim.host.quorate.room().lesson?.scenes).toHaveLength(1);
-    expect(sim.host.quorate.status().voters).toEqual([2, 3, 4, 5, 0].map((i) => sim.tab(i).id));
+    expect(sim.host.quorate.status().voters).toEqual([2, 3, 0].map((i) => sim.tab(i).id));
   });
 
   it('runs a step again without a sleeping phone', async () => {
@@ -86,8 +90,8 @@ describe('a lesson in a room', () => {
     const { next } = await teach(sim);
     const behind = sim.tab(3);
     behind.freeze();
-    await next(2);
-    expect(getShownLesson(sim, sim.host)).toMatchObject({
+    await next();
+    expect(readLesson(sim, sim.host)).toMatchObject({
       status: 'waiting',
       scene: { step: 'predict' },
       poll: { phase: 'open' },
@@ -96,12 +100,12 @@ describe('a lesson in a room', () => {
   });
 
   it('can be taken over by a co-host, who does not ask the host to close their tab', async () => {
-    const sim = createClass(5);
+    const sim = createClass(3);
     const { host } = sim;
     const coHost = sim.tab(1);
     await sim.waitFor(host.quorate.members.appoint(coHost.id));
     const { session } = await teach(sim);
-    getShownLesson(sim, coHost);
+    readLesson(sim, coHost);
     await teach(sim, coHost);
     expect(session.state.value).toBe('ended');
     expect(coHost.quorate.room().lesson).toMatchObject({ by: coHost.id, status: 'waiting' });
@@ -112,7 +116,7 @@ describe('a lesson in a room', () => {
     const sim = createClass(5);
     const { quorate } = sim.host;
     const { next } = await teach(sim);
-    await next(2);
+    await next();
     expect(quorate.breakpoints.list()).not.toEqual([]);
     await sim.waitFor(leaveLesson(quorate));
     expect(quorate.room()).toMatchObject({ lesson: null, poll: null });
@@ -123,19 +127,19 @@ describe('a lesson in a room', () => {
 describe('the teacher', () => {
   it('advances only one step by double-clicking Next', async () => {
     const sim = createClass(5);
-    const { session } = await teach(sim);
+    const { session } = await teach(sim, sim.host, { step: 3 });
     const firstClick = session.next();
     await sim.waitFor(new Promise<void>((resolve) => void sim.clock.after(200, resolve)));
-    expect(getShownLesson(sim, sim.host)).toMatchObject({ status: 'waiting', scene: { step: 'crash' } });
+    expect(readLesson(sim, sim.host)).toMatchObject({ status: 'waiting', scene: { step: 'explore' } });
     await sim.waitFor(Promise.all([firstClick, session.next()]));
-    expect(getShownLesson(sim, sim.host)?.scene?.step).toBe('crash');
+    expect(readLesson(sim, sim.host)?.scene?.step).toBe('explore');
   });
 
   it('repeats a step in a new run, and the class keeps its answers', async () => {
     const sim = createClass(5);
     const { quorate } = sim.host;
     const first = await teach(sim);
-    await first.next(2);
+    await first.next();
     await sim.waitFor(sim.tab(2).quorate.polls.answer(1));
     const { run } = quorate.status();
     first.session.end();
@@ -145,35 +149,58 @@ describe('the teacher', () => {
       speed: closeUpSpeed,
     });
     await second.next();
-    expect(getShownLesson(sim, sim.host)?.result?.poll.counts?.last).toEqual([0, 1, 0]);
+    expect(readLesson(sim, sim.host)?.result?.poll.counts?.last).toEqual([0, 1, 0, 0]);
     expect(second.session.disturbedNodes).toEqual([]);
+  });
+
+  it('goes back without changing the run or the poll, until the lesson moves on', async () => {
+    const sim = createClass(4);
+    const { quorate } = sim.host;
+    const { session } = await teach(sim, sim.host, { step: 2 });
+    const read = () => readLesson(sim, sim.tab(2)) ?? expect.fail('no lesson');
+    const before = [quorate.status().run, read().poll];
+    await sim.waitFor(quorate.setLessonView({ step: 1 }));
+    expect(getShownLesson(read())).toMatchObject({ scene: { step: 'missing' }, poll: null });
+    expect([quorate.status().run, read().poll]).toEqual(before);
+    await expect(sim.waitFor(sim.tab(2).quorate.setLessonView({ step: 2 }))).rejects.toMatchObject({
+      code: 'not-host',
+    });
+    await expect(quorate.setLessonView({ step: 0 })).rejects.toMatchObject({ code: 'bad-options' });
+    await sim.waitFor(session.skip());
+    expect(getShownLesson(read()).scene?.step).toBe('refused');
   });
 
   it('skips a question without revealing its poll', async () => {
     const sim = createClass(5);
-    const { session } = await teach(sim, sim.host, { step: 3 });
-    expect(getShownLesson(sim, sim.host)?.poll?.phase).toBe('open');
+    const { session } = await teach(sim, sim.host, { step: 2 });
+    expect(readLesson(sim, sim.host)?.poll?.phase).toBe('open');
     await sim.waitFor(session.skip());
-    expect(getShownLesson(sim, sim.host)).toMatchObject({ scene: { step: 'refused' }, result: null });
+    expect(readLesson(sim, sim.host)).toMatchObject({ scene: { step: 'refused' }, result: null });
   });
 });
 
 describe('a student', () => {
-  it('who reopens their tab while the lesson needs it closed has their node crashed again', async () => {
+  it('who reopens their tab while the lesson needs it closed can answer, and has their node crashed again', async () => {
     const sim = createClass(6);
-    const { session, next } = await teach(sim, sim.host, { step: 2 });
+    const { session, next } = await teach(sim);
     const leader = sim.tab(1);
     leader.close();
-    await next(2);
-    leader.open();
     await next();
+    leader.open();
+    readLesson(sim, leader);
+    await sim.waitFor(leader.quorate.polls.answer(2));
+    await next();
+    expect(readLesson(sim, sim.host)?.result?.poll.counts?.last).toEqual([0, 0, 1, 0]);
     expect(leader.room.nodeHandle?.alive).toBe(false);
     expect(session.disturbedNodes).toEqual([]);
   });
 
   it('who closes their tab early is reported to the teacher until the step that asks them to close it', async () => {
     const sim = createClass(6);
-    const { session, next } = await teach(sim);
+    const { session, next } = await teachLesson(
+      sim,
+      findLesson('leader-election') ?? expect.fail('no lesson'),
+    );
     sim.tab(1).close();
     sim.advanceUntil(() => session.disturbedNodes.includes(sim.tab(1).id), noticeTimeoutMs);
     await next();

@@ -19,7 +19,7 @@ it('does not run extra steps if a render calls follow() again between two steps'
   // Preact renders in a microtask, and runs the pending effects first.
   session.scenes.subscribe(() => queueMicrotask(() => void calls.push(session.follow(3, false))));
   for (const call of calls) await call;
-  expect(session.scenes.value.map(({ step }) => step)).toEqual(['missing', 'crash', 'predict']);
+  expect(session.scenes.value.map(({ step }) => step)).toEqual(['missing', 'predict', 'refused']);
 });
 
 it('binds the arrow keys and the keys of a presentation remote', () => {

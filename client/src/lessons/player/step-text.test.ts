@@ -8,8 +8,8 @@ afterEach(() => enableRedaction(() => undefined));
 it('redacts the words that the host has hidden', () => {
   const { lesson } = findLesson('election-restriction') ?? expect.unreachable();
   const scene = { step: 'conclusion', facts: { successor: 'a', behind: 'b', tea: 'durian' } };
-  const getBody = () => getStepText(lesson, scene, () => undefined).body;
-  expect(getBody()).toContain('durian');
+  const getHeadline = () => getStepText(lesson, scene, () => undefined).headline;
+  expect(getHeadline()).toContain('durian');
   enableRedaction(() => ['durian']);
-  expect(getBody()).not.toContain('durian');
+  expect(getHeadline()).not.toContain('durian');
 });

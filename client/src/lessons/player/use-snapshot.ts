@@ -1,6 +1,5 @@
 import { effect } from '@preact/signals';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Cluster } from '../../cluster/cluster.js';
 import type { ViewState } from '../../model/view-state/state.js';
 import type { Stores } from '../../stores/index.js';
 import { setUpSpeed } from '../common/start.js';
@@ -35,35 +34,42 @@ export function useSnapshot(source: FigureSource | Snapshot | null): Snapshot | 
   const fixed = source !== null && 'run' in source ? source : null;
   useLayoutEffect(() => {
     if (fixed !== null) return setSnapshot(fixed);
-    return source === null ? undefined : takeSnapshots(source, setSnapshot);
+    return source === null
+      ? undefined
+      : takeSnapshots(source, snapshot?.stores === source.stores, setSnapshot);
   }, [fixed, source?.stores, source?.key, source?.isRunning, source?.warning]);
   return snapshot;
 }
 
 /** Calls `onSnapshot` whenever the figure may have changed. Returns a function that stops doing so. */
-function takeSnapshots(source: FigureSource, onSnapshot: (snapshot: Snapshot) => void): () => void {
+function takeSnapshots(
+  source: FigureSource,
+  showsCluster: boolean,
+  onSnapshot: (snapshot: Snapshot) => void,
+): () => void {
   const { cluster, viewStore, roster } = source.stores;
   let drawn: ViewState | null = null;
   let dueMs = 0;
+  // A picture of another cluster, such as the previous trial's, is replaced as soon as there is a run.
+  let mayKeep = showsCluster;
   const stopWatching = effect(() => {
     void [cluster.nodes.value, cluster.status.value, cluster.faults.value, cluster.byzantineNodes.value];
     drawn = null;
     viewStore.requestRedraw();
   });
   const stopDrawing = viewStore.onFrame(({ view }) => {
-    if (source.isRunning ? isSettingUp(cluster, view) : view === drawn) return;
+    const { run, speed } = cluster.status.peek();
+    const isSlowMotion = speed > setUpSpeed && speed < 1;
+    const isSettingUp = run !== view.run || view.nodes.size === 0 || (mayKeep && !isSlowMotion);
+    if (source.isRunning ? isSettingUp : view === drawn) return;
     if (performance.now() < dueMs) return viewStore.requestRedraw();
     dueMs = performance.now() + snapshotIntervalMs;
     drawn = view;
+    mayKeep = true;
     onSnapshot({ ...source, run: new TracedRun(cluster, view, (node) => roster.nameOf(node)) });
   });
   return () => {
     stopWatching();
     stopDrawing();
   };
-}
-
-function isSettingUp({ status }: Cluster, view: ViewState): boolean {
-  const { run, speed } = status.peek();
-  return run !== view.run || view.nodes.size === 0 || speed >= 1 || speed <= setUpSpeed;
 }

@@ -1,0 +1,46 @@
+import { beforeEach, expect, it } from 'vitest';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { createStores } from '../../stores/index.js';
+import { stripMarkup } from '../../ui/text/sentence.js';
+import { findLesson } from '../curriculum.js';
+import { ExperimentSession } from './experiment-session.js';
+
+const { lesson } = findLesson('election-restriction') ?? expect.fail('the lesson is missing');
+
+beforeEach(() => stubBrowser());
+
+async function createExperiment(): Promise<ExperimentSession> {
+  const cluster = new SimulatedCluster({ names: ['Sora', 'Kofi', 'Oto'] });
+  await cluster.waitFor(
+    cluster.control.start({ protocol: 'raft', voters: cluster.nodes.value.map(({ id }) => id) }),
+  );
+  return new ExperimentSession(lesson, createStores({ cluster, room: null, connection: null }));
+}
+
+async function chooseAndSkip(experiment: ExperimentSession, ...values: readonly string[]): Promise<void> {
+  const trials = values.map((value) => experiment.choose(value));
+  experiment.skip();
+  await Promise.all(trials);
+}
+
+it('only sets up the safe trial before the first choice', async () => {
+  const experiment = await createExperiment();
+  await experiment.choose();
+  expect(experiment.source).toMatchObject({ isRunning: false, warning: undefined });
+  expect(experiment.outcomes).toEqual([]);
+});
+
+it('cancels a trial at the next choice, and names the voters as the lesson does', async () => {
+  const experiment = await createExperiment();
+  await chooseAndSkip(experiment, 'on', 'off');
+  expect(experiment.outcomes).toMatchObject([{ value: 'off', isViolation: true }]);
+  expect(stripMarkup(experiment.outcome?.headline ?? '')).toMatch(/^Oto wins/);
+  expect(experiment.source?.warning).toContain('unsafe');
+});
+
+it('lists each value once, most recent first', async () => {
+  const experiment = await createExperiment();
+  for (const value of ['on', 'off', 'on']) await chooseAndSkip(experiment, value);
+  expect(experiment.outcomes.map(({ value }) => value)).toEqual(['on', 'off']);
+});
