@@ -86,6 +86,7 @@ const lessonsWithCrashes = [
   'leader-election',
   'log-replication',
   'election-restriction',
+  'log-repair',
   'recovery-and-duplicates',
   'figure-8',
   'split-vote',

@@ -31,7 +31,7 @@ it('links a key term to the step that shows it', () => {
 it.each([
   [[], 'best-effort'],
   [['lesson:why-3f-plus-1', 'quiz:raft'], 'cost-of-byzantine-tolerance'],
-  [['lesson:why-3f-plus-1', 'lesson:log-replication', 'lesson:leader-election'], 'election-restriction'],
+  [['lesson:why-3f-plus-1', 'lesson:split-vote', 'lesson:leader-election'], 'log-replication'],
   [['lesson:best-effort', 'lesson:cost-of-byzantine-tolerance'], 'failure-detection'],
 ])('continues after %j with the lesson %s', (completed, id) => {
   expect(suggestLesson(completed, [])?.id).toBe(id);

@@ -123,9 +123,24 @@ export class TracedRun {
       ?.text;
   }
 
+  /** Returns the text commands that a node's state machine has executed since its latest start, by log index. */
+  getExecutedCommands(node: NodeId): ReadonlyMap<number, string> {
+    const appliedIndex = this.observe(node)?.appliedIndex ?? 0;
+    const current = this.view.nodes.get(node)?.incarnation;
+    const executed = this.eventsOf('delivery', node).filter(
+      ({ incarnation, sequence }) => incarnation === current && sequence <= appliedIndex,
+    );
+    return new Map(
+      executed.slice(0, maxLogLength).map(({ sequence, preview }) => [sequence, redact(preview)]),
+    );
+  }
+
   /** Returns the last command that a node has applied. */
   getAppliedCommand(node: NodeId): string | undefined {
     const state = this.observe(node);
+    // With a rule switched off, an entry can be overwritten after it was applied.
+    const executed = this.getExecutedCommands(node).get(state?.appliedIndex ?? 0);
+    if (executed !== undefined) return executed;
     const applied = this.log(node).cells.slice(0, state?.appliedIndex ?? 0);
     const internal: readonly string[] = Object.values(figureText.value.internalEntries);
     return applied.findLast(({ text = '' }) => !internal.includes(text))?.text;

@@ -1,5 +1,4 @@
 import { textbookRaft } from '../../../protocols/raft/options.js';
-import { electRival, replicateToMajority, replicateToS2 } from '../../raft/figure-8/script.js';
 import type { Nodes } from '../../stage/nodes.js';
 import type { Challenge } from '../challenge.js';
 import { findFirstDelivery } from '../common/find-events.js';
@@ -9,6 +8,7 @@ import {
   openClientSessions,
   startWithLeader,
 } from '../common/set-up.js';
+import { electRival, replicateToMajority, replicateToS2 } from './script.js';
 import { text } from './text.js';
 
 /**

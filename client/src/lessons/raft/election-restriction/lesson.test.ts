@@ -17,7 +17,7 @@ testLesson('a candidate that lacks a committed entry is refused', electionRestri
   expect(refusals('refused').map(({ data }) => data['reason'])).toEqual(['log-shorter']);
 
   expect(at('refused').labels).toEqual(
-    expect.arrayContaining(['last: index 1, term 1', 'vote refused', '1 of 3']),
+    expect.arrayContaining(['last: index 1, term 1', '2. vote refused', '1 of 3']),
   );
 
   const { facts, observe } = at('conclusion');
@@ -30,6 +30,7 @@ testExperiment(electionRestriction, ({ value, result, run }) => {
   const isOff = value === 'off';
   expect(result.isViolation).toBe(isOff);
   expect(run.observe(behind)?.role).toBe(isOff ? 'leader' : 'candidate');
+  expect(run.getAppliedCommand(successor)).toBe('tea');
   expect(run.log(leader).cells[1]).toMatchObject({ text: 'tea', isCommitted: true });
   expect(run.log(successor).cells[1]).toMatchObject(
     isOff ? { text: 'soup', overwritten: 'tea' } : { text: 'tea' },

@@ -33,7 +33,7 @@ export const electionRestriction = defineLesson({
     await stage.setFaults([]);
     await stage.setSpeed(closeUpSpeed);
     const term = await startElection(stage, behind);
-    yield { step: 'predict', facts: { behind, successor, term, tea } };
+    yield { step: 'predict', facts: { leader, behind, successor, term, tea } };
 
     await stage.resume();
     await stage.until(() => hasResponses(stage, behind, [successor]));

@@ -11,28 +11,28 @@ export const electionRestrictionLesson: typeof text.value = {
   steps: {
     missing: ({ leader, behind, tea }) => ({
       headline: `${josa(tea, '은/는')} 커밋되었지만 ${behind}에게는 없습니다.`,
-      body: `[리더](leader) ${josa(leader, '이/가')} ${josa(tea, '을/를')} [과반수](majority)인 두 노드에 저장했으므로 이 [엔트리](logEntry)는 [커밋](commit)되었습니다. ${behind} 쪽 링크는 끊겨 있습니다. 이제 ${josa(leader, '이/가')} 다운됩니다.`,
+      body: `[리더](leader) ${josa(leader, '이/가')} ${josa(tea, '을/를')} [과반수](majority)인 두 노드에 저장했으므로 이 [엔트리](logEntry)는 [커밋](commit)되었습니다. ${behind} 쪽 링크는 끊겨 있습니다. 다음에는 ${josa(leader, '이/가')} 다운됩니다.`,
     }),
-    predict: ({ behind, successor, term, tea }) => ({
+    predict: ({ leader, behind, successor, term, tea }) => ({
       headline: `${josa(behind, '이/가')} 먼저 타임아웃되어 투표를 요청합니다.`,
-      body: `[임기(term)](term) ${term}의 [후보](candidate)는 ${behind}뿐이고, 한 표만 더 얻으면 됩니다.`,
-      question: `${josa(successor, '은/는')} ${behind}에게 투표할까요?`,
+      body: `[임기(term)](term) ${term}의 [후보](candidate)는 ${behind}뿐이고, 한 표만 더 얻으면 됩니다. 이 선거가 실패하면 둘 중 누구든 다음 선거를 시작할 수 있습니다.`,
+      question: `${leader} 없이 다음 리더가 될 수 있는 노드는 누구일까요?`,
       choices: {
         term: {
-          label: `예. ${behind}의 임기가 가장 높습니다.`,
+          label: `${behind}만 가능`,
           reply: '임기가 높은 것만으로는 부족합니다. 투표하는 노드는 로그도 비교합니다.',
         },
         lastTerm: {
-          label: '예. 두 로그의 마지막 임기가 같습니다.',
+          label: '둘 다 가능',
           reply: '마지막 임기가 같으면 긴 로그가 더 최신입니다.',
         },
         shorter: {
-          label: `아니요. ${behind}의 엔트리가 더 적습니다.`,
+          label: `${successor}만 가능`,
           reply: `마지막 임기가 같으므로 길이로 판단합니다. 그래서 ${josa(tea, '이/가')} 보존됩니다.`,
         },
         voted: {
-          label: `아니요. ${josa(successor, '은/는')} 이미 투표했습니다.`,
-          reply: '그것은 이전 임기의 일입니다. 노드는 임기마다 한 표를 가집니다.',
+          label: '둘 다 불가능',
+          reply: '이번 선거는 실패하지만 임기가 바뀌면 다시 투표할 수 있고, 셋 중 둘이면 과반수입니다.',
         },
       },
     }),

@@ -11,28 +11,34 @@ export const text = defineText('electionRestrictionLesson', {
   steps: {
     missing: ({ leader, behind, tea }: NamedFacts<'leader' | 'behind' | 'tea'>) => ({
       headline: `${tea} is committed, but ${behind} does not have it.`,
-      body: `The [leader](leader), ${leader}, stored ${tea} on a [majority](majority), two of three, so that [entry](logEntry) is [committed](commit). The link to ${behind} is cut. Now ${leader} crashes.`,
+      body: `The [leader](leader), ${leader}, stored ${tea} on a [majority](majority), two of three, so that [entry](logEntry) is [committed](commit). The link to ${behind} is cut. Next, ${leader} crashes.`,
     }),
-    predict: ({ behind, successor, term, tea }: NamedFacts<'behind' | 'successor' | 'tea', 'term'>) => ({
+    predict: ({
+      leader,
+      behind,
+      successor,
+      term,
+      tea,
+    }: NamedFacts<'leader' | 'behind' | 'successor' | 'tea', 'term'>) => ({
       headline: `${behind} times out first and asks for votes.`,
-      body: `${behind} is the only [candidate](candidate) in [term](term) ${term}, and needs one more vote.`,
-      question: `Will ${successor} vote for ${behind}?`,
+      body: `${behind} is the only [candidate](candidate) in [term](term) ${term}, and needs one more vote. If this election fails, either node may start the next one.`,
+      question: `Who can become the next leader while ${leader} is down?`,
       choices: {
         term: {
-          label: `Yes. ${behind} has the highest term.`,
+          label: `Only ${behind}`,
           reply: 'A higher term is not enough. A voter also compares the two logs.',
         },
         lastTerm: {
-          label: 'Yes. Both logs end in the same term.',
+          label: 'Either of them',
           reply: 'If the last terms are equal, the longer log is more up to date.',
         },
         shorter: {
-          label: `No. ${behind} has fewer entries.`,
+          label: `Only ${successor}`,
           reply: `The last terms are equal, so the length decides. That protects ${tea}.`,
         },
         voted: {
-          label: `No. ${successor} has already cast a vote.`,
-          reply: 'That was in an earlier term. A node has one vote in every term.',
+          label: 'Neither of them',
+          reply: 'This election fails, but each term brings new votes, and two of three are a majority.',
         },
       },
     }),

@@ -1,37 +1,29 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { listExecutedCommands } from '../executed-commands.js';
 import { figure8 } from './lesson.js';
 
 testLesson('an old term’s entry is safe only once an entry of the new term is committed', figure8, (at) => {
-  const { s1, s2, pizza, index, oldTerm } = at('minority').facts;
-  const { s3, s5 } = at('predict').facts;
-  const appliedAt = (step: 'overwritten' | 'rule' | 'committed') =>
-    at(step).events.filter((event) => event.type === 'delivery' && event.preview === pizza);
-
-  for (const node of [s2, s3]) {
-    expect(at('predict').observe(node)?.lastIndex).toBe(index);
-    expect(at('predict').observe(node)?.logEpochs.at(-1)?.[1]).toBe(oldTerm);
-  }
+  const { first, voter } = at('predict').facts;
+  expect(at('rival').observe(voter)?.lastIndex).toBe(0);
+  expect(at('predict').observe(first)).toMatchObject({ commitIndex: 0, progress: { [voter]: { match: 1 } } });
   expect(at('predict').notes('log-truncated')).toEqual([]);
-  const truncated = at('overwritten')
-    .notes('log-truncated')
-    .flatMap(({ node, data }) => (data['from'] === index ? node : []));
-  expect(truncated.toSorted()).toEqual([s2, s3].toSorted());
-  expect(at('overwritten').observe(s5)?.commitIndex).toBeGreaterThan(index);
-  expect(appliedAt('overwritten')).toEqual([]);
+  expect(at('overwritten').notes('log-truncated')).toMatchObject([
+    { node: voter, data: { from: 1, term: 1 } },
+  ]);
+  expect(at('overwritten').notes('committed')).toEqual([]);
+  expect(at('overwritten').labels).toEqual(
+    expect.arrayContaining(['Append t1 pizza', 'stored on 2 of 3', 'RequestVote, last: t2', 'Append t2 tea']),
+  );
 
-  // On real tabs, an early election can shift the indexes of the second run.
-  const leader = at('rule').observe(s1);
-  const stored = { match: Number(leader?.lastIndex) - 1 };
-  expect(leader?.progress).toMatchObject({ [s2]: stored, [s3]: stored });
-  expect(appliedAt('rule')).toEqual([]);
-  expect(appliedAt('committed')).toHaveLength(3);
-  expect(at('conclusion').observe(s5)).toMatchObject({
-    role: 'candidate',
-    votes: { [s2]: 'no', [s3]: 'no' },
-  });
-  const refusals = at('conclusion')
-    .notes('vote-refused')
-    .filter(({ data }) => data['term'] === at('conclusion').observe(s5)?.epoch);
-  expect(refusals.map(({ data }) => data['reason'])).toEqual(['log-older', 'log-older']);
+  expect(listExecutedCommands(at('committed').events, voter)).toEqual(['pizza', 'soup']);
+  expect(at('conclusion').notes('vote-refused').at(-1)?.data['reason']).toBe('log-older');
+});
+
+testExperiment(figure8, ({ value, result, run }) => {
+  const [first = '', voter = ''] = run.voters;
+  const isOff = value === 'off';
+  expect(result.isViolation).toBe(isOff);
+  expect(run.log(first).cells).toMatchObject([{ text: 'pizza', isCommitted: isOff }]);
+  expect(run.log(voter).cells).toMatchObject([{ text: 'tea', overwritten: 'pizza' }]);
 });

@@ -1,83 +1,119 @@
+import type { NodeId } from '@quorate/shared/core';
 import { watchingSpeed } from '../../common/start.js';
-import { defineLesson, type LessonDefinition } from '../../lesson.js';
+import { defineLesson, ruleValues } from '../../lesson.js';
+import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { campaign, getTerm, hasResponses } from '../elections.js';
-import { untilCommitted } from '../set-up.js';
-import { electRival, replicateToMajority, replicateToMinority } from './script.js';
+import { listExecutedCommands } from '../executed-commands.js';
+import { commit, longRetryDelayOptions, startRaft, untilAppended, untilStored } from '../set-up.js';
+import { drawTerms } from './figures.js';
 import { text } from './text.js';
-
-type Script = ReturnType<LessonDefinition<typeof text.value>['play']>;
 
 /** An entry from an old term can be overwritten although a majority stores it (Raft, section 5.4.2). */
 export const figure8 = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/raft/leader.ts',
     functionName: 'advanceCommit',
     load: () => import('../../../../../shared/src/protocols/raft/leader.ts?raw'),
   },
   steps: {
-    minority: { panel: 'nodes' },
-    rival: { panel: 'nodes' },
-    predict: { panel: 'nodes', answer: 'overwritten' },
-    overwritten: { panel: 'nodes' },
-    rule: { panel: 'nodes' },
-    committed: { panel: 'nodes' },
-    conclusion: { panel: 'nodes' },
+    minority: { figure: drawTerms },
+    rival: { figure: drawTerms },
+    predict: { figure: drawTerms, answer: 'overwritten' },
+    overwritten: { figure: drawTerms },
+    explore: {},
+    committed: { figure: drawTerms },
+    conclusion: { figure: drawTerms },
   },
   async *play(stage) {
-    const { pizza } = exampleValues.value;
-    yield* playOverwrite(stage, pizza);
-    yield* playCommit(stage, pizza);
+    const { pizza, tea, soup } = exampleValues.value;
+    let nodes = await startWithUnsentEntry(stage);
+    let [first, voter, rival] = nodes;
+    yield { step: 'minority', facts: { first, pizza } };
+
+    await stage.setSpeed(watchingSpeed);
+    await electRival(stage, nodes);
+    yield { step: 'rival', facts: { first, voter, rival, tea, term: getTerm(stage, rival) } };
+
+    await replaceLeader(stage, rival, first, voter);
+    yield { step: 'predict', facts: { first, voter, rival, pizza, tea, term: getTerm(stage, first) } };
+
+    await replaceLeader(stage, first, rival, voter);
+    yield { step: 'overwritten', facts: { first, voter, rival, pizza } };
+    yield { step: 'explore', facts: { first, pizza } };
+
+    nodes = await startWithOldEntryOnMajority(stage);
+    [first, voter, rival] = nodes;
+    await stage.setSpeed(watchingSpeed);
+    await commit(stage, first, soup, [first, voter]);
+    yield { step: 'committed', facts: { first, pizza, soup }, task: { action: 'closeTab', nodes: [first] } };
+
+    await stage.restart(rival);
+    await campaign(stage, rival, () => hasResponses(stage, rival, [voter]));
+    yield { step: 'conclusion', facts: { voter, rival, pizza } };
+  },
+  experiment: {
+    control: 'rule',
+    values: ruleValues,
+    nodeCount: 3,
+    figure: drawTerms,
+    async *run(stage, rule) {
+      const unsafeDisabledRules = rule === 'off' ? ['commit-current-term-only'] : [];
+      const [first, voter, rival] = await startWithOldEntryOnMajority(stage, { unsafeDisabledRules });
+      yield;
+
+      await stage.setSpeed(watchingSpeed);
+      await replaceLeader(stage, first, rival, voter);
+      const isOverwritten = stage
+        .events()
+        .some((event) => event.type === 'note' && event.code === 'log-truncated');
+      return { isViolation: isOverwritten && listExecutedCommands(stage.events(), first).length > 0 };
+    },
   },
 });
 
-/** Plays parts (a) to (d) of the figure. */
-async function* playOverwrite(stage: Stage, pizza: string): Script {
-  const run = await replicateToMinority(stage, pizza);
-  const { nodes, index } = run;
-  const [s1, s2, s3, s4, s5] = nodes;
-  const oldTerm = getTerm(stage, s1);
-  yield { step: 'minority', facts: { s1, s2, pizza, index, oldTerm }, entry: index };
-
-  await stage.setSpeed(watchingSpeed);
-  const rivalTerm = await electRival(stage, run);
-  yield { step: 'rival', facts: { s3, s4, s5, index, rivalTerm }, entry: index };
-
-  const { term } = await replicateToMajority(stage, run);
-  yield { step: 'predict', facts: { s1, s3, s5, pizza, term }, entry: index };
-
-  await stage.crash(s1);
-  await stage.restart(s5);
-  await campaign(stage, s5);
-  await stage.resume();
-  await untilCommitted(stage, s5, [s2, s3, s4, s5]);
-  yield { step: 'overwritten', facts: { s1, s5, pizza, oldTerm, rivalTerm }, entry: index };
+/** Plays part (a) of the figure. The three nodes correspond to its S1, S3 and S5. */
+async function startWithUnsentEntry(stage: Stage, options = {}): Promise<Nodes<3>> {
+  const nodes = await startRaft(stage, 3, { ...longRetryDelayOptions, ...options });
+  await appendUnsent(stage, nodes[0], exampleValues.value.pizza);
+  return nodes;
 }
 
-/** Repeats parts (a) to (c) at full speed in a new run, and plays part (e). */
-async function* playCommit(stage: Stage, pizza: string): Script {
-  const run = await replicateToMinority(stage, pizza);
-  const { nodes, index } = run;
-  const [s1, s2, s3, s4, s5] = nodes;
-  await electRival(stage, run);
-  const { term, unsent } = await replicateToMajority(stage, run);
-  yield { step: 'rule', facts: { s1, pizza }, entry: index };
+/** Plays part (b). */
+async function electRival(stage: Stage, [first, , rival]: Nodes<3>): Promise<void> {
+  await stage.crash(first);
+  await campaign(stage, rival);
+  await appendUnsent(stage, rival, exampleValues.value.tea);
+}
 
-  await stage.setSpeed(watchingSpeed);
-  await unsent.release();
+/** Plays parts (a) to (c) in a new run. */
+async function startWithOldEntryOnMajority(stage: Stage, options = {}): Promise<Nodes<3>> {
+  const nodes = await startWithUnsentEntry(stage, options);
+  const [first, voter, rival] = nodes;
+  await electRival(stage, nodes);
+  await replaceLeader(stage, rival, first, voter);
+  return nodes;
+}
+
+/** Makes a leader store a command, and pauses before it is sent. The leader must crash before the run resumes. */
+async function appendUnsent(stage: Stage, leader: NodeId, command: string): Promise<void> {
+  const appends = await stage.hold({ event: 'send', kind: 'AppendEntries' }, [leader]);
   await stage.resume();
-  await untilCommitted(stage, s1, [s1, s2, s3]);
-  yield {
-    step: 'committed',
-    facts: { s1, s5, pizza, term },
-    entry: index,
-    task: { action: 'closeTab', nodes: [s1] },
-  };
+  stage.beginSubmit(leader, command);
+  await untilStored(stage, await untilAppended(stage, command), [leader]);
+  await stage.pause();
+  await appends.releaseOnResume();
+}
 
-  await stage.restart(s5);
-  await campaign(stage, s5, () => hasResponses(stage, s5, [s2, s3, s4]));
-  yield { step: 'conclusion', facts: { s2, s3, s5, pizza, term }, entry: index };
+/** Plays part (c) or (d): the leader crashes, and a restarted node is elected and replicates its entry. */
+async function replaceLeader(stage: Stage, leader: NodeId, successor: NodeId, voter: NodeId): Promise<void> {
+  await stage.crash(leader);
+  await stage.restart(successor);
+  await campaign(stage, successor);
+  await stage.resume();
+  await stage.until(() => stage.observe(successor)?.progress?.[voter]?.match === 1);
+  await stage.pause();
 }

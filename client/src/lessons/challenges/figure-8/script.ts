@@ -1,13 +1,12 @@
 import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { campaign } from '../../raft/elections.js';
+import { untilAppended, untilStored } from '../../raft/set-up.js';
 import type { Nodes } from '../../stage/nodes.js';
 import type { Hold, Stage } from '../../stage/stage.js';
-import { exampleValues } from '../../text.js';
-import { campaign } from '../elections.js';
-import { commit, longRetryDelayOptions, startRaft, untilAppended, untilStored } from '../set-up.js';
 
 /* Parts (a) to (c) of Figure 8 in the Raft paper, which names the nodes S1 to S5. */
 
-export type Figure8Run = {
+type Figure8Run = {
   /** The servers that Figure 8 of the Raft paper calls S1 to S5. */
   readonly nodes: Nodes<5>;
   /** The log index at which the entries of S1 and S5 conflict. */
@@ -15,19 +14,6 @@ export type Figure8Run = {
 };
 
 const appendEntries = { event: 'send', kind: 'AppendEntries' } as const;
-
-/** Part (a): starts a run in which S1 is the leader and has replicated a command only to S2. */
-export async function replicateToMinority(stage: Stage, command: string): Promise<Figure8Run> {
-  // With one entry per message, an old entry can be replicated without the no-op that follows it.
-  const nodes = await startRaft(stage, 5, {
-    ...longRetryDelayOptions,
-    entriesPerMessageMax: 1,
-    inflightMessagesMax: 1,
-  });
-  // The first command opens the client's session, which needs a majority.
-  await commit(stage, nodes[0], exampleValues.value.tea, nodes);
-  return replicateToS2(stage, nodes, command);
-}
 
 /**
  * Plays part (a) of Figure 8 in an existing run: S1 replicates a command only to S2. S1 must already be the
@@ -44,33 +30,32 @@ export async function replicateToS2(stage: Stage, nodes: Nodes<5>, command: stri
   return { nodes, index };
 }
 
-/** Part (b): S1 crashes. S5 is elected, stores its no-op and crashes before sending it. Returns S5's term. */
-export async function electRival(stage: Stage, { nodes, index }: Figure8Run): Promise<number> {
+/** Part (b): S1 crashes. S5 is elected, stores its no-op and crashes before sending it. */
+export async function electRival(stage: Stage, { nodes, index }: Figure8Run): Promise<void> {
   const [s1, , , , s5] = nodes;
   await stage.crash(s1);
   await stage.setFaults([]);
   const unsent = await stage.hold(appendEntries, [s5]);
-  const term = await campaign(stage, s5);
+  await campaign(stage, s5);
   await untilStored(stage, index, [s5]);
   await stage.crash(s5);
   await unsent.release();
-  return term;
 }
 
 /**
- * Part (c): S1 is elected again and replicates its old entry to S3. Returns S1's new term and two
- * breakpoints: one withholds that term's no-op entry, and the other withholds all entries from S4.
+ * Part (c): S1 is elected again and replicates its old entry to S3. Returns two
+ * breakpoints: one withholds the new term's no-op entry, and the other withholds all entries from S4.
  */
 export async function replicateToMajority(
   stage: Stage,
   { nodes, index }: Figure8Run,
-): Promise<{ readonly term: number; readonly unsent: Hold; readonly toS4: Hold }> {
+): Promise<{ readonly unsent: Hold; readonly toS4: Hold }> {
   const [s1, s2, s3, s4] = nodes;
   await stage.restart(s1);
   const toS2 = await stage.hold({ ...appendEntries, to: [s2] }, [s1]);
   const toS3 = await stage.hold({ ...appendEntries, to: [s3] }, [s1]);
   const toS4 = await stage.hold({ ...appendEntries, to: [s4] }, [s1]);
-  const term = await campaign(stage, s1);
+  await campaign(stage, s1);
 
   // S3 rejects the no-op, and S1 sends the old entry in the step in which it receives that rejection.
   await toS3.release();
@@ -81,5 +66,5 @@ export async function replicateToMajority(
   await stage.resume();
   await stage.until(() => [s2, s3].every((node) => stage.observe(s1)?.progress?.[node]?.match === index));
   await stage.pause();
-  return { term, unsent, toS4 };
+  return { unsent, toS4 };
 }
