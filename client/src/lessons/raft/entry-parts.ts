@@ -35,6 +35,11 @@ export function describeLastCommand(run: TracedRun, leader: NodeId): readonly Ar
   return state?.role === 'leader' ? describeCommand(run, leader, state.lastIndex, state.epoch) : [];
 }
 
+/** Draws a message that the script holds only until the next step as about to leave, and not as delayed. */
+export function showAsReady(arrow: Arrow): Arrow {
+  return arrow.fate === 'held' ? { ...arrow, fate: 'ready' } : arrow;
+}
+
 /** Returns each voter's log, with a frame around the selected entries. */
 export function markEntries(
   run: TracedRun,
@@ -52,7 +57,7 @@ export function flagConflicts(rows: readonly LogRow[]): readonly LogRow[] {
     ...row,
     cells: row.cells.map((cell, i) => {
       const differs = rows.some(({ cells }) => cells[i]?.isCommitted && cells[i].tone !== cell.tone);
-      return cell.isCommitted && differs ? { ...cell, tone: 'fault', isMarked: true } : cell;
+      return cell.isCommitted && differs ? { ...cell, tone: 'fault' } : cell;
     }),
   }));
 }

@@ -3,7 +3,7 @@ import type { Arrow } from '../../figure/parts/arrow.js';
 import { logs } from '../../figure/parts/logs.js';
 import { network, triangle } from '../../figure/parts/network.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import { clientId, describeClient, describeLastCommand, markEntries } from '../entry-parts.js';
+import { clientId, describeClient, describeLastCommand, flagConflicts, markEntries } from '../entry-parts.js';
 import { describeAppends, describeElection, describeNode } from '../figure-parts.js';
 
 const clientPlace = { x: 0.92, y: 0.18, side: 'above' } as const;
@@ -46,5 +46,8 @@ function drawCluster(run: TracedRun, arrows: readonly Arrow[], compared: readonl
     run,
     (node, index) => compared.includes(node) && index === run.observe(node)?.lastIndex,
   );
-  return [network({ actors, arrows, cuts, isNumbered: true }), logs({ rows, columns: 2, hasHistory: true })];
+  return [
+    network({ actors, arrows, cuts, isNumbered: true }),
+    logs({ rows: flagConflicts(rows), columns: 2, hasHistory: true }),
+  ];
 }

@@ -2,21 +2,21 @@ import type { NodeId } from '@quorate/shared/core';
 import { getEpochAtIndex, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { Figure } from '../../figure/figure.js';
 import { logs } from '../../figure/parts/logs.js';
-import { type Sequence, sequence } from '../../figure/parts/sequence.js';
+import { type Row, type Sequence, sequence } from '../../figure/parts/sequence.js';
 import { figureText } from '../../figure/text.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import { describeClient, describeCommand, flagConflicts, markEntries } from '../entry-parts.js';
+import { describeClient, describeCommand, flagConflicts, markEntries, showAsReady } from '../entry-parts.js';
 import { describeNode } from '../figure-parts.js';
 import { raftFigureText } from '../text.js';
 import { labels } from './text.js';
 
-type Rows = Sequence['rows'];
+type Rows = readonly Row[];
 /** A node's last state as a candidate or leader in one incarnation. */
 type Candidacy = { readonly node: NodeId; readonly state: Observation; readonly hasCrashed: boolean };
 
 const indexes = [1, 2];
 
-/** Draws the latest events of the successive leaders, and marks the last entries of the latest one and of its voter. */
+/** Draws the latest events. It shades the decisive fourth election, and marks the entries that a voter compares. */
 export function drawTerms(run: TracedRun): Figure {
   const [, voter = ''] = run.voters;
   const nodes = run.voters.map((node) => ({
@@ -24,16 +24,18 @@ export function drawTerms(run: TracedRun): Figure {
     details: [labels.value.term(run.observe(node)?.epoch ?? 0)],
   }));
   const candidacies = listCandidacies(run);
-  const rows = candidacies.flatMap((candidacy): Rows => {
+  const rows = candidacies.flatMap((candidacy): Sequence['rows'] => {
     const crash = { at: candidacy.node, text: figureText.value.crashed, tone: 'fault' } as const;
+    const vote = describeVote(run, candidacy, voter);
     return [
-      ...describeVote(run, candidacy, voter),
+      ...(candidacy === candidacies[3] ? [{ rows: vote, tone: candidacy.state.epoch }] : vote),
       ...indexes.flatMap((index) => describeReplication(run, candidacy, voter, index)),
       describeCount(run, candidacy),
       candidacy.hasCrashed ? [crash] : [],
     ];
   });
-  const compared = [voter, candidacies.at(-1)?.node];
+  const latest = candidacies.at(-1);
+  const compared = latest?.state.role === 'candidate' ? [voter, latest.node] : [];
   const marked = markEntries(
     run,
     (node, index) => compared.includes(node) && index === run.observe(node)?.lastIndex,
@@ -89,11 +91,14 @@ function describeReplication(run: TracedRun, { node, state }: Candidacy, voter: 
         to === voter && epoch === state.epoch && entries > 0 && summary['prevLogIndex'] === index - 1,
     );
   const label = `Append t${term} ${run.getCommand(index, term) ?? '…'}`;
-  return [describeCommand(run, node, index, state.epoch), append ? [{ ...append, tone: term, label }] : []];
+  return [
+    describeCommand(run, node, index, state.epoch),
+    append ? [{ ...showAsReady(append), tone: term, label }] : [],
+  ];
 }
 
 /** Returns how many nodes store the first leader's log, once that is a majority, and whether it has committed it. */
-function describeCount(run: TracedRun, { node, state }: Candidacy): Rows[number] {
+function describeCount(run: TracedRun, { node, state }: Candidacy): Row {
   const followers = Object.values(state.progress ?? {}).filter(
     ({ match }) => match > 0 && match === state.lastIndex,
   );

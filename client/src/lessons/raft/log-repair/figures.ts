@@ -7,7 +7,13 @@ import { type Network, network, triangle } from '../../figure/parts/network.js';
 import { sequence } from '../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import { describeClient, describeLastCommand, flagConflicts, markEntries } from '../entry-parts.js';
+import {
+  describeClient,
+  describeLastCommand,
+  flagConflicts,
+  markEntries,
+  showAsReady,
+} from '../entry-parts.js';
 import { describeNode } from '../figure-parts.js';
 import { labels } from './text.js';
 
@@ -52,7 +58,13 @@ export function drawChecks(run: TracedRun): Figure {
     const [index, term] = [Number(append.summary['prevLogIndex']), Number(append.summary['prevLogTerm'])];
     const commands = listCommands(run, leader).slice(index, index + append.entries);
     return [
-      [{ ...append, tone: append.epoch, label: labels.value.append(commands.join(', '), index, term) }],
+      [
+        {
+          ...showAsReady(append),
+          tone: append.epoch,
+          label: labels.value.append(commands.join(', '), index, term),
+        },
+      ],
       responses.slice(i, i + 1).map((response) => describeResponse(response, index)),
     ];
   });

@@ -24,7 +24,7 @@ export const logRepairLesson: typeof text.value = {
     }),
     diverged: ({ first, second, soup, rice }) => ({
       headline: `${josa(second, '이/가')} 리더가 되고 로그가 서로 달라집니다.`,
-      body: `${josa(second, '이/가')} 당선되어 ${josa(soup, '과/와')} ${josa(rice, '을/를')} [커밋](commit)합니다. ${first}의 로그는 디스크에 남아 있습니다. 다음에는 ${josa(second, '이/가')} 다운되고 ${josa(first, '이/가')} 재시작합니다.`,
+      body: `${josa(second, '이/가')} 당선되어 ${josa(soup, '과/와')} ${josa(rice, '을/를')} [커밋](commit)합니다. 다음에는 ${josa(second, '이/가')} 다운되고 ${josa(first, '이/가')} 재시작합니다. 로그는 디스크에 남아 있지만, 어디까지 커밋되었는지 알 때까지 상태는 비어 있습니다.`,
     }),
     predict: ({ first, third }) => ({
       headline: `새 리더 ${josa(third, '이/가')} ${first}의 로그를 끝에서부터 확인합니다.`,

@@ -24,7 +24,7 @@ export const text = defineText('logRepairLesson', {
     }),
     diverged: ({ first, second, soup, rice }: NamedFacts<'first' | 'second' | 'soup' | 'rice'>) => ({
       headline: `${second} takes over, and the logs diverge.`,
-      body: `${second} is elected and [commits](commit) ${soup} and ${rice}. ${first}’s log is still on its disk. Next, ${second} crashes and ${first} restarts.`,
+      body: `${second} is elected and [commits](commit) ${soup} and ${rice}. Next, ${second} crashes. ${first} restarts with the log from its disk, but with an empty state, because it has yet to learn which entries are committed.`,
     }),
     predict: ({ first, third }: NamedFacts<'first' | 'third'>) => ({
       headline: `The next leader, ${third}, checks ${first}’s log, starting from the end.`,

@@ -11,11 +11,23 @@ import { describeNode } from '../figure-parts.js';
 import { type QuorumBand, withQuorumBands } from './quorum-bands.js';
 import { labels } from './text.js';
 
+/** The log index of the first configuration entry. */
+export const changeIndex = 2;
 const oldVoterCount = 5;
 /** The new configuration consists of this many of the first voters. */
 export const newVoterCount = 3;
 /** The number of nodes on the first leader's side of the partition. */
 const leftCount = majority(newVoterCount);
+
+export function drawPlan(run: TracedRun): Figure {
+  const nodes = listNodes(run);
+  const regions = [nodes, nodes.slice(0, newVoterCount)].map((ids) => ({
+    ids,
+    label: nameVoters(ids),
+    tone: 'muted' as const,
+  }));
+  return drawCluster(run, describeConfigurations(run), regions);
+}
 
 export function drawConfigurations(run: TracedRun): Figure {
   return drawCluster(run, describeConfigurations(run));
@@ -52,6 +64,22 @@ export function drawChange(run: TracedRun): Figure {
     });
   });
   return drawCluster(run, bands);
+}
+
+/** Draws the majorities with which the leader has committed each configuration entry. */
+export function drawCommits(run: TracedRun): Figure {
+  const nodes = listNodes(run);
+  const newVoters = nodes.slice(0, newVoterCount);
+  const describe = (index: number, voters: readonly NodeId[]): QuorumBand => {
+    const commit = run.notes('committed', nodes[0]).find(({ data }) => data['last'] === index);
+    const band = countVoters(voters, `${commit?.data['holders'] ?? ''}`.split(' '));
+    return { ...band, label: `${figureText.value.index} ${index} · ${band.label}` };
+  };
+  return drawCluster(run, [
+    describe(changeIndex, nodes),
+    describe(changeIndex, newVoters),
+    describe(changeIndex + 1, newVoters),
+  ]);
 }
 
 function drawCluster(run: TracedRun, bands: readonly QuorumBand[], regions: Network['regions'] = []): Figure {
@@ -113,7 +141,7 @@ function describeLog(run: TracedRun, node: NodeId): LogRow {
   const cells = row.cells.map((cell, i) => {
     const state = states.find(({ lastIndex }) => lastIndex === i + 1);
     return state && isConfiguration(cell.text)
-      ? { ...cell, text: nameConfiguration(state), isMarked: true }
+      ? { ...cell, text: nameConfiguration(state), isMarked: !cell.isCommitted }
       : cell;
   });
   return { ...row, cells };

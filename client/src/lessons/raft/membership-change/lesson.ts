@@ -15,11 +15,16 @@ import {
   untilApplied,
   untilStored,
 } from '../set-up.js';
-import { drawChange, drawConfigurations, drawDisjointMajorities, newVoterCount } from './figures.js';
+import {
+  changeIndex,
+  drawChange,
+  drawCommits,
+  drawConfigurations,
+  drawDisjointMajorities,
+  drawPlan,
+  newVoterCount,
+} from './figures.js';
 import { text } from './text.js';
-
-/** The log index of the first configuration entry. */
-const changeIndex = 2;
 
 /**
  * Joint consensus keeps the old and the new voters from deciding separately (Raft, section 6). The cluster
@@ -34,13 +39,13 @@ export const membershipChange = defineLesson({
     load: () => import('../../../../../shared/src/protocols/raft/configuration.ts?raw'),
   },
   steps: {
-    plan: { figure: drawConfigurations },
+    plan: { figure: drawPlan },
     disjoint: { figure: drawDisjointMajorities },
     joint: { figure: drawChange },
     predict: { figure: drawConfigurations, answer: 'rival' },
     blocked: { figure: drawChange },
     explore: {},
-    conclusion: { figure: drawChange },
+    conclusion: { figure: drawCommits },
   },
   async *play(stage) {
     const nodes = await startCluster(stage);

@@ -21,7 +21,7 @@ export const membershipChangeLesson: typeof text.value = {
   steps: {
     plan: ({ fourth, fifth }) => ({
       headline: '클러스터를 멈추지 않고 투표 노드를 5개에서 3개로 줄이려 합니다.',
-      body: `운영자가 ${josa(fourth, '과/와')} ${josa(fifth, '을/를')} 빼려고 합니다. 투표 노드의 집합을 구성(configuration)이라 하며, 이것이 [과반수](majority)의 기준입니다. 노드 아래에는 각자 따르는 구성이 적혀 있습니다.`,
+      body: `운영자가 ${josa(fourth, '과/와')} ${josa(fifth, '을/를')} 빼려고 합니다. 투표 노드의 집합을 구성(configuration)이라 하며, 이것이 [과반수](majority)의 기준입니다.`,
     }),
     disjoint: ({ leader, follower }) => ({
       headline: '문제는 기존 과반수와 신규 과반수가 겹치지 않을 수 있다는 것입니다.',
@@ -29,7 +29,7 @@ export const membershipChangeLesson: typeof text.value = {
     }),
     joint: ({ leader }) => ({
       headline: `그래서 ${josa(leader, '은/는')} 두 과반수가 모두 필요한 “기존+신규”부터 추가합니다.`,
-      body: '이것이 공동 합의(joint consensus)입니다. 선거와 [커밋](commit)에 기존 구성의 과반수와 신규 구성의 과반수가 모두 필요합니다. 노드는 커밋 여부와 상관없이 자기 로그의 마지막 구성을 따릅니다.',
+      body: '이것이 공동 합의(joint consensus)입니다. 선거와 [커밋](commit)에 기존 구성의 과반수와 신규 구성의 과반수가 모두 필요합니다. 노드는 커밋 여부와 상관없이 자기 로그의 마지막 구성을 따릅니다. 이름 아래에 그 구성이 적혀 있습니다.',
     }),
     predict: ({ leader, follower, rival }) => ({
       headline: `네트워크가 나뉘어 이 엔트리는 ${follower}에게만 도착합니다.`,

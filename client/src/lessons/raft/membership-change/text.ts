@@ -21,7 +21,7 @@ export const text = defineText('membershipChangeLesson', {
   steps: {
     plan: ({ fourth, fifth }: NamedFacts<'fourth' | 'fifth'>) => ({
       headline: 'The cluster is to shrink from five voters to three, without stopping.',
-      body: `An operator wants to retire ${fourth} and ${fifth}. The set of voters is the cluster’s configuration, and it defines what a [majority](majority) is. Under each node is the configuration that it uses.`,
+      body: `An operator wants to retire ${fourth} and ${fifth}. The set of voters is the cluster’s configuration, and it defines what a [majority](majority) is.`,
     }),
     disjoint: ({ leader, follower }: NamedFacts<'leader' | 'follower'>) => ({
       headline: 'The danger: an old and a new majority need not overlap.',
@@ -29,7 +29,7 @@ export const text = defineText('membershipChangeLesson', {
     }),
     joint: ({ leader }: NamedFacts<'leader'>) => ({
       headline: `So ${leader} first appends “old+new”, which needs both majorities.`,
-      body: 'This is joint consensus: elections and [commits](commit) need a majority of the old voters and a majority of the new. A node uses the latest configuration in its own log, even an uncommitted one.',
+      body: 'This is joint consensus: elections and [commits](commit) need a majority of the old voters and a majority of the new. A node uses the latest configuration in its own log, even an uncommitted one, as shown under its name.',
     }),
     predict: ({ leader, follower, rival }: NamedFacts<'leader' | 'follower' | 'rival'>) => ({
       headline: `The network splits, and the entry reaches only ${follower}.`,

@@ -24,7 +24,7 @@ export function drawStorage(run: TracedRun): Figure {
     const node = run.voters[i] ?? '';
     const [isUp, { size }] = [run.isUp(node), run.getExecutedCommands(node)];
     const details = [disk(formatVote(run, node)), memory(isUp ? pizzas(size) : lost)];
-    return { ...describeNode(run, node), ...place, value: isUp ? `${size}` : undefined, details };
+    return { ...describeNode(run, node), ...place, value: isUp ? `×${size}` : undefined, details };
   });
   const state = run.observe(leader);
   if (state?.role !== 'leader' || !run.isUp(leader)) return [network({ actors: nodes }), drawLogs(run)];
@@ -44,21 +44,19 @@ export function drawRecovery(run: TracedRun): Figure {
         incarnation === restart?.incarnation && info.kind === 'AppendEntries' && info.entries > 0,
     );
   const label = `Append ${formatOrder(run, orderIndex)}`;
-  const rows = copies
-    .slice(0, 2)
-    .flatMap(({ message: id, info }, i): Sequence['rows'] => [
-      [
-        {
-          id,
-          from: leader,
-          to: at,
-          fate: 'delivered',
-          tone: info.epoch,
-          label: i === 0 ? label : text.copy(label),
-        },
-      ],
-      [i === 0 ? { at, ...disk(text.stores(orderIndex)) } : { at, text: text.alreadyStored, isBold: true }],
-    ]);
+  const rows = copies.slice(0, 2).flatMap(({ message: id, info }, i): Sequence['rows'] => [
+    [
+      {
+        id,
+        from: leader,
+        to: at,
+        fate: 'delivered',
+        tone: info.epoch,
+        label: i === 0 ? label : text.copy(label),
+      },
+    ],
+    [i === 0 ? { at, ...disk(text.stores(orderIndex)) } : { at, text: text.alreadyStored, isBold: true }],
+  ]);
   const read = restart === undefined ? [] : [{ at, ...disk(text.reads(formatVote(run, at))) }];
   return drawSequence(run, [read, ...rows]);
 }
@@ -128,11 +126,15 @@ function describeExecution(run: TracedRun, at: NodeId, index: number): readonly 
 /** Returns the client's latest request to a node, labelled with the order at `index`. */
 function describeRequest(run: TracedRun, node: NodeId, index: number): readonly Arrow[] {
   const client = run.client(run.voters[2] ?? '').id;
-  const request = run.messages('ClientRequests').findLast(({ from, to }) => from === client && to === node);
-  if (request === undefined) return [];
-  // A request that is still on its way to the first leader has no log entry yet.
-  const isLogged = request.fate === 'delivered' || node !== run.voters[0];
-  return [{ ...request, tone: 'plain', label: isLogged ? formatOrder(run, index) : run.getCommand(1) }];
+  // The client also retries at the crashed leader, where nothing is delivered.
+  return run
+    .messages('ClientRequests')
+    .filter(
+      ({ from, to, fate }) =>
+        from === client && to === node && (fate === 'delivered' || node !== run.voters[0]),
+    )
+    .slice(-1)
+    .map((request) => ({ ...request, tone: 'plain', label: formatOrder(run, index) }));
 }
 
 function formatOrder(run: TracedRun, index: number): string {
