@@ -60,7 +60,7 @@ export const electionRestriction = defineLesson({
       await stage.crash(leader);
       yield;
 
-      await stage.setSpeed(watchingSpeed);
+      await stage.setSpeed(watchingSpeed / 2);
       await campaign(stage, behind, () => stage.isLeader(behind) || hasResponses(stage, behind, [successor]));
       if (stage.isLeader(behind)) await commit(stage, behind, soup, [behind]);
       return { isViolation: getLastTerm() !== committedTerm, tea };

@@ -105,5 +105,6 @@ function describeCount(run: TracedRun, { node, state }: Candidacy): Row {
   if (node !== run.voters[0] || followers.length === 0) return [];
   const { stored, committed } = labels.value;
   const format = state.commitIndex === state.lastIndex ? committed : stored;
-  return [{ at: node, text: format(followers.length + 1, run.voters.length), isBold: true }];
+  const text = `${labels.value.term(state.epoch)}: ${format(followers.length + 1, run.voters.length)}`;
+  return [{ at: node, text, tone: state.epoch, isBold: true }];
 }

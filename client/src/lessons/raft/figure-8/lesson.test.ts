@@ -13,7 +13,12 @@ testLesson('an old term’s entry is safe only once an entry of the new term is 
   ]);
   expect(at('overwritten').notes('committed')).toEqual([]);
   expect(at('overwritten').labels).toEqual(
-    expect.arrayContaining(['Append t1 pizza', 'stored on 2 of 3', 'RequestVote, last: t2', 'Append t2 tea']),
+    expect.arrayContaining([
+      'Append t1 pizza',
+      'term 3: stored on 2 of 3',
+      'RequestVote, last: t2',
+      'Append t2 tea',
+    ]),
   );
 
   expect(listExecutedCommands(at('committed').events, voter)).toEqual(['pizza', 'soup']);

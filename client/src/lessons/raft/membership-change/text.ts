@@ -63,7 +63,7 @@ export const text = defineText('membershipChangeLesson', {
       body: `Switch joint consensus off, so that ${leader} appends “new” at once. The same partition follows. Compare the two logs at index 2.`,
     }),
     conclusion: () => ({
-      headline: 'Without the partition, “old+new” commits first, and then “new”.',
+      headline: 'In a run without the partition, “old+new” commits, and then “new”.',
       body: 'Once both majorities store “old+new”, no node without it can be elected. Only then does the leader append “new”. When that commits, the removed nodes can shut down. At no time could old and new both decide alone.',
     }),
   },
