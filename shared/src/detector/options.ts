@@ -51,6 +51,8 @@ export type DetectorOptions = {
   readonly lambda: number;
   /** Maximum number of updates piggybacked on one message. */
   readonly updatesMax: number;
+  /** Whether a closed link starts an indirect probe at once. If false, only silence leads to a suspicion. */
+  readonly probesClosedLinks: boolean;
 };
 
 /** The default, minimum and maximum of each option. The simulator samples from these ranges. */
@@ -69,6 +71,7 @@ export const optionSpecs = {
   rotateMs: { defaultValue: 30_000, min: 100, max: 600_000 },
   lambda: { defaultValue: 3, min: 1, max: 32 },
   updatesMax: { defaultValue: 8, min: 1, max: 32 },
+  probesClosedLinks: true,
 };
 
 /**

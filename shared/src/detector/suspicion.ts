@@ -54,7 +54,7 @@ function suspects({ members }: DetectorState): [NodeId, MemberState][] {
 /** Starts an urgent indirect probe when a watched node's link closes, without waiting for silence. */
 export function onLinkLost({ state, now }: DetectorStepContext, node: NodeId): void {
   const watch = state.watches[node];
-  if (watch === undefined) return;
+  if (watch === undefined || !state.options.probesClosedLinks) return;
   watch.probe ??= startProbe(state, now);
   watch.probe.isUrgent = true;
   watch.probe.nextRoundAt = now;

@@ -99,6 +99,15 @@ describe('a closed link to a peer', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
+  it('leaves the suspicion to the timeout if probesClosedLinks is off', () => {
+    const node = createSettled(['b'], { probesClosedLinks: false });
+    node.answering.delete('b');
+    node.peerDown('b');
+    expect(node.indicated()).toEqual([]);
+    node.advanceTime(3_000);
+    expect(node.indicated()).toEqual(['suspect b']);
+  });
+
   it('makes the detector suspect the peer once all nodes asked to probe it report that they have no link either', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');

@@ -30,10 +30,11 @@ describe('failure detector options', () => {
       expect(parseDetectorOptions(nothing, own)).toEqual({ ...defaults, ...own });
   });
 
-  it('randomly sampled options cover each option’s full range, including both ends', () => {
+  it('randomly sampled options cover each numeric option’s full range, including both ends', () => {
     const sampled = Array.from({ length: 2_000 }, (_, seed) => sampleDetectorOptions(seedRandom(seed)));
-    for (const [name, { min, max }] of Object.entries(optionSpecs)) {
-      const values = sampled.map((options) => options[name as keyof typeof optionSpecs]);
+    const { probesClosedLinks: _, ...ranges } = optionSpecs;
+    for (const [name, { min, max }] of Object.entries(ranges)) {
+      const values = sampled.map((options) => options[name as keyof typeof ranges]);
       expect([Math.min(...values), Math.max(...values)], name).toEqual([min, max]);
     }
   });

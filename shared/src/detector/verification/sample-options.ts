@@ -1,6 +1,8 @@
 import { nextLogUniformInt, type RandomState } from '../../core/index.js';
 import { type DetectorOptions, optionSpecs, parseDetectorOptions } from '../options.js';
 
+type NumericOption = Exclude<keyof DetectorOptions, 'probesClosedLinks'>;
+
 /**
  * Upper limit on sampled durations, in heartbeats. Longer ones would make a simulation take too many steps.
  */
@@ -11,12 +13,12 @@ const maxHeartbeatsPerTimeout = 60;
  * the sampled heartbeat interval.
  */
 export function sampleDetectorOptions(random: RandomState): DetectorOptions {
-  const sample = (name: keyof DetectorOptions, min = 0, max = Number.POSITIVE_INFINITY): number => {
+  const sample = (name: NumericOption, min = 0, max = Number.POSITIVE_INFINITY): number => {
     const { min: lowest, max: highest } = optionSpecs[name];
     return nextLogUniformInt(random, Math.max(min, lowest), Math.min(max, highest));
   };
   const heartbeatMs = sample('heartbeatMs');
-  const time = (name: keyof DetectorOptions, min = 0): number =>
+  const time = (name: NumericOption, min = 0): number =>
     sample(name, min, maxHeartbeatsPerTimeout * heartbeatMs);
   const suspectPhiTenths = sample('suspectPhiTenths');
   return parseDetectorOptions({
