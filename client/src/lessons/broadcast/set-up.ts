@@ -3,8 +3,9 @@ import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { StartOptions } from '../../api/types.js';
 import { getSuspects } from '../../protocols/reliable/view.js';
-import { startRun } from '../common/start.js';
-import { type Nodes, without } from '../stage/nodes.js';
+import { closeUpSpeed, startRun } from '../common/start.js';
+import { broadcastPartially } from '../scenarios/mid-broadcast-crash/script.js';
+import { type Nodes, takeNodes, without } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
 /** Reliable broadcast as in the textbook: without anti-entropy, only a suspicion makes a node relay. */
@@ -139,4 +140,25 @@ export function listDataMessages(
   events: readonly TraceEvent[],
 ): readonly Extract<TraceEvent, { readonly type: 'sent' }>[] {
   return events.flatMap((event) => (event.type === 'sent' && event.info.entries > 0 ? event : []));
+}
+
+/** How many of a crashed sender's receivers have delivered its message. A violation is one of agreement. */
+export type CrashOutcome = { readonly isViolation: boolean; readonly delivered: number };
+
+/** Makes the first voter broadcast in slow motion, and crashes it after it has sent this many copies. */
+export async function crashAfterCopies(stage: Stage, message: string, copies: number): Promise<void> {
+  const { voters } = stage.status;
+  const [sender] = takeNodes(1, voters);
+  await stage.setSpeed(closeUpSpeed);
+  const hold = await broadcastPartially(stage, { message, sender, receivers: voters.slice(1, 1 + copies) });
+  await stage.crash(sender);
+  await hold.release();
+}
+
+/** Counts the running voters that have delivered the message. */
+export function measureAgreement(stage: Stage, message: string): CrashOutcome {
+  const correct = stage.status.voters.filter((node) => stage.isUp(node));
+  const deliverers = listDeliverers(stage.events(), message);
+  const delivered = correct.filter((node) => deliverers.includes(node)).length;
+  return { delivered, isViolation: delivered > 0 && delivered < correct.length };
 }

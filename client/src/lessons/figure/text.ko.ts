@@ -11,6 +11,14 @@ export const figure: typeof figureText.value = {
   knownCommitted: '채운 칸: 커밋 확인됨',
   skipped: '건너뜀',
   now: '현재',
+  tree: {
+    round: '라운드',
+    first: (count) => `첫 사본 ${count}개`,
+    duplicate: (count) => `중복 ${count}개`,
+    waiting: (count) => `아직 못 받은 노드 ${count}개`,
+    missed: (count) => `누락된 노드 ${count}개`,
+    repaired: (count, total) => `${total}개 중 ${count}개 복구`,
+  },
   internalEntries: { 'no-op': 'no-op', session: '세션', configuration: '구성' },
   fates: { held: '지연', lost: '유실', unsent: '보내지 못함' },
 };

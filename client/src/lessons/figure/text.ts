@@ -11,6 +11,14 @@ export const figureText = defineText('figure', {
   knownCommitted: 'filled: known committed',
   skipped: 'skipped',
   now: 'now',
+  tree: {
+    round: 'round',
+    first: (count: number) => `first copies: ${count}`,
+    duplicate: (count: number) => `duplicates: ${count}`,
+    waiting: (count: number) => `not reached yet: ${count}`,
+    missed: (count: number) => `missed: ${count}`,
+    repaired: (count: number, total: number) => `repaired: ${count} of ${total}`,
+  },
   internalEntries: { 'no-op': 'no-op', session: 'session', configuration: 'config' },
   fates: { held: 'delayed', lost: 'lost', unsent: 'never sent' },
 });

@@ -70,6 +70,18 @@ export const glossary: typeof glossaryText.value = {
       '각 노드가 다른 노드 몇 개에 메시지를 중계하는 브로드캐스트. 에피데믹(epidemic) 브로드캐스트라고도 합니다.',
   },
   fanOut: { term: '팬아웃(fan-out)', definition: '노드 하나가 메시지를 중계하는 대상 노드의 수.' },
+  antiEntropy: {
+    term: '안티 엔트로피(anti-entropy)',
+    definition: '두 노드가 주기적으로 가진 메시지를 비교해 서로 빠진 것을 채워 주는 절차.',
+  },
+  fifoOrder: {
+    term: 'FIFO 순서(FIFO order)',
+    definition: '선입선출. 한 송신자의 메시지는 어느 노드에서나 보낸 순서대로 전달된다는 성질.',
+  },
+  causalOrder: {
+    term: '인과 순서(causal order)',
+    definition: '송신자가 앞서 보냈거나 전달받은 메시지가 모두 전달된 뒤에야 새 메시지가 전달된다는 성질.',
+  },
   spanningTree: {
     term: '신장 트리(spanning tree)',
     definition: '모든 노드를 연결하되 어느 두 노드 사이에도 경로가 하나뿐인 링크의 집합.',

@@ -72,6 +72,21 @@ export const glossaryText = defineText('glossary', {
       'Broadcast in which each node forwards a message to a few others. Also called epidemic broadcast.',
   },
   fanOut: { term: 'Fan-out', definition: 'The number of nodes to which each node forwards a message.' },
+  antiEntropy: {
+    term: 'Anti-entropy',
+    definition:
+      'A periodic exchange in which two nodes compare their messages, and send each other the missing ones.',
+  },
+  fifoOrder: {
+    term: 'FIFO order',
+    definition:
+      'First in, first out: every node delivers the messages of one sender in the order in which they were sent.',
+  },
+  causalOrder: {
+    term: 'Causal order',
+    definition:
+      'A node delivers a message only after every message that the sender had sent or delivered before it.',
+  },
   spanningTree: {
     term: 'Spanning tree',
     definition: 'A set of links that connects all nodes, with exactly one path between any two.',

@@ -1,30 +1,33 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { listDeliverers, listDeliveries } from '../set-up.js';
 import { atomicBroadcast } from './lesson.js';
 
 testLesson('only atomic broadcast delivers two senders’ messages in one order', atomicBroadcast, (at) => {
-  const { first, second, pizza, tea } = at('predict').facts;
-  const both = [pizza, tea].toSorted();
-  expect(at('predict').events.filter(({ type }) => type === 'delivery')).toEqual([]);
+  const { top, first, second, pizza, tea, soup } = at('predict').facts;
+  const ordersAt = (step: Parameters<typeof at>[0]) =>
+    [top, first, second].map((node) => listDeliveries(at(step).events, node));
+  expect(ordersAt('fifo')).toEqual(Array(3).fill([pizza, tea]));
+  expect(at('fifo').labels).toEqual(expect.arrayContaining(['#1 pizza (lost)', 'holds back #2']));
 
-  const reliable = at('different');
-  for (const node of reliable.nodes) expect(listDeliveries(reliable.events, node).toSorted()).toEqual(both);
-  expect(listDeliveries(reliable.events, first)).toEqual([pizza, tea]);
-  expect(listDeliveries(reliable.events, second)).toEqual([tea, pizza]);
+  expect(ordersAt('predict')).toEqual([[tea], [pizza], [tea]]);
+  expect(ordersAt('different').map(String)).toEqual(['tea,pizza', 'pizza,tea', 'tea,pizza']);
+  expect(at('different').labels).toContain('differs');
 
-  const { events, facts } = at('same');
-  const order = facts.atomicAtFirst;
-  expect(order.toSorted()).toEqual(both);
-  expect(listDeliverers(events, pizza).map((node) => listDeliveries(events, node))).toEqual(
-    Array(5).fill(order),
-  );
+  expect(ordersAt('same')).toEqual(Array(3).fill([tea, pizza]));
+  expect(at('same').labels).toEqual(expect.arrayContaining(['1. tea', '2. pizza']));
+  expect(listDeliverers(at('crash').events, soup)).toEqual([]);
+  expect(ordersAt('conclusion').map((order) => order[2])).toEqual([soup, undefined, soup]);
+});
 
-  const { kimbap } = at('crash').facts;
-  const last = at('conclusion');
-  expect(listDeliverers(at('crash').events, kimbap)).toEqual([]);
-  expect(last.observe(first)).toBeUndefined();
-  expect(listDeliverers(last.events, kimbap).map((node) => listDeliveries(last.events, node))).toEqual(
-    Array(4).fill([...order, kimbap]),
-  );
+testExperiment(atomicBroadcast, ({ value, result, run, labels }) => {
+  const values = {
+    'fifo-first': ['pizza', 'tea', 'pizza'],
+    'fifo-second': ['tea', 'tea', 'pizza'],
+    'total-first': ['pizza', 'pizza', 'pizza'],
+    'total-second': ['tea', 'tea', 'tea'],
+  }[value];
+  expect(run.voters.map((node) => run.eventsOf('delivery', node)[1]?.preview)).toEqual(values);
+  expect(result).toEqual({ values, isViolation: value.startsWith('fifo') });
+  expect(labels.includes('differs')).toBe(result.isViolation);
 });

@@ -1,113 +1,166 @@
-import { textbookRaft } from '../../../protocols/raft/options.js';
-import { startRun, watchingSpeed } from '../../common/start.js';
+import type { NodeId } from '@quorate/shared/core';
+import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
-import { electionTimeout, electLeader } from '../../raft/set-up.js';
+import { longRetryDelayOptions, startRaft, untilAppended } from '../../raft/set-up.js';
 import type { Nodes } from '../../stage/nodes.js';
-import type { Stage } from '../../stage/stage.js';
+import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
   dataMessages,
   letMessagesArrive,
   listDeliveries,
-  listRunningNodes,
   startBroadcastRun,
   textbookReliableBroadcast,
   untilDelivered,
 } from '../set-up.js';
-import { type Senders, text } from './text.js';
+import { drawFifo, drawReplicas } from './figures.js';
+import { text } from './text.js';
+
+/** The messages of the second and the third voter. */
+type Messages = readonly [string, string];
+
+/** The delay of the slow link to the leader. It exceeds the round trip in which a sender finds the leader. */
+const slowLinkMs = 60;
+/** The speed of the parts that take many message delays. */
+const briskSpeed = 1 / 20;
 
 /** Reliable broadcast has no common order. Atomic broadcast has one, and needs consensus for it. */
 export const atomicBroadcast = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/raft/step.ts',
     functionName: 'commitUpTo',
     load: () => import('../../../../../shared/src/protocols/raft/step.ts?raw'),
   },
   steps: {
-    replicas: { panel: 'deliveries' },
-    predict: { panel: 'deliveries', answer: 'different' },
-    different: { panel: 'deliveries' },
-    leader: { panel: 'deliveries' },
-    same: { panel: 'deliveries' },
-    crash: { panel: 'nodes' },
-    conclusion: { panel: 'deliveries' },
+    fifo: { figure: drawFifo },
+    predict: { figure: drawReplicas, answer: 'first' },
+    different: { figure: drawReplicas },
+    same: { figure: drawReplicas },
+    explore: {},
+    crash: { figure: drawReplicas },
+    conclusion: { figure: drawReplicas },
   },
   async *play(stage) {
-    const { pizza, tea, kimbap } = exampleValues.value;
-    const nodes = await startBroadcastRun(stage, 'reliable', 5, textbookReliableBroadcast);
-    const [first, second] = nodes;
-    const senders = { first, second, pizza, tea };
-    // A student can broadcast other messages, which must not reach the lesson's text.
-    const getOrderAt = (node: string) =>
-      [...new Set(listDeliveries(stage.events(), node))].filter((each) => each === pizza || each === tea);
-    yield { step: 'replicas', facts: {} };
-    yield { step: 'predict', facts: senders };
+    const { pizza, tea, soup } = exampleValues.value;
+    const messages = [pizza, tea] as const;
+    const getFacts = ([top, first, second]: Nodes<3>) => ({ top, first, second, pizza, tea, soup });
+    yield { step: 'fifo', facts: getFacts(await overtakeLostMessage(stage, messages)) };
 
-    await broadcastWithCrossedDelays(stage, senders, nodes);
-    const reliableAtFirst = getOrderAt(first);
-    const reliableAtSecond = getOrderAt(second);
-    yield { step: 'different', facts: senders };
+    const replicas = await startFifoBroadcast(stage);
+    const holds = await broadcastConcurrently(stage, replicas, messages, replicas[1]);
+    yield { step: 'predict', facts: getFacts(replicas) };
 
-    const voters = await startRun(stage, 'raft', 5, textbookRaft);
-    const [, , leader] = voters;
-    await stage.hold(electionTimeout);
-    await electLeader(stage, leader);
-    yield { step: 'leader', facts: { ...senders, leader } };
+    await deliverAll(stage, messages, holds);
+    yield { step: 'different', facts: {} };
 
-    await broadcastBoth(stage, senders);
-    for (const message of [pizza, tea]) await untilDelivered(stage, message, voters);
-    const atomicAtFirst = getOrderAt(first);
-    const atomicAtSecond = getOrderAt(second);
-    yield {
-      step: 'same',
-      facts: { first, second, leader, reliableAtFirst, reliableAtSecond, atomicAtFirst, atomicAtSecond },
-    };
+    const voters = await startRaft(stage, 3, longRetryDelayOptions);
+    const [leader, first] = voters;
+    const facts = getFacts(voters);
+    await broadcastThroughLeader(stage, voters, messages, first);
+    yield { step: 'same', facts };
+    yield { step: 'explore', facts: {} };
 
-    const lastIndex = await stage.until(() => stage.observe(leader)?.lastIndex);
     const replication = await stage.hold(dataMessages, [leader]);
+    await stage.setSpeed(watchingSpeed);
     await stage.resume();
-    stage.beginSubmit(first, kimbap);
-    await stage.until(() => (stage.observe(leader)?.lastIndex ?? 0) > lastIndex);
-    yield {
-      step: 'crash',
-      facts: { first, leader, kimbap },
-      entry: lastIndex + 1,
-      task: { action: 'closeTab', nodes: [first] },
-    };
+    stage.beginSubmit(first, soup);
+    await untilAppended(stage, soup);
+    yield { step: 'crash', facts, task: { action: 'closeTab', nodes: [first] } };
 
-    await replication.release();
-    await stage.resume();
-    await untilDelivered(stage, kimbap, voters);
-    yield { step: 'conclusion', facts: { kimbap } };
+    await deliverAll(stage, [soup], [replication]);
+    yield { step: 'conclusion', facts };
+  },
+  experiment: {
+    control: 'target',
+    values: ['fifo-first', 'fifo-second', 'total-first', 'total-second'],
+    nodeCount: 3,
+    figure: drawReplicas,
+    async *run(stage, choice) {
+      const messages = [exampleValues.value.pizza, exampleValues.value.tea] as const;
+      const isTotal = choice.startsWith('total');
+      const voters = await (isTotal ? startRaft(stage, 3, longRetryDelayOptions) : startFifoBroadcast(stage));
+      const slow = voters[choice.endsWith('first') ? 1 : 2];
+      yield;
+
+      if (isTotal) await broadcastThroughLeader(stage, voters, messages, slow);
+      else await deliverAll(stage, messages, await broadcastConcurrently(stage, voters, messages, slow));
+      const values = voters.flatMap((node) => listDeliveries(stage.events(), node).slice(-1));
+      return { values, isViolation: new Set(values).size > 1 };
+    },
   },
 });
 
-/** Makes both senders broadcast at once, in slow motion. */
-async function broadcastBoth(stage: Stage, { first, second, pizza, tea }: Senders): Promise<void> {
-  await stage.setSpeed(watchingSpeed);
-  await stage.resume();
-  stage.beginSubmit(first, pizza);
-  stage.beginSubmit(second, tea);
+async function startFifoBroadcast(stage: Stage): Promise<Nodes<3>> {
+  const voters = await startBroadcastRun(stage, 'reliable', 3, {
+    ...textbookReliableBroadcast,
+    fifo: true,
+    retransmitMs: 80,
+  });
+  // In a large room, a tab without a link to a sender relays its messages, which would bypass the slow links.
+  await stage.hold({ event: 'send', kind: 'Relay', to: voters });
+  return voters;
 }
 
-/** Broadcasts two messages, and delays them so that two pairs of nodes deliver them in opposite orders. */
-async function broadcastWithCrossedDelays(
+/** Starts a run in which a sender's second message arrives before the retransmission of its first. */
+async function overtakeLostMessage(stage: Stage, [earlier, later]: Messages): Promise<Nodes<3>> {
+  const voters = await startFifoBroadcast(stage);
+  const [receiver, sender, other] = voters;
+  const retransmission = await stage.hold({ event: 'timeout', timer: 'retransmit' }, [sender]);
+  const broadcast = async (message: string) => {
+    await stage.resume();
+    await stage.submit(sender, message);
+    await untilDelivered(stage, message, [other]);
+    await letMessagesArrive(stage);
+  };
+  await stage.setSpeed(briskSpeed);
+  await stage.setFaults([{ kind: 'cut', from: sender, to: receiver }]);
+  await broadcast(earlier);
+  await stage.setFaults([]);
+  await broadcast(later);
+  await deliverAll(stage, [earlier, later], [retransmission]);
+  return voters;
+}
+
+/** Makes both senders broadcast, and returns the holds on their copies for each other and on all those of `slow`. */
+async function broadcastConcurrently(
   stage: Stage,
-  senders: Senders,
-  [first, second, nearSecond, nearFirst]: Nodes<5>,
+  [top, first, second]: Nodes<3>,
+  messages: Messages,
+  slow: NodeId,
+): Promise<readonly Hold[]> {
+  const holds = [
+    await stage.hold({ ...dataMessages, to: [first, second] }, [first, second]),
+    await stage.hold({ ...dataMessages, to: [top] }, [slow]),
+  ];
+  await stage.setSpeed(closeUpSpeed);
+  await stage.resume();
+  await stage.submit(first, messages[0]);
+  await stage.submit(second, messages[1]);
+  await untilDelivered(stage, messages[slow === first ? 1 : 0], [top]);
+  return holds;
+}
+
+/** Makes both senders broadcast while the link from `slow` to the leader is delayed. */
+async function broadcastThroughLeader(
+  stage: Stage,
+  [leader, first, second]: Nodes<3>,
+  messages: Messages,
+  slow: NodeId,
 ): Promise<void> {
-  const { pizza, tea } = senders;
-  const pizzaFirst = [first, nearFirst];
-  const teaFirst = [second, nearSecond];
-  const nodes = listRunningNodes(stage);
-  await stage.hold({ ...dataMessages, to: teaFirst }, [first]);
-  await stage.hold({ ...dataMessages, to: pizzaFirst }, [second]);
-  await broadcastBoth(stage, senders);
-  await untilDelivered(stage, pizza, pizzaFirst);
-  await untilDelivered(stage, tea, teaFirst);
-  await stage.releaseAll();
-  for (const message of [pizza, tea]) await untilDelivered(stage, message, nodes);
-  await letMessagesArrive(stage);
+  await stage.setFaults([{ kind: 'delay', from: slow, to: leader, ms: slowLinkMs }]);
+  await stage.setSpeed(briskSpeed);
+  await stage.resume();
+  stage.beginSubmit(first, messages[0]);
+  stage.beginSubmit(second, messages[1]);
+  await deliverAll(stage, messages, []);
+  await stage.setFaults([]);
+}
+
+/** Releases the holds, and runs until every running voter has delivered the messages. */
+async function deliverAll(stage: Stage, messages: readonly string[], holds: readonly Hold[]): Promise<void> {
+  for (const hold of holds) await hold.release();
+  await stage.resume();
+  for (const message of messages) await untilDelivered(stage, message, stage.status.voters);
 }

@@ -1,65 +1,80 @@
 import { defineText } from '../../../ui/text/language.js';
+import type { NamedFacts } from '../../lesson.js';
 
-/** Two nodes, of which the first broadcasts `pizza` and the second `tea`. */
-export type Senders = { first: string; second: string; pizza: string; tea: string };
-/** The order in which each sender delivered the messages in each run. */
-type Orders = {
-  [Name in `${'reliable' | 'atomic'}At${'First' | 'Second'}`]: readonly string[];
-};
+/** `first` and `second` are the senders. `top` is the third replica, and later the leader. */
+type Facts = NamedFacts<'top' | 'first' | 'second' | 'pizza' | 'tea' | 'soup'>;
+/** The order that the broadcast guarantees, and the sender whose link to the third replica is slow. */
+type Choice = `${'fifo' | 'total'}-${'first' | 'second'}`;
+type FinalValues = { readonly isViolation: boolean; readonly values: readonly string[] };
 
 export const text = defineText('atomicBroadcastLesson', {
   title: 'Atomic broadcast',
-  summary: 'Two senders at once: delivery order, total order, and delivery by all nodes or none.',
-  source: 'Cachin, Guerraoui and Rodrigues (2011), section 6.1',
+  summary: 'Two senders at once: FIFO, causal and total order, and delivery by all correct nodes or none.',
+  source: 'Cachin, Guerraoui and Rodrigues (2011), sections 3.9 and 6.1',
   keyTerms: {
-    different: ['Different delivery orders'],
+    fifo: ['FIFO order'],
+    different: ['Different delivery orders', 'Causal order'],
     same: ['Atomic broadcast', 'Total order'],
     conclusion: ['All-or-none delivery'],
   },
   steps: {
-    replicas: () => ({
-      body: 'Suppose that every node stores one value, and overwrites it with each message that it [delivers](deliver). These replicas should end up equal. The nodes use [reliable broadcast](reliableBroadcast), so none of them misses a message that the others deliver.',
+    fifo: ({ top }: Facts) => ({
+      headline: 'FIFO order: one sender’s messages are delivered as they were sent.',
+      body: `[Reliable broadcast](reliableBroadcast) promises no order. For [FIFO order](fifoOrder), each sender numbers its messages. Message 2 arrives first here, so ${top} holds it back until the retransmitted message 1 fills the gap.`,
     }),
-    predict: ({ first, second, pizza, tea }: Senders) => ({
-      body: `${first} will broadcast ${pizza} and, at almost the same moment, ${second} will broadcast ${tea}. A node delivers a message as soon as it has it. Some copies take longer than others, but none is lost and no node crashes.`,
-      question: 'What can you say about the order of delivery?',
+    predict: ({ top, first, second, pizza, tea }: Facts) => ({
+      headline: `Now ${first} broadcasts ${pizza} while ${second} broadcasts ${tea}.`,
+      body: 'This new run also has FIFO order. Each node is a replica of one value, which every [delivery](deliver) overwrites. Three copies are delayed, but all will arrive.',
+      question: `Which of these replicas end up with ${tea}?`,
       choices: {
-        sent: {
-          label: 'It is always the order of sending.',
-          reply: 'A receiver cannot know that an earlier message is still on its way.',
+        unchanged: {
+          label: `${top} and ${second}`,
+          reply: `They hold it now, but ${pizza} will overwrite it.`,
         },
-        different: {
-          label: 'It can differ from node to node.',
-          reply: 'Each node delivers in its own order of arrival.',
-        },
-        same: {
-          label: 'Either can be first, but all nodes always agree.',
-          reply: 'Reliable broadcast guarantees the same messages, but not the same order.',
+        first: { label: `Only ${first}`, reply: `Only ${first} delivers ${tea} last.` },
+        second: { label: `Only ${second}`, reply: 'A sender’s own message is overwritten like any other.' },
+        all: {
+          label: 'All three',
+          reply: 'All deliver both messages, but nothing makes them use the same order.',
         },
       },
     }),
-    different: ({ first, second, pizza, tea }: Senders) => ({
-      headline: 'The delivery orders differ.',
-      body: `Every node delivered both messages, so reliable broadcast kept its guarantee. But ${first} delivered ${tea} last, and ${second} delivered ${pizza} last. Their replicas now hold different values.`,
+    different: () => ({
+      headline: 'Same messages, different orders: the replicas diverge.',
+      body: 'FIFO order never waits for another sender’s message. [Causal order](causalOrder) also waits for whatever the sender had delivered before sending. Even that would not help here, because neither sender had delivered the other’s message.',
     }),
-    leader: ({ first, second, leader }: Senders & { leader: string }) => ({
-      body: `[Atomic broadcast](atomicBroadcast) is reliable broadcast with [total order](totalOrder). In this new run, Raft implements it (each node shows its [term](term), Raft’s election number). A sender passes its message to the [leader](leader), ${leader}, which appends it to a log. Nodes deliver in log order. ${first} and ${second} will broadcast again.`,
+    same: ({ top }: Facts) => ({
+      headline: `With atomic broadcast, ${top} picks one order for all replicas.`,
+      body: `[Atomic broadcast](atomicBroadcast) adds [total order](totalOrder). In this new run, senders pass their messages to a [leader](leader), ${top}, which numbers them. No node delivers a message until a [majority](majority) has stored it, not even its sender.`,
     }),
-    same: (facts: Orders & { first: string; second: string; leader: string }) => ({
-      headline: 'All delivered in the same order.',
-      body: `All five nodes delivered in the order that ${facts.leader} chose, so their replicas are equal. It took longer, because no node delivers a message until a [majority](majority) has stored it, not even its sender.`,
-      table: [
-        ['Order at', 'Reliable', 'Atomic'],
-        [facts.first, facts.reliableAtFirst.join(', '), facts.atomicAtFirst.join(', ')],
-        [facts.second, facts.reliableAtSecond.join(', '), facts.atomicAtSecond.join(', ')],
-      ],
+    explore: () => ({
+      headline: 'What can a slow link change, with and without total order?',
+      body: 'Choose the guarantee, and the sender whose link to the top replica is slow. Compare the three final values.',
     }),
-    crash: ({ first, leader, kimbap }: { first: string; leader: string; kimbap: string }) => ({
-      headline: `No node has delivered “${kimbap}”.`,
-      body: `Atomic broadcast also delivers to all [correct nodes](correctNode) or to none. ${first} has broadcast ${kimbap}, which so far is only in ${leader}’s log. No node has delivered it. At this moment, ${first} crashes.`,
+    crash: ({ top, first, soup }: Facts) => ({
+      headline: `${first} broadcasts ${soup}, which only ${top} has stored so far.`,
+      body: `${soup} is third in the leader’s order, but no node has delivered it. Next, ${first} crashes.`,
     }),
-    conclusion: ({ kimbap }: { kimbap: string }) => ({
-      body: `All four running nodes delivered ${kimbap} as their third message. Had it not reached the leader, none would have. With atomic broadcast, all correct nodes deliver the same messages in the same order. Agreeing on that order is equivalent to consensus, the subject of the next lessons.`,
+    conclusion: ({ soup }: Facts) => ({
+      headline: 'All correct replicas deliver the same messages in the same order.',
+      body: `Both [correct nodes](correctNode) delivered ${soup}. Had it not reached the leader, neither would have. Keeping one order when even the leader can crash is equivalent to consensus. This run used Raft, the subject of the next unit.`,
     }),
+  },
+  experiment: ([top, first, second]: readonly string[]) => ({
+    label: 'Order and slow sender',
+    formatValue: (choice: Choice) =>
+      `${choice.startsWith('total') ? 'Total' : 'FIFO'}, ${choice.endsWith('first') ? first : second} slow`,
+    describe: ({ isViolation, values }: FinalValues) => ({
+      summary: values.join(', '),
+      headline: isViolation
+        ? `The replicas diverge: ${top} has ${values[0]}, ${first} ${values[1]} and ${second} ${values[2]}.`
+        : `${values[0]} reaches the leader last, so every replica ends with it.`,
+    }),
+  }),
+  figure: {
+    holdsBack: (number: number) => `holds back #${number}`,
+    delivers: (message: string) => `delivers ${message}`,
+    slower: '(slower)',
+    diverged: 'differs',
   },
 });

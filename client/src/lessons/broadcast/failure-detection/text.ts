@@ -1,54 +1,73 @@
 import { defineText } from '../../../ui/text/language.js';
+import type { NamedFacts } from '../../lesson.js';
 
-type Suspects = { crashed: string; slow: string };
+type Facts = NamedFacts<'crashed' | 'slow' | 'late' | 'observer', 'timeoutMs' | 'longMs' | 'shortMs'>;
+export type Detection = {
+  readonly isViolation: boolean;
+  /** Number of running nodes that were suspected. */
+  readonly mistakes: number;
+  /** Cluster time from the crash to its detection. */
+  readonly detectionMs: number;
+};
 
 export const text = defineText('failureDetectionLesson', {
   title: 'Failure detection',
   summary: 'Heartbeats, timeouts and suspicion: how a failure detector treats a crashed node and a slow one.',
   source: 'Chandra and Toueg (1996), sections 1 and 2',
   keyTerms: {
-    detected: ['Failure detector'],
+    heartbeats: ['Failure detector'],
     mistaken: ['False suspicion'],
   },
   steps: {
-    heartbeats: ({ crashed, heartbeatMs }: { crashed: string; heartbeatMs: number }) => ({
+    heartbeats: ({ crashed, observer, timeoutMs }: Facts) => ({
       headline: 'The nodes exchange heartbeats.',
-      body: `To react to a crash, a node first has to notice it. Each node’s [failure detector](failureDetector) pings other nodes every ${heartbeatMs} ms, and their answers serve as [heartbeats](heartbeat). If a node’s heartbeats stop for longer than a timeout, the detector suspects that it has crashed. Now ${crashed} crashes.`,
+      body: `Regular pings and their replies serve as [heartbeats](heartbeat). The ticks mark their arrivals at ${observer}, whose [failure detector](failureDetector) suspects a node after a timeout of about ${timeoutMs} ms. Next, ${crashed} crashes.`,
     }),
-    detected: ({ crashed }: { crashed: string }) => ({
-      body: `${crashed} no longer answers pings, and every other node now suspects ${crashed}. This crash was noticed without waiting for the timeout, because it also closed ${crashed}’s connections. A machine that freezes or loses power closes nothing, and only the timeout reveals it.`,
-    }),
-    predict: ({
-      crashed,
-      slow,
-      delayMs,
-      heartbeatMs,
-    }: Suspects & { delayMs: number; heartbeatMs: number }) => ({
-      body: `${slow} is running and answers every ping. But its links are now congested (the red waves), so its messages take ${delayMs} ms to arrive. None is lost. So far, a heartbeat has arrived every ${heartbeatMs} ms, and the timeout is a few times that.`,
-      question: `What will the other detectors report about ${slow} next?`,
+    predict: ({ crashed, slow, late, observer, longMs, shortMs }: Facts) => ({
+      headline: `${crashed} has crashed, and the network slows down for ${slow} and ${late}.`,
+      body: `From now on, ${slow}’s messages take ${longMs} ms longer, and ${late}’s ${shortMs} ms longer. Both keep sending heartbeats, and none is lost.`,
+      question: `How many of the three will ${observer} suspect?`,
       choices: {
-        trusted: {
-          label: `Nothing, because ${slow} answers every ping.`,
-          reply: 'A detector sees only the answers that have arrived, and not those on their way.',
+        none: { label: '0', reply: 'A detector needs no proof of a crash. Silence is enough.' },
+        one: {
+          label: '1',
+          reply: `${slow} is running, but a detector cannot see heartbeats that are still on their way.`,
         },
-        slow: {
-          label: `That ${slow} is slow, but has not crashed.`,
-          reply: 'Until a message arrives, a detector has no evidence that the node is still running.',
-        },
-        suspected: {
-          label: `That ${slow} may have crashed, like ${crashed}.`,
-          reply: 'The timeout expires long before the next heartbeat arrives.',
-        },
+        two: { label: '2', reply: `Nothing arrives from ${crashed} or ${slow} before the timeout.` },
+        three: { label: '3', reply: `${late}’s heartbeat is late, but arrives before the timeout.` },
       },
     }),
-    mistaken: ({ crashed, slow }: Suspects) => ({
-      body: `The others now suspect both ${crashed} and ${slow}, although ${slow} is running. A timeout cannot distinguish a slow node from a crashed one. A longer timeout would make such mistakes rarer, but it would also detect real crashes later.`,
+    mistaken: ({ crashed, slow, late, observer }: Facts) => ({
+      headline: `${observer} suspects ${crashed}, and also ${slow}, which is only slow.`,
+      body: `Compare the first two rows: ${observer} sees the same silence. A timeout cannot distinguish a slow node from a crashed one. ${late}’s heartbeat arrived in time, and restarted its timeout.`,
     }),
-    withdrawn: ({ crashed, slow }: Suspects) => ({
-      body: `${slow}’s messages are still slow, but they are now arriving, and one of them has refuted the suspicion. Every detector has withdrawn its suspicion of ${slow}. ${crashed} sends nothing, and remains suspected.`,
+    explore: () => ({
+      headline: 'Which timeout avoids false suspicions, and at what price?',
+      body: 'Repeat the crash with another timeout. A red bar is a false suspicion. This detector notifies the suspect and waits for its answer, so older heartbeats do not end the bar.',
     }),
-    conclusion: () => ({
-      body: 'If message delays have no known limit, a suspicion can be wrong. This detector is only [eventually perfect](eventuallyPerfect): it eventually suspects every crashed node, and stops suspecting [correct nodes](correctNode) once the network is stable. A protocol that uses it must stay safe when it is wrong.',
+    conclusion: ({ crashed, slow }: Facts) => ({
+      headline: `${slow} answers the suspicion and is trusted again. ${crashed} never answers.`,
+      body: 'If delays have no known limit, any timeout can be wrong. An [eventually perfect](eventuallyPerfect) detector suspects every crashed node, and eventually stops suspecting [correct nodes](correctNode). A protocol must stay safe until then.',
     }),
+  },
+  experiment: () => ({
+    label: 'Timeout',
+    formatValue: (ms: number) => `${ms} ms`,
+    describe: ({ mistakes, detectionMs }: Detection) => ({
+      summary: `${mistakes} false, detected in ${detectionMs} ms`,
+      headline: `The crash is detected after ${detectionMs} ms, with ${mistakes} false ${mistakes === 1 ? 'suspicion' : 'suspicions'}.`,
+    }),
+  }),
+  figure: {
+    running: 'running',
+    detector: 'detector',
+    heartbeat: 'heartbeat',
+    delay: (ms: number) => `delay\n+${ms} ms`,
+    timeout: (ms: number) => `timeout: ${ms} ms`,
+    heartbeatsOf: (name: string) => `${name}’s heartbeats`,
+    trusted: 'trusted',
+    trustedAgain: 'trusted again',
+    suspected: 'suspected',
+    falselySuspected: 'falsely suspected',
   },
 });

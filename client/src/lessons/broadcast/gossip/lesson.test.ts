@@ -1,32 +1,39 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { listDataMessages, listDeliverers } from '../set-up.js';
 import { gossip } from './lesson.js';
 
-testLesson('gossip spreads without its sender, and Plumtree needs far fewer copies', gossip, (at) => {
-  const predict = at('predict');
-  const { sender, pizza } = predict.facts;
-  const others = predict.nodes.length - 1;
-  expect(predict.observe(sender)).toBeUndefined();
-  expect(listDataMessages(predict.events).filter(({ node }) => node !== sender)).toEqual([]);
-  expect(listDeliverers(predict.events, pizza)).toHaveLength(predict.facts.reached + 1);
-  expect(predict.facts.reached).toBeLessThanOrEqual(others - 2);
+for (const simulatedNodeCount of [3, 24])
+  testLesson(
+    `gossip among ${simulatedNodeCount} nodes does not flood, and a miss is repaired`,
+    { ...gossip, simulatedNodeCount },
+    (at) => {
+      const { sender, pizza, fanOut } = at('predict').facts;
+      expect(at('predict').observe(sender)).toBeUndefined();
+      expect(listDeliverers(at('predict').events, pizza)).toHaveLength(1 + fanOut);
 
-  const { events, facts } = at('spread');
-  expect(listDeliverers(events, pizza)).toHaveLength(facts.reached + 1);
-  // The guarantee is probabilistic, so a run with forty nodes may miss one.
-  expect(facts.reached / others).toBeGreaterThan(0.95);
-  expect(listDataMessages(events)).toHaveLength(facts.copies);
-  expect(facts.copies).toBeGreaterThan(3 * others);
-  const senders = listDataMessages(events).map(({ node }) => node);
-  const mostCopies = Math.max(...senders.map((node) => senders.filter((each) => each === node).length));
-  expect(at('algorithm').facts).toMatchObject({ peers: others, fanOut: mostCopies });
+      const { events, facts, nodes, labels } = at('spread');
+      const copies = listDataMessages(events);
+      expect(fanOut).toBeLessThan(nodes.length - 1);
+      expect(Math.max(...nodes.map((id) => copies.filter(({ node }) => node === id).length))).toBe(fanOut);
+      const reached = new Set([sender, ...copies.map(({ to }) => to)]).size;
+      expect(facts).toMatchObject({ reached, missed: nodes.length - reached });
+      expect(labels).toEqual(
+        expect.arrayContaining([`first copies: ${reached - 1}`, `missed: ${facts.missed}`]),
+      );
 
-  expect(listDeliverers(at('tree').events, at('tree').facts.tea)).toHaveLength(others + 1);
+      const last = at('conclusion');
+      expect(new Set([sender, ...listDeliverers(last.events, last.facts.message)])).toEqual(new Set(nodes));
+      expect(last.labels.join()).toMatch(/repaired: (\d+) of \1/);
+    },
+  );
 
-  const conclusion = at('conclusion');
-  const treeCopies = listDataMessages(conclusion.events).length - listDataMessages(at('tree').events).length;
-  expect(listDeliverers(conclusion.events, at('tree').facts.kimbap)).toHaveLength(others + 1);
-  expect(conclusion.facts).toMatchObject({ treeOthers: others, treeReached: others, treeCopies });
-  expect(treeCopies).toBeLessThan(1.25 * others);
+testExperiment(gossip, ({ value, result, run }) => {
+  const reached = run.eventsOf('delivery').length;
+  expect(result).toMatchObject({ reached, missed: 20 - reached, isViolation: reached < 20 });
+  expect(run.messages('Gossip').map(({ fate }) => fate)).toEqual(Array(value * reached).fill('delivered'));
+  expect(result.meanCopies).toBeCloseTo(value * result.meanReached);
+  // A run is complete roughly if each of the 19 receivers is picked by one of its 19 peers.
+  const expectedRuns = 100 * (1 - (1 - value / 19) ** 19) ** 19;
+  expect(Math.abs(result.completeRuns - expectedRuns)).toBeLessThan(15);
 });

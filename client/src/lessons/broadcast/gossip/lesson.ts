@@ -1,8 +1,11 @@
 import type { NodeId } from '@quorate/shared/core';
-import { watchingSpeed } from '../../common/start.js';
+import { anyNodeWildcard } from '@quorate/shared/faults';
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { listAvailableTabs, startRun } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import { without } from '../../stage/nodes.js';
-import type { Stage } from '../../stage/stage.js';
+import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
   dataMessages,
@@ -10,144 +13,144 @@ import {
   listDataMessages,
   listDeliverers,
   listRunningNodes,
-  startBroadcastRun,
   untilDelivered,
   untilNonePending,
   untilStarted,
 } from '../set-up.js';
+import { drawSpread, drawTrial } from './figures.js';
+import { createFanOutOptions, sampleCount, sampleGossip, trialNodeCount } from './statistics.js';
 import { type BroadcastSpread, text } from './text.js';
 
-/** With a fan-out of ln N + 4, at least 98% of broadcasts reach every node. */
-const fanOutGossip = { variant: 'fan-out', fanOutExtra: 4 };
-/**
- * Plumtree's options. Peer shuffles are made rare, because each can add a link that then has to be pruned.
- */
-const plumtree = { variant: 'plumtree', shuffleMs: 60_000, ihaveTimeoutMs: 300 };
-/** Cluster time for Plumtree's nodes to find their neighbours. */
+/** Gossip among the neighbours in an overlay. With `fanOutMax`, this variant forwards to only some of them. */
+const overlayGossip = { variant: 'flooding', shuffleMs: 60_000, antiEntropyMs: 100 };
+/** In a smaller cluster, a receiver has at most two peers besides its sender, so a fan-out of 2 would flood. */
+const minNodesForFanOutOfTwo = 5;
+/** Cluster time for the nodes to find their neighbours. */
 const joinMs = 3_500;
-/** Cluster time for the last duplicates of a broadcast to prune their links. */
-const pruneMs = 300;
+/** A speed at which ten rounds take about six seconds. */
+const speed = 1 / 25;
 
-/**
- * Lesson: gossip spreads a message even if its sender crashes, but sends redundant copies. Plumtree avoids
- * most of them.
- */
+/** Gossip outlives its sender, but sends duplicates and can miss nodes, which anti-entropy repairs. */
 export const gossip = defineLesson({
   text,
-  nodeCount: 5,
-  simulatedNodeCount: 40,
+  nodeCount: 3,
+  simulatedNodeCount: 24,
   code: {
     path: 'shared/src/protocols/gossip/fan-out.ts',
     functionName: 'spreadToRandomPeers',
     load: () => import('../../../../../shared/src/protocols/gossip/fan-out.ts?raw'),
   },
   steps: {
-    algorithm: {},
-    firstRound: {},
-    predict: { answer: 'all' },
-    spread: {},
-    redundancy: {},
-    tree: {},
-    conclusion: {},
+    firstRound: { figure: (run) => drawSpread(run) },
+    predict: { figure: (run) => drawSpread(run), answer: 'once' },
+    spread: { figure: (run, facts) => drawSpread(run, facts !== undefined) },
+    explore: {},
+    conclusion: { figure: (run) => drawSpread(run, true) },
   },
   async *play(stage) {
-    const { pizza, tea, kimbap } = exampleValues.value;
-    const [sender, , , ...late] = await startBroadcastRun(stage, 'gossip', 5, fanOutGossip);
+    const { pizza, tea } = exampleValues.value;
+    const fanOut = listAvailableTabs(stage.cluster, stage.excluded).length < minNodesForFanOutOfTwo ? 1 : 2;
+    const [sender, second, third] = await startRun(stage, 'gossip', 3, {
+      ...overlayGossip,
+      fanOutMax: fanOut,
+    });
+    await stage.hold({ event: 'timeout', timer: 'anti-entropy' });
     await untilStarted(stage, stage.nodes);
-    const peers = stage.nodes.filter((node) => stage.isUp(node)).length - 1;
-    const fanOut = Math.min(peers, Math.ceil(Math.log(peers + 1) + fanOutGossip.fanOutExtra));
-    yield { step: 'algorithm', facts: { sender, pizza, peers, fanOut } };
+    await stage.runFor(joinMs);
+    // New neighbours compare their messages without waiting for the timer.
+    await stage.hold({ event: 'send', kind: 'Repair' });
+    await stage.setSpeed(speed);
+    const forwarding = await runFirstRound(stage, sender, pizza);
+    const facts = { sender, pizza, fanOut };
+    yield { step: 'firstRound', facts, task: { action: 'closeTab', nodes: [sender] } };
+    yield { step: 'predict', facts };
 
-    // In a small class, the first round would otherwise reach every node.
-    await stage.hold({ ...dataMessages, to: late }, [sender]);
-    await stage.setSpeed(watchingSpeed);
-    const since = stage.status.traceCursor;
-    const firstRound = { sender, pizza, ...(await runFirstRound(stage, sender, pizza)) };
-    yield { step: 'firstRound', facts: firstRound, task: { action: 'closeTab', nodes: [sender] } };
-    yield { step: 'predict', facts: firstRound };
+    await forwarding.release();
+    const spread = await runUntilSpread(stage, pizza);
+    yield { step: 'spread', facts: { pizza, ...spread } };
+    yield { step: 'explore', facts: { nodes: trialNodeCount, runs: sampleCount } };
 
+    const message = spread.missed > 0 ? pizza : tea;
+    if (message === tea) await broadcastWithout(stage, third, second, tea);
     await stage.releaseAll();
     await stage.resume();
-    await untilNonePending(stage, () => listPendingReceivers(stage, pizza, since));
-    await letMessagesArrive(stage);
-    const spread = measureSpread(stage, sender, pizza, since);
-    yield { step: 'spread', facts: { pizza, ...spread } };
-    yield { step: 'redundancy', facts: { ...spread, peers, fanOut } };
+    await untilDelivered(stage, message, listRunningNodes(stage), overlayGossip.antiEntropyMs);
+    yield { step: 'conclusion', facts: { message, unreachable: message === tea ? [third] : [] } };
+  },
+  experiment: {
+    control: 'slider',
+    values: [1, 2, 3, 4, 5, 6],
+    nodeCount: trialNodeCount,
+    figure: (run, _fanOut, result) => drawTrial(run, result),
+    async *run(stage, fanOut) {
+      const { pizza } = exampleValues.value;
+      const [sender] = await startRun(stage, 'gossip', 3, createFanOutOptions(fanOut));
+      await untilStarted(stage, stage.nodes);
+      await letMessagesArrive(stage);
+      yield;
 
-    const root = await buildTree(stage, tea);
-    yield { step: 'tree', facts: { root, tea, kimbap } };
-
-    await stage.setSpeed(watchingSpeed);
-    const tree = await broadcastToAll(stage, root, kimbap);
-    yield {
-      step: 'conclusion',
-      facts: { ...spread, treeOthers: tree.others, treeReached: tree.reached, treeCopies: tree.copies },
-    };
+      await stage.setSpeed(speed);
+      await stage.resume();
+      await stage.submit(sender, pizza);
+      const spread = await runUntilSpread(stage, pizza);
+      return { ...spread, ...sampleGossip(fanOut), isViolation: spread.missed > 0 };
+    },
   },
 });
 
-/**
- * Broadcasts a message, and waits until the sender's direct receivers have delivered it. Their attempts to
- * forward it are held back.
- */
-async function runFirstRound(stage: Stage, sender: NodeId, message: string): Promise<BroadcastSpread> {
-  const since = stage.status.traceCursor;
+/** Runs a broadcast until the sender's receivers have delivered it. Returns the hold on their forwarding. */
+async function runFirstRound(stage: Stage, sender: NodeId, message: string): Promise<Hold> {
   const firstCopies = await stage.hold(dataMessages, [sender]);
   await stage.resume();
   await stage.submit(sender, message);
   await untilDelivered(stage, message, [sender]);
   await stage.pause();
   await firstCopies.release();
-  await stage.until(() => listDataMessages(stage.events(since)).length > 0);
+  const listReceivers = () =>
+    listDataMessages(stage.events()).flatMap(({ node, to }) => (node === sender ? to : []));
+  await stage.until(() => listReceivers().length > 0);
   // A hold that named the receivers would wait for each to confirm it, and one of them may be asleep.
-  await stage.hold(dataMessages);
+  const forwarding = await stage.hold(dataMessages);
   await stage.resume();
-  const receivers = listDataMessages(stage.events(since)).map(({ to }) => to);
-  await untilDelivered(stage, message, receivers);
-  return measureSpread(stage, sender, message, since);
+  await untilDelivered(stage, message, listReceivers());
+  return forwarding;
 }
 
-/** Returns the nodes to which the message was sent, and which have not delivered and forwarded it yet. */
-function listPendingReceivers(stage: Stage, message: string, since: number): readonly NodeId[] {
-  const events = stage.events(since);
-  const copies = listDataMessages(events);
-  const forwarders = new Set(copies.map(({ node }) => node));
-  const deliverers = new Set(listDeliverers(events, message));
-  return [...new Set(copies.map(({ to }) => to))].filter((to) => !deliverers.has(to) || !forwarders.has(to));
+/** Runs until no copy of the message is left that could reach a new node, and pauses. */
+async function runUntilSpread(
+  stage: Stage,
+  message: string,
+  unreachable: readonly NodeId[] = [],
+): Promise<BroadcastSpread> {
+  await stage.resume();
+  await untilNonePending(stage, () => without(listPendingReceivers(stage.events(), message), ...unreachable));
+  await stage.runFor(1.5 * slowMotionTransitMs);
+  const deliverers = new Set(listDeliverers(stage.events(), message));
+  return { reached: deliverers.size, missed: without(listRunningNodes(stage), ...deliverers).length };
 }
 
-/** Starts Plumtree, and broadcasts a message that prunes its overlay to a tree. Returns the sender. */
-async function buildTree(stage: Stage, message: string): Promise<NodeId> {
-  // There is one voter fewer, because the first sender's tab may still be closed.
-  const [root] = await startBroadcastRun(stage, 'gossip', 4, plumtree);
-  await stage.runFor(joinMs);
-  await broadcastToAll(stage, root, message);
-  await stage.runFor(pruneMs);
-  return root;
+/** Returns the nodes that have been chosen for a copy of the message, and have not delivered it yet. */
+function listPendingReceivers(events: readonly TraceEvent[], message: string): readonly NodeId[] {
+  const [deliverers, chosen] = [new Set<NodeId>(), new Set<NodeId>()];
+  for (const event of events) {
+    if (event.type === 'delivery' && event.preview === message) deliverers.add(event.node);
+    const isCopy = (event.type === 'sent' || event.type === 'held') && event.info.kind === 'Gossip';
+    if (isCopy && deliverers.has(event.node)) chosen.add(event.to);
+  }
+  return without([...chosen], ...deliverers);
 }
 
-/** Broadcasts a message, and pauses once every running node has delivered it. */
-async function broadcastToAll(stage: Stage, sender: NodeId, message: string): Promise<BroadcastSpread> {
-  const since = stage.status.traceCursor;
+/** Broadcasts a message while one node is unreachable, so that anti-entropy has something to repair. */
+async function broadcastWithout(
+  stage: Stage,
+  unreachable: NodeId,
+  sender: NodeId,
+  message: string,
+): Promise<void> {
+  await stage.setFaults([{ kind: 'cut', from: anyNodeWildcard, to: unreachable }]);
   await stage.resume();
   await stage.submit(sender, message);
-  await untilDelivered(stage, message, listRunningNodes(stage));
-  // A node whose branch of the tree is broken requests the message only after a timeout.
-  const grafting = listRunningNodes(stage).filter(
-    (node) => Number(stage.observe(node)?.detail['missing']) > 0,
-  );
-  await untilDelivered(stage, message, grafting, plumtree.ihaveTimeoutMs);
-  await letMessagesArrive(stage);
-  return measureSpread(stage, sender, message, since);
-}
-
-function measureSpread(stage: Stage, sender: NodeId, message: string, since: number): BroadcastSpread {
-  const events = stage.events(since);
-  const others = without(listRunningNodes(stage), sender);
-  const deliverers = listDeliverers(events, message);
-  return {
-    others: others.length,
-    reached: others.filter((node) => deliverers.includes(node)).length,
-    copies: listDataMessages(events).length,
-  };
+  await untilDelivered(stage, message, [sender]);
+  await runUntilSpread(stage, message, [unreachable]);
+  await stage.setFaults([]);
 }

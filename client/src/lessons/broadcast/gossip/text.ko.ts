@@ -3,57 +3,61 @@ import type { text } from './text.js';
 
 export const gossipLesson: typeof text.value = {
   title: '가십',
-  summary: '무작위 팬아웃으로 퍼지는 가십(gossip)과 그 중복 비용, 그리고 Plumtree의 신장 트리.',
-  source: 'Leitão, Pereira, Rodrigues, “Epidemic Broadcast Trees” (2007) 2~3절',
+  summary: '무작위 팬아웃으로 퍼지는 가십(gossip)과 그 중복 비용, 그리고 안티 엔트로피.',
+  source: 'Demers 외 (1987) 1절, Cachin, Guerraoui, Rodrigues (2011) 3.8절',
   keyTerms: {
-    spread: ['가십'],
-    tree: ['신장 트리'],
+    spread: ['가십', '신장 트리'],
+    conclusion: ['안티 엔트로피'],
   },
   steps: {
-    algorithm: ({ sender, pizza, peers, fanOut }) => ({
-      body: `클러스터가 크면 송신자가 모든 노드에 직접 보내기 어렵습니다. [가십(gossip)](gossip)에서는 [팬아웃(fan-out)](fanOut)만큼의 피어를 무작위로 골라 보내고, 받은 노드도 한 번씩 그렇게 합니다. 여기서는 피어 ${peers}개 ${fanOut < peers ? `중 ${fanOut}개` : '전부'}입니다. 이제 ${josa(sender, '이/가')} ${josa(pizza, '을/를')} 브로드캐스트합니다.`,
+    firstRound: ({ sender, pizza, fanOut }) => ({
+      headline: `${josa(sender, '이/가')} 무작위로 고른 피어 ${fanOut}개에만 ${josa(pizza, '을/를')} 보냅니다.`,
+      body: `클러스터가 크면 모든 노드에 직접 보내기 어렵습니다. [가십(gossip)](gossip)에서는 새 메시지를 알게 된 노드가 피어 몇 개를 무작위로 골라 중계합니다. 그 수가 [팬아웃(fan-out)](fanOut)입니다. 이제 ${josa(sender, '이/가')} 다운됩니다.`,
     }),
-    firstRound: ({ sender, pizza, reached, others }) => ({
-      body: `${josa(sender, '은/는')} 지금까지 다른 노드 ${others}개 중 ${reached}개에 보냈습니다. ${josa(pizza, '이/가')} [전달](deliver)된 노드는 색이 채워져 있습니다. 바로 이때 ${josa(sender, '이/가')} 다운됩니다.`,
-    }),
-    predict: ({ sender, pizza, reached, others }) => ({
-      body: `${josa(sender, '이/가')} 다운되었고, 노드 ${others - reached}개는 아직 ${josa(pizza, '을/를')} 받지 못했습니다. 확인 응답도 장애 감지기도 없어서 어느 노드가 못 받았는지 아무도 모릅니다.`,
-      question: `그중 몇 개가 ${josa(pizza, '을/를')} 받게 될까요?`,
+    predict: ({ sender, pizza, fanOut }) => ({
+      headline: `${josa(sender, '이/가')} 다운되어 나머지는 수신자들의 몫입니다.`,
+      body: `누가 ${josa(pizza, '을/를')} 받았는지 서로 모르므로 여러 노드가 같은 피어를 고를 수 있습니다. 한 노드가 세 번 받는다고 합시다.`,
+      question: `${josa(pizza, '을/를')} 세 번 받은 노드는 사본을 모두 몇 개 보낼까요?`,
       choices: {
-        none: {
-          label: '송신자가 다운되어 아무도 받지 못합니다.',
-          reply: '첫 라운드가 지나면 송신자는 필요 없습니다. 받은 노드가 모두 중계합니다.',
+        once: { label: `${fanOut}개`, reply: '처음 받았을 때만 중계합니다. 그래서 가십이 언젠가 끝납니다.' },
+        twice: {
+          label: `${2 * fanOut}개`,
+          reply: '중복이 나와도 계속하는 변형도 있지만 여기서는 새 메시지만 중계합니다.',
         },
-        half: {
-          label: '무작위로 고르므로 절반쯤 받습니다.',
-          reply: '노드마다 따로 고르기 때문에 모두가 같은 노드를 빠뜨릴 확률은 낮습니다.',
-        },
-        all: {
-          label: '전부, 또는 거의 전부가 받습니다.',
-          reply: '메시지를 받은 노드 중 아무도 고르지 않은 노드만 놓칩니다.',
-        },
+        always: { label: `${3 * fanOut}개`, reply: '중복까지 중계하면 사본이 끝없이 돌게 됩니다.' },
       },
     }),
-    spread: ({ pizza, reached, others }) => ({
-      body: `동작 중인 노드 ${others}개 중 ${reached}개에 ${josa(pizza, '이/가')} 전달되었습니다. 메시지는 전염병처럼 퍼지며, 노드가 N개이면 약 log N 라운드가 걸립니다. 팬아웃이 ln(N) + 4이면 높은 확률로 모두에게 도달하지만 보장은 없습니다. 노드가 1,000개여도 11이면 됩니다.`,
+    spread: ({ pizza, reached, missed }) => ({
+      headline:
+        missed > 0
+          ? `한 번씩 중계하자 노드 ${reached}개가 ${josa(pizza, '을/를')} 받고 ${missed}개는 누락됩니다.`
+          : `한 번씩 중계하자 이번에는 노드 ${reached}개 모두 ${josa(pizza, '을/를')} 받습니다.`,
+      body: '첫 사본이 지나간 길은 받은 노드들의 [신장 트리(spanning tree)](spanningTree)를 이룹니다. 그 밖의 사본은 중복이므로 버립니다. 가십은 송신자 없이도 퍼지지만 아무도 고르지 않은 노드는 누락됩니다.',
     }),
-    redundancy: ({ reached, copies, peers, fanOut }) => ({
-      body: `대가는 중복(redundancy)입니다. ${reached}개면 될 사본을 ${copies}개 보냈고, 중복은 버립니다. ${
-        fanOut < peers
-          ? `플러딩(flooding)이라면 약 ${peers * peers}개입니다.`
-          : '이렇게 작은 클러스터에서는 플러딩(flooding)과 같습니다.'
-      }`,
+    explore: ({ nodes, runs }) => ({
+      headline: '팬아웃이 얼마면 거의 항상 모두에게 도달할까요?',
+      body: `노드 ${nodes}개가 서로 누구든 고를 수 있는 새 클러스터입니다. 트리는 실행 한 번, 막대는 ${runs}번의 통계입니다. 마지막 막대는 평균 비용을 모두가 모두에게 보내는 플러딩(flooding)과 비교합니다.`,
     }),
-    tree: ({ root, tea, kimbap }) => ({
-      body: `이번 실행은 노드마다 이웃을 몇 개씩 두는 Plumtree입니다. ${root}의 첫 브로드캐스트인 ${josa(tea, '은/는')} 모든 이웃 링크를 지났습니다. 중복 사본이 지나간 링크는 가지치기(prune)되어 점선이 되었고, 남은 실선은 [신장 트리(spanning tree)](spanningTree)를 이룹니다. 이제 ${josa(root, '이/가')} ${josa(kimbap, '을/를')} 브로드캐스트합니다.`,
+    conclusion: ({ message, unreachable: [node] }) => ({
+      headline:
+        node === undefined
+          ? `누락된 노드는 안티 엔트로피로 ${josa(message, '을/를')} 받습니다.`
+          : `${josa(node, '이/가')} 잠시 끊겨 놓친 ${josa(message, '을/를')} 안티 엔트로피로 받습니다.`,
+      body: '노드가 N개일 때 팬아웃을 ln N보다 몇 개 크게 잡으면 누락은 드물지만 없어지지는 않습니다. 그래서 주기적으로 무작위 피어와 메시지를 비교해 빠진 것을 채웁니다. 이것이 [안티 엔트로피(anti-entropy)](antiEntropy)입니다.',
     }),
-    conclusion: ({ others, reached, copies, treeOthers, treeReached, treeCopies }) => ({
-      body: '가십은 중복 덕분에 다운을 견딥니다. Plumtree는 메시지를 트리로만 보내고 점선 링크로는 ID만 알려서 중복 사본을 대부분 없앱니다. 노드가 다운되어 트리가 끊기면 ID만 받은 노드가 메시지를 요청하고, 이로써 트리가 복구됩니다.',
-      table: [
-        ['', '도달한 노드', '보낸 사본'],
-        ['팬아웃 가십', `${others}개 중 ${reached}개`, `${copies}`],
-        ['Plumtree', `${treeOthers}개 중 ${treeReached}개`, `${treeCopies}`],
-      ],
+  },
+  experiment: () => ({
+    label: '팬아웃',
+    formatValue: (fanOut) => `${fanOut}`,
+    describe: ({ reached, missed, completeRuns, meanCopies }) => ({
+      summary: `전체 도달 ${completeRuns}%, 사본 ${Math.round(meanCopies)}개`,
+      headline: `이번에는 ${reached + missed}개 중 ${reached}개가 받았고, 전체 도달은 100회 중 ${completeRuns}회입니다.`,
     }),
+  }),
+  figure: {
+    title: (value, fanOut, nodes) => `${value}: 팬아웃 ${fanOut}, 노드 ${nodes}개`,
+    completeRuns: '누락 없는 실행',
+    meanReached: '평균 도달 노드',
+    meanCopies: '플러딩 대비 사본',
   },
 };

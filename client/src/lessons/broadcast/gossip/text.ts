@@ -1,75 +1,79 @@
 import { defineText } from '../../../ui/text/language.js';
+import type { ExperimentResult, NamedFacts } from '../../lesson.js';
+import type { GossipStatistics } from './statistics.js';
 
-/** How far a broadcast has spread. */
-export type BroadcastSpread = {
-  /** Number of running nodes other than the sender. */
-  others: number;
-  /** Number of those nodes that have delivered the message. */
-  reached: number;
-  /** Number of copies that all nodes together have sent. */
-  copies: number;
-};
-/** The number of peers that each node has, and how many of them it sends each message to. */
-type FanOut = { peers: number; fanOut: number };
-type FirstRound = BroadcastSpread & { sender: string; pizza: string };
+/** How many nodes have delivered a message, including its sender, and how many running nodes have not. */
+export type BroadcastSpread = { readonly reached: number; readonly missed: number };
+type FirstRound = NamedFacts<'sender' | 'pizza', 'fanOut'>;
 
 export const text = defineText('gossipLesson', {
   title: 'Gossip',
-  summary: 'Epidemic broadcast with a random fan-out, its redundancy, and Plumtree’s spanning tree.',
-  source: 'Leitão, Pereira and Rodrigues, “Epidemic Broadcast Trees” (2007), sections 2 and 3',
+  summary: 'Epidemic broadcast: a random fan-out, its duplicates, and anti-entropy.',
+  source: 'Demers et al. (1987), section 1; Cachin, Guerraoui and Rodrigues (2011), section 3.8',
   keyTerms: {
-    spread: ['Gossip'],
-    tree: ['Spanning tree'],
+    spread: ['Gossip', 'Spanning tree'],
+    conclusion: ['Anti-entropy'],
   },
   steps: {
-    algorithm: ({ sender, pizza, peers, fanOut }: FanOut & { sender: string; pizza: string }) => ({
-      body: `In a large cluster, a sender cannot afford to contact every node. In [gossip](gossip), it sends to a limited number of random peers, the [fan-out](fanOut). So does each receiver, once. Here that is ${fanOut < peers ? `${fanOut} of` : 'all'} ${peers} peers. ${sender} will now broadcast ${pizza}.`,
+    firstRound: ({ sender, pizza, fanOut }: FirstRound) => ({
+      headline: `${sender} sends ${pizza} to only ${fanOut} random ${fanOut === 1 ? 'peer' : 'peers'}.`,
+      body: `In a large cluster, sending to every node is expensive. In [gossip](gossip), a node that learns something new forwards it to a few random peers. Their number is the [fan-out](fanOut). Next, ${sender} crashes.`,
     }),
-    firstRound: ({ sender, pizza, reached, others }: FirstRound) => ({
-      body: `So far, ${sender} has reached ${reached} of the other ${others} nodes. They have [delivered](deliver) ${pizza}, and are shown in colour. At this moment, ${sender} crashes.`,
-    }),
-    predict: ({ sender, pizza, reached, others }: FirstRound) => ({
-      body: `${sender} has crashed, and ${others - reached} nodes still lack ${pizza}. There are no acknowledgements and no failure detector, so no node knows which ones they are.`,
-      question: `Which of them will deliver ${pizza}?`,
+    predict: ({ sender, pizza, fanOut }: FirstRound) => ({
+      headline: `${sender} has crashed, so the rest is up to the receivers.`,
+      body: `No node knows which others have ${pizza}, so several may pick the same peer. Suppose that one node receives it three times.`,
+      question: `If a node gets ${pizza} three times, how many copies does it send?`,
       choices: {
-        none: {
-          label: 'None, because the sender has crashed.',
-          reply:
-            'After the first round, gossip does not need the sender. Every receiver forwards the message.',
+        once: {
+          label: `${fanOut}`,
+          reply: 'It forwards only after the first copy. That is why the gossip ends.',
         },
-        half: {
-          label: 'About half, because the choices are random.',
-          reply:
-            'Each node makes its own random choice, so it is unlikely that all of them miss the same node.',
+        twice: {
+          label: `${2 * fanOut}`,
+          reply: 'Some variants continue after a duplicate. This one forwards only what is new.',
         },
-        all: {
-          label: 'All of them, or very nearly all.',
-          reply: 'A node is missed only if no node that has the message chooses it.',
+        always: {
+          label: `${3 * fanOut}`,
+          reply: 'If duplicates were forwarded too, the copies would circulate for ever.',
         },
       },
     }),
-    spread: ({ pizza, reached, others }: BroadcastSpread & { pizza: string }) => ({
-      body: `${reached} of the ${others} running nodes have delivered ${pizza}. The message spreads like an epidemic, in about log N rounds for N nodes. A fan-out of ln(N) + 4 reaches every node with high probability, but not with certainty. Even for 1,000 nodes, that is only 11 peers.`,
+    spread: ({ pizza, reached, missed }: BroadcastSpread & NamedFacts<'pizza'>) => ({
+      headline:
+        missed > 0
+          ? `Each receiver forwards once. ${pizza} reaches ${reached} nodes and misses ${missed}.`
+          : `Each receiver forwards once. This time, ${pizza} reaches all ${reached} nodes.`,
+      body: 'The first copies form a [spanning tree](spanningTree) of the nodes reached. Any other copy is a duplicate, and is dropped. Gossip outlives its sender, but misses a node that no peer happens to pick.',
     }),
-    redundancy: ({ reached, copies, peers, fanOut }: BroadcastSpread & FanOut) => ({
-      body: `The price is redundancy: ${copies} copies, where ${reached} would have been enough. Nodes discard the duplicates. ${
-        fanOut < peers
-          ? `Flooding every peer would take about ${peers * peers} copies.`
-          : 'In a cluster this small, gossip is the same as flooding.'
-      }`,
+    explore: ({ nodes, runs }: NamedFacts<never, 'nodes' | 'runs'>) => ({
+      headline: 'Which fan-out almost always reaches every node?',
+      body: `In this new cluster of ${nodes}, any node can pick any other. The tree shows one run, and the bars summarise ${runs} more. The last bar compares their mean cost with flooding, in which everyone sends to everyone.`,
     }),
-    tree: ({ root, tea, kimbap }: { root: string; tea: string; kimbap: string }) => ({
-      body: `This new run uses Plumtree, in which each node keeps a few neighbours. ${root}’s first broadcast, ${tea}, used all their links. Each link that carried a duplicate was pruned, and is now dashed. That leaves a [spanning tree](spanningTree) of solid links. Next, ${root} will broadcast ${kimbap}.`,
+    conclusion: ({ message, unreachable: [node] }: { message: string; unreachable: readonly string[] }) => ({
+      headline:
+        node === undefined
+          ? `Anti-entropy brings ${message} to the nodes that gossip missed.`
+          : `${node} is briefly unreachable and misses ${message}. Anti-entropy repairs that.`,
+      body: 'For N nodes, a fan-out a few above ln N makes a miss unlikely, but not impossible. So nodes also run [anti-entropy](antiEntropy): each periodically compares its messages with a random peer’s, and they exchange the missing ones.',
     }),
-    conclusion: (
-      facts: BroadcastSpread & { treeOthers: number; treeReached: number; treeCopies: number },
-    ) => ({
-      body: 'Gossip tolerates crashes because it is redundant. Plumtree removes most of the redundant copies: it sends the message along the tree, and only its ID along the dashed links. If a crash breaks the tree, a node that receives only the ID requests the message, which repairs the tree.',
-      table: [
-        ['', 'Nodes reached', 'Copies sent'],
-        ['Fan-out gossip', `${facts.reached} of ${facts.others}`, `${facts.copies}`],
-        ['Plumtree', `${facts.treeReached} of ${facts.treeOthers}`, `${facts.treeCopies}`],
-      ],
+  },
+  experiment: () => ({
+    label: 'Fan-out',
+    formatValue: (fanOut: number) => `${fanOut}`,
+    describe: ({
+      reached,
+      missed,
+      completeRuns,
+      meanCopies,
+    }: BroadcastSpread & GossipStatistics & ExperimentResult) => ({
+      summary: `${completeRuns}% complete, ${Math.round(meanCopies)} copies`,
+      headline: `This run reached ${reached} of ${reached + missed} nodes. ${completeRuns} of 100 runs reached all.`,
     }),
+  }),
+  figure: {
+    title: (value: string, fanOut: number, nodes: number) => `${value}: fan-out ${fanOut}, ${nodes} nodes`,
+    completeRuns: 'Runs with no miss',
+    meanReached: 'Mean coverage',
+    meanCopies: 'Copies vs flooding',
   },
 });

@@ -1,6 +1,8 @@
 import { defineText } from '../../../ui/text/language.js';
+import type { NamedFacts } from '../../lesson.js';
+import type { CrashOutcome } from '../set-up.js';
 
-type Facts = { sender: string; one: string; other: string; tea: string };
+type Facts = NamedFacts<'sender' | 'holder' | 'one' | 'other' | 'tea'>;
 
 export const text = defineText('reliableBroadcastLesson', {
   title: 'Reliable broadcast',
@@ -8,42 +10,50 @@ export const text = defineText('reliableBroadcastLesson', {
     'The sender crashes halfway again, but now the nodes have a failure detector and must satisfy agreement.',
   source: 'Cachin, Guerraoui and Rodrigues (2011), section 3.3',
   keyTerms: {
-    suspected: ['Suspecting the sender'],
+    predict: ['Suspecting the sender'],
     relayed: ['Reliable broadcast'],
   },
   steps: {
-    agreement: ({ sender, tea }: Facts) => ({
-      body: `[Reliable broadcast](reliableBroadcast) adds a guarantee called agreement: a message is [delivered](deliver) by all [correct nodes](correctNode) or by none of them, even if its sender crashes. Each node stores the messages that it receives, and runs a [failure detector](failureDetector). ${sender} will now broadcast ${tea}.`,
+    halfway: ({ sender, holder, tea }: Facts) => ({
+      headline: `${sender} broadcasts ${tea}, and has reached only ${holder}.`,
+      body: `[Reliable broadcast](reliableBroadcast) promises [agreement](agreement): if one [correct node](correctNode) delivers a message, all correct nodes do. Each node keeps what it receives, and runs a [failure detector](failureDetector). Next, ${sender} crashes.`,
     }),
-    halfway: ({ sender, one, other, tea }: Facts) => ({
-      body: `As in best-effort broadcast, ${sender} sends a copy of ${tea} to each node. So far only those for ${one} and ${other} have been sent, and both have delivered it. At this moment, ${sender} crashes.`,
-    }),
-    suspected: ({ sender }: Facts) => ({
-      body: `${sender}’s connections have closed and its [heartbeats](heartbeat) have stopped, so every other node suspects ${sender}. No node knows whether ${sender} will ever restart.`,
-    }),
-    predict: ({ sender, one, other, tea }: Facts) => ({
-      body: `${one} and ${other} have passed ${tea} to their applications. The other running nodes do not know that it exists.`,
-      question: 'How will the nodes satisfy agreement?',
+    predict: ({ sender, holder, one, other, tea }: Facts) => ({
+      headline: `${sender} has crashed, and the others suspect it.`,
+      body: `${holder} cannot undo its [delivery](deliver). A node can relay a message, which means sending it on in the sender’s place. Any node might crash next.`,
+      question: `How many of ${holder}, ${one} and ${other} will relay ${tea}?`,
       choices: {
-        relayed: {
-          label: `${one} and ${other} send ${tea} to the others.`,
-          reply: 'Only they have the message, and their deliveries cannot be undone.',
+        none: { label: '0', reply: 'That holds only while they trust the sender, which may never restart.' },
+        one: {
+          label: '1',
+          reply: `${holder} starts, but could also crash halfway. So its receivers relay too.`,
         },
-        discarded: {
-          label: `${one} and ${other} undo their delivery of ${tea}.`,
-          reply: 'A delivery cannot be undone, because the application may already have acted on it.',
-        },
-        restarted: {
-          label: `They wait until ${sender} restarts and resends it.`,
-          reply: 'Agreement must hold even if the sender never restarts.',
-        },
+        two: { label: '2', reply: 'The last receiver does not know that it is the last, so it relays too.' },
+        three: { label: '3', reply: 'Every node that has the message and suspects its sender relays it.' },
       },
     }),
-    relayed: ({ sender, one, other, tea }: Facts) => ({
-      body: `A node that suspects a sender relays that sender’s messages. ${one} and ${other} relayed ${tea} in ${sender}’s place, and every running node has now delivered it. A node that receives several copies delivers only the first.`,
+    relayed: ({ holder, one, other, tea }: Facts) => ({
+      headline: `${holder} relays ${tea}. ${one} and ${other} deliver it, and relay it too.`,
+      body: 'A node relays every message whose original sender it suspects. That creates duplicates. A node recognises one by the original sender and its sequence number, not by the content, and drops it.',
+    }),
+    explore: () => ({
+      headline: 'Can any crash point make the receivers disagree now?',
+      body: 'Choose how many copies leave before the sender crashes. Look for a run in which no receiver delivers, and decide whether it violates agreement.',
     }),
     conclusion: () => ({
-      body: 'If one correct node delivers a message, all correct nodes do. This algorithm is called lazy reliable broadcast, because nodes relay only after the failure detector suspects the sender. A wrong suspicion costs extra messages, but never violates agreement.',
+      headline: 'All correct nodes deliver the message, or none of them does.',
+      body: 'This algorithm is called lazy, because nodes relay only once they suspect the sender. A false suspicion costs extra copies, but never violates agreement. What a crashed node has delivered does not count.',
     }),
   },
+  experiment: ([sender]: readonly string[]) => ({
+    label: `${sender} crashes after`,
+    formatValue: (copies: number) => `${copies} ${copies === 1 ? 'copy' : 'copies'}`,
+    describe: ({ delivered, copies }: CrashOutcome & { readonly copies: number }) => ({
+      summary: `${delivered} of 3 delivered`,
+      headline:
+        delivered === 0
+          ? `Only ${sender} delivered. No correct node did, so agreement holds.`
+          : `${delivered} of 3 delivered: ${copies} from ${sender}, and ${delivered - copies} from a relay.`,
+    }),
+  }),
 });

@@ -1,0 +1,15 @@
+import type { broadcastFigureText } from './text.js';
+
+export const broadcastFigure: typeof broadcastFigureText.value = {
+  sender: '송신자',
+  delivered: '전달됨',
+  missed: '전달 안 됨',
+  notSentYet: '(보내기 전)',
+  resent: '재전송',
+  relay: (value) => `${value} 중계`,
+  duplicate: '중복',
+  suspects: (name) => `${name} 의심`,
+  legend: '채워진 칸: 전달됨',
+  order: '순서',
+  others: (count, total) => `그 밖의 탭: ${total}개 중 ${count}개에 전달됨`,
+};

@@ -1,0 +1,15 @@
+import { defineText } from '../../ui/text/language.js';
+
+export const broadcastFigureText = defineText('broadcastFigure', {
+  sender: 'sender',
+  delivered: 'delivered',
+  missed: 'not delivered',
+  notSentYet: '(not sent yet)',
+  resent: 'sent again',
+  relay: (value: string) => `relay ${value}`,
+  duplicate: 'duplicate',
+  suspects: (name: string) => `suspects ${name}`,
+  legend: 'filled: delivered',
+  order: 'order',
+  others: (count: number, total: number) => `Other tabs: ${count} of ${total} delivered`,
+});
