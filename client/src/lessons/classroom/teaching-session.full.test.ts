@@ -4,6 +4,7 @@ import { teachWithPolls } from '../../../testing/lessons/lecture-hall.js';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { measureTraffic } from '../../../testing/simulated-room/traffic-meter.js';
+import { listDeliverers } from '../broadcast/set-up.js';
 import { type CourseEntry, course, findLesson } from '../curriculum.js';
 import { type ClassLesson, getCurrentTask, isLastStep, resolveClassLesson } from './class-lesson.js';
 
@@ -169,10 +170,12 @@ describe('in a class of forty', () => {
   });
 
   it('gossip reaches every tab', async () => {
-    expect(await teachToEnd(createSimulatedRoom(40, 1, { isFast: true }), getEntry('gossip'))).toMatchObject({
-      algorithm: { peers: 39 },
-      conclusion: { reached: 39, treeReached: 39 },
-    });
+    const sim = createSimulatedRoom(40, 1, { isFast: true });
+    const { firstRound, spread, conclusion } = await teachToEnd(sim, getEntry('gossip'));
+    expect(firstRound).toMatchObject({ fanOut: 2 });
+    expect(Number(spread?.['reached']) + Number(spread?.['missed'])).toBe(40);
+    const deliverers = listDeliverers(sim.host.quorate.trace(), String(conclusion?.['message']));
+    expect(new Set([firstRound?.['sender'], ...deliverers]).size).toBe(40);
   });
 });
 
