@@ -1,5 +1,6 @@
 import { broadcastUnit } from './broadcast/unit.js';
 import type { ChallengeName } from './challenges/all.js';
+import { introductionUnit } from './introduction/unit.js';
 import type { Lesson } from './lesson.js';
 import { multiPaxosUnit } from './multi-paxos/unit.js';
 import { paxosUnit } from './paxos/unit.js';
@@ -10,6 +11,7 @@ import { zabUnit } from './zab/unit.js';
 
 /** The units in the order in which they are taught. */
 export const units = {
+  introduction: introductionUnit,
   broadcast: broadcastUnit,
   raft: raftUnit,
   paxos: paxosUnit,

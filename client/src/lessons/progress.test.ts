@@ -46,7 +46,7 @@ it('leaves nothing in storage after a reset', () => {
   saveBookmark({ lesson: election.id, step: 2, choices: {} });
   markCompleted('lesson:best-effort');
   resetProgress();
-  expect([stored.size, suggest()]).toEqual([0, 'best-effort']);
+  expect([stored.size, suggest()]).toEqual([0, 'why-consensus']);
 });
 
 it.each(['{', 'null', '[{"lesson":"gossip","step":"2"}]'])('ignores the damaged bookmarks %s', (text) => {

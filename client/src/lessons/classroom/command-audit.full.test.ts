@@ -8,7 +8,7 @@ import { isLastStep, resolveClassLesson } from './class-lesson.js';
 it.each([
   ['reliable-broadcast', 2],
   ['log-replication', 1],
-  ['log-replication', 4],
+  ['log-replication', 2],
   ['three-phases', 2],
   ['choosing-one-value', 1],
   ['choosing-one-value', 4],

@@ -36,10 +36,10 @@ describe('during a lesson', () => {
   });
 
   it('the voters ignore a command from a spectator’s modified tab', async () => {
-    const { sim, quorate, next } = await teach('leader-election', { tabs: 7 });
+    const { sim, quorate, read, next } = await teach('leader-election', { tabs: 7 });
     const readLog = () => quorate.status().nodes[sim.tab(1).id]?.observation.lastIndex;
     pranks.submit(sim.tab(6));
-    await next();
+    while (read().scene?.step !== 'predict') await next();
     sim.advance(1_000);
     expect(readLog()).toBe(0);
   });
@@ -71,7 +71,7 @@ describe('a step', () => {
   });
 
   it.each([
-    { id: 'leader-election', step: 3, voter: 5, tabs: 6 },
+    { id: 'leader-election', step: 3, voter: 3, tabs: 6 },
     { id: 'log-replication', step: 3, voter: 1, tabs: 6 },
     { id: 'three-phases', step: 1, voter: 3, tabs: 6 },
   ])(

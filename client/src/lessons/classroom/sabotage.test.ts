@@ -10,7 +10,7 @@ import { Stage } from '../stage/stage.js';
 const requireLesson = (id: string) => findLesson(id) ?? expect.fail(`there is no lesson ${id}`);
 
 test.each([
-  ['leader-election', 5],
+  ['leader-election', 3],
   ['three-phases', 3],
 ])('%s replaces a voter that the teacher has removed', async (id, voter) => {
   const sim = createSimulatedRoom(7, 1, { isFast: true });

@@ -2,11 +2,15 @@ import { expect, it } from 'vitest';
 import { unitNames } from '../curriculum.js';
 import { findNextItem, listExercises, listKeyTerms, suggestLesson } from './course-items.js';
 
-it.each(unitNames)('ends the unit %s with a challenge or a quiz', (unit) => {
-  expect(listExercises(unit)).not.toHaveLength(0);
-});
+it.each(unitNames.filter((unit) => unit !== 'introduction'))(
+  'ends the unit %s with a challenge or a quiz',
+  (unit) => {
+    expect(listExercises(unit)).not.toHaveLength(0);
+  },
+);
 
 it.each([
+  ['lesson:why-consensus', 'Next unit: Broadcast', '?lesson=best-effort'],
   ['lesson:best-effort', 'Next lesson', '?lesson=failure-detection'],
   ['lesson:atomic-broadcast', 'Next challenge', '?challenge=partialBroadcast&name=Zoe'],
   ['challenge:causalOrder', 'Take the quiz', '?quiz=broadcast&seed=1'],
@@ -29,10 +33,10 @@ it('links a key term to the step that shows it', () => {
 });
 
 it.each([
-  [[], 'best-effort'],
+  [[], 'why-consensus'],
   [['lesson:why-3f-plus-1', 'quiz:raft'], 'cost-of-byzantine-tolerance'],
   [['lesson:why-3f-plus-1', 'lesson:split-vote', 'lesson:leader-election'], 'log-replication'],
-  [['lesson:best-effort', 'lesson:cost-of-byzantine-tolerance'], 'failure-detection'],
+  [['lesson:why-consensus', 'lesson:best-effort', 'lesson:cost-of-byzantine-tolerance'], 'failure-detection'],
 ])('continues after %j with the lesson %s', (completed, id) => {
   expect(suggestLesson(completed, [])?.id).toBe(id);
 });

@@ -5,6 +5,7 @@ export const figureText = defineText('figure', {
   client: 'Client',
   crashed: 'crashed',
   byzantine: 'Byzantine',
+  healed: 'partition healed',
   partition: 'partition',
   count: (count: number, total: number) => `${count} of ${total}`,
   index: 'index',

@@ -2,6 +2,25 @@ import type { glossaryText } from './text.js';
 
 export const glossary: typeof glossaryText.value = {
   // General
+  replica: {
+    term: '레플리카(replica)',
+    definition: '데이터의 사본을 보관하는 서버. PBFT에서는 프라이머리와 백업을 통틀어 부릅니다.',
+  },
+  consensus: {
+    term: '합의(consensus)',
+    definition:
+      '일부 노드에 장애가 나더라도 일치성, 유효성, 종료성을 지키며 제안된 값 중 하나를 결정하는 문제.',
+  },
+  validity: { term: '유효성(validity)', definition: '결정된 값은 누군가 제안한 값이라는 성질.' },
+  termination: {
+    term: '종료성(termination)',
+    definition: '장애가 없는 노드는 모두 언젠가 결정을 내린다는 성질.',
+  },
+  flp: {
+    term: 'FLP 불가능성(FLP impossibility)',
+    definition:
+      'Fischer, Lynch, Paterson(1985)의 정리. 메시지 지연과 처리 시간에 상한이 없고 노드가 하나라도 다운될 수 있으면, 일치성과 유효성을 지키는 어떤 결정론적 프로토콜에도 끝내 결정하지 못하는 실행이 있습니다. 메시지 유실이 없어도 그렇습니다. 모든 실행이 그렇다는 뜻은 아닙니다.',
+  },
   correctNode: { term: '정상 노드(correct node)', definition: '프로토콜을 따르고 다운되지 않는 노드.' },
   majority: {
     term: '과반수(majority)',
@@ -214,7 +233,6 @@ export const glossary: typeof glossaryText.value = {
     term: '비잔틴 노드(Byzantine node)',
     definition: '모순된 메시지를 보내는 등 어떤 식으로든 프로토콜을 벗어나는 노드.',
   },
-  replica: { term: '레플리카(replica)', definition: 'PBFT의 서버. 프라이머리와 백업을 통틀어 부릅니다.' },
   primary: { term: '프라이머리(primary)', definition: 'PBFT의 리더. 요청에 순번을 매기는 레플리카입니다.' },
   backup: {
     term: '백업(backup)',

@@ -5,6 +5,25 @@ export type GlossaryEntry = { readonly term: string; readonly definition: string
 /** The terms that lessons link to, by id. */
 export const glossaryText = defineText('glossary', {
   // General
+  replica: {
+    term: 'Replica',
+    definition: 'A server that keeps a copy of the data. In PBFT, it is the primary or a backup.',
+  },
+  consensus: {
+    term: 'Consensus',
+    definition:
+      'The problem of making nodes decide on one of the proposed values, with agreement, validity and termination, although some nodes may fail.',
+  },
+  validity: { term: 'Validity', definition: 'The property that a decided value is one that was proposed.' },
+  termination: {
+    term: 'Termination',
+    definition: 'The property that every node that does not fail eventually decides.',
+  },
+  flp: {
+    term: 'FLP impossibility',
+    definition:
+      'Fischer, Lynch and Paterson (1985): without bounds on message delays and node speeds, every deterministic protocol that keeps agreement and validity has a run that never decides, if even one node may crash. This holds although no message is lost. Other runs can still decide.',
+  },
   correctNode: { term: 'Correct node', definition: 'A node that follows the protocol and does not crash.' },
   majority: {
     term: 'Majority',
@@ -241,7 +260,6 @@ export const glossaryText = defineText('glossary', {
     definition:
       'A node that deviates from the protocol in any way, for example by sending conflicting messages.',
   },
-  replica: { term: 'Replica', definition: 'One of PBFT’s servers: the primary or a backup.' },
   primary: {
     term: 'Primary',
     definition: 'PBFT’s leader: the replica that assigns sequence numbers to requests.',

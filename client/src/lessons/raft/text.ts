@@ -1,6 +1,14 @@
 import { defineText } from '../../ui/text/language.js';
 
 export const raftFigureText = defineText('raftFigure', {
+  election: {
+    heartbeat: 'heartbeat',
+    timeLeft: (ms: number) => `${ms} ms left`,
+    waited: (ms: number) => `timeout: ${ms} ms`,
+    votedFor: (name: string) => `voted for ${name}`,
+    votedForItself: 'voted for itself',
+    formerLeader: (term: number) => `led term ${term}`,
+  },
   role: (role: string, term: number) => `${role}, term ${term}`,
   lastEntry: (index: number, term: number) => `last: index ${index}, term ${term}`,
   granted: 'vote granted',

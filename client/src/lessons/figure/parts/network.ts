@@ -36,6 +36,8 @@ export type Network = {
   readonly cuts?: readonly (readonly [string, string])[];
   /** The position of a vertical partition line, as a fraction of the width. */
   readonly partitionAt?: number | undefined;
+  /** Draws that line as the grey trace of a partition that has healed. */
+  readonly isHealed?: boolean;
   /** Shaded areas around sets of actors, such as quorums. */
   readonly regions?: readonly {
     readonly ids: readonly string[];
@@ -167,7 +169,7 @@ function connect(a: PlacedActor, b: PlacedActor, offset: number, radius: number)
     let distance = radius + 7;
     while (
       distance < length / 2 &&
-      measureOverlap(centreBox(pointAt(distance), { width: 8, height: 8 }), own.caption) > 0
+      measureOverlap(centreBox(pointAt(distance), { width: 14, height: 8 }), own.caption) > 0
     )
       distance += 2;
     return pointAt(distance);
@@ -175,12 +177,18 @@ function connect(a: PlacedActor, b: PlacedActor, offset: number, radius: number)
   return { from: leave(a, b), to: leave(b, a) };
 }
 
-function drawPartition({ partitionAt }: Network, box: Box): readonly Shape[] {
+function drawPartition({ partitionAt, isHealed }: Network, box: Box): readonly Shape[] {
   if (partitionAt === undefined) return [];
   const x = box.x + partitionAt * box.width;
+  const [label, tone] = isHealed ? (['healed', 'muted'] as const) : (['partition', 'fault'] as const);
   return [
-    drawLine({ x, y: box.y + lineHeight + 2 }, { x, y: box.y + box.height }, 'dashed-line', 'fault'),
-    drawText(figureText.value.partition, { x, y: box.y + lineHeight / 2 }, { tone: 'fault' }),
+    drawLine(
+      { x, y: box.y + lineHeight + 2 },
+      { x, y: box.y + box.height },
+      isHealed ? 'guide' : 'dashed-line',
+      tone,
+    ),
+    drawText(figureText.value[label], { x, y: box.y + lineHeight / 2 }, { tone }),
   ];
 }
 

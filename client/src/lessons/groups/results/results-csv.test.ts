@@ -21,12 +21,12 @@ test('lists each group’s predictions and outcome for a round of a lab', () => 
 });
 
 test('lists a lesson’s question once a group has reached it', () => {
-  const facts = { successor: 'ada-id', follower: 'jun-id' };
-  const scenes = ['roles', 'heartbeats', 'candidate', 'elected', 'predict', 'quorum'].map((step) => ({
+  const facts = { leader: 'ada-id', early: 'jun-id', late: 'kim-id' };
+  const scenes = ['followers', 'candidate', 'elected', 'predict', 'replaced'].map((step) => ({
     step,
     facts,
   }));
-  const answers = members.map((node) => ({ node, question: 'lesson/predict', choice: 'tooFew' }));
+  const answers = members.map((node) => ({ node, question: 'lesson/predict', choice: 'early' }));
   const listCorrectRows = (stepCount: number) => {
     const lesson = { status: 'waiting', scenes: scenes.slice(0, stepCount) } as const;
     const groups = createExampleGroups(1, members, 0).map(({ report, ...group }) => ({
@@ -37,6 +37,6 @@ test('lists a lesson’s question once a group has reached it', () => {
     return lines.filter((line) => line.includes(',true,')).map((line) => line.replaceAll('"', ''));
   };
   const row =
-    '2026-03-05,Leader election,Step 5,Will that candidate become the leader?,1,No. Two votes are not enough.,true,4,';
-  expect([4, 5, 6].map(listCorrectRows)).toEqual([[], [row], [`${row}Has seen the answer`]]);
+    '2026-03-05,Leader election,Step 4,If Node 1 crashes now, who becomes the leader?,1,Only Node 2,true,4,';
+  expect([3, 4, 5].map(listCorrectRows)).toEqual([[], [row], [`${row}Has seen the answer`]]);
 });

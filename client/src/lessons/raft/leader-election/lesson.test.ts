@@ -1,25 +1,33 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { leaderElection } from './lesson.js';
 
-testLesson('a candidate needs the votes of a majority of all nodes', leaderElection, (at) => {
-  const votersAt = (step: 'elected' | 'predict' | 'quorum' | 'conclusion', term: number) =>
-    at(step)
-      .notes('vote-granted')
-      .flatMap(({ node, data }) => (data['term'] === term ? node : []));
+testLesson('the follower that times out first wins with its own vote and one more', leaderElection, (at) => {
+  const { leader, early, late } = at('predict').facts;
+  for (const node of [leader, early, late])
+    expect(at('followers').observe(node)).toMatchObject({ role: 'follower', epoch: 0 });
+  expect(at('candidate').labels).toEqual(
+    expect.arrayContaining(['candidate, term 1', 'RequestVote', '1 of 3']),
+  );
+  expect(at('elected').observe(leader)).toMatchObject({ role: 'leader', epoch: 1 });
 
-  const first = at('candidate').facts;
-  expect(first.term).toBe(at('roles').facts.term + 1);
-  expect(at('candidate').observe(first.candidate)?.role).toBe('candidate');
-  expect(at('elected').observe(first.candidate)).toMatchObject({ role: 'leader', epoch: first.term });
-  expect(votersAt('elected', first.term)).toHaveLength(3);
+  // The question is asked while the leader's tab is still open.
+  const { observe, labels } = at('predict');
+  expect(observe(leader)?.role).toBe('leader');
+  const timesLeft = labels.flatMap((label) => (label.endsWith('ms left') ? Number.parseInt(label, 10) : []));
+  const followers = observe(leader)?.voters?.filter((node) => node !== leader) ?? [];
+  expect(timesLeft[followers.indexOf(early)]).toBe(Math.min(...timesLeft));
 
-  const { candidate, voter, term } = at('quorum').facts;
-  expect(votersAt('predict', term)).toEqual([]);
-  expect(votersAt('quorum', term)).toEqual([voter]);
-  expect(at('quorum').observe(candidate)?.role).toBe('candidate');
+  expect(at('replaced').observe(early)).toMatchObject({ role: 'leader', epoch: 2 });
+  expect(at('replaced').labels).toEqual(
+    expect.arrayContaining(['crashed', 'vote granted', 'voted for itself', '2 of 3']),
+  );
+  expect(at('conclusion').observe(leader)).toMatchObject({ role: 'follower', epoch: 2, leader: early });
+});
 
-  const { facts, observe } = at('conclusion');
-  expect(observe(candidate)).toMatchObject({ role: 'leader', epoch: facts.term });
-  expect(votersAt('conclusion', facts.term).toSorted()).toEqual([voter, facts.leader].toSorted());
+testExperiment(leaderElection, ({ value, result, run }) => {
+  const roles = run.voters.flatMap((node) => (run.isUp(node) ? run.observe(node)?.role : [])).toSorted();
+  expect(result.outcome).toBe({ follower: 'unchanged', leader: 'replaced', both: 'leaderless' }[value]);
+  expect(roles).toEqual(value === 'both' ? ['candidate'] : ['follower', 'leader']);
+  expect(run.messages('RequestVote').some(({ epoch }) => epoch > 1)).toBe(value !== 'follower');
 });

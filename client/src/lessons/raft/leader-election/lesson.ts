@@ -1,80 +1,89 @@
-import type { NodeId } from '@quorate/shared/core';
-import { showMessagesInFlight, watchingSpeed } from '../../common/start.js';
+import { textbookRaft } from '../../../protocols/raft/options.js';
+import { setUpSpeed, startRun } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
-import { takeNodes, without } from '../../stage/nodes.js';
-import type { Stage } from '../../stage/stage.js';
-import { campaign, getTerm, hasResponses, hasTimedOut, startElection } from '../elections.js';
-import { startRaft, untilCommitted } from '../set-up.js';
+import { takeNodes } from '../../stage/nodes.js';
+import {
+  countdownSpeed,
+  runToHeartbeat,
+  runToTimeout,
+  runUntilTimersDiffer,
+  sortByTimeLeft,
+  timeoutRange,
+} from '../election-timers.js';
+import { getTerm } from '../elections.js';
+import { electionTimeout, startRaft } from '../set-up.js';
+import { drawFirstElection, drawNextElection, drawWaiting } from './figures.js';
 import { text } from './text.js';
 
-/** Cluster time in which the leader sends two rounds of heartbeats. */
-const twoHeartbeatsMs = 100;
+/** Cluster time for the longest timeout and the election that follows it. */
+const trialMs = timeoutRange.maxMs + 100;
 
 /** A follower that times out becomes a candidate, and needs a majority of all voters (Raft, section 5.2). */
 export const leaderElection = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/raft/election.ts',
     functionName: 'startElection',
     load: () => import('../../../../../shared/src/protocols/raft/election.ts?raw'),
   },
   steps: {
-    roles: {},
-    heartbeats: {},
-    candidate: {},
-    elected: {},
-    predict: { answer: 'tooFew' },
-    quorum: {},
-    conclusion: {},
+    followers: { figure: drawWaiting },
+    candidate: { figure: drawFirstElection },
+    elected: { figure: drawFirstElection },
+    predict: { figure: drawWaiting, answer: 'early' },
+    replaced: { figure: drawNextElection },
+    explore: {},
+    conclusion: { figure: drawWaiting },
   },
   async *play(stage) {
-    const voters = await startRaft(stage, 5);
-    const [leader] = voters;
-    yield { step: 'roles', facts: { leader, term: getTerm(stage, leader) } };
+    const voters = await startRun(stage, 'raft', 3, { ...textbookRaft, leaderNoOp: false }, setUpSpeed);
+    await stage.hold(electionTimeout);
+    await stage.untilEach(voters, (node) => stage.observe(node) !== undefined);
+    await stage.pause();
+    const [leader, ...followers] = takeNodes(3, sortByTimeLeft(stage, voters));
+    yield { step: 'followers', facts: {} };
 
-    await stage.setSpeed(watchingSpeed);
-    await stage.runFor(twoHeartbeatsMs);
-    yield { step: 'heartbeats', facts: { leader }, task: { action: 'closeTab', nodes: [leader] } };
+    const term = await runToTimeout(stage, leader);
+    // The requests are sent only once the candidate's own vote is on disk.
+    await stage.until(() =>
+      stage.events().some((event) => event.type === 'sent' && event.info.kind === 'RequestVote'),
+    );
+    yield { step: 'candidate', facts: { candidate: leader, term } };
 
-    const followers = without(voters, leader);
-    const first = await runToFirstTimeout(stage, followers);
-    yield { step: 'candidate', facts: first };
+    await runToHeartbeat(stage, leader);
+    yield { step: 'elected', facts: { leader, term } };
 
-    const successor = first.candidate;
-    const [follower, ...survivors] = takeNodes(3, without(followers, successor));
+    const [early, late] = await runUntilTimersDiffer(stage, leader, followers);
+    yield { step: 'predict', facts: { leader, early, late }, task: { action: 'closeTab', nodes: [leader] } };
+
+    const nextTerm = await runToTimeout(stage, early);
+    await runToHeartbeat(stage, early);
+    const facts = { leader, successor: early, term: nextTerm };
+    yield { step: 'replaced', facts, task: { action: 'reopenTab', nodes: [leader] } };
+    yield { step: 'explore', facts: {} };
+
     await stage.resume();
-    await stage.untilLeader([successor]);
-    await untilCommitted(stage, successor, followers);
-    yield { step: 'elected', facts: { successor, term: first.term } };
-    // The question comes before the crashes, after which the headline reports that there is no quorum.
-    yield { step: 'predict', facts: { successor, follower } };
+    await stage.untilEach(voters, (node) => stage.observe(node)?.leader === early);
+    yield { step: 'conclusion', facts };
+  },
+  experiment: {
+    control: 'target',
+    values: ['follower', 'leader', 'both'],
+    nodeCount: 3,
+    figure: drawNextElection,
+    async *run(stage, target) {
+      const voters = await startRaft(stage, 3);
+      const [leader, follower] = voters;
+      yield;
 
-    await stage.crash(successor, follower);
-    const { candidate, term } = await runToFirstTimeout(stage, survivors);
-    const [voter] = takeNodes(1, without(survivors, candidate));
-    await stage.resume();
-    await stage.until(() => hasResponses(stage, candidate, survivors));
-    yield {
-      step: 'quorum',
-      facts: { candidate, voter, leader, term },
-      task: { action: 'reopenTab', nodes: [leader] },
-    };
-
-    const wonTerm = await campaign(stage, candidate);
-    await showMessagesInFlight(stage);
-    yield { step: 'conclusion', facts: { candidate, leader, term: wonTerm } };
+      await stage.crash(...{ follower: [follower], leader: [leader], both: [leader, follower] }[target]);
+      await stage.setSpeed(countdownSpeed);
+      await stage.releaseAll();
+      await stage.runFor(trialMs);
+      const current = voters.find((node) => stage.isLeader(node));
+      const outcome = current === undefined ? 'leaderless' : current === leader ? 'unchanged' : 'replaced';
+      return { isViolation: false, outcome, term: Math.max(...voters.map((node) => getTerm(stage, node))) };
+    },
   },
 });
-
-/** Runs until the first of the followers times out, and pauses with its RequestVote messages in flight. */
-async function runToFirstTimeout(
-  stage: Stage,
-  followers: readonly NodeId[],
-): Promise<{ readonly candidate: NodeId; readonly term: number }> {
-  await stage.resume();
-  const candidate = await stage.until(() => followers.find((node) => hasTimedOut(stage, node)));
-  const term = await startElection(stage, candidate);
-  await showMessagesInFlight(stage);
-  return { candidate, term };
-}

@@ -1,27 +1,43 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { logReplication } from './lesson.js';
 
 testLesson('the leader is the first to apply an entry, once a majority stores it', logReplication, (at) => {
-  const { noOpIndex, sessionIndex } = at('internal').facts;
-  const { leader, follower1, follower2 } = at('predict').facts;
-  expect(at('internal').observe(leader)?.logEpochs.at(-1)?.[0]).toBe(noOpIndex);
-  expect(at('log').facts.index).toBe(sessionIndex + 1);
-
-  const { index } = at('append').facts;
-  const running = [leader, follower1, follower2];
+  const { leader, follower, lagging } = at('log').facts;
+  const voters = [leader, follower, lagging];
   const storing = (step: 'append' | 'predict') =>
-    running.filter((node) => at(step).observe(node)?.detail['durableIndex'] === index);
-  const applying = (step: 'predict' | 'committed') =>
-    running.filter((node) => at(step).observe(node)?.appliedIndex === index);
+    voters.filter((node) => at(step).observe(node)?.detail['durableIndex'] === 2);
+  const applying = (step: 'predict' | 'applied' | 'notified' | 'conclusion') =>
+    voters.filter((node) => at(step).observe(node)?.appliedIndex === 2);
   expect(storing('append')).toEqual([leader]);
-  expect(storing('predict')).toEqual(running);
+  expect(storing('predict')).toEqual([leader, follower]);
   expect(applying('predict')).toEqual([]);
-  expect(applying('committed')).toEqual([leader]);
-
-  const applied = at('conclusion').events.flatMap((event) =>
-    event.type === 'applied' && event.last === index ? event : [],
+  expect(applying('applied')).toEqual([leader]);
+  expect(at('applied').labels).toEqual(
+    expect.arrayContaining([
+      '1. write tea',
+      '2. AppendEntries',
+      '3. stored',
+      '4. OK',
+      'tea on disk',
+      'counts 2',
+    ]),
   );
-  expect(new Set(applied.map(({ node }) => node)).size).toBe(5);
-  expect(new Set(applied.map(({ digest }) => digest)).size).toBe(1);
+  expect(applying('notified')).toEqual([leader, follower]);
+  expect(applying('conclusion')).toEqual(voters);
+
+  const digests = at('conclusion').events.flatMap((event) =>
+    event.type === 'applied' && event.last === 2 ? event.digest : [],
+  );
+  expect(new Set(digests).size).toBe(1);
+});
+
+testExperiment(logReplication, ({ value, result, run }) => {
+  const [leader = '', ...survivors] = run.voters;
+  expect(result.outcome).toBe({ oneDisk: 'lost', twoDisks: 'unconfirmed', replied: 'confirmed' }[value]);
+  expect(run.getClientExchange(leader)).toHaveLength(value === 'replied' ? 2 : 1);
+  for (const node of survivors)
+    expect(run.log(node).cells.map(({ text }) => text)).toEqual(
+      value === 'oneDisk' ? ['pizza', 'soup'] : ['pizza', 'tea', 'soup'],
+    );
 });

@@ -1,83 +1,91 @@
 import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
-import { watchingSpeed } from '../../common/start.js';
+import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
+import { without } from '../../stage/nodes.js';
 import { exampleValues } from '../../text.js';
-import { campaign, getTerm } from '../elections.js';
-import {
-  commit,
-  longRetryDelayOptions,
-  startRaft,
-  untilAppended,
-  untilApplied,
-  untilCommitted,
-  untilStored,
-} from '../set-up.js';
+import { countdownSpeed, timeoutRange } from '../election-timers.js';
+import { campaign } from '../elections.js';
+import { commit, longRetryDelayOptions, startRaft, untilApplied, untilStored } from '../set-up.js';
+import { drawElection, drawMajority, drawMinority, drawRepair, drawRetry, drawTrial } from './figures.js';
 import { text } from './text.js';
+
+/** Cluster time in which a write is committed and every reachable node learns of that. */
+const writeMs = 130;
+/** Cluster time for the longest timeout and one round of votes. */
+const electionMs = timeoutRange.maxMs + 50;
 
 /** A leader in a minority commits nothing, and the next leader overwrites its entry (Raft, section 5.3). */
 export const networkPartition = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/raft/follower.ts',
     functionName: 'storeEntries',
     load: () => import('../../../../../shared/src/protocols/raft/follower.ts?raw'),
   },
   steps: {
-    partition: { panel: 'nodes' },
-    twoLeaders: { panel: 'nodes' },
-    minority: { panel: 'nodes' },
-    predict: { panel: 'nodes', answer: 'overwritten' },
-    overwritten: { panel: 'nodes' },
-    retry: { panel: 'nodes' },
-    conclusion: { panel: 'invariants' },
+    partition: { figure: drawMinority },
+    minority: { figure: drawMinority },
+    twoLeaders: { figure: drawElection },
+    predict: { figure: drawMajority, answer: 'newer' },
+    overwritten: { figure: drawRepair },
+    explore: {},
+    conclusion: { figure: drawRetry },
   },
   async *play(stage) {
-    const { pizza, tea, bulgogi } = exampleValues.value;
-    const voters = await startRaft(stage, 5, longRetryDelayOptions);
-    const [oldLeader, follower, ...majority] = voters;
-    const [newLeader] = majority;
-    const minority = [oldLeader, follower];
-    const oldTerm = getTerm(stage, oldLeader);
-    await commit(stage, oldLeader, pizza, voters);
-    await stage.setFaults(createLinkCutFaults(minority, majority));
-    yield { step: 'partition', facts: { oldLeader, follower } };
+    const { tea, soup } = exampleValues.value;
+    const voters = await startRaft(stage, 3, longRetryDelayOptions);
+    const [oldLeader, newLeader, follower] = voters;
+    const facts = { oldLeader, newLeader, tea, soup };
+    await stage.setFaults(createLinkCutFaults([oldLeader], [newLeader, follower]));
+    yield { step: 'partition', facts };
 
     await stage.setSpeed(watchingSpeed);
-    const newTerm = await campaign(stage, newLeader);
-    await stage.resume();
-    await untilCommitted(stage, newLeader, majority);
-    yield { step: 'twoLeaders', facts: { oldLeader, newLeader, oldTerm, newTerm } };
-
     await stage.resume();
     stage.beginSubmit(oldLeader, tea);
-    const entry = await untilAppended(stage, tea);
-    await untilStored(stage, entry, minority);
-    await stage.until(() => stage.observe(oldLeader)?.progress?.[follower]?.match === entry);
-    yield { step: 'minority', facts: { oldLeader, follower, tea, index: entry }, entry };
+    await untilStored(stage, 1, [oldLeader]);
+    yield { step: 'minority', facts };
 
-    await commit(stage, newLeader, bulgogi, majority);
-    yield { step: 'predict', facts: { newLeader, tea, bulgogi, index: entry }, entry };
+    const term = await campaign(stage, newLeader);
+    yield { step: 'twoLeaders', facts: { oldLeader, newLeader, term } };
 
-    // The client retries as soon as the new leader reaches its node, so that must happen last.
+    // The client retries as soon as the new leader reaches its node, so the entry must arrive at that moment.
     const toOldLeader = await stage.hold({ event: 'send', to: [oldLeader] }, [newLeader]);
-    await stage.setFaults([]);
-    await stage.resume();
-    await untilCommitted(stage, newLeader, [follower]);
-    await stage.until(() => !stage.isLeader(oldLeader));
-    await stage.pause();
-    await toOldLeader.release();
-    await stage.runTo({ event: 'note', code: 'log-truncated' }, [oldLeader]);
-    yield {
-      step: 'overwritten',
-      facts: { oldLeader, newLeader, follower, tea, newTerm, index: entry },
-      entry,
-    };
+    await commit(stage, newLeader, soup, [newLeader, follower]);
+    yield { step: 'predict', facts };
 
+    await stage.setSpeed(closeUpSpeed);
+    await stage.setFaults([]);
+    await toOldLeader.release();
+    await stage.runTo({ event: 'commit' }, [oldLeader]);
+    yield { step: 'overwritten', facts };
+    yield { step: 'explore', facts: { tea, soup } };
+
+    await stage.setSpeed(watchingSpeed);
     await stage.resume();
-    const retried = await untilAppended(stage, tea, entry);
-    await untilApplied(stage, retried, voters);
-    yield { step: 'retry', facts: { newLeader, tea, index: retried }, entry: retried };
-    yield { step: 'conclusion', facts: {} };
+    await untilApplied(stage, 2, voters);
+    yield { step: 'conclusion', facts };
+  },
+  experiment: {
+    control: 'target',
+    values: [0, 1, 2, 'all'],
+    nodeCount: 3,
+    figure: drawTrial,
+    async *run(stage, target) {
+      const { tea, soup } = exampleValues.value;
+      const voters = await startRaft(stage, 3, longRetryDelayOptions);
+      yield;
+
+      for (const node of voters.filter((_, i) => target === 'all' || target === i))
+        await stage.addFaults(createLinkCutFaults([node], without(voters, node)));
+      await stage.setSpeed(countdownSpeed);
+      await stage.releaseAll();
+      await stage.runFor(electionMs);
+      stage.beginSubmit(voters[0], tea);
+      stage.beginSubmit(voters[1], soup);
+      await stage.runFor(writeMs);
+      const applied = stage.events().flatMap((event) => (event.type === 'delivery' ? event.preview : []));
+      return { isViolation: false, committed: [...new Set(applied)] };
+    },
   },
 });

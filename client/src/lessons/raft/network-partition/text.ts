@@ -1,69 +1,83 @@
 import { defineText } from '../../../ui/text/language.js';
-import type { NamedFacts } from '../../lesson.js';
+import type { ExperimentResult, NamedFacts } from '../../lesson.js';
+
+type Facts = NamedFacts<'oldLeader' | 'newLeader' | 'tea' | 'soup'>;
 
 export const text = defineText('networkPartitionLesson', {
   title: 'Network partition',
   summary: 'Two leaders in different terms, a minority and a majority, and logs that conflict.',
   source: 'Raft paper, sections 5.1 and 5.3',
   keyTerms: {
-    twoLeaders: ['Network partition'],
+    partition: ['Network partition'],
     overwritten: ['Overwritten entry'],
   },
   steps: {
-    partition: ({ oldLeader, follower }: NamedFacts<'oldLeader' | 'follower'>) => ({
-      body: `A [network partition](partition) separates the [leader](leader), ${oldLeader}, and ${follower} from the other three nodes. No node has crashed, but no message crosses between the two groups, not even a [heartbeat](heartbeat).`,
+    partition: ({ oldLeader }: Facts) => ({
+      headline: `The network splits, and separates ${oldLeader} from its followers.`,
+      body: 'In a [network partition](partition), no node has crashed, but no message crosses the line, not even a [heartbeat](heartbeat). Each side has one client.',
     }),
-    twoLeaders: ({
-      oldLeader,
-      newLeader,
-      oldTerm,
-      newTerm,
-    }: NamedFacts<'oldLeader' | 'newLeader', 'oldTerm' | 'newTerm'>) => ({
-      body: `${newLeader} timed out and won [term](term) ${newTerm}, because three nodes are a [majority](majority). ${oldLeader} has received nothing from that term, and still acts as the leader of term ${oldTerm}. Raft allows two leaders at once, provided that their terms differ.`,
+    minority: ({ oldLeader, tea }: Facts) => ({
+      headline: `Client A writes ${tea}, but ${oldLeader} cannot copy it to anyone.`,
+      body: `${oldLeader} is still a [leader](leader), and adds ${tea} to its log. One copy of three is not a [majority](majority), so the entry is not [committed](commit), and the client has to wait.`,
     }),
-    minority: ({
-      oldLeader,
-      follower,
-      tea,
-      index,
-    }: NamedFacts<'oldLeader' | 'follower' | 'tea', 'index'>) => ({
-      body: `A client submitted ${tea} to ${oldLeader}, which appended it at index ${index} and replicated it to ${follower}. Two copies are not a majority, so ${oldLeader} cannot [commit](commit) the entry, and the client gets no answer.`,
+    twoLeaders: ({ oldLeader, newLeader, term }: NamedFacts<'oldLeader' | 'newLeader', 'term'>) => ({
+      headline: `The other side elects ${newLeader}. Now there are two leaders.`,
+      body: `Without heartbeats, ${newLeader} times out, and wins [term](term) ${term} with two votes of three. No message of that term reaches ${oldLeader}. Raft allows two leaders at once, provided that their terms differ.`,
     }),
-    predict: ({ newLeader, tea, bulgogi, index }: NamedFacts<'newLeader' | 'tea' | 'bulgogi', 'index'>) => ({
-      body: `${newLeader} committed an empty [no-op](noOp) when elected, and then ${bulgogi}. The logs differ from index ${index} on. Next, the network heals.`,
-      question: `What happens to the entry ${tea} at index ${index}?`,
+    predict: ({ oldLeader, newLeader, tea, soup }: Facts) => ({
+      headline: `Client B writes ${soup}, so the logs now differ at index 1.`,
+      body: `${oldLeader} stored ${tea} first. ${newLeader} has now put ${soup} at the same position, and copied it to its follower. Next, the network heals.`,
+      question: 'After the network heals, what do the logs hold at index 1?',
       choices: {
-        committed: {
-          label: 'The other three store it at that index and commit it.',
-          reply: 'The other three reject AppendEntries from an older term.',
+        older: {
+          label: `All hold ${tea}`,
+          reply: 'Being first does not count. The others reject messages from an older term.',
         },
-        overwritten: {
-          label: `It is deleted and replaced by ${newLeader}’s entry.`,
-          reply: 'Where a follower’s log conflicts with the leader’s, the leader’s log wins.',
+        mixed: {
+          label: `Some ${tea}, some ${soup}`,
+          reply: 'An entry on disk is not final. A leader makes its followers’ logs match its own.',
         },
-        merged: {
-          label: `${newLeader} fetches it and merges the two logs.`,
-          reply: 'Raft never merges logs. Entries flow only from the leader to its followers.',
+        neither: {
+          label: 'All hold nothing',
+          reply: `A conflict does not cancel both: ${soup} is committed, so it stays.`,
+        },
+        newer: {
+          label: `All hold ${soup}`,
+          reply: 'Where logs conflict, that of the leader with the higher term wins.',
         },
       },
     }),
-    overwritten: ({
-      oldLeader,
-      newLeader,
-      follower,
-      tea,
-      newTerm,
-      index,
-    }: NamedFacts<'oldLeader' | 'newLeader' | 'follower' | 'tea', 'newTerm' | 'index'>) => ({
-      body: `${oldLeader} received a message from term ${newTerm} and stepped down. In ${newLeader}’s [AppendEntries](appendEntries), the entry at index ${index} had a different term, so ${follower} and ${oldLeader} deleted ${tea} and stored ${newLeader}’s entries. That is safe: ${tea} was never committed, and no client was told that it was.`,
+    overwritten: ({ oldLeader, newLeader, tea, soup }: Facts) => ({
+      headline: `The network heals. ${oldLeader} steps down, and ${soup} replaces ${tea}.`,
+      body: `${newLeader}’s [AppendEntries](appendEntries) has a higher term, so ${oldLeader} becomes a follower, and deletes its conflicting entry. Raft never merges logs. That is safe: ${tea} was never committed, and client A never got an OK.`,
     }),
-    retry: ({ newLeader, tea, index }: NamedFacts<'newLeader' | 'tea', 'index'>) => ({
-      headline: 'The client’s retry is committed.',
-      body: `The client still had no result, so it retried: it sent ${tea} again, this time to ${newLeader}. That created a new entry at index ${index}, which is now committed. Raft did not restore the old entry. Without the retry, the command would be gone.`,
+    explore: ({ tea, soup }: NamedFacts<'tea' | 'soup'>) => ({
+      headline: 'Cut the network elsewhere. Which client gets an OK?',
+      body: `Start again with empty logs. Each client stays on the side of the node above it. After the cut, client A writes ${tea}, and client B writes ${soup}.`,
     }),
-    conclusion: () => ({
-      headline: 'Only the majority could commit.',
-      body: 'There were two leaders, but never in the same term, and no two nodes applied different entries at the same index. During a partition, only a group with a majority can commit. The minority becomes unavailable instead of inconsistent.',
+    conclusion: ({ newLeader, tea }: Facts) => ({
+      headline: `Client A retries with ${newLeader}, and ${tea} becomes a new entry.`,
+      body: `Back in the healed network, only the client’s retry saves ${tea}. During a partition, only a side with a majority can commit. Clients on any other side wait instead of getting a wrong answer.`,
     }),
+  },
+  experiment: (names: readonly string[]) => ({
+    label: 'Isolate',
+    formatValue: (target: number | 'all') => (target === 'all' ? 'All three' : (names[target] ?? '')),
+    describe: ({
+      committed: [first, second],
+    }: ExperimentResult & { readonly committed: readonly string[] }) => {
+      if (first === undefined)
+        return { summary: 'neither write', headline: 'No side has a majority, so both clients wait.' };
+      return second === undefined
+        ? {
+            summary: `only ${first}`,
+            headline: `Only ${first} is committed: its client is on the majority’s side.`,
+          }
+        : { summary: 'both writes', headline: 'Both clients are on the majority’s side, so both get an OK.' };
+    },
+  }),
+  figure: {
+    client: (letter: string) => `Client ${letter}`,
+    unanswered: (command: string) => `${command}, no OK`,
   },
 });

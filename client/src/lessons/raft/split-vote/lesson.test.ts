@@ -1,38 +1,32 @@
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { splitVote } from './lesson.js';
 
 testLesson('equal timeouts split every vote, and randomized timeouts elect a leader', splitVote, (at) => {
-  type Step = 'predict' | 'repeated' | 'tied' | 'conclusion';
-  const refusalCount = (step: Step, term: number) =>
+  const listRefusals = (step: 'predict' | 'repeated' | 'conclusion') =>
     at(step)
       .notes('vote-refused')
-      .filter(({ data }) => data['term'] === term && data['reason'] === 'already-voted').length;
-  const leadersFrom = (step: Step, term: number) =>
-    at(step).events.flatMap((event) =>
-      event.type === 'role' && event.role === 'leader' && event.epoch >= term ? event.node : [],
-    );
-  const timeoutLengths = (step: Step) =>
-    new Set(
-      at(step).events.flatMap((event) => {
-        const timer = event.type === 'state' ? event.timers['election'] : undefined;
-        return timer === undefined ? [] : Math.round(timer.dueAtMs - timer.setAtMs);
-      }),
-    );
-  // Each of the four candidates refuses the other three.
-  const allRefused = 12;
+      .map(({ data }) => [data['term'], data['reason']]);
+  expect(listRefusals('predict')).toEqual([]);
+  expect(at('split').labels.filter((label) => label === '1 of 3')).toHaveLength(2);
+  expect(at('split').labels).toEqual(expect.arrayContaining(['timeout: 150 ms', 'vote refused', 'nobody']));
+  expect(listRefusals('repeated')).toEqual([2, 2, 3, 3, 4, 4].map((term) => [term, 'already-voted']));
 
-  const { term } = at('predict').facts;
-  const { secondTerm, thirdTerm } = at('repeated').facts;
-  expect(refusalCount('predict', term)).toBe(allRefused);
-  expect(refusalCount('predict', secondTerm)).toBe(0);
-  expect(refusalCount('repeated', secondTerm)).toBe(allRefused);
-  expect(refusalCount('repeated', thirdTerm)).toBe(allRefused);
-  expect(leadersFrom('repeated', term)).toEqual([]);
-  expect([...timeoutLengths('repeated')]).toEqual([at('equal').facts.timeoutMs]);
+  const { facts, observe } = at('conclusion');
+  expect(listRefusals('conclusion')).toEqual([]);
+  expect(observe(facts.early)).toMatchObject({ role: 'leader', epoch: 2 });
+});
 
-  const tiedTerm = at('tied').facts.term;
-  expect(refusalCount('tied', tiedTerm)).toBe(allRefused);
-  expect(timeoutLengths('tied').size).toBeGreaterThan(1);
-  expect(leadersFrom('conclusion', tiedTerm)).toEqual([at('conclusion').facts.winner]);
+testExperiment(splitVote, ({ value, result: { splitVotes }, run }) => {
+  const lengths = run
+    .eventsOf('state')
+    .flatMap(({ timers: { election } }) => (election ? Math.round(election.dueAtMs - election.setAtMs) : []));
+  expect(Math.max(...lengths)).toBeLessThanOrEqual(value);
+  expect(new Set(lengths).size > 1).toBe(value > 150);
+
+  // The vote splits if two uniformly distributed timeouts are less than a message delay apart.
+  const probability = 1 - Math.max(0, 1 - slowMotionTransitMs / (value - 150)) ** 2;
+  const share = splitVotes.filter((count) => count > 0).length / splitVotes.length;
+  expect(Math.abs(share - probability)).toBeLessThan(0.15);
 });

@@ -1,102 +1,94 @@
 import type { NodeId } from '@quorate/shared/core';
-import { showMessagesInFlight, watchingSpeed } from '../../common/start.js';
-import { defineLesson, type LessonDefinition } from '../../lesson.js';
-import type { Nodes } from '../../stage/nodes.js';
+import { watchingSpeed } from '../../common/start.js';
+import { defineLesson } from '../../lesson.js';
 import type { Stage } from '../../stage/stage.js';
-import { getTerm, hasResponses, hasTimedOut, startElection } from '../elections.js';
+import {
+  countdownSpeed,
+  runToHeartbeat,
+  runToTimeout,
+  runUntilTimersDiffer,
+  timeoutRange,
+} from '../election-timers.js';
+import { getTerm, hasResponses } from '../elections.js';
 import { startRaft } from '../set-up.js';
+import { drawElections, drawTrial } from './figures.js';
+import { maxSplitVotes, sampleSize, sampleSplitVotes } from './sample-elections.js';
 import { text } from './text.js';
 
-type Script = ReturnType<LessonDefinition<typeof text.value>['play']>;
+const { minMs, maxMs } = timeoutRange;
+/** Cluster time in which a heartbeat is sent and arrives. */
+const heartbeatRoundMs = 75;
 
-/** The range of election timeouts that the paper recommends. */
-const minMs = 150;
-const maxMs = 300;
-
-/**
- * A lesson on how equal election timeouts cause split votes and randomized ones resolve them (Raft, section
- * 5.2).
- */
+/** Equal election timeouts cause split votes, and randomized ones make them rare (Raft, section 5.2). */
 export const splitVote = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/raft/step.ts',
     functionName: 'resetElectionTimer',
     load: () => import('../../../../../shared/src/protocols/raft/step.ts?raw'),
   },
   steps: {
-    equal: {},
-    candidates: {},
-    predict: { answer: 'tieAgain' },
-    repeated: {},
-    randomized: {},
-    tied: {},
-    conclusion: {},
+    predict: { figure: drawElections, answer: 'one' },
+    split: { figure: drawElections },
+    repeated: { figure: drawElections },
+    explore: {},
+    randomized: { figure: drawElections },
+    conclusion: { figure: drawElections },
   },
   async *play(stage) {
-    yield* playEqualTimeouts(stage);
-    yield* playRandomizedTimeouts(stage);
+    const [leader, first, second] = await startRaft(stage, 3, { electionTimeoutMaxMs: minMs });
+    await stage.setSpeed(watchingSpeed);
+    await stage.runFor(heartbeatRoundMs);
+    await runToHeartbeat(stage, leader);
+    yield { step: 'predict', facts: { leader, first, second, minMs } };
+
+    await stage.crash(leader);
+    yield { step: 'split', facts: { first, second, term: await runElection(stage, [first, second]) } };
+
+    await runElection(stage, [first, second]);
+    yield { step: 'repeated', facts: { term: await runElection(stage, [first, second]) } };
+    yield { step: 'explore', facts: { sampleSize } };
+
+    const [newLeader, ...followers] = await startRaft(stage, 3);
+    const [early, late] = await runUntilTimersDiffer(stage, newLeader, followers);
+    yield {
+      step: 'randomized',
+      facts: { leader: newLeader, minMs, maxMs },
+      task: { action: 'closeTab', nodes: [newLeader] },
+    };
+
+    await runToTimeout(stage, early);
+    await runToHeartbeat(stage, early);
+    yield { step: 'conclusion', facts: { early, late } };
+  },
+  experiment: {
+    control: 'slider',
+    values: [minMs, 175, 200, 250, maxMs],
+    nodeCount: 3,
+    figure: drawTrial,
+    async *run(stage, electionTimeoutMaxMs) {
+      const [leader, ...followers] = await startRaft(stage, 3, { electionTimeoutMaxMs });
+      const lastTerm = getTerm(stage, leader) + maxSplitVotes;
+      const hasLost = (node: NodeId) =>
+        getTerm(stage, node) >= lastTerm && hasResponses(stage, node, followers);
+      yield;
+
+      await stage.crash(leader);
+      await stage.setSpeed(countdownSpeed);
+      await stage.releaseAll();
+      await stage.resume();
+      await stage.until(() => followers.some((node) => stage.isLeader(node)) || followers.every(hasLost));
+      await stage.pause();
+      return { isViolation: false, splitVotes: await sampleSplitVotes(electionTimeoutMaxMs) };
+    },
   },
 });
 
-async function* playEqualTimeouts(stage: Stage): Script {
-  const [leader, ...followers] = await startWithTimeouts(stage, minMs);
-  yield { step: 'equal', facts: { leader, timeoutMs: minMs } };
-
-  await stage.crash(leader);
-  const term = await timeOutTogether(stage, followers);
-  await showMessagesInFlight(stage);
-  yield { step: 'candidates', facts: { term } };
-
-  await runElection(stage, followers);
-  yield { step: 'predict', facts: { term } };
-
-  const secondTerm = await timeOutTogether(stage, followers);
-  await runElection(stage, followers);
-  const thirdTerm = await timeOutTogether(stage, followers);
-  await runElection(stage, followers);
-  yield { step: 'repeated', facts: { secondTerm, thirdTerm } };
-}
-
-async function* playRandomizedTimeouts(stage: Stage): Script {
-  const [leader, ...followers] = await startWithTimeouts(stage, maxMs);
-  yield {
-    step: 'randomized',
-    facts: { leader, minMs, maxMs },
-    task: { action: 'closeTab', nodes: [leader] },
-  };
-
-  const term = await startElection(stage, ...followers);
-  await runElection(stage, followers);
-  yield { step: 'tied', facts: { term } };
-
-  // From here on, the nodes' own timers decide.
-  await stage.releaseAll();
-  const winner = await stage.runTo({ event: 'lead' }, followers);
-  await showMessagesInFlight(stage);
-  yield { step: 'conclusion', facts: { winner, term: getTerm(stage, winner) } };
-}
-
-/** Starts a run in slow motion whose election timeouts range from `minMs` to the given maximum. */
-async function startWithTimeouts(stage: Stage, electionTimeoutMaxMs: number): Promise<Nodes<5>> {
-  const voters = await startRaft(stage, 5, { electionTimeoutMinMs: minMs, electionTimeoutMaxMs });
-  await stage.setSpeed(watchingSpeed);
-  return voters;
-}
-
-/**
- * Runs until the election timeouts of all nodes have expired, and fires them together, because the clocks of
- * real tabs are not exactly in step. Returns the new term.
- */
-async function timeOutTogether(stage: Stage, nodes: readonly NodeId[]): Promise<number> {
-  await stage.resume();
-  await stage.until(() => nodes.every((node) => hasTimedOut(stage, node)));
-  return startElection(stage, ...nodes);
-}
-
-/** Runs until every candidate has a response from all others. */
-async function runElection(stage: Stage, candidates: readonly NodeId[]): Promise<void> {
+/** Runs until the nodes have timed out together and responded to each other. Returns the term. */
+async function runElection(stage: Stage, candidates: readonly NodeId[]): Promise<number> {
+  const term = await runToTimeout(stage, ...candidates);
   await stage.resume();
   await stage.until(() => candidates.every((node) => hasResponses(stage, node, candidates)));
+  return term;
 }

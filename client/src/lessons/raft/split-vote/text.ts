@@ -1,51 +1,73 @@
 import { defineText } from '../../../ui/text/language.js';
-import type { NamedFacts } from '../../lesson.js';
+import type { ExperimentResult, NamedFacts } from '../../lesson.js';
+
+/** The number of split votes in each of many simulated runs. */
+export type Sample = ExperimentResult & { readonly splitVotes: readonly number[] };
 
 export const text = defineText('splitVoteLesson', {
   title: 'Split vote',
-  summary: 'Several candidates in one term, first with equal and then with randomized election timeouts.',
+  summary: 'Elections with equal timeouts, and then with randomized ones.',
   source: 'Extended Raft paper, sections 5.2 and 9.3',
   keyTerms: {
-    predict: ['Split vote'],
-    tied: ['Randomized timeouts'],
+    split: ['Split vote'],
+    randomized: ['Randomized timeouts'],
   },
   steps: {
-    equal: ({ leader, timeoutMs }: NamedFacts<'leader', 'timeoutMs'>) => ({
-      body: `In this run, every node has the same [election timeout](electionTimeout): exactly ${timeoutMs} ms. Each [heartbeat](heartbeat) restarts all four rings together. Now the leader, ${leader}, will crash.`,
-    }),
-    candidates: ({ term }: NamedFacts<never, 'term'>) => ({
-      body: `All four followers timed out before any of them received a RequestVote. Each is now a [candidate](candidate) for [term](term) ${term} and has voted for itself.`,
-    }),
-    predict: ({ term }: NamedFacts<never, 'term'>) => ({
-      body: `A node has only one vote per term, so every request was refused. Each candidate has one vote and needs three. This is a [split vote](splitVote): term ${term} has no leader so far.`,
-      question: 'What happens next?',
+    predict: ({ leader, first, second, minMs }: NamedFacts<'leader' | 'first' | 'second', 'minMs'>) => ({
+      headline: `Suppose that every election timeout is exactly ${minMs} ms.`,
+      body: `Why are Raft’s [election timeouts](electionTimeout) random? Here they are not. Each [heartbeat](heartbeat) restarts both followers’ timers with the same length. Next, the leader, ${leader}, crashes.`,
+      question: `${leader} crashes. How many votes does ${first} get in the next term?`,
       choices: {
-        lowestId: {
-          label: 'The candidate with the lowest id wins the tie.',
-          reply: 'Raft does not rank its nodes. Only a majority of votes makes a leader.',
+        none: {
+          label: 'No votes',
+          reply: `${first} times out before ${second}’s request arrives, and a candidate votes for itself.`,
         },
-        withdraw: {
-          label: 'Some candidates withdraw and vote for another.',
-          reply:
-            'A vote is final for its term. If nodes could vote twice, two candidates could both reach a majority.',
+        one: { label: 'One vote', reply: `${first} gets only its own vote, and so does ${second}.` },
+        two: {
+          label: 'Two votes',
+          reply: `${second} has already voted for itself. A vote is final, and Raft has no tie-breaker.`,
         },
-        tieAgain: {
-          label: 'They all start a new term, and tie again.',
-          reply: 'Their timeouts are equal and restarted together, so they expire together again.',
+        three: {
+          label: 'Three votes',
+          reply: `A crashed node cannot vote, and ${second} is a candidate too.`,
         },
       },
     }),
-    repeated: ({ secondTerm, thirdTerm }: NamedFacts<never, 'secondTerm' | 'thirdTerm'>) => ({
-      body: `The candidates timed out together and split the vote again in term ${secondTerm}, and once more in term ${thirdTerm}. This can repeat indefinitely. No data is lost, but without a leader the cluster cannot commit any command.`,
+    split: ({ first, second, term }: NamedFacts<'first' | 'second', 'term'>) => ({
+      headline: 'Both time out together and vote for themselves, so nobody wins.',
+      body: `A node has one vote per [term](term), so ${first} and ${second} refuse each other. Neither [candidate](candidate) has a [majority](majority), and term ${term} has no leader. This is a [split vote](splitVote).`,
+    }),
+    repeated: ({ term }: NamedFacts<never, 'term'>) => ({
+      headline: 'They retry together, and split the vote again and again.',
+      body: `A candidate that times out starts a new term. These two have reached term ${term}, and could go on forever. No data is lost, but without a leader no write can succeed.`,
+    }),
+    explore: ({ sampleSize }: NamedFacts<never, 'sampleSize'>) => ({
+      headline: 'How much randomness breaks the tie?',
+      body: `Widen the range from which nodes pick their timeouts. You watch one new run, and the bars count ${sampleSize} more. A message takes about 25 ms here. A faster network would split fewer votes.`,
     }),
     randomized: ({ leader, minMs, maxMs }: NamedFacts<'leader', 'minMs' | 'maxMs'>) => ({
-      body: `This new run uses Raft’s solution, randomized election timeouts. Whenever a node restarts its timeout, it picks a random length between ${minMs} and ${maxMs} ms. That makes ties rare, so we will force one: ${leader} crashes, and all four followers time out at once.`,
+      headline: `Raft picks each timeout at random, here from ${minMs} to ${maxMs} ms.`,
+      body: `This new run uses the range that the Raft paper recommends. A node picks again whenever its timer restarts, so the rings differ. Next, ${leader} crashes again.`,
     }),
-    tied: ({ term }: NamedFacts<never, 'term'>) => ({
-      body: `The vote in term ${term} is split, just as before. But each candidate picked a new random timeout when its election began, so the rings now run out at different times. Watch which one runs out first.`,
+    conclusion: ({ early, late }: NamedFacts<'early' | 'late'>) => ({
+      headline: `${early}’s request arrives before ${late} times out, so ${early} wins.`,
+      body: 'A head start of one message delay is enough. Random timeouts do not rule out a split vote, but every term is a fresh chance, so a long series is very unlikely.',
     }),
-    conclusion: ({ winner, term }: NamedFacts<'winner', 'term'>) => ({
-      body: `${winner} won term ${term}, because its RequestVote reached enough nodes before they timed out themselves. Randomized timeouts do not rule out a split vote, but each new term is a fresh chance, so a long series of them is very unlikely.`,
-    }),
+  },
+  experiment: () => ({
+    label: 'Election timeout',
+    formatValue: (maxMs: number) => `150–${maxMs} ms`,
+    describe: ({ splitVotes }: Sample) => {
+      const share = `${splitVotes.filter((count) => count > 0).length} of ${splitVotes.length}`;
+      return { summary: `${share} split`, headline: `With this range, ${share} runs have a split vote.` };
+    },
+  }),
+  figure: {
+    voter: 'vote of',
+    term: (term: number) => `term ${term}`,
+    winner: 'Winner',
+    nobody: 'nobody',
+    splitVotes: ['No split vote', 'One split vote', 'Two or more'],
+    runs: (count: number, total: number) => `${count} of ${total} runs`,
   },
 });

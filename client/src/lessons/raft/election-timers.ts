@@ -1,0 +1,67 @@
+import { type NodeId, serverInstanceName } from '@quorate/shared/core';
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { watchingSpeed } from '../common/start.js';
+import { type Nodes, takeNodes } from '../stage/nodes.js';
+import type { Stage } from '../stage/stage.js';
+import { hasTimedOut, startElection } from './elections.js';
+import { electionTimeout } from './set-up.js';
+
+/* Elections in which the nodes' own timers select the candidate. The timeouts must be held. */
+
+/** The range of election timeouts that the paper recommends, which is also the default. */
+export const timeoutRange = { minMs: 150, maxMs: 300 };
+/** The speed at which an election timeout takes two to five seconds. */
+export const countdownSpeed = 1 / 15;
+
+const heartbeat = { event: 'send', kind: 'AppendEntries' } as const;
+const maxHeartbeatRounds = 4;
+
+/** Sorts paused nodes by the time left on their election timers, shortest first. */
+export function sortByTimeLeft(stage: Stage, nodes: readonly NodeId[]): readonly NodeId[] {
+  return nodes.toSorted((a, b) => getTimeLeftMs(stage, a) - getTimeLeftMs(stage, b));
+}
+
+function getTimeLeftMs(stage: Stage, node: NodeId): number {
+  const events = stage.events().filter((event) => event.node === node);
+  const timer = events
+    .filter((event) => event.type === 'state' || event.type === 'keyframe')
+    .findLast(({ instance }) => instance === serverInstanceName)?.timers[electionTimeout.timer];
+  return timer === undefined ? 0 : timer.dueAtMs - (events.at(-1)?.atMs ?? 0);
+}
+
+/** Pauses just before the node's next heartbeat. A candidate sends its first one when it wins. */
+export async function runToHeartbeat(stage: Stage, node: NodeId): Promise<void> {
+  await stage.runTo(heartbeat, [node]);
+}
+
+/**
+ * Plays a few heartbeats, and stops early once two followers' timers are more than a message delay apart.
+ * Returns the followers in the order in which they would time out.
+ */
+export async function runUntilTimersDiffer(
+  stage: Stage,
+  leader: NodeId,
+  followers: readonly NodeId[],
+): Promise<Nodes<2>> {
+  await stage.setSpeed(watchingSpeed);
+  for (let round = 1; ; round++) {
+    await stage.runFor(slowMotionTransitMs);
+    await runToHeartbeat(stage, leader);
+    const [early, late] = takeNodes(2, sortByTimeLeft(stage, followers));
+    const gapMs = getTimeLeftMs(stage, late) - getTimeLeftMs(stage, early);
+    if (gapMs > slowMotionTransitMs || round === maxHeartbeatRounds) return [early, late];
+  }
+}
+
+/**
+ * Runs until the nodes' timers have expired, and fires them together, because the clocks of real tabs are not
+ * exactly in step. Returns the new term.
+ */
+export async function runToTimeout(stage: Stage, ...nodes: readonly NodeId[]): Promise<number> {
+  await stage.setSpeed(countdownSpeed);
+  await stage.resume();
+  await stage.untilEach(nodes, (node) => hasTimedOut(stage, node));
+  const term = await startElection(stage, ...nodes);
+  await stage.setSpeed(watchingSpeed);
+  return term;
+}
