@@ -180,8 +180,8 @@ test('in a lesson, a student closes the leader’s tab and the class predicts th
 
   const students = getOtherTabs(tabs.slice(1), leader);
   const [{ page: right }, { page: wrong }] = [getItemOrThrow(students, 0), getItemOrThrow(students, 1)];
-  await right.getByRole('button', { name: /has fewer entries/ }).click();
-  await wrong.getByRole('button', { name: /has the highest term/ }).click();
+  await right.getByRole('button', { name: /Only / }).last().click();
+  await wrong.getByRole('button', { name: /Only / }).first().click();
   await expect(teacher.getByText(`2 of ${students.length} answered`)).toBeVisible();
   await advanceTo(teacher, 3);
   await expect(teacher.locator('.answer-count')).toHaveText(['1', '0', '1', '0']);

@@ -23,7 +23,7 @@ test('a study group finishes a lesson although the tab that runs the script clos
   await expect(host.getByRole('button', { name: /^Run it and see/ })).toBeDisabled();
   await host.keyboard.press('a');
   await expect(host.getByRole('button', { name: /has the highest term/, pressed: true })).toBeVisible();
-  for (const { page } of tabs) await page.getByRole('button', { name: /has fewer entries/ }).click();
+  for (const { page } of tabs) await page.getByRole('button', { name: /Only / }).last().click();
   await expect(host.getByText('3 of 3 answered')).toBeVisible();
 
   const lesson = await host.evaluate(() => window.quorate.room().lesson);

@@ -70,11 +70,11 @@ test('in election-restriction, a student closes their tab and another answers, w
   await leader.close();
   await advanceTo(teacher, 2);
 
-  await student.getByRole('button', { name: /has the highest term/ }).click();
+  await student.getByRole('button', { name: /Only / }).first().click();
   await expect(projector.getByText('1 of 1 answered')).toBeVisible();
   await teacher.getByRole('button', { name: 'Discuss' }).click();
   await expect(student.getByText('Convince your neighbour.')).toBeVisible();
-  await student.getByRole('button', { name: /has fewer entries/ }).click();
+  await student.getByRole('button', { name: /Only / }).last().click();
   await student.waitForFunction(() => window.quorate.room().poll?.ownAnswer === 2);
   await advanceTo(teacher, 3);
   await expect(projector.locator('.answer-count')).toHaveText(['1 → 0', '0 → 0', '0 → 1', '0 → 0']);
@@ -84,7 +84,7 @@ test('in election-restriction, a student closes their tab and another answers, w
   await teacher.reload();
   await expect(getNextButton(teacher)).toHaveText(/^Next/);
   const csv = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save poll results'));
-  expect(csv).toContain('"No. Node 3 has fewer entries.",true,0,1');
+  expect(csv).toContain('"Only Node 2",true,0,1');
   expect(csv).not.toMatch(new RegExp(names.join('|')));
 
   await chooseFromLessonMenu(teacher, 'Run this step again');
@@ -122,7 +122,7 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   await advanceTo(teacher, 2);
   await expect(projector.getByText('join again now to answer')).toBeVisible();
   await volunteer.goto(volunteerUrl);
-  await volunteer.getByRole('button', { name: /has fewer entries/ }).click();
+  await volunteer.getByRole('button', { name: /Only / }).last().click();
   await expect(projector.getByText('1 of 2 answered')).toBeVisible();
 
   await teacher.keyboard.press('ArrowLeft');
@@ -161,8 +161,8 @@ test('a class with too few tabs can take a lesson on a simulated cluster @full',
   await teacher.getByRole('button', { name: 'Simulate the cluster instead' }).click();
   await expect(student.getByText('Simulated', { exact: true })).toBeVisible(stepTimeout);
   await advanceTo(teacher, 2);
-  await expect(student.getByText('Will Jun vote for Kim?')).toBeVisible();
-  await student.getByRole('button', { name: /has fewer entries/ }).click();
+  await expect(student.getByText('Who can become the next leader while Ada is down?')).toBeVisible();
+  await student.getByRole('button', { name: /Only / }).last().click();
   await expect(teacher.getByText('1 of 1 answered')).toBeVisible();
   await advanceTo(teacher, 3);
   await expect(student.getByText('Correct.')).toBeVisible();
@@ -206,13 +206,13 @@ test('the host saves the results of a co-host’s polls @full', async ({ browser
   await assistant.getByRole('button', { name: 'Simulate the cluster instead' }).click();
   await expect(host.page.getByText('Simulated', { exact: true })).toBeVisible(stepTimeout);
   await advanceTo(assistant, 2);
-  await host.page.getByRole('button', { name: /has fewer entries/ }).click(stepTimeout);
+  await host.page.getByRole('button', { name: /Only / }).last().click(stepTimeout);
   await expect(assistant.getByText('1 of 1 answered')).toBeVisible();
   await advanceTo(assistant, 3);
   await expect(host.page.getByText('Correct.')).toBeVisible(stepTimeout);
   const csv = await readDownload(host.page, () => chooseFromTopBarMenu(host.page, 'Save poll results'));
   expect(csv).toContain('"Lunch?","pizza"');
-  expect(csv).toContain('"Will Node 2 vote for Node 3?","No. Node 3 has fewer entries.",true,,1');
+  expect(csv).toContain('"Who can become the next leader while Node 1 is down?","Only Node 2",true,,1');
   await otherContext.close();
 });
 

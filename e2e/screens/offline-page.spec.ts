@@ -459,7 +459,7 @@ test('a lab can be played alone from the offline page @full', async ({ page }) =
 
 test('a keycap chooses its answer, and a wrong prediction shows the right one @full', async ({ page }) => {
   await page.goto(`${file}?lesson=election-restriction&step=2`);
-  const choice = page.getByRole('button', { name: /Both logs end/ });
+  const choice = page.getByRole('button', { name: /Either of them/ });
   await choice.waitFor();
   await page.keyboard.press('Tab');
   await expect(page.locator('.step-choices button').first()).toBeFocused();
@@ -467,7 +467,7 @@ test('a keycap chooses its answer, and a wrong prediction shows the right one @f
   await expect(choice).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Run it and see' }).click();
   await page.getByRole('button', { name: 'Skip ahead' }).click();
-  await expect(page.getByText('The answer: No. Kim has fewer entries.')).toBeVisible();
+  await expect(page.getByText('The answer: Only Jun')).toBeVisible();
 });
 
 test('a learner switches a rule off, inspects the result beside the figure, and tries again @full', async ({

@@ -65,7 +65,7 @@ describe('a lesson in a room', () => {
     recordLessonPoll(code, cluster, readLesson(sim, sim.host) ?? expect.fail('no lesson'));
     const csv = formatPollResults(code);
     expect(csv.at(-2)?.replace(/^\d{4}-\d\d-\d\d,/, 'DATE,')).toBe(
-      'DATE,"The election restriction",1,"Will Node 2 vote for Node 3?","No. Node 3 has fewer entries.",true,0,1',
+      'DATE,"The election restriction",1,"Who can become the next leader while Node 1 is down?","Only Node 2",true,0,1',
     );
     expect(csv.join()).not.toMatch(new RegExp(names.join('|')));
   });
