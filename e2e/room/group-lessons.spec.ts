@@ -22,7 +22,7 @@ test('a study group finishes a lesson although the tab that runs the script clos
   await advance(getItemOrThrow(tabs, 1).page, 2);
   await expect(host.getByRole('button', { name: /^Run it and see/ })).toBeDisabled();
   await host.keyboard.press('a');
-  await expect(host.getByRole('button', { name: /has the highest term/, pressed: true })).toBeVisible();
+  await expect(host.getByRole('button', { name: /Only / }).first()).toHaveAttribute('aria-pressed', 'true');
   for (const { page } of tabs) await page.getByRole('button', { name: /Only / }).last().click();
   await expect(host.getByText('3 of 3 answered')).toBeVisible();
 
