@@ -33,7 +33,7 @@ test('a lesson keeps its question and continues in a simulation when a needed ta
   expect(await waitForStep(teacher)).toBe(3);
   expect(question).toContain(await teacher.locator('.distribution h2').innerText());
   // The simulated replicas have the names and roles of the real ones, so the answer still fits the explanation.
-  await expect(teacher.locator('.right-answer')).toContainText('Prof');
+  await expect(teacher.locator('.right-answer')).toContainText('Neither');
   await expect(teacher.locator('.lesson-step')).toContainText('and Prof have a quorum');
   await expect(teacher.locator('.scene')).toContainText('Prof');
   await expect(teacher.locator('.answer-count').first()).toHaveText('1');

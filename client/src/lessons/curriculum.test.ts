@@ -14,12 +14,13 @@ it('puts every challenge in exactly one unit', () => {
   expect(listed.toSorted()).toEqual(challengeNames.toSorted());
 });
 
-it('links every assignment to a lesson, and refers to no unknown lesson or assignment', () => {
+it('links every assignment except Bracha’s broadcast to a lesson, and refers to no unknown lesson or assignment', () => {
   const linked = Object.values(units).flatMap(({ lessons, assignments = {} }) => {
     expect(Object.keys(lessons)).toEqual(expect.arrayContaining(Object.keys(assignments)));
     return Object.values(assignments);
   });
-  expect(new Set(linked)).toEqual(new Set(listAssignments('en').map(({ id }) => id)));
+  // No lesson teaches that protocol. The editor lists it with the other assignments.
+  expect(new Set([...linked, 'bracha'])).toEqual(new Set(listAssignments('en').map(({ id }) => id)));
 });
 
 describe.each(course)('$id', ({ lesson }) => {

@@ -4,6 +4,7 @@ import type { HoldableEvent } from '@quorate/shared/runtime';
 import { manualText } from '../../features/byzantine/manual/text.js';
 import type { Nodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
+import { findQueuedDigest } from './queries.js';
 import { viewTimeout } from './set-up.js';
 
 /** The primary orders one request at a time, and the clients wait for as long as the players take. */
@@ -42,7 +43,7 @@ export async function startContestedSlot(
   const submit = (client: NodeId, value: string): Promise<string> => {
     const since = stage.status.traceCursor;
     stage.beginSubmit(client, value);
-    return stage.until(() => findQueuedDigest(stage, since, witness, client));
+    return stage.until(() => findQueuedDigest(stage.events(since), witness, client));
   };
   // The requests reach the primary only once the run is secret, or everyone would know which it should propose.
   await stage.setFaults([{ kind: 'cut', from: anyNodeWildcard, to: primary }]);
@@ -62,13 +63,4 @@ function findIdleSequence(stage: Stage, replicas: readonly NodeId[]): number | f
   const states = replicas.map((node) => stage.observe(node));
   const last = Math.max(warmUpSequences, ...states.map((state) => state?.slots?.last ?? 0));
   return states.every((state) => state?.slots?.executed === last && state.detail['waiting'] === 0) && last;
-}
-
-function findQueuedDigest(stage: Stage, since: number, replica: NodeId, client: NodeId): string | undefined {
-  const notes = stage
-    .events(since)
-    .flatMap((event) =>
-      event.type === 'note' && event.code === 'request-queued' && event.node === replica ? [event.data] : [],
-    );
-  return notes.find((data) => data['client'] === client)?.['digest']?.toString();
 }

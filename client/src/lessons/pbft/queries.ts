@@ -6,7 +6,6 @@ import {
 } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { SafetyReport } from '../../api/types.js';
-import type { Stage } from '../stage/stage.js';
 
 /** Returns a replica's progress at a sequence number, or undefined if it has accepted no PRE-PREPARE for it. */
 export function findSlot(
@@ -16,18 +15,16 @@ export function findSlot(
   return replica?.slots?.shown.find((slot) => slot.sequence === sequence);
 }
 
-/** Splits the backups into those that accepted the same batch as the primary, and those that did not. */
-export function splitByBatch(
-  stage: Stage,
-  primary: NodeId,
-  backups: readonly NodeId[],
-  sequence: number,
-): { readonly matching: readonly NodeId[]; readonly conflicting: readonly NodeId[] } {
-  const digestAt = (node: NodeId) => findSlot(stage.observe(node), sequence)?.digest;
-  return {
-    matching: backups.filter((node) => digestAt(node) === digestAt(primary)),
-    conflicting: backups.filter((node) => digestAt(node) !== digestAt(primary)),
-  };
+/** Returns the digest of a client's pending request at a replica. The run needs the option `traceRequests`. */
+export function findQueuedDigest(
+  events: readonly TraceEvent[],
+  replica: NodeId,
+  client: NodeId,
+): string | undefined {
+  const notes = events.flatMap((event) =>
+    event.type === 'note' && event.code === 'request-queued' && event.node === replica ? [event.data] : [],
+  );
+  return notes.find((data) => data['client'] === client)?.['digest']?.toString();
 }
 
 /** Returns the commands that a node has executed, in order. */

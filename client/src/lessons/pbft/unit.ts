@@ -11,7 +11,6 @@ export const pbftUnit: Unit = {
     'why-3f-plus-1': whyThreeFPlusOne,
     'cost-of-byzantine-tolerance': costOfByzantineTolerance,
   },
-  assignments: { 'three-phases': 'bracha', 'byzantine-primary': 'bracha', 'why-3f-plus-1': 'bracha' },
   challenges: ['primaryRotation', 'pbftDivergence'],
   quizzes: ['pbft'],
 };

@@ -1,10 +1,12 @@
 import { useState } from 'preact/hooks';
 import { requestIndexes } from '../../../features/byzantine/manual/slot-messages.js';
 import { manualText } from '../../../features/byzantine/manual/text.js';
-import { useRoster } from '../../../stores/index.js';
+import { useRoster, useStores } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
-import { OverlapFigure } from '../../pbft/why-3f-plus-1/OverlapFigure.js';
-import { overlapText } from '../../pbft/why-3f-plus-1/text.js';
+import { type Overlap, overlap } from '../../figure/parts/overlap.js';
+import { ShapeView } from '../../figure/ShapeView.js';
+import { fontSize } from '../../figure/shapes.js';
+import { tones } from '../../pbft/figure-parts.js';
 import { without } from '../../stage/nodes.js';
 import type { RoundViewProps } from '../lab.js';
 import { findPlayedRoles, type PlayerCount, roleFacts } from './roles.js';
@@ -27,19 +29,23 @@ export function QuorumPicker({ facts, self, onAnswer }: RoundViewProps) {
   // A spectator cannot choose, and sees the smallest overlap.
   const [omitted, setOmitted] = useState({ 0: replicas[3], 1: replicas[self === null ? 2 : 3] });
   const both = without(replicas, omitted[0], omitted[1]);
+  const describe = (request: 0 | 1, tone: number) => ({
+    label: figure.quorumFor(requests[request]),
+    tone,
+    ids: without(replicas, omitted[request]),
+    isQuorum: true,
+  });
   const omit = (next: typeof omitted): void => {
     setOmitted(next);
     onAnswer(next[0] === next[1] ? 'larger' : 'smallest');
   };
   return (
     <div class="secret-round">
-      <OverlapFigure
-        title={overlapText.value.quorums}
-        sets={{ onlyA: without([omitted[1]], omitted[0]), both, onlyB: without([omitted[0]], omitted[1]) }}
-        a={{ title: figure.quorumFor(requests[0]), isQuorum: true }}
-        b={{ title: figure.quorumFor(requests[1]), isQuorum: true }}
-        bothTitle={figure.inBoth(both.length)}
-        labels={{ nameOf, isKnownByzantine: () => false }}
+      <OverlapView
+        title={figure.quorums}
+        actors={replicas.map((id) => ({ id, name: nameOf(id) }))}
+        sets={[describe(0, tones.pizza), describe(1, tones.tea)]}
+        sharedLabel={figure.inBoth(both.length)}
       />
       {self !== null &&
         requestIndexes.map((request) => (
@@ -77,24 +83,35 @@ function BestAttack({ facts, count }: Pick<RoundViewProps, 'facts'> & { readonly
   const { requests } = manualText.value;
   // The figure follows the group's own attack if that split the correct replicas.
   const split = count === 1 && facts[roleFacts.loneTeaVotes] === 2 ? 2 : 3;
-  const sets = {
-    both: replicas.slice(0, count),
-    onlyA: replicas.slice(count, split),
-    onlyB: replicas.slice(split),
+  const describe = (request: string, tone: number, correct: readonly string[]) => {
+    const ids = [...replicas.slice(0, count), ...correct];
+    return { label: `${request}: ${figure.votes(ids.length)}`, tone, ids, isQuorum: ids.length >= 3 };
   };
-  const describe = (title: string, votes: number) => ({
-    title,
-    note: figure.votes(votes),
-    isQuorum: votes >= 3,
-  });
   return (
-    <OverlapFigure
+    <OverlapView
       title={wasPlayed ? figure.bestAttack(count) : figure.suppose(count)}
-      sets={sets}
-      a={describe(requests[0], sets.onlyA.length + count)}
-      b={describe(requests[1], sets.onlyB.length + count)}
-      bothTitle={figure.votesTwice}
-      labels={{ nameOf, isKnownByzantine: (node) => sets.both.includes(node) }}
+      actors={replicas.map((id, i) => ({ id, name: nameOf(id), isByzantine: i < count }))}
+      sets={[
+        describe(requests[0], tones.pizza, replicas.slice(count, split)),
+        describe(requests[1], tones.tea, replicas.slice(split)),
+      ]}
+      sharedLabel={figure.votesTwice}
     />
+  );
+}
+
+/** Shows the lessons' overlap panel at its minimum proportions, which leaves space for the lab's controls. */
+function OverlapView({ title, ...spec }: Overlap & { readonly title: string }) {
+  const { selection } = useStores();
+  const { minSize, draw } = overlap(spec);
+  return (
+    <section class="panel quorum-overlap">
+      <h2>{title}</h2>
+      <svg viewBox={`0 0 ${minSize.width} ${minSize.height}`} font-size={fontSize} aria-label={title}>
+        {draw({ x: 0, y: 0, ...minSize }).map((shape, i) => (
+          <ShapeView key={i} shape={shape} onInspect={(subject) => selection.inspect(subject)} />
+        ))}
+      </svg>
+    </section>
   );
 }

@@ -93,6 +93,7 @@ export const breakPbftLab: typeof text.value = {
     missing: '오지 않은 메시지는 늦는 것일 수도 있어 증거가 되지 않습니다.',
   },
   figure: {
+    quorums: '두 정족수',
     quorumFor: (request) => `${request} 정족수`,
     without: (name) => `${name} 제외`,
     votes: (count) => `${count >= 3 ? '✓' : '✗'} 3표 중 ${count}표`,

@@ -96,6 +96,7 @@ export const text = defineText('breakPbftLab', {
     missing: 'A missing message proves nothing, because it may just be late.',
   },
   figure: {
+    quorums: 'Two quorums',
     quorumFor: (request: string) => `Quorum for ${request}`,
     without: (name: string) => `Without ${name}`,
     votes: (count: number) => `${count >= 3 ? '✓' : '✗'} ${count} of 3 votes`,

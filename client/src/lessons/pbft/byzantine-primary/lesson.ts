@@ -1,10 +1,21 @@
-import { closeUpSpeed, showMessagesInFlight, watchingSpeed } from '../../common/start.js';
+import { watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import { takeNodes, without } from '../../stage/nodes.js';
 import { exampleValues } from '../../text.js';
-import { findSlot, splitByBatch } from '../queries.js';
-import { proposeBatch, runPrePreparePhase, startPbft, untilExecuted, viewTimeout } from '../set-up.js';
+import { drawRivalRequests } from '../figure-parts.js';
+import { findSlot } from '../queries.js';
+import {
+  findDeceivedBackup,
+  runAttack,
+  sendRivalPrePrepares,
+  startWithRivalRequests,
+} from '../rival-requests.js';
+import { phaseMs, untilExecuted, viewTimeout } from '../set-up.js';
+import { drawEquivocation, drawNewView, drawViewChange } from './figures.js';
 import { text } from './text.js';
+
+/** What the primary sends to each backup in the experiment: 0 is pizza, and 1 is tea. */
+const plans = { same: [0, 0, 0], oneTea: [0, 1, 0], twoTeas: [0, 1, 1], oneEach: [0, 1, null] } as const;
 
 /** An equivocating primary cannot get two orders prepared, and a view change replaces it (PBFT, section 4.4). */
 export const byzantinePrimary = defineLesson({
@@ -16,55 +27,60 @@ export const byzantinePrimary = defineLesson({
     load: () => import('../../../../../shared/src/protocols/pbft/new-view.ts?raw'),
   },
   steps: {
-    batch: { panel: 'nodes' },
-    predict: { panel: 'nodes', answer: 'one' },
-    prepared: { panel: 'nodes' },
-    proof: { panel: 'evidence' },
-    viewChange: { panel: 'nodes' },
-    conclusion: { panel: 'nodes' },
+    requests: { figure: drawRivalRequests },
+    predict: { figure: drawRivalRequests, answer: 'neither' },
+    prepared: { figure: drawEquivocation },
+    explore: {},
+    viewChange: { figure: drawViewChange },
+    conclusion: { figure: drawNewView },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
-    const replicas = await startPbft(stage, 4);
-    const [primary, successor, third, fourth] = replicas;
-    const backups = without(replicas, primary);
-    const proposal = await proposeBatch(stage, [third, pizza], [fourth, tea]);
-    const { sequence } = proposal;
+    const prePrepares = await startWithRivalRequests(stage, 4);
+    const [primary, ...backups] = takeNodes(4, stage.status.voters);
+    const [successor] = backups;
     yield {
-      step: 'batch',
-      facts: { primary, pizza, tea, sequence },
+      step: 'requests',
+      facts: { primary, pizza, tea },
       task: { action: 'becomeByzantine', strategy: 'equivocating', nodes: [primary] },
     };
 
-    // The primary takes no part in the commit phase. Otherwise two backups would commit, and stay in the view.
-    await stage.hold({ event: 'send', kind: 'Commit' }, [primary]);
-    await stage.hold({ event: 'send', kind: 'Commit', to: [primary] });
-    const prepares = await runPrePreparePhase(stage, proposal);
-    const { matching, conflicting } = splitByBatch(stage, primary, backups, sequence);
-    const [deceived] = takeNodes(1, conflicting);
-    yield { step: 'predict', facts: { primary, matching, deceived, pizza, tea } };
+    const prepares = await sendRivalPrePrepares(stage, prePrepares, [primary]);
+    const deceived = findDeceivedBackup(stage);
+    const matching = without(backups, deceived);
+    yield { step: 'predict', facts: { primary, deceived, pizza, tea } };
 
+    // With the primary's COMMIT, two backups would execute the request.
+    await stage.hold({ event: 'send' }, [primary]);
+    await stage.setSpeed(watchingSpeed);
     await prepares.release();
     await stage.resume();
-    await stage.until(() => matching.every((node) => findSlot(stage.observe(node), sequence)?.commits === 2));
-    await stage.until(() => stage.events().some(({ type }) => type === 'evidence'));
-    yield { step: 'prepared', facts: { primary, matching, deceived } };
-    yield { step: 'proof', facts: { primary, sequence } };
+    await stage.until(() => matching.every((node) => findSlot(stage.observe(node), 1)?.commits === 2));
+    await stage.runFor(phaseMs);
+    yield { step: 'prepared', facts: { primary, matching, deceived, pizza, tea } };
+    yield { step: 'explore', facts: { primary } };
 
-    // A backup runs its view timer only for a request that a client has retransmitted to it.
-    await stage.setSpeed(1);
+    const newView = await stage.hold({ event: 'send', kind: 'NewView' });
+    for (const node of matching) await stage.fireTimer(node, viewTimeout.timer);
     await stage.resume();
-    await stage.until(() => backups.every((node) => stage.observe(node)?.detail['waiting'] === 2));
-    await stage.pause();
-    await stage.setSpeed(closeUpSpeed);
-    for (const node of backups) await stage.fireTimer(node, viewTimeout.timer);
-    await stage.until(() => backups.every((node) => stage.observe(node)?.role === 'view-change'));
-    await showMessagesInFlight(stage);
-    yield { step: 'viewChange', facts: { successor } };
+    await stage.until(() => stage.isLeader(successor));
+    await stage.runFor(phaseMs);
+    yield { step: 'viewChange', facts: { primary, matching, deceived } };
 
-    await stage.setSpeed(watchingSpeed);
+    await newView.release();
     await stage.resume();
-    await untilExecuted(stage, backups, sequence);
-    yield { step: 'conclusion', facts: { successor, deceived, pizza, tea } };
+    await untilExecuted(stage, backups, 1);
+    await stage.runFor(phaseMs);
+    yield { step: 'conclusion', facts: { successor, pizza, tea } };
+  },
+  experiment: {
+    control: 'target',
+    values: ['same', 'oneTea', 'twoTeas', 'oneEach'],
+    nodeCount: 4,
+    figure: drawEquivocation,
+    async *run(stage, plan) {
+      const executed = yield* runAttack(stage, 1, plans[plan]);
+      return { isViolation: new Set(executed).size > 1, executed };
+    },
   },
 });

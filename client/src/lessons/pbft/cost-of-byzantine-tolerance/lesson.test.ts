@@ -1,32 +1,30 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { listExecutedCommands, listViolatedInvariants } from '../queries.js';
 import { costOfByzantineTolerance } from './lesson.js';
 
 testLesson(
-  'an equivocating leader breaks Raft but not PBFT, which sends more messages',
+  'an equivocating leader breaks Raft, which sends fewer messages than PBFT',
   costOfByzantineTolerance,
   (at) => {
-    const { pizza } = at('raft').facts;
-    const { tea } = at('predictRaft').facts;
-    for (const step of ['violated', 'survived'] as const) {
-      const { facts, events } = at(step);
-      const executed = [...facts.others, facts.victim].map((node) => listExecutedCommands(events, node));
-      expect(executed, step).toEqual([[pizza, tea], [pizza, tea], [pizza]]);
+    const { facts, events, observe, safety, labels } = at('violated');
+    const voters = observe(facts.victim)?.voters ?? [];
+    expect(voters).toHaveLength(4);
+    for (const node of voters) {
+      expect(observe(node)?.appliedIndex).toBe(2);
+      expect(listExecutedCommands(events, node)).toEqual(
+        node === facts.victim ? ['pizza'] : ['pizza', 'tea'],
+      );
     }
-    expect(listViolatedInvariants(at('predictRaft').safety)).toEqual([]);
-    expect(listViolatedInvariants(at('violated').safety)).toEqual(['state-machine-safety']);
-
-    const { facts, observe, safety } = at('survived');
-    expect(observe(facts.victim)?.slots?.shown.at(-1)).toMatchObject({ isNull: true, phase: 'pre-prepared' });
-    expect(listViolatedInvariants(safety)).toEqual([]);
-
-    // Among n nodes, Raft sends 2(n - 1) messages and PBFT sends 2n(n - 1).
-    expect(at('pbft').facts).toMatchObject({ prePrepares: 3, prepares: 9, commits: 12 });
-    expect(at('conclusion').facts).toEqual({ raft: 6, four: 24, seven: 84 });
-    const sentAt = (step: 'predictCost' | 'conclusion') =>
-      at(step).events.filter((event) => event.type === 'sent' && event.info.summary['sequence'] === 2);
-    expect(sentAt('predictCost')).toEqual([]);
-    expect(sentAt('conclusion')).toHaveLength(84);
+    expect(listViolatedInvariants(at('predict').safety)).toEqual([]);
+    expect(listViolatedInvariants(safety)).toContain('state-machine-safety');
+    expect(labels).toEqual(expect.arrayContaining(['Byzantine', '#2 tea', '#2 no-op', 'no-op']));
+    expect(at('pbft').labels).toEqual(expect.arrayContaining(['3', '9', '12']));
+    expect(at('conclusion').facts).toEqual({ raft: 6, pbft: 24 });
   },
 );
+
+testExperiment(costOfByzantineTolerance, ({ value: n, result, run }) => {
+  expect(result).toMatchObject({ raft: 2 * (n - 1), pbft: 2 * n * (n - 1) });
+  expect(run.messages('PrePrepare', 'Prepare', 'Commit')).toHaveLength(result.pbft);
+});

@@ -1,123 +1,91 @@
-import type { MessageDisplayInfo, NodeId } from '@quorate/shared/core';
-import { textbookRaft } from '../../../protocols/raft/options.js';
-import { startRun, watchingSpeed } from '../../common/start.js';
-import { defineLesson, type StudentTask } from '../../lesson.js';
-import { commit, electionTimeout, electLeader, untilCommitted } from '../../raft/set-up.js';
-import { takeNodes, without } from '../../stage/nodes.js';
+import { watchingSpeed } from '../../common/start.js';
+import { defineLesson } from '../../lesson.js';
+import { commit, startRaft, untilApplied } from '../../raft/set-up.js';
+import { takeNodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { listExecutedCommands, listViolatedInvariants, splitByBatch } from '../queries.js';
+import { listViolatedInvariants } from '../queries.js';
+import { finishRequest, startPbft, submitSlowly } from '../set-up.js';
 import {
-  type HeldProposal,
-  proposeFirst,
-  proposeNext,
-  runPrePreparePhase,
-  startPbft,
-  untilExecuted,
-} from '../set-up.js';
-import { type PbftCost, text } from './text.js';
+  drawComparison,
+  drawPbftCost,
+  drawRaftAttack,
+  drawRaftCost,
+  drawTrial,
+  victimPosition,
+} from './figures.js';
+import { countMessages } from './message-counts.js';
+import { text } from './text.js';
 
 /** One Byzantine leader breaks Raft. PBFT survives it, at a quadratic cost in messages (PBFT, section 4.2). */
 export const costOfByzantineTolerance = defineLesson({
   text,
-  nodeCount: 7,
+  nodeCount: 4,
   code: {
     path: 'shared/src/protocols/pbft/normal-case.ts',
     functionName: 'markPreparedIfQuorum',
     load: () => import('../../../../../shared/src/protocols/pbft/normal-case.ts?raw'),
   },
   steps: {
-    raft: { panel: 'nodes' },
-    predictRaft: { panel: 'nodes', answer: 'diverge' },
-    violated: { panel: 'invariants' },
-    pbft: { panel: 'messages' },
-    survived: { panel: 'nodes' },
-    predictCost: { answer: 'quadratic' },
-    conclusion: {},
+    raft: { figure: drawRaftCost },
+    predict: { figure: drawRaftAttack, answer: 'all' },
+    violated: { figure: drawRaftAttack },
+    pbft: { figure: drawPbftCost },
+    explore: {},
+    conclusion: { figure: drawComparison },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
-    const voters = await startRun(stage, 'raft', 4, textbookRaft);
-    const [leader] = voters;
-    await stage.hold(electionTimeout);
-    await electLeader(stage, leader);
-    const index = await commit(stage, leader, pizza, voters);
-    const raft = countRaftMessages(stage, index);
-    yield { step: 'raft', facts: { leader, pizza, raft }, entry: index, task: equivocate(leader) };
-
+    const voters = await startRaft(stage, 4);
+    const [leader, victim] = [voters[0], voters[victimPosition]];
     await stage.setSpeed(watchingSpeed);
+    const raft = await measureRaft(stage);
+    yield {
+      step: 'raft',
+      facts: { leader, pizza, raft },
+      task: { action: 'becomeByzantine', strategy: 'equivocating', nodes: [leader] },
+    };
+
     await stage.runTo({ event: 'send', minEntries: 1 }, [leader], () => stage.beginSubmit(leader, tea));
-    yield { step: 'predictRaft', facts: { leader, tea }, entry: index + 1 };
+    yield { step: 'predict', facts: { leader, victim, tea } };
 
-    const followers = without(voters, leader);
-    const findVictims = () =>
-      followers.filter((node) => !listExecutedCommands(stage.events(), node).includes(tea));
     await stage.resume();
-    await untilCommitted(stage, leader, voters);
-    await stage.until(
-      () => findVictims().length === 1 && listViolatedInvariants(stage.cluster.safety()).length > 0,
-    );
-    const [victim] = takeNodes(1, findVictims());
-    yield { step: 'violated', facts: { victim, others: without(followers, victim), tea } };
+    await untilApplied(stage, 2, voters);
+    await stage.until(() => listViolatedInvariants(stage.cluster.safety()).length > 0);
+    yield { step: 'violated', facts: { victim, tea } };
 
-    const replicas = await startPbft(stage, 4);
-    const [primary, , , client] = replicas;
-    const cost = await measurePbft(stage, await proposeFirst(stage, client, pizza));
-    yield { step: 'pbft', facts: { ...cost, primary, pizza }, task: equivocate(primary) };
+    await startPbft(stage, 4);
+    const pbft = await measurePbft(stage);
+    yield { step: 'pbft', facts: { pizza, pbft } };
+    yield { step: 'explore', facts: {} };
+    yield { step: 'conclusion', facts: { raft, pbft } };
+  },
+  experiment: {
+    control: 'slider',
+    values: [4, 5, 6, 7, 8],
+    nodeCount: 8,
+    figure: drawTrial,
+    async *run(stage, size) {
+      await startRaft(stage, size);
+      const raft = await measureRaft(stage);
+      await startPbft(stage, size);
+      yield;
 
-    const attack = await proposeNext(stage, client, tea);
-    await (await runPrePreparePhase(stage, attack)).release();
-    const { matching, conflicting } = splitByBatch(
-      stage,
-      primary,
-      without(replicas, primary),
-      attack.sequence,
-    );
-    await stage.setSpeed(watchingSpeed);
-    await stage.resume();
-    await untilExecuted(stage, matching, attack.sequence);
-    yield { step: 'survived', facts: { victim: takeNodes(1, conflicting)[0], others: matching, tea } };
-
-    const [, , , , , , lastReplica] = await startPbft(stage, 7);
-    const proposal = await proposeFirst(stage, lastReplica, pizza);
-    yield { step: 'predictCost', facts: { pizza, four: cost.total } };
-
-    const { total: seven } = await measurePbft(stage, proposal);
-    yield { step: 'conclusion', facts: { raft, four: cost.total, seven } };
+      return { isViolation: false, size, raft, pbft: await measurePbft(stage) };
+    },
   },
 });
 
-function equivocate(node: NodeId): StudentTask {
-  return { action: 'becomeByzantine', strategy: 'equivocating', nodes: [node] };
+/** Commits a Raft run's first command, and returns the number of messages that it took. */
+async function measureRaft(stage: Stage): Promise<number> {
+  const { voters } = stage.status;
+  await commit(stage, takeNodes(1, voters)[0], exampleValues.value.pizza, voters);
+  return countMessages(stage.events());
 }
 
-/** Counts the messages that replicated and acknowledged the Raft entry at this index. */
-function countRaftMessages(stage: Stage, index: number): number {
-  return countMessages(
-    stage,
-    ({ entries, summary }) =>
-      (entries > 0 && summary['prevLogIndex'] === index - 1) || summary['matchIndex'] === index,
-  );
-}
-
-/** Runs until every replica has executed the proposal, pauses, and counts the messages of each phase. */
-async function measurePbft(stage: Stage, { sequence, send }: HeldProposal): Promise<PbftCost> {
-  await send();
-  // At a lower speed, the space-time diagram would be too short for all three phases.
-  await stage.setSpeed(watchingSpeed);
-  await stage.resume();
-  await untilExecuted(stage, stage.status.voters, sequence);
-  await stage.pause();
-  const count = (phase: string): number =>
-    countMessages(stage, ({ kind, summary }) => kind === phase && summary['sequence'] === sequence);
-  const [prePrepares, prepares, commits] = [count('PrePrepare'), count('Prepare'), count('Commit')];
-  return { prePrepares, prepares, commits, total: prePrepares + prepares + commits };
-}
-
-/** Counts the matching messages in the trace. Repeats from one sender to one receiver count once. */
-function countMessages(stage: Stage, matches: (message: MessageDisplayInfo) => boolean): number {
-  const links = stage
-    .events()
-    .flatMap((event) => (event.type === 'sent' && matches(event.info) ? `${event.node} ${event.to}` : []));
-  return new Set(links).size;
+/** Executes a PBFT run's first command, and returns the number of messages that it took. */
+async function measurePbft(stage: Stage): Promise<number> {
+  await submitSlowly(stage, exampleValues.value.pizza);
+  await finishRequest(stage, stage.status.voters, 1);
+  return countMessages(stage.events());
 }

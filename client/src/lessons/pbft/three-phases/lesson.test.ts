@@ -1,26 +1,32 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { findSlot, listExecutedCommands } from '../queries.js';
 import { threePhases } from './lesson.js';
 
 testLesson('a request commits in three phases, even if one backup is silent', threePhases, (at) => {
-  const { primary, pizza, sequence: first } = at('prePrepare').facts;
-  const phases = (['prePrepare', 'prepare', 'commit'] as const).map(
-    (step) => findSlot(at(step).observe(primary), first)?.phase,
-  );
-  expect(phases).toEqual(['pre-prepared', 'prepared', 'executed']);
-
-  const { silent, tea, sequence } = at('predict').facts;
-  const { events, observe } = at('conclusion');
+  const { primary, silent } = at('predict').facts;
+  const { events, observe, labels } = at('executed');
   const correct = observe(primary)?.voters?.filter((node) => node !== silent) ?? [];
   expect(correct).toHaveLength(3);
   for (const node of correct) {
-    expect(listExecutedCommands(at('predict').events, node)).toEqual([pizza]);
-    expect(listExecutedCommands(events, node)).toEqual([pizza, tea]);
-    expect(findSlot(observe(node), sequence)).toMatchObject({ epoch: 0, prepares: 3, commits: 3 });
+    const phases = (['prePrepare', 'prepare', 'commit'] as const).map(
+      (step) => findSlot(at(step).observe(node), 1)?.phase,
+    );
+    expect(phases).toEqual(['pre-prepared', 'prepared', 'executed']);
+    expect(findSlot(at('predict').observe(node), 2)?.phase).toBe('pre-prepared');
+    expect(findSlot(observe(node), 2)).toMatchObject({ prepares: 3, commits: 3 });
+    expect(listExecutedCommands(events, node)).toEqual(['pizza', 'tea']);
   }
-  const senders = events.flatMap((event) =>
-    event.type === 'sent' && event.info.summary['sequence'] === sequence ? event.node : [],
+  expect(labels.filter((label) => label === '3')).toHaveLength(6);
+  expect(labels).toEqual(expect.arrayContaining(['Client', 'Byzantine', 'tea']));
+  expect(at('conclusion').labels).toContain('3 replies, 2 needed');
+});
+
+testExperiment(threePhases, ({ value, result, run }) => {
+  const votes = { nobody: 4, backup: 3, twoBackups: 2, primary: 0 }[value];
+  expect(result).toEqual({ isViolation: false, votes, isExecuted: votes >= 3 });
+  expect(new Set(run.messages('PrePrepare', 'Prepare').map(({ from }) => from)).size).toBe(votes);
+  expect(run.messages('Reply').filter(({ fate }) => fate === 'delivered')).toHaveLength(
+    votes >= 3 ? votes : 0,
   );
-  expect(new Set(senders)).toEqual(new Set(correct));
 });

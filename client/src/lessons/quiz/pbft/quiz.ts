@@ -69,6 +69,8 @@ async function stallPrimary(stage: Stage, { primary, a, b, me, client, nextValue
 
 const cases = {
   afterGap: async (stage, { primary, a, b, me, client, nextValue }) => {
+    // The backup would otherwise ask for the missing PRE-PREPARE when its link heals.
+    await hold(stage, 'Status', me, primary);
     await stage.setFaults(createOneWayCuts(primary, me));
     await stage.hold({ event: 'send', to: [me] }, [a, b]);
     await submit(stage, client, nextValue());

@@ -60,6 +60,7 @@ function classify(message: PbftMessage, voters: readonly NodeId[]): MessageClass
 
 function recordProposal(message: PbftMessage, context: MutationContext<PbftMessage>): void {
   rememberMessageForFakeViewChange(message, context);
+  rememberRequest(message, context);
   const { reorderedDigests } = context;
   const note = (body: ProposalBody, other: Digest): void => {
     const key = orderKey(body);
@@ -77,6 +78,36 @@ function recordProposal(message: PbftMessage, context: MutationContext<PbftMessa
     for (const { body } of message.newView.body.prePrepares) note(body, body.digest);
 }
 
+/** The keys under which a Byzantine replica saves the first write requests of two different clients. */
+const requestKeys = ['first request', 'second request'];
+
+function listSavedRequests({ savedMessages }: MutationContext<PbftMessage>): Batch {
+  return requestKeys.flatMap((key) => {
+    const saved = savedMessages.get(key);
+    return saved?.type === 'request' ? [saved.request] : [];
+  });
+}
+
+function rememberRequest(message: PbftMessage, context: MutationContext<PbftMessage>): void {
+  if (message.type !== 'request') return;
+  const key = requestKeys.find((each) => !context.savedMessages.has(each));
+  const isNewClient = listSavedRequests(context).every(({ signer }) => signer !== message.request.signer);
+  if (key !== undefined && isNewClient && hasWrite([message.request]))
+    context.savedMessages.set(key, message);
+}
+
+/**
+ * Returns another client's request to propose in place of the run's first write. At later sequence numbers, a saved
+ * request may already have been executed.
+ */
+function findRivalRequest(
+  { batch, prePrepare }: PrePrepareMessage,
+  context: MutationContext<PbftMessage>,
+): Batch[number] | undefined {
+  if (prePrepare.body.sequence !== 1 || !hasWrite(batch)) return undefined;
+  return listSavedRequests(context).find((saved) => batch.every(({ signer }) => signer !== saved.signer));
+}
+
 /** Returns a map key that identifies a proposal by its view, sequence number and digest. */
 function orderKey({ view, sequence, digest }: ProposalBody): string {
   return `${view}/${sequence}/${digest}`;
@@ -87,13 +118,13 @@ const maxRememberedProposals = 1_024;
 
 /**
  * Builds the second, conflicting batch that an equivocating primary proposes for a sequence number. The
- * primary cannot forge client signatures, so it reorders, postpones or duplicates real requests.
+ * primary cannot forge client signatures, so it swaps, reorders, postpones or duplicates real requests.
  */
-function conflictingBatch(
-  message: PrePrepareMessage,
-  { savedMessages, isColluding }: MutationContext<PbftMessage>,
-): Batch {
+function conflictingBatch(message: PrePrepareMessage, context: MutationContext<PbftMessage>): Batch {
+  const { savedMessages, isColluding } = context;
   const { batch, prePrepare } = message;
+  const rival = findRivalRequest(message, context);
+  if (rival !== undefined) return [rival];
   // Colluders may have joined or restarted at different times, so they cannot rely on earlier proposals. They
   // replace a batch with the null request, and skip session maintenance so that the first conflict is about a
   // user's command.

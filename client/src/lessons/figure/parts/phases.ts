@@ -1,0 +1,156 @@
+import type { Panel } from '../figure.js';
+import {
+  type Box,
+  centreBox,
+  drawBox,
+  drawLine,
+  drawText,
+  getCentre,
+  lineHeight,
+  type Paint,
+  type Point,
+  type Shape,
+  type Tone,
+  truncate,
+} from '../shapes.js';
+import { type Actor, listCaptionLines } from './actor.js';
+import { type Arrow, drawArrow } from './arrow.js';
+import { drawDetail } from './details.js';
+
+/** An actor's state at the end of a phase, such as its count of votes. */
+export type Badge = {
+  readonly at: string;
+  readonly text: string;
+  readonly tone: Tone;
+  readonly paint: Extract<Paint, 'solid' | 'outline' | 'dashed'>;
+};
+
+export type Phase = {
+  readonly title: string;
+  /** A line under the title, such as the content of the messages. */
+  readonly subtitle?: string | undefined;
+  /** The column's minimum width. Spare space is divided in proportion to it. */
+  readonly width: number;
+  readonly arrows?: readonly Arrow[];
+  readonly badges?: readonly Badge[];
+  /** The width to reserve for badges, where the arrows end. */
+  readonly badgeWidth?: number;
+  /** Shades the column. */
+  readonly isMarked?: boolean;
+};
+
+export type Phases = {
+  readonly actors: readonly Actor[];
+  readonly columns: readonly Phase[];
+  /** A line under the diagram that explains the badges. */
+  readonly note?: string | undefined;
+};
+
+export const badgeHeight = 20;
+const captionWidth = 66;
+const headerHeight = 2 * lineHeight + 6;
+const noteHeight = lineHeight + 4;
+const laneHeights = { min: 20, max: 76 };
+const maxWidth = 760;
+
+/** Returns a space-time diagram like the PBFT paper's: a horizontal lane for each actor, and a column for each phase. */
+export function phases({ actors, columns, note }: Phases): Panel {
+  const sumWidths = (count: number) => columns.slice(0, count).reduce((sum, { width }) => sum + width, 0);
+  const margins = headerHeight + noteHeight;
+  const draw = (bounds: Box): readonly Shape[] => {
+    const laneHeight = Math.min(laneHeights.max, (bounds.height - margins) / actors.length);
+    const box = centreBox(getCentre(bounds), {
+      width: Math.min(maxWidth, bounds.width - 2),
+      height: margins + actors.length * laneHeight,
+    });
+    const getY = (i: number) => box.y + headerHeight + (i + 0.5) * laneHeight;
+    const lanes = new Map(actors.map(({ id }, i) => [id, getY(i)]));
+    const scale = (box.width - captionWidth) / sumWidths(columns.length);
+    return [
+      ...actors.flatMap((actor, i) =>
+        drawLane(actor, { ...box, y: getY(i) - laneHeight / 2, height: laneHeight }),
+      ),
+      ...columns.flatMap((column, i) =>
+        drawColumn(column, lanes, {
+          x: box.x + captionWidth + scale * sumWidths(i),
+          y: box.y,
+          width: scale * column.width,
+          height: box.height - noteHeight,
+        }),
+      ),
+      ...(note === undefined
+        ? []
+        : [
+            drawText(
+              note,
+              { x: getCentre(box).x, y: box.y + box.height - lineHeight / 2 },
+              { tone: 'muted' },
+            ),
+          ]),
+    ];
+  };
+  return {
+    minSize: {
+      width: captionWidth + sumWidths(columns.length),
+      height: margins + actors.length * laneHeights.min,
+    },
+    draw,
+  };
+}
+
+function drawLane(actor: Actor, box: Box): readonly Shape[] {
+  const { y } = getCentre(box);
+  const lines = listCaptionLines(actor).slice(0, Math.floor(box.height / lineHeight));
+  const [from, to] = [
+    { x: box.x + captionWidth, y },
+    { x: box.x + box.width, y },
+  ];
+  const target: Shape = {
+    type: 'target',
+    box: { ...box, width: captionWidth },
+    label: actor.name,
+    subject: { node: actor.id },
+  };
+  return [
+    actor.isByzantine || actor.isCrashed
+      ? drawLine(from, to, 'dashed-line', 'fault')
+      : drawLine(from, to, 'guide'),
+    ...lines.flatMap((line, i) =>
+      drawDetail(line, { x: box.x, y: y + (i - (lines.length - 1) / 2) * lineHeight }),
+    ),
+    ...(actor.isClient ? [] : [target]),
+  ];
+}
+
+function drawColumn(column: Phase, lanes: ReadonlyMap<string, number>, box: Box): readonly Shape[] {
+  const { title, subtitle, arrows, badges = [], badgeWidth = 0, isMarked = false } = column;
+  const { x } = getCentre(box);
+  const end = box.x + box.width - badgeWidth - 1;
+  const badgeX = arrows === undefined ? x : end + badgeWidth / 2;
+  return [
+    isMarked
+      ? drawBox(box, 'tint', 'muted')
+      : drawLine({ x: box.x, y: box.y + headerHeight }, { x: box.x, y: box.y + box.height }, 'guide'),
+    drawText(title, { x, y: box.y + 3 + lineHeight / 2 }),
+    ...(subtitle === undefined
+      ? []
+      : [drawText(subtitle, { x, y: box.y + 3 + 1.5 * lineHeight }, { isBold: true })]),
+    ...(arrows ?? []).flatMap((arrow) => {
+      const [from, to] = [lanes.get(arrow.from), lanes.get(arrow.to)];
+      if (from === undefined || to === undefined) return [];
+      // Arrows from above and below end apart, so that both heads are visible.
+      return drawArrow(arrow, { x: box.x + 1, y: from }, { x: end, y: to + 3 * Math.sign(from - to) });
+    }),
+    ...badges.flatMap((badge) => {
+      const y = lanes.get(badge.at);
+      return y === undefined ? [] : drawBadge(badge, { x: badgeX, y }, badgeWidth);
+    }),
+  ];
+}
+
+function drawBadge({ text, tone, paint }: Badge, centre: Point, width: number): readonly Shape[] {
+  return [
+    drawBox(centreBox(centre, { width, height: badgeHeight }), paint, tone, badgeHeight / 2),
+    drawText(truncate(text, width), centre, { tone: paint === 'solid' ? 'inverse' : tone, isBold: true }),
+  ];
+}

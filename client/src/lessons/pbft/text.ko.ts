@@ -1,0 +1,14 @@
+import type { pbftFigureText } from './text.js';
+
+export const pbftFigure: typeof pbftFigureText.value = {
+  primary: '프라이머리',
+  backup: '백업',
+  request: '요청',
+  reply: '응답',
+  result: '결과',
+  view: (view) => `뷰 ${view}`,
+  voteNote: (quorum) => `원 안의 수는 일치하는 표입니다. 정족수는 ${quorum}표입니다.`,
+  prepared: 'prepared',
+  noQuorum: '표 부족',
+  executed: '실행함',
+};

@@ -1,0 +1,14 @@
+import { defineText } from '../../ui/text/language.js';
+
+export const pbftFigureText = defineText('pbftFigure', {
+  primary: 'primary',
+  backup: 'backup',
+  request: 'request',
+  reply: 'reply',
+  result: 'result',
+  view: (view: number) => `view ${view}`,
+  voteNote: (quorum: number) => `Circles count matching votes. A quorum is ${quorum}.`,
+  prepared: 'prepared',
+  noQuorum: 'no quorum',
+  executed: 'executed',
+});
