@@ -212,6 +212,11 @@ export const glossary: typeof glossaryText.value = {
     term: '파이프라이닝(pipelining)',
     definition: '앞선 제안의 ACK를 기다리지 않고 다음 제안을 보내는 것.',
   },
+  primaryOrder: {
+    term: '프라이머리 순서(primary order)',
+    definition:
+      '각 리더의 트랜잭션이 제안된 순서대로, 중간에 빠지는 것 없이, 이전 에포크의 트랜잭션보다 나중에 전달된다는 ZAB의 보장.',
+  },
   prospectiveLeader: {
     term: '예비 리더(prospective leader)',
     definition: '선출되었지만 아직 디스커버리와 동기화를 마치지 않은 노드.',

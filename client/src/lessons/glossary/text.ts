@@ -232,6 +232,11 @@ export const glossaryText = defineText('glossary', {
     term: 'Pipelining',
     definition: 'Sending the next proposal without waiting for earlier ones to be acknowledged.',
   },
+  primaryOrder: {
+    term: 'Primary order',
+    definition:
+      'ZAB’s guarantee that each leader’s transactions are delivered in the order in which it proposed them, without gaps, and after those of earlier epochs.',
+  },
   prospectiveLeader: {
     term: 'Prospective leader',
     definition: 'A node that has been elected, but has not yet completed discovery and synchronization.',

@@ -1,29 +1,36 @@
-import type { NodeId } from '@quorate/shared/core';
+import { compareIds, type NodeId } from '@quorate/shared/core';
 import { formatCommandText } from '@quorate/shared/store';
 import type { Command } from '../../api/types.js';
-import { startRun } from '../common/start.js';
-import { type Nodes, takeNodes, without } from '../stage/nodes.js';
-import type { Hold, Stage } from '../stage/stage.js';
+import { setUpSpeed, startRun } from '../common/start.js';
+import { type Nodes, takeNodes } from '../stage/nodes.js';
+import type { Stage } from '../stage/stage.js';
 
 /** Timeouts long enough that a busy tab causes neither an election nor a client's retry. */
 const longTimeouts = { syncLimit: 20, initLimit: 100, retryMinMs: 5_000, retryMaxMs: 5_000 };
 
+/** Returns the leader, and then the other voters in the order in which an election breaks ties between them. */
+export function rankVoters(voters: readonly NodeId[], leader: NodeId | undefined): readonly NodeId[] {
+  return voters.toSorted((a, b) => Number(b === leader) - Number(a === leader) || compareIds(b, a));
+}
+
 /**
- * Starts ZAB on five nodes, and returns them with the leader first. Also returns `ticks`, a breakpoint that
- * suppresses heartbeats and timeouts, so that only a broken connection starts an election.
+ * Starts ZAB, and returns the voters in the order of `rankVoters`. Heartbeats and timeouts are held, so that only
+ * a broken connection starts an election.
  */
-export async function startZab(
+export async function startZab<Count extends number>(
   stage: Stage,
-  options: { readonly [option: string]: number } = {},
-): Promise<{ readonly nodes: Nodes<5>; readonly ticks: Hold }> {
-  const voters = await startRun(stage, 'zab', 5, { ...longTimeouts, ...options });
-  // The first election may need ticks to resend messages, and a last tick may start another election.
-  await untilEstablished(stage, voters);
-  const ticks = await stage.hold({ event: 'timeout', timer: 'tick' });
-  const leader = await untilEstablished(stage, voters);
+  count: Count,
+  options: object = {},
+): Promise<Nodes<Count>> {
+  await startRun(stage, 'zab', count, { implicitSessions: true, ...longTimeouts, ...options }, setUpSpeed);
+  const { voters } = stage.status;
   // Without this timer, a candidate needs the votes of all connected nodes, so it cannot have a rival.
   await stage.hold({ event: 'timeout', timer: 'settle' });
-  return { nodes: takeNodes(5, [leader, ...without(voters, leader)]), ticks };
+  await stage.setSpeed(1);
+  // The first election may need ticks to resend messages, and a last tick may start another election.
+  await untilEstablished(stage, voters);
+  await stage.hold({ event: 'timeout', timer: 'tick' });
+  return takeNodes(count, rankVoters(voters, await untilEstablished(stage, voters)));
 }
 
 /** Waits until the nodes are in the broadcast phase under one leader, and returns that leader. */
@@ -52,12 +59,8 @@ export function getEpoch(stage: Stage, node: NodeId): number {
   return stage.observe(node)?.epoch ?? 0;
 }
 
-export function getLastZxid(stage: Stage, node: NodeId): string {
-  return String(stage.observe(node)?.detail['lastZxid']);
-}
-
 /** Returns the command that sets one key of the lessons' example tree. */
-export function createExamplePutCommand(key: 'lunch' | 'drink' | 'snack' | 'dinner', value: string): Command {
+export function createExamplePutCommand(key: 'lunch' | 'drink' | 'dinner', value: string): Command {
   return { op: 'put', path: `/menu/${key}`, value };
 }
 
@@ -93,11 +96,9 @@ export async function commit(
 }
 
 export async function untilStored(stage: Stage, nodes: readonly NodeId[], index: number): Promise<void> {
-  await stage.until(() =>
-    nodes.every((node) => Number(stage.observe(node)?.detail['durableIndex']) >= index),
-  );
+  await stage.untilEach(nodes, (node) => Number(stage.observe(node)?.detail['durableIndex']) >= index);
 }
 
 export async function untilApplied(stage: Stage, nodes: readonly NodeId[], index: number): Promise<void> {
-  await stage.until(() => nodes.every((node) => (stage.observe(node)?.appliedIndex ?? 0) >= index));
+  await stage.untilEach(nodes, (node) => (stage.observe(node)?.appliedIndex ?? 0) >= index);
 }

@@ -23,6 +23,11 @@ it('labels a broadcast once, and marks the copy that is held', () => {
   ]);
 });
 
+it('does not write a delay where a longer arrow would cross it', () => {
+  const row = ['b', 'c'].map((to) => send('a', to, 'Accept', 'held'));
+  expect(listLabels([row])).toEqual(['delayed', 'Accept']);
+});
+
 it('moves long labels apart', () => {
   const row = [send('b', 'a', 'PROPOSAL (1, 2) bulgogi'), send('b', 'c', 'PROPOSAL (1, 3) kimbap')];
   expect(findFigureProblems([sequence({ actors, rows: [row], rowCount: 8 })])).toEqual([]);

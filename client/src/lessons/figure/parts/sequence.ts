@@ -57,6 +57,8 @@ const clientScale = 0.7;
 /** Vertical distance between concurrent arrows that would otherwise overlap. */
 const stagger = 4;
 const labelGap = 5;
+/** How far the text on an arrow extends below its row. */
+const overhang = 2;
 
 /** Returns a sequence diagram: a vertical line for each actor, and the labelled messages in order. */
 export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth = 0 }: Sequence): Panel {
@@ -68,7 +70,7 @@ export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth
   const draw = (bounds: Box): readonly Shape[] => {
     const box = { ...bounds, x: bounds.x + gutterWidth, width: bounds.width - gutterWidth };
     const lanes = placeLanes(actors, box);
-    const height = Math.min(rowHeights.max, (box.height - headerHeight) / rowCount);
+    const height = Math.min(rowHeights.max, (box.height - headerHeight - overhang) / rowCount);
     const getY = (row: number): number => box.y + headerHeight + row * height;
     const drawBand = (band: Band): readonly Shape[] => {
       const count = shown.filter(({ source }) => source === band).length;
@@ -131,7 +133,7 @@ function drawRow(items: Row, lanes: Lanes, row: Box): readonly Shape[] {
     .toSorted((a, b) => getLength(a) - getLength(b));
   const events = items.flatMap((item) => ('at' in item ? labelEvent(item, lanes, y) : []));
   return [
-    ...spans.flatMap((span) => drawSpan(span, listCovered(span, spans), y + 4)),
+    ...spans.flatMap((span) => drawSpan(span, spans, y + 5.5)),
     ...drawSideBySide([...spans.flatMap((span) => labelSpan(span, spans, y - 5)), ...events], row),
   ];
 }
@@ -170,23 +172,24 @@ function getClearMiddle(span: Span, covered: readonly Span[]): number {
 }
 
 /** Draws an arrow. A held message stops at a pause sign before its receiver. */
-function drawSpan(span: Span, covered: readonly Span[], top: number): readonly Shape[] {
+function drawSpan(span: Span, spans: readonly Span[], top: number): readonly Shape[] {
   const { arrow, from, to } = span;
   const { fate, tone = 'muted' } = arrow;
-  const y = top + covered.length * stagger;
+  const y = top + listCovered(span, spans).length * stagger;
   const start = { x: from, y };
   const origin = drawCircle(start, 1.6, 'solid', tone);
   if (fate !== 'held') return [origin, ...drawArrow(arrow, start, { x: to, y })];
   const { held } = figureText.value.fates;
   const [direction, width] = [Math.sign(to - from), estimateWidth(held)];
-  const hasSpace = covered.length > 0 || getLength(span) > width + 20;
+  const hasSpace =
+    getLength(span) > width + 20 && spans.every((other) => !listCovered(other, spans).includes(span));
   const x = to - direction * (hasSpace ? width + 12 : 12);
   return [
     origin,
     drawLine(start, { x: x - direction * 6, y }, 'dashed-line', tone),
     drawPath(`M${x - 2} ${y - 2}v5m4 0v-5`, 'thick', tone),
     ...(hasSpace
-      ? [drawText(held, { x: to - direction * (width / 2 + 5), y: top + 3.5 }, { tone: 'muted' })]
+      ? [drawText(held, { x: to - direction * (width / 2 + 5), y: top + 2 }, { tone: 'muted' })]
       : []),
   ];
 }

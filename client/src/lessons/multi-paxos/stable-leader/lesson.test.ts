@@ -1,29 +1,30 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { compareCosts, measureCost } from './cost.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { stableLeader } from './lesson.js';
 
-testLesson('a stable leader needs one round trip per command, and plain Paxos two', stableLeader, (at) => {
-  const { leader, tea, slot } = at('predict').facts;
-  expect(at('predict').observe(leader)).toMatchObject({ role: 'leading', commitIndex: slot - 1 });
-  expect(at('leader').facts.slot).toBe(2);
-  expect(at('skipped').events).toContainEqual(expect.objectContaining({ type: 'delivery', preview: tea }));
-  expect(at('conclusion').observe(leader)?.commitIndex).toBe(slot + 1);
-  expect(at('conclusion').notes('ballot-begun')).toHaveLength(1);
+testLesson('a stable leader needs one round trip per command', stableLeader, (at) => {
+  const { leader } = at('predict').facts;
+  expect(at('predict').observe(leader)).toMatchObject({ role: 'leading', commitIndex: 1 });
 
-  // The proposer exchanges messages with four other voters. In plain Paxos, five acceptors each notify four
-  // learners, and four of those messages are the proposer's replies.
-  const plain = { roundTrips: 2, phase1: 8, phase2: 8, learning: 16 };
-  const multi = { roundTrips: 1, phase1: 0, phase2: 8, learning: 4 };
-  expect(at('plain').facts).toMatchObject(plain);
-  expect(at('conclusion').facts).toMatchObject(compareCosts(plain, multi));
+  const { events, observe, labels } = at('skipped');
+  const requests = events
+    .slice(at('predict').events.length)
+    .flatMap((event) => (event.type === 'sent' && event.to !== leader ? event.info.kind : []))
+    .filter((kind) => kind === 'Prepare' || kind === 'Accept');
+  expect(requests).toEqual(Array(4).fill('Accept'));
+  expect(observe(leader)?.commitIndex).toBe(3);
+  expect(labels.filter((label) => label.startsWith('phase'))).toEqual([
+    'phase 1',
+    'phase 2',
+    'phase 2',
+    'phase 2',
+  ]);
+  expect(at('conclusion').labels).toContain('round trips: 4');
+});
 
-  const voters = [
-    leader,
-    ...at('leader')
-      .notes('promised')
-      .map(({ node }) => node),
-  ];
-  const afterQuestion = at('skipped').events.slice(at('predict').events.length);
-  expect(measureCost(afterQuestion, leader, voters)).toEqual(multi);
+testExperiment(stableLeader, ({ value, result, run, labels }) => {
+  expect(run.notes('ballot-won')).toHaveLength(1 + value);
+  expect(run.voters.map((node) => run.observe(node)?.commitIndex)).toEqual([3, 3, 3]);
+  expect(result.roundTrips).toBe(4 + value);
+  expect(labels.filter((label) => label.startsWith('phase'))).toHaveLength(result.roundTrips);
 });

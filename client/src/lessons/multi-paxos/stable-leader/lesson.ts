@@ -1,75 +1,84 @@
-import type { NodeId } from '@quorate/shared/core';
 import { watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
-import { startPaxos, untilEachStateMatches } from '../../paxos/set-up.js';
+import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
-import { type Cost, compareCosts, measureCost } from './cost.js';
+import { drawCost, drawRounds } from './figures.js';
 import { text } from './text.js';
 
-/**
- * Timeouts so long that no heartbeat is sent during the lesson. Heartbeats would inflate the message counts.
- */
-const withoutHeartbeats = {
-  heartbeatMs: 30_000,
-  electionTimeoutMinMs: 60_000,
-  electionTimeoutMaxMs: 60_000,
-  leaseReads: false,
-};
+/** The time without a message from the leader after which every acceptor considers another candidate. */
+const electionTimeoutMaxMs = 300;
 
 /** A leader runs phase 1 once, and then needs one round trip per command (Paxos Made Simple, section 3). */
 export const stableLeader = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/multi-paxos/leader.ts',
     functionName: 'propose',
     load: () => import('../../../../../shared/src/protocols/multi-paxos/leader.ts?raw'),
   },
   steps: {
-    log: {},
-    plain: { panel: 'messages' },
-    leader: { panel: 'nodes' },
-    // A panel would come with the phase indicator, which shows that the leader stays in phase 2.
-    predict: { answer: 'one' },
-    skipped: { panel: 'messages' },
-    conclusion: { panel: 'nodes' },
+    prepare: { figure: drawRounds },
+    accept: { figure: drawRounds },
+    predict: { figure: drawRounds, answer: 'two' },
+    skipped: { figure: drawRounds },
+    explore: {},
+    conclusion: { figure: drawCost },
   },
   async *play(stage) {
-    const { pizza, tea, bulgogi } = exampleValues.value;
-    const acceptors = await startPaxos(stage, { proposers: 0 });
-    const [proposer] = acceptors;
-    yield { step: 'log', facts: { proposer, pizza } };
-
-    await stage.setSpeed(watchingSpeed);
-    const plain = await measure(stage, proposer, async () => {
-      await stage.resume();
-      await stage.submit(proposer, pizza);
-      await untilEachStateMatches(stage, acceptors, ({ chosen }) => chosen !== null);
-    });
-    yield { step: 'plain', facts: { proposer, ...plain } };
-
-    const voters = await startMultiPaxos(stage, withoutHeartbeats);
+    const { pizza, tea, soup } = exampleValues.value;
+    const voters = await startWithoutHeartbeats(stage);
     const [leader] = voters;
     await electLeader(stage, leader);
-    const slot = await submitUntilLearned(stage, leader, pizza, voters);
-    yield { step: 'leader', facts: { leader, pizza, slot }, entry: slot };
-    yield { step: 'predict', facts: { leader, tea, slot: slot + 1 } };
+    yield { step: 'prepare', facts: { leader } };
 
-    await submitUntilLearned(stage, leader, tea, voters);
-    yield { step: 'skipped', facts: { leader, tea } };
+    await submitUntilLearned(stage, leader, pizza, voters);
+    yield { step: 'accept', facts: { leader, pizza } };
+    yield { step: 'predict', facts: { leader, tea, soup } };
 
-    const multi = await measure(stage, leader, () => submitUntilLearned(stage, leader, bulgogi, voters));
-    yield { step: 'conclusion', facts: { bulgogi, ...compareCosts(plain, multi) }, entry: slot + 2 };
+    for (const command of [tea, soup]) await submitUntilLearned(stage, leader, command, voters);
+    yield { step: 'skipped', facts: { leader } };
+    yield { step: 'explore', facts: {} };
+    yield { step: 'conclusion', facts: {} };
+  },
+  experiment: {
+    control: 'slider',
+    values: [0, 1, 2],
+    nodeCount: 3,
+    figure: drawCost,
+    async *run(stage, leaderChanges) {
+      const { pizza, tea, soup } = exampleValues.value;
+      const voters = await startWithoutHeartbeats(stage);
+      yield;
+
+      for (const [i, command] of [pizza, tea, soup].entries()) {
+        const leader = voters[Math.min(i, leaderChanges) % 2 === 0 ? 0 : 1];
+        if (!stage.isLeader(leader)) {
+          await stage.setSpeed(1);
+          await stage.runFor(electionTimeoutMaxMs);
+          await stage.setSpeed(2.5 * watchingSpeed);
+          await electLeader(stage, leader);
+        }
+        await submitUntilLearned(stage, leader, command, voters);
+      }
+      // The last voter never leads, so it replies once in every round trip.
+      const replies = stage
+        .events()
+        .filter(
+          (event) =>
+            event.type === 'sent' &&
+            event.node === voters[2] &&
+            ['Promise', 'Accepted'].includes(event.info.kind),
+        );
+      return { isViolation: false, roundTrips: replies.length };
+    },
   },
 });
 
-/** Calls `chooseValue`, pauses the run, and returns the numbers of messages and round trips that it took. */
-async function measure(stage: Stage, proposer: NodeId, chooseValue: () => Promise<unknown>): Promise<Cost> {
-  const { traceCursor, voters } = stage.status;
-  await chooseValue();
-  // Once every voter has reported the pause, its earlier trace events have arrived too.
-  await stage.pause();
-  return measureCost(stage.events(traceCursor), proposer, voters);
+async function startWithoutHeartbeats(stage: Stage): Promise<Nodes<3>> {
+  const voters = await startMultiPaxos(stage, { leaseReads: false, electionTimeoutMaxMs });
+  await stage.hold({ event: 'timeout', timer: 'heartbeat' });
+  return voters;
 }

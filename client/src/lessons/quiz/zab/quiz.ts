@@ -14,8 +14,8 @@ type Roles = { readonly leader: NodeId; readonly followers: Nodes<4>; readonly n
 const options = { snapshotEveryTransactions: 1, snapshotTrailingTransactions: 4 };
 
 async function setUp(stage: Stage, nextValue: NextValue, random: RandomState): Promise<Roles> {
-  const [leader, ...followers] = (await startZab(stage, options)).nodes;
-  await submitMany(stage, leader, 5, nextValue);
+  const [leader, ...followers] = await startZab(stage, 5, options);
+  await submitMany(stage, leader, 6, nextValue);
   return { leader, followers: takeNodes(4, shuffled(random, followers)), nextValue };
 }
 

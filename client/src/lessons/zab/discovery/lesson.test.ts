@@ -1,28 +1,46 @@
 import { expect } from 'vitest';
-import { testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { zabView } from '../../../protocols/zab/view.js';
 import { zabDiscovery } from './lesson.js';
 
-testLesson('nodes that have accepted a new epoch reject an older proposal', zabDiscovery, (at) => {
-  const { leader, elected, oldEpoch } = at('predict').facts;
-  const promises = at('newEpoch')
-    .notes('epoch-promised')
-    .filter(({ data }) => data['to'] === elected && data['term'] === oldEpoch + 1);
-  const others = promises.map(({ node }) => node);
-  expect(others).toHaveLength(4);
-  expect(others.map((node) => at('elected').observe(node)?.epoch)).toEqual(Array(4).fill(oldEpoch));
+testLesson('nodes that have accepted a new epoch reject older ones', zabDiscovery, (at) => {
+  const { former, elected, follower } = at('predict').facts;
+  const nodes = [former, elected, follower];
+  expect(nodes.map((node) => at('newEpoch').observe(node)?.epoch)).toEqual([1, 2, 2]);
+  expect(at('report').labels).toEqual(
+    expect.arrayContaining(['CEPOCH 1', 'ACK-E 1, (1, 1)', 'first, current epoch: 1 vs 1']),
+  );
 
   const countReceivers = (step: 'predict' | 'rejected') =>
     at(step).events.filter(
       (event) =>
-        event.type === 'delivered' && event.info.kind === 'Propose' && event.info.summary['index'] === 3,
+        event.type === 'delivered' && event.info.kind === 'Propose' && event.info.summary['index'] === 2,
     ).length;
-  expect([countReceivers('predict'), countReceivers('rejected')]).toEqual([0, 4]);
-  expect(others.map((node) => at('conclusion').observe(node)?.lastIndex)).toEqual([2, 2, 2, 2]);
-  expect(at('conclusion').observe(leader)).toMatchObject({ role: 'leading', lastIndex: 3, commitIndex: 2 });
-
-  const phases = (['delayed', 'elected', 'rejected', 'conclusion'] as const).map((step) =>
-    zabView.phase?.ofCluster([leader, ...others].flatMap((node) => at(step).observe(node) ?? [])),
+  expect([countReceivers('predict'), countReceivers('rejected')]).toEqual([0, 2]);
+  expect(at('rejected').labels).toEqual(
+    expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea', '1 < 2: reject', '1 of 3']),
   );
-  expect(phases).toEqual(['broadcast', 'discovery', 'discovery', 'synchronization']);
+
+  const { observe, notes, labels } = at('conclusion');
+  expect(nodes.map((node) => observe(node)?.lastIndex)).toEqual([2, 1, 1]);
+  expect(observe(former)).toMatchObject({ role: 'leading', commitIndex: 1 });
+  expect(notes('epoch-refused')[0]).toMatchObject({
+    node: follower,
+    data: { from: former, epoch: 1, accepted: 2 },
+  });
+  expect(labels).toEqual(expect.arrayContaining(['NEWEPOCH 1', '1 < 2: reject']));
+
+  const phases = (['delayed', 'newEpoch'] as const).map((step) =>
+    zabView.phase?.ofCluster(nodes.flatMap((node) => at(step).observe(node) ?? [])),
+  );
+  expect(phases).toEqual(['broadcast', 'discovery']);
+});
+
+testExperiment(zabDiscovery, ({ value, result, run }) => {
+  const isOff = value === 'off';
+  expect(result.isViolation).toBe(isOff);
+  expect(run.messages('ClientResponses').filter(({ answer }) => answer === 'yes')).toHaveLength(
+    isOff ? 2 : 1,
+  );
+  expect(run.notes('history-truncated').map(({ data }) => data['last'])).toEqual(isOff ? ['(1, 2)'] : []);
 });

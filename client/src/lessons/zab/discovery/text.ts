@@ -7,47 +7,73 @@ export const text = defineText('zabDiscoveryLesson', {
     'How a prospective leader chooses a new epoch, and what happens to a proposal from an outdated epoch.',
   source: 'Zab paper (DSN 2011), section IV, phase 1',
   keyTerms: {
-    elected: ['Prospective leader'],
-    newEpoch: ['Discovery'],
+    newEpoch: ['Prospective leader', 'Discovery'],
     rejected: ['Outdated epoch'],
   },
+  figure: {
+    rejected: (epoch: number, accepted: number) => `${epoch} < ${accepted}: reject`,
+    currentEpochs: (reported: string, own: string) => `first, current epoch: ${reported} vs ${own}`,
+    lastZxids: (reported: string, own: string) => `then, last zxid: ${reported} vs ${own}`,
+  },
   steps: {
-    delayed: ({ leader, oldEpoch, tea }: NamedFacts<'leader' | 'tea', 'oldEpoch'>) => ({
-      body: `${leader} is the [leader](leader) of [epoch](epoch) ${oldEpoch} and has just proposed ${tea}. Its PROPOSAL messages are delayed in the network, so no [follower](follower) has ${tea}. Next, a [network partition](partition) separates ${leader} from the others.`,
+    delayed: ({ former, oldEpoch, tea }: NamedFacts<'former' | 'tea', 'oldEpoch'>) => ({
+      headline: `${former} proposes ${tea} in epoch ${oldEpoch}, but the messages are delayed.`,
+      body: `Only the [leader](leader), ${former}, has ${tea} in its [history](history). Next, a [network partition](partition) separates ${former} from its [followers](follower).`,
     }),
-    elected: ({ leader, elected }: NamedFacts<'leader' | 'elected'>) => ({
-      headline: 'A prospective leader is elected.',
-      body: `The other four lost contact with ${leader} and elected ${elected}. ${elected} is only a [prospective leader](prospectiveLeader), and must complete two phases before it may propose anything. The first is [discovery](discovery). Each follower reports the last epoch that it accepted (CEPOCH), which is the number in its circle in the diagram.`,
+    newEpoch: ({ elected, follower, epoch }: NamedFacts<'elected' | 'follower', 'epoch'>) => ({
+      headline: `The other two elect ${elected}, and accept a new epoch, ${epoch}.`,
+      body: `${elected} is only a [prospective leader](prospectiveLeader), and begins [discovery](discovery). It collects the last accepted [epochs](epoch) of a [quorum](quorum) (CEPOCH), and proposes a higher one (NEWEPOCH). ${follower} writes it to disk.`,
     }),
-    newEpoch: ({ elected, oldEpoch, epoch }: NamedFacts<'elected', 'oldEpoch' | 'epoch'>) => ({
-      headline: 'The followers accept a new epoch.',
-      body: `${elected} collected the epochs of a [quorum](quorum). The highest was ${oldEpoch}, so it proposed a higher one, ${epoch}, in a NEWEPOCH message. Each follower writes epoch ${epoch} to disk and replies (ACK-E) with the epoch in which it last synchronized and its last [zxid](zxid), which are compared in that order.`,
+    report: ({ elected, follower }: NamedFacts<'elected' | 'follower'>) => ({
+      headline: `${follower} reports its history: current epoch first, then last zxid.`,
+      body: `A node’s current epoch is the last one whose [synchronization](synchronization) it completed. The higher current epoch marks the more recent history, and the last [zxid](zxid) breaks a tie. Here both are equal, so ${elected}’s history will start the new epoch.`,
     }),
-    predict: ({ leader, elected, oldEpoch, tea }: NamedFacts<'leader' | 'elected' | 'tea', 'oldEpoch'>) => ({
-      body: `The partition heals, and the delayed PROPOSAL from epoch ${oldEpoch} is about to arrive. ${leader} still acts as the leader, and ${elected} has not finished discovery.`,
-      question: `What do the four nodes do with ${tea}?`,
+    predict: ({ former, elected, follower, tea }: NamedFacts<'former' | 'elected' | 'follower' | 'tea'>) => ({
+      headline: `The partition heals, and ${former}’s PROPOSAL is about to arrive.`,
+      body: `${former} still acts as the leader. ${elected} is not established yet, and has proposed no transaction.`,
+      question: `Which of the other two will store ${tea}?`,
       choices: {
-        acknowledged: {
-          label: 'Acknowledge it. There is no new leader yet.',
-          reply:
-            'A higher epoch takes effect as soon as a node accepts it, before the new leader is established.',
+        neither: { label: 'Neither', reply: 'Both have already accepted a higher epoch.' },
+        follower: {
+          label: `Only ${follower}`,
+          reply: `That would be right before ${follower} left ${former}. Now it would make ${follower}’s report false.`,
         },
-        rejected: {
-          label: 'Reject it. They store nothing and send no ACK.',
-          reply: 'Its epoch is lower than the one that they have accepted.',
+        elected: {
+          label: `Only ${elected}`,
+          reply: 'The new epoch’s history comes from a quorum’s reports, never from a late proposal.',
         },
-        stored: {
-          label: `Store it, and let ${elected} decide whether to commit it.`,
-          reply: 'They have already reported their last zxids. Storing more would make those reports false.',
+        both: {
+          label: 'Both',
+          reply: 'An epoch binds a node as soon as it is accepted, even before its leader is established.',
         },
       },
     }),
-    rejected: ({ leader, oldEpoch, epoch, tea }: NamedFacts<'leader' | 'tea', 'oldEpoch' | 'epoch'>) => ({
-      headline: 'The outdated epoch is rejected.',
-      body: `All four ignored the PROPOSAL, and their [histories](history) are unchanged. Accepting epoch ${epoch} was a promise to reject every outdated epoch, including ${oldEpoch}. ${leader} can no longer get ACKs from a quorum, so it can never [commit](commit) ${tea} in epoch ${oldEpoch}.`,
+    rejected: ({ former, oldEpoch, epoch, tea }: NamedFacts<'former' | 'tea', 'oldEpoch' | 'epoch'>) => ({
+      headline: `Both have accepted epoch ${epoch}, so they reject a proposal of epoch ${oldEpoch}.`,
+      body: `Accepting an epoch is a promise to reject all earlier ones. They store nothing and send no ACK, so ${former} can never [commit](commit) ${tea} in epoch ${oldEpoch}.`,
     }),
-    conclusion: ({ elected }: { elected: string }) => ({
-      body: `The replies show that no follower has a newer history than ${elected}, so discovery ends and [synchronization](synchronization) begins. (In the paper, the prospective leader adopts the newest history reported.) Any two quorums overlap, so once a quorum has accepted a new epoch, no earlier leader can get a new proposal committed.`,
+    explore: ({ tea }: NamedFacts<'tea'>) => ({
+      headline: 'What if followers accepted older epochs?',
+      body: `This time the old leader was replaced because it was slow, and no link broke. Switch the follower’s rule off. Watch the client’s reply, and then ${tea}.`,
+    }),
+    conclusion: ({
+      former,
+      elected,
+      follower,
+      oldEpoch,
+    }: NamedFacts<'former' | 'elected' | 'follower', 'oldEpoch'>) => ({
+      headline: `Even without ${elected}, ${follower} refuses to return to epoch ${oldEpoch}.`,
+      body: `${follower} can now reach only ${former}, and rejects its lower NEWEPOCH too. Any two quorums overlap, so once a quorum has accepted a new epoch, no earlier epoch can commit a new proposal.`,
     }),
   },
+  experiment: () => ({
+    label: 'Reject older epochs',
+    describe: ({ isViolation, tea }: { readonly isViolation: boolean; readonly tea: string }) =>
+      isViolation
+        ? {
+            summary: 'committed write lost',
+            headline: `The client gets OK for ${tea}, and then the new epoch deletes it.`,
+          }
+        : { summary: 'proposal rejected', headline: `${tea} is rejected, and the client gets no OK.` },
+  }),
 });

@@ -1,135 +1,145 @@
+import type { NodeId } from '@quorate/shared/core';
+import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
-import { defineLesson } from '../../lesson.js';
-import { type Nodes, without } from '../../stage/nodes.js';
-import type { Stage } from '../../stage/stage.js';
+import { defineLesson, ruleValues } from '../../lesson.js';
+import type { Nodes } from '../../stage/nodes.js';
+import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
   commit,
   createExamplePutCommand,
   getEpoch,
-  getLastZxid,
   propose,
   startZab,
   untilApplied,
-  untilElected,
   untilEstablished,
-  untilPhase,
   untilStored,
 } from '../set-up.js';
+import { drawDivergence, drawElection, drawNewLeader, drawRejoin, drawSnapshot } from './figures.js';
 import { text } from './text.js';
+
+/** A node replaces its whole history with a snapshot when it applies the lesson's last transaction. */
+const earlySnapshot = { snapshotEveryTransactions: 3, snapshotTrailingTransactions: 0 };
 
 /** A new leader makes every follower's history equal to its own, with DIFF or TRUNC (Zab, phase 2). */
 export const zabSynchronization = defineLesson({
   text,
-  nodeCount: 5,
+  nodeCount: 3,
   code: {
     path: 'shared/src/protocols/zab/replication.ts',
     functionName: 'synchronizeFollower',
     load: () => import('../../../../../shared/src/protocols/zab/replication.ts?raw'),
   },
   steps: {
-    crash: { panel: 'nodes' },
-    elected: { panel: 'nodes' },
-    diff: { panel: 'nodes' },
-    established: { panel: 'nodes' },
-    predict: { panel: 'nodes', answer: 'deleted' },
-    trunc: { panel: 'nodes', phase: 'synchronization' },
-    conclusion: { panel: 'nodes' },
+    crash: { figure: drawDivergence },
+    diff: { figure: drawElection },
+    established: { figure: drawNewLeader },
+    predict: { figure: drawRejoin, answer: 'newer' },
+    trunc: { figure: drawRejoin },
+    explore: {},
+    conclusion: { figure: drawSnapshot },
   },
   async *play(stage) {
-    const { kimbap, tea, bulgogi } = exampleValues.value;
-    const { nodes, ticks } = await startZab(stage);
-    const [former, behind] = nodes;
-    const survivors = without(nodes, former);
-    const { shared, keep, entry } = await makeHistoriesDiffer(stage, nodes);
-    const epochAcks = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+    const { pizza, tea, soup, kimbap } = exampleValues.value;
+    const nodes = await startZab(stage, 3, earlySnapshot);
+    const [former, behind, leader] = nodes;
+    await stage.setSpeed(watchingSpeed);
+    await makeHistoriesDiffer(stage, nodes);
+    const firstReport = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+    const newLeader = await stage.hold({ event: 'send', kind: 'NewLeader' });
     yield {
       step: 'crash',
-      facts: { former, behind, kimbap, tea },
+      facts: { former, behind, pizza, tea },
       task: { action: 'closeTab', nodes: [former] },
     };
 
-    await stage.resume();
-    const leader = await untilElected(stage, survivors);
-    const newLeader = await stage.hold({ event: 'send', kind: 'NewLeader' });
-    const diffs = await stage.hold({ event: 'send', to: [behind], kind: 'Diff' });
-    const missing = await stage.hold({ event: 'send', to: [behind], kind: 'Propose' }, [leader]);
-    await epochAcks.release();
-    await untilPhase(stage, without(survivors, behind), 'synchronization');
-    await stage.until(() => missing.hasMatched());
-    const epoch = getEpoch(stage, leader);
-    yield {
-      step: 'elected',
-      facts: { leader, behind, epoch, keep, last: getLastZxid(stage, behind) },
-      entry: shared,
-    };
-
-    await stage.setSpeed(closeUpSpeed);
-    await diffs.release();
-    await missing.release();
-    await stage.resume();
-    await untilStored(stage, [behind], shared);
-    yield { step: 'diff', facts: { leader, behind, kimbap }, entry: shared };
+    await skipToReport(stage, firstReport);
+    await firstReport.release();
+    await untilStored(stage, [behind], 1);
+    yield { step: 'diff', facts: { leader, behind, pizza } };
 
     await stage.setSpeed(watchingSpeed);
     await newLeader.release();
     await stage.resume();
-    await untilEstablished(stage, survivors);
-    const newest = await commit(stage, leader, createExamplePutCommand('dinner', bulgogi), survivors);
+    await untilEstablished(stage, [leader, behind]);
+    await commit(stage, leader, createExamplePutCommand('dinner', soup), [leader, behind]);
     const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+    const epoch = getEpoch(stage, leader);
     yield {
       step: 'established',
-      facts: { leader, former, epoch, bulgogi },
+      facts: { leader, former, soup },
       task: { action: 'reopenTab', nodes: [former] },
     };
 
-    await stage.setSpeed(1);
-    await stage.resume();
-    await stage.until(() => report.hasMatched() && getEpoch(stage, former) === epoch);
-    // The caption of a highlighted entry would point out the conflict.
-    yield { step: 'predict', facts: { leader, former, epoch, tea, last: getLastZxid(stage, former) } };
+    await skipToReport(stage, report);
+    await stage.untilEach([former], () => getEpoch(stage, former) === epoch);
+    yield { step: 'predict', facts: { leader, former, epoch, tea, soup } };
 
-    const catchUp = await stage.hold({ event: 'send', kind: 'Propose' }, [leader]);
-    const adoption = await stage.hold({ event: 'send', kind: 'NewLeader' });
-    await stage.setSpeed(closeUpSpeed);
     await report.release();
     await stage.resume();
-    await untilPhase(stage, [former], 'synchronization');
-    yield { step: 'trunc', facts: { leader, former, tea, keep }, entry };
+    await stage.until(() => stage.observe(leader)?.progress?.[former]?.match === 2);
+    yield { step: 'trunc', facts: { leader, former, tea, soup } };
+    yield { step: 'explore', facts: { pizza } };
 
-    await catchUp.release();
-    await adoption.release();
-    // The next heartbeat carries the commit index.
-    await ticks.release();
-    await stage.resume();
-    await untilApplied(stage, nodes, newest);
-    yield { step: 'conclusion', facts: { former, epoch } };
+    await stage.setSpeed(watchingSpeed);
+    await missSnapshot(stage, leader, former, behind);
+    yield { step: 'conclusion', facts: { leader, behind, kimbap } };
+  },
+  experiment: {
+    control: 'rule',
+    values: ruleValues,
+    nodeCount: 3,
+    figure: drawElection,
+    async *run(stage, rule) {
+      const nodes = await startZab(stage, 3, {
+        unsafeDisabledRules: rule === 'off' ? ['most-recent-history'] : [],
+      });
+      const [former, ...survivors] = nodes;
+      await makeHistoriesDiffer(stage, nodes);
+      const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+      await stage.pause();
+      await stage.crash(former);
+      yield;
+
+      await skipToReport(stage, report, watchingSpeed);
+      await report.release();
+      await untilEstablished(stage, survivors);
+      const isViolation = survivors.every((node) => stage.observe(node)?.lastIndex === 0);
+      return { isViolation, pizza: exampleValues.value.pizza };
+    },
   },
 });
 
-/**
- * Commits a transaction that the second node misses, and then proposes one that only the leader stores.
- * Returns the former's index (`shared`) and zxid (`keep`), and the latter's index (`entry`).
- */
-async function makeHistoriesDiffer(
-  stage: Stage,
-  nodes: Nodes<5>,
-): Promise<{ shared: number; keep: string; entry: number }> {
-  const { pizza, kimbap, tea } = exampleValues.value;
-  const [leader, behind] = nodes;
-  await commit(stage, leader, createExamplePutCommand('lunch', pizza), nodes);
+/** Commits a transaction that the second node misses, and then proposes one that only the leader stores. */
+async function makeHistoriesDiffer(stage: Stage, [leader, behind, ahead]: Nodes<3>): Promise<void> {
+  const { pizza, tea } = exampleValues.value;
   await stage.hold({ event: 'send', kind: 'Propose', to: [behind] }, [leader]);
-  const shared = await commit(
-    stage,
-    leader,
-    createExamplePutCommand('snack', kimbap),
-    without(nodes, behind),
-  );
-  const keep = getLastZxid(stage, leader);
+  await commit(stage, leader, createExamplePutCommand('lunch', pizza), [leader, ahead]);
   await stage.hold({ event: 'send', kind: 'Propose' }, [leader]);
-  return {
-    shared,
-    keep,
-    entry: await propose(stage, leader, createExamplePutCommand('drink', tea), [leader]),
-  };
+  await propose(stage, leader, createExamplePutCommand('drink', tea), [leader]);
+}
+
+/** Runs at full speed until a follower's ACK-E is held, and then slows down. */
+async function skipToReport(stage: Stage, report: Hold, speed = closeUpSpeed): Promise<void> {
+  await stage.setSpeed(1);
+  await stage.resume();
+  await stage.until(report.hasMatched);
+  await stage.setSpeed(speed);
+}
+
+/** Isolates a follower while the leader commits a transaction and compacts its history, and lets it catch up. */
+async function missSnapshot(stage: Stage, leader: NodeId, other: NodeId, behind: NodeId): Promise<void> {
+  const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+  await stage.setFaults(createLinkCutFaults([behind], [leader, other]));
+  const index = await commit(stage, leader, createExamplePutCommand('lunch', exampleValues.value.kimbap), [
+    leader,
+    other,
+  ]);
+  await stage.until(
+    () => stage.observe(leader)?.firstIndex === index + 1 && stage.observe(behind)?.role === 'looking',
+  );
+  await stage.setFaults([]);
+  await skipToReport(stage, report, watchingSpeed);
+  await report.release();
+  await untilApplied(stage, [behind], index);
 }
