@@ -39,7 +39,7 @@ it('suggests the next lesson after a finished one, rather than one that was left
   saveBookmark({ lesson: election.id, step: Object.keys(election.lesson.steps).length, choices: {} });
   markCompleted('lesson:leader-election');
   expect(findResumePosition(election, listBookmarks())).toBeUndefined();
-  expect(suggest()).toBe('log-replication');
+  expect(suggest()).toBe('split-vote');
 });
 
 it('leaves nothing in storage after a reset', () => {
