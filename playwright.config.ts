@@ -13,7 +13,7 @@ if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
  * slower.
  */
 const onePage =
-  /\/(?:cluster-view|determinism|disk|editor|editor-sandbox|errors-and-reflow|group-layout|lesson-layout|lobby|my-node|narration|offline-page|projector|redaction|screens|site|top-bar|views)\.spec\.ts$/;
+  /\/(?:cluster-view|determinism|disk|editor|editor-sandbox|errors-and-reflow|group-layout|lesson-layout|lesson-player|lobby|my-node|narration|offline-page|projector|redaction|screens|site|top-bar|views)\.spec\.ts$/;
 /**
  * The multi-tab tests that spend much of their time waiting for timeouts, or that create network namespaces. They run
  * one at a time, beside a room test or a single-page test.

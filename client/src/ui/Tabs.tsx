@@ -1,3 +1,5 @@
+import './styles/tabs.css';
+
 type Props<Id extends string> = {
   readonly label: string;
   readonly of: readonly (readonly [id: Id, text: string])[];

@@ -1,3 +1,4 @@
+import './styles/diagram.css';
 import './styles/byzantine-marks.css';
 
 /**

@@ -3,7 +3,6 @@ import './styles/base.css';
 import './styles/text.css';
 import './styles/layout.css';
 import './styles/controls.css';
-import './styles/diagram.css';
 import { type ComponentChildren, render } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { language, languageError, restoreLanguage } from './text/language.js';

@@ -11,6 +11,7 @@ import { useStores } from '../../stores/index.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { leasesText } from './text.js';
+import '../../ui/styles/diagram.css';
 import '../../protocols/common/node-table.css';
 import './leases.css';
 

@@ -1,5 +1,6 @@
 import { useCluster, useRoster } from '../../stores/index.js';
 import { playgroundSetupText } from './text.js';
+import '../../ui/styles/select.css';
 import './playground.css';
 
 /** A dropdown for choosing the node through which the user submits, broadcasts or proposes. */

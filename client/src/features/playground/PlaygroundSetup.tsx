@@ -7,6 +7,7 @@ import { useCluster, useStores } from '../../stores/index.js';
 import { useFocusAfterRemount, usePlayground } from './context.js';
 import { maxTabCount } from './playground-url.js';
 import { playgroundSetupText } from './text.js';
+import '../../ui/styles/select.css';
 import '../../screens/lobby/participants/participants.css';
 import './playground.css';
 

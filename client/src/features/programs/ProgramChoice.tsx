@@ -8,6 +8,7 @@ import { Button } from '../../ui/Button.js';
 import { toVisibleLines } from './source-lines.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
+import '../../ui/styles/select.css';
 import './programs.css';
 
 export const reviewDialogName = 'review-code';

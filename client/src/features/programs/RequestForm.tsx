@@ -11,6 +11,7 @@ import { Button } from '../../ui/Button.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
+import '../../ui/styles/select.css';
 import './programs.css';
 
 /** Sends one of the assignment's requests. A student can send it only to their own node. */

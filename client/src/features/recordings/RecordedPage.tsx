@@ -15,6 +15,7 @@ import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
 import { replayFailure, showFailure } from './failure.js';
 import { recordingsText } from './text.js';
+import '../../ui/styles/chip.css';
 import './recorded.css';
 import '../../screens/frame/bar.css';
 

@@ -38,9 +38,12 @@ export function ExperimentView({ experiment, controls }: Props) {
     <div class="experiment" aria-live="off" data-playing={isPlaying}>
       <div class={`experiment-control ${experiment.isUnsafe(value) ? 'unsafe' : ''}`}>
         {controls === null ? (
-          <Setting label={label} value={isSet ? experiment.formatValue(value) : '?'} />
+          <Setting label={label} value={isSet ? experiment.formatValue(value) : ''} />
         ) : (
           <Control {...{ experiment, label, value }} onChoose={controls.choose} />
+        )}
+        {controls === null && !isSet && (
+          <p>{stripMarkup(definition.values.map((each) => experiment.formatValue(each)).join(' · '))}</p>
         )}
         {controls !== null && isSet && (
           <Button onClick={() => (isPlaying ? controls.skip() : controls.choose(value))}>

@@ -10,6 +10,7 @@ import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import type { PanelProps } from '../protocol-view.js';
+import '../../ui/styles/diagram.css';
 import './node-table.css';
 
 /**

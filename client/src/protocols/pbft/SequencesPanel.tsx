@@ -33,6 +33,7 @@ import {
   type PbftSequenceTableCell,
 } from './sequence-table.js';
 import { sequencesText } from './text.js';
+import '../../ui/styles/diagram.css';
 import '../common/node-table.css';
 import './sequences.css';
 

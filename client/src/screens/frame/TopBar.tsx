@@ -40,6 +40,7 @@ import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { ContentsLink, EditorLink } from './ContentsLink.js';
 import { formatSpeed, SpeedSlider } from './SpeedSlider.js';
 import { topBarText, viewsText } from './text.js';
+import '../../ui/styles/chip.css';
 import './bar.css';
 
 /**

@@ -17,6 +17,7 @@ import { SettingsButton } from './SettingsButton.js';
 import { chosenSpeed } from './speed-choice.js';
 import { lobbyText } from './text.js';
 import { getVoterChoice } from './voter-choice.js';
+import '../../ui/styles/select.css';
 import './lobby.css';
 import './start-card.css';
 

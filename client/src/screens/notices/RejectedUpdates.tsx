@@ -8,6 +8,7 @@ import { formatTimeOfDay } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { roomControlText } from '../lobby/text.js';
 import { rejectedUpdatesText } from './text.js';
+import '../../ui/styles/chip.css';
 import './notices.css';
 
 /** The number of rejected updates to the room's settings that the user has already seen. */

@@ -25,6 +25,7 @@ import type { ClusterMember } from '../members.js';
 import { getNarratedRun, getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { offlineText } from '../text.js';
 import { myNodeText } from './text.js';
+import '../../ui/styles/diagram.css';
 import './my-node.css';
 
 /** Shows the role of the user's node, and what happens when its timer expires or else what the role does. */

@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { editorText, harnessText } from '../text/index.js';
 import type { FailureReplay } from './failure-replay.js';
+import '../../../ui/styles/select.css';
 import './failure.css';
 
 type Props = { readonly replay: FailureReplay };

@@ -11,6 +11,7 @@ import { dissolveGroups, startActivity } from '../actions.js';
 import { describeActivity, labActivities } from '../activity.js';
 import { chooseActivity, getActivityKey, getChosenActivity } from './activity-choice.js';
 import { groupLobbyText } from './text.js';
+import '../../../ui/styles/select.css';
 import '../../../screens/lobby/start-card.css';
 import './group-lobby.css';
 

@@ -13,6 +13,7 @@ import { Menu } from '../../../ui/Menu.js';
 import { defaultGroupSize } from '../actions.js';
 import { listStudents, listTables, listUnseated } from './tables.js';
 import { groupLobbyText } from './text.js';
+import '../../../ui/styles/select.css';
 import './group-lobby.css';
 
 type Props = { readonly work: GroupWork };

@@ -34,6 +34,7 @@ import {
 import { findEntryContent } from './merged-log.js';
 import { getLabelledHeight, layOutTable } from './table-layout.js';
 import { logText } from './text.js';
+import '../../../ui/styles/diagram.css';
 import '../node-table.css';
 import './logs.css';
 

@@ -30,6 +30,7 @@ import { RingDiagram } from './RingDiagram.js';
 import { diagramText } from './text.js';
 import { useDrawnMembers } from './use-drawn-members.js';
 import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
+import '../../../ui/styles/diagram.css';
 import './cluster.css';
 
 /** With this many nodes or more, the diagram needs extra height on a phone. */

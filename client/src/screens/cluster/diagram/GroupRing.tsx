@@ -9,6 +9,7 @@ import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { type ClusterMember, describeMemberState } from '../../members.js';
 import { NodeCircleSymbols } from './NodeCircleSymbols.js';
 import { NodeLabel } from './NodeLabel.js';
+import '../../../ui/styles/diagram.css';
 import './ring.css';
 
 /**

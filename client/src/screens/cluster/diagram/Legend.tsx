@@ -15,6 +15,7 @@ import { usePassiveView, VoteMark } from './RingDiagram.js';
 import { diagramText } from './text.js';
 import { useDrawnMembers } from './use-drawn-members.js';
 import { usePartitions } from './use-partitions.js';
+import '../../../ui/styles/diagram.css';
 import './ring.css';
 
 type Props = { readonly members: readonly ClusterMember[]; readonly links: readonly DiagramLink[] };

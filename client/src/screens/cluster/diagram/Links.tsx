@@ -8,6 +8,7 @@ import { outerRadiusRatio, type RingLayout } from '../../../model/layout/node-la
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import type { ClusterMember } from '../../members.js';
 import { diagramText } from './text.js';
+import '../../../ui/styles/diagram.css';
 import './ring.css';
 
 /**

@@ -5,6 +5,7 @@ import { useCluster } from '../../../stores/index.js';
 import { epochColour, getCurrentPalette, theme } from '../../../ui/theme.js';
 import { paintMessageMarker } from '../../draw/marker-shapes.js';
 import { getRunProtocol } from '../../run-protocol.js';
+import '../../../ui/styles/diagram.css';
 
 const box = { width: 30, height: 20 };
 

@@ -19,6 +19,7 @@ import { NodeCircleSymbols } from './NodeCircleSymbols.js';
 import { NodeLabel } from './NodeLabel.js';
 import { PartitionBoxes } from './PartitionBoxes.js';
 import { diagramText } from './text.js';
+import '../../../ui/styles/diagram.css';
 import './ring.css';
 
 type Props = {

@@ -18,6 +18,7 @@ import { panelsText } from '../text.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 import { spaceTimeText } from './text.js';
+import '../../../ui/styles/diagram.css';
 import './events.css';
 
 /** The panel with the space-time diagram, which has one column per node and time running downwards. */

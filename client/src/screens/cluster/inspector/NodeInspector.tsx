@@ -24,6 +24,7 @@ import { NodeFaultControls } from './NodeFaultControls.js';
 import { removeFaults, submitFromNode } from './node-actions.js';
 import { PendingEventsSection } from './PendingEvents.js';
 import { faultsText, inspectorText } from './text.js';
+import '../../../ui/styles/diagram.css';
 import './inspector.css';
 
 /**

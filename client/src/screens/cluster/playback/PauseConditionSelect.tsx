@@ -4,6 +4,7 @@ import { type Cluster, getProtocolKind, getRunId, requireControl } from '../../.
 import { useStores } from '../../../stores/index.js';
 import { getRunProtocolText } from '../../run-protocol.js';
 import { stepText } from './text.js';
+import '../../../ui/styles/select.css';
 
 const violationOption = 'break';
 /** The events, such as a vote or a commit, at which the user can pause each kind of protocol. */

@@ -18,6 +18,7 @@ import { Inspector } from '../inspector/Inspector.js';
 import { InvariantsStatus, ViolationAlert } from '../safety/InvariantsStatus.js';
 import { panelsText } from '../text.js';
 import { ClusterPhaseIndicator } from './PhaseIndicator.js';
+import '../../../ui/styles/select.css';
 import './results.css';
 
 /**

@@ -12,6 +12,7 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRoom } from '../../actions/action.js';
 import { lobbyText, roomControlText, signalingText } from '../text.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
+import '../../../ui/styles/select.css';
 import './invite.css';
 
 /** Stops or resumes WebRTC signaling on the server, which keeps serving web pages either way. */

@@ -11,6 +11,7 @@ import { getNameInitial } from '../../../ui/initial.js';
 import { getLobbyText } from '../protocol-choice.js';
 import { lobbyText } from '../text.js';
 import { getVoterChoice } from '../voter-choice.js';
+import '../../../ui/styles/diagram.css';
 import './mesh.css';
 
 type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
