@@ -1,5 +1,4 @@
 import type { NodeId } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { isTabResponding } from '../../api/availability.js';
 import type { NodeInfo, StartOptions } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
@@ -84,12 +83,4 @@ export function rankTabs(tabs: readonly NodeInfo[], previous: readonly NodeId[])
 
 function isTeacher({ self, host = false, coHost = false }: NodeInfo): boolean {
   return self || host || coHost;
-}
-
-/**
- * Advances a simulation until the messages just sent are drawn halfway to their receivers. Does nothing on
- * real tabs, where the pause could come too late and let the messages arrive.
- */
-export async function showMessagesInFlight(stage: Stage): Promise<void> {
-  if (stage.cluster.hasSharedClock) await stage.runFor(slowMotionTransitMs / 2);
 }
