@@ -57,7 +57,7 @@ export const text = defineText('atomicBroadcastLesson', {
     }),
     conclusion: ({ soup }: Facts) => ({
       headline: 'All correct replicas deliver the same messages in the same order.',
-      body: `Both [correct nodes](correctNode) delivered ${soup}. Had it not reached the leader, neither would have. Keeping one order when even the leader can crash is equivalent to consensus. This run used Raft, the subject of the next unit.`,
+      body: `Both [correct nodes](correctNode) delivered ${soup}. Had it not reached the leader, neither would have. Keeping one order when even the leader can crash is equivalent to [consensus](consensus). This run used Raft, the subject of the next unit.`,
     }),
   },
   experiment: ([top, first, second]: readonly string[]) => ({
