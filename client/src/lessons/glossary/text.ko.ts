@@ -52,7 +52,7 @@ export const glossary: typeof glossaryText.value = {
   agreement: {
     term: '일치성(agreement)',
     definition:
-      '정상 노드들이 서로 다른 결정을 내리지 않는다는 성질. 브로드캐스트에서는 한 정상 노드에 전달된 메시지가 모든 정상 노드에 전달된다는 뜻입니다.',
+      '정상 노드들이 서로 다른 결정을 내리지 않는다는 성질. Raft와 Paxos에서는 결정한 뒤 다운된 노드도 포함합니다. 브로드캐스트에서는 한 정상 노드에 전달된 메시지가 모든 정상 노드에 전달된다는 뜻입니다.',
   },
 
   // Broadcast

@@ -55,7 +55,7 @@ export const glossaryText = defineText('glossary', {
   agreement: {
     term: 'Agreement',
     definition:
-      'The property that no two correct nodes decide differently. In a broadcast: if one correct node delivers a message, all correct nodes do.',
+      'The property that no two correct nodes decide differently. Raft and Paxos extend it to nodes that later crash. In a broadcast: if one correct node delivers a message, all correct nodes do.',
   },
 
   // Broadcast
@@ -128,7 +128,7 @@ export const glossaryText = defineText('glossary', {
   electionRestriction: {
     term: 'Election restriction',
     definition:
-      'A node votes only for a candidate whose log is at least as up to date as its own: its last entry has a higher term, or the same term and at least as high an index.',
+      'A node votes only for a candidate whose log is at least as up to date as its own: the candidate’s last entry has a higher term, or the same term and at least as high an index.',
   },
   splitVote: {
     term: 'Split vote',

@@ -53,7 +53,7 @@ export const whyConsensusLesson: typeof text.value = {
     }),
     silence: ({ leader, crashed, slow }) => ({
       headline: `${josa(leader, '은/는')} 다운된 ${josa(crashed, '과/와')} 느릴 뿐인 ${josa(slow, '을/를')} 구별할 수 없습니다.`,
-      body: '그래서 합의는 어렵습니다. [FLP 정리](flp)에 따르면, 지연에 상한이 없고 레플리카가 하나라도 다운될 수 있을 때 무작위성을 쓰지 않는 프로토콜은 세 조건을 모두 보장할 수 없습니다. 운이 나쁘면 끝내 결정하지 못합니다.',
+      body: '그래서 합의는 어렵습니다. [FLP 정리](flp)에 따르면, 지연에 상한이 없고 레플리카가 하나라도 다운될 수 있을 때 무작위성을 쓰지 않는 프로토콜은 세 조건을 동시에 보장하지는 못합니다. 운이 나쁘면 끝내 결정하지 못합니다.',
     }),
     conclusion: ({ slow }) => ({
       headline: 'etcd나 ZooKeeper 같은 실제 시스템은 과반수만 기다립니다.',

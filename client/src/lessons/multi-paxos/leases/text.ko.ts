@@ -13,16 +13,16 @@ export const leasesLesson: typeof text.value = {
   steps: {
     lease: ({ leader, grantMs, leaseMs }) => ({
       headline: `리스가 있는 동안 ${josa(leader, '은/는')} 혼자 읽기에 응답할 수 있습니다.`,
-      body: `[하트비트](heartbeat)에 응답한 노드는 ${grantMs}ms 동안 다른 [리더](leader)를 지지하지 않습니다. [과반수](majority)가 이렇게 승인하면 ${josa(leader, '은/는')} [리스(lease)](lease)를 얻고, 하트비트마다 갱신합니다. 안전을 위해 ${leaseMs}ms까지만 사용합니다.`,
+      body: `[하트비트](heartbeat)에 응답한 노드는 ${grantMs}ms 동안 다른 [리더](leader)를 지지하지 않습니다. [과반수](majority)가 이렇게 승인하면 ${josa(leader, '은/는')} [리스(lease)](lease)를 얻고, 하트비트마다 갱신합니다. 안전을 위해 하트비트를 보낸 때부터 ${leaseMs}ms까지만 사용합니다.`,
     }),
     drift: ({ leader, slowPercent }) => ({
-      headline: `리스 승인은 만료되었지만 ${leader}의 시계는 느립니다.`,
-      body: `[파티션](partition) 때문에 갱신이 끊겼습니다. 리스 기간은 각자 자기 시계로 재는데, ${leader}의 시계는 ${slowPercent}% 느립니다. 속도 차이가 [시계 드리프트(clock drift)](clockDrift)이고, 그래서 벌어진 시각 차이가 시계 오차(clock skew)입니다.`,
+      headline: `리스 승인은 만료되었지만 ${leader}의 시계는 느리게 갑니다.`,
+      body: `[파티션](partition) 때문에 갱신이 끊겼습니다. 리스 기간은 각자 자기 시계로 재는데, ${leader}의 시계는 ${slowPercent}% 느리게 갑니다. 속도 차이가 [시계 드리프트(clock drift)](clockDrift)이고, 그래서 벌어진 시각 차이가 시계 오차(clock skew)입니다.`,
     }),
     predict: ({ leader, successor, pizza, tea }) => ({
       headline: `과반수가 ${josa(successor, '을/를')} 선출하고 ${josa(tea, '을/를')} 씁니다.`,
       body: `${tea} 쓰기가 완료되었습니다. 이제 다른 클라이언트가 ${leader}에게서 값을 읽습니다.`,
-      question: '이 클라이언트는 어떤 응답을 받을까요?',
+      question: `지금 ${leader}에게서 값을 읽으면 어떤 응답을 받을까요?`,
       choices: {
         blocked: {
           label: '응답 없음',
@@ -48,10 +48,10 @@ export const leasesLesson: typeof text.value = {
     }),
     explore: ({ leader }) => ({
       headline: '시계가 얼마나 느려야 오래된 값이 읽힐까요?',
-      body: `파티션, 쓰기, 읽기를 다시 실행합니다. 오래된 값이 읽힐 때까지 ${leader}의 시계를 늦춰 보세요.`,
+      body: `리스의 여유 시간은 일정 한도까지의 드리프트만 감당합니다. 파티션, 쓰기, 읽기를 다시 실행합니다. 오래된 값이 읽힐 때까지 ${leader}의 시계 속도를 낮춰 보세요.`,
     }),
     conclusion: ({ driftPercent }) => ({
-      headline: '리스는 시계 드리프트에 한도가 있을 때만 안전합니다.',
+      headline: '리스는 시계 드리프트가 가정한 한도 이내일 때만 안전합니다.',
       body: `Paxos는 시계와 무관하게 값을 안전하게 선택합니다. 리스 읽기는 시계 속도의 차이가 가정한 한도(여기서는 ${driftPercent}%) 이내일 때만 보장됩니다. 리스는 기간으로 재므로 일정한 시각 차이는 상관없습니다.`,
     }),
   },

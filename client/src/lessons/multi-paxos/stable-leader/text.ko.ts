@@ -30,7 +30,7 @@ export const stableLeaderLesson: typeof text.value = {
     predict: ({ leader, tea, soup }) => ({
       headline: `이제 클라이언트가 ${josa(tea, '을/를')} 보내고, 응답을 받으면 ${josa(soup, '을/를')} 보냅니다.`,
       body: '명령마다 슬롯이 하나씩 필요합니다. 장애는 없고, 다른 노드는 제안하지 않습니다.',
-      question: `${josa(leader, '이/가')} 두 슬롯을 채우려면 왕복이 몇 회 더 필요할까요?`,
+      question: `${josa(leader, '이/가')} 슬롯 2와 3을 차례로 채우려면 왕복이 몇 회 필요할까요?`,
       choices: {
         two: { label: '2회', reply: `${josa(leader, '이/가')} 이미 받은 약속은 이 슬롯들에도 유효합니다.` },
         three: {
@@ -52,7 +52,7 @@ export const stableLeaderLesson: typeof text.value = {
       body: '빈 로그에서 다시 시작합니다. 세 명령 사이에 리더가 몇 번 바뀔지 골라 보세요. 이제 한 줄이 왕복 한 번입니다.',
     }),
     conclusion: () => ({
-      headline: '1단계는 리더마다 한 번, 2단계는 명령마다 한 번 실행합니다.',
+      headline: '1단계는 선거마다 한 번, 2단계는 명령마다 한 번 실행합니다.',
       body: '리더가 안정적이면 로그가 길수록 왕복이 기본 Paxos의 절반에 가까워집니다. Raft도 구조가 같습니다. 선거가 1단계, AppendEntries가 2단계에 해당합니다.',
     }),
   },
@@ -61,7 +61,7 @@ export const stableLeaderLesson: typeof text.value = {
     formatValue: (count) => `${count}회`,
     describe: ({ roundTrips }) => ({
       summary: `왕복 ${roundTrips}회`,
-      headline: `리더마다 1단계를 거치므로 명령 세 개에 왕복 ${roundTrips}회가 듭니다.`,
+      headline: `선거마다 1단계를 거치므로 명령 세 개에 왕복 ${roundTrips}회가 듭니다.`,
     }),
   }),
 };

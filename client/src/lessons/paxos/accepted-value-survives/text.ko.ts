@@ -43,7 +43,7 @@ export const acceptedValueSurvivesLesson: typeof text.value = {
       body: `이 실행에서는 ${josa(tea, '이/가')} 이미 선택되었습니다. ${josa(first, '이/가')} 받을 약속은 조금 전과 똑같습니다. 규칙을 꺼서 자기 값을 제안하게 해 보세요.`,
     }),
     conclusion: ({ tea }) => ({
-      headline: `원래 실행에서는 제안자가 다운된 ${josa(tea, '이/가')} 선택됩니다.`,
+      headline: `원래 실행에서는 처음 제안한 노드 없이도 ${josa(tea, '이/가')} 선택됩니다.`,
       body: '값이 선택되면 어느 과반수에나 그 값을 수락한 수락자가 있습니다. 제안자는 보고받은 것 중 번호가 가장 큰 값을 이어받으므로, 번호가 더 큰 제안은 모두 선택된 값을 담게 됩니다.',
     }),
   },
@@ -53,7 +53,7 @@ export const acceptedValueSurvivesLesson: typeof text.value = {
       isViolation
         ? {
             summary: '두 값이 선택됨',
-            headline: `${chosen.join(', ')} 두 값이 모두 선택되어 합의가 깨졌습니다.`,
+            headline: `${chosen.join(', ')} 두 값이 모두 선택되어 일치성이 깨졌습니다.`,
           }
         : { summary: '한 값만 선택됨', headline: `${chosen[0]}만 선택됩니다.` },
   }),

@@ -46,7 +46,7 @@ export const text = defineText('acceptedValueSurvivesLesson', {
       body: `In this other history, ${tea} is already chosen. ${first} will receive exactly the same promises as before. Switch the rule off, so that it proposes its own value.`,
     }),
     conclusion: ({ tea }: NamedFacts<'tea'>) => ({
-      headline: `Back in the first run, ${tea} is chosen without its proposer.`,
+      headline: `Back in the first run, ${tea} is chosen without its original proposer.`,
       body: 'Once a value is chosen, every majority includes an acceptor that accepted it. Because proposers adopt the highest-numbered reported value, every higher-numbered proposal has the chosen value.',
     }),
   },

@@ -43,7 +43,7 @@ export const choosingOneValueLesson: typeof text.value = {
     }),
     chosen: ({ both, late, pizza }) => ({
       headline: `과반수가 수락해서 ${josa(pizza, '이/가')} 선택되었습니다.`,
-      body: `${josa(both, '과/와')} ${josa(late, '이/가')} 제안을 디스크에 썼습니다. 아직 아는 노드는 없지만 ${josa(pizza, '은/는')} 이미 [선택](chosen)되었습니다. 단계마다 과반수가 필요하지만 같은 과반수일 필요는 없습니다.`,
+      body: `${josa(both, '과/와')} ${josa(late, '이/가')} 제안을 디스크에 썼습니다. 수락하면 그 번호를 약속한 셈이기도 합니다. 아직 아는 노드는 없지만 ${josa(pizza, '은/는')} 이미 [선택](chosen)되었습니다. 단계마다 과반수가 필요하지만 같은 과반수일 필요는 없습니다.`,
     }),
     explore: () => ({
       headline: '누가 다운되면 값이 선택되지 않을까요?',
@@ -65,7 +65,7 @@ export const choosingOneValueLesson: typeof text.value = {
       })[target],
     describe: ({ count, isChosen }) => ({
       summary: isChosen ? '선택됨' : '선택되지 않음',
-      headline: `3표 중 ${count}표를 얻어 ${isChosen ? '값이 선택되었습니다' : '아직 선택된 값이 없습니다'}.`,
+      headline: `수락이 3표 중 ${count}표이므로 ${isChosen ? '값이 선택되었습니다' : '아직 선택된 값이 없습니다'}.`,
     }),
   }),
 };

@@ -28,7 +28,7 @@ export const text = defineText('choosingOneValueLesson', {
     }),
     prepare: ({ proposer, late, pizza, ballot }: NamedFacts<'proposer' | 'late' | 'pizza', 'ballot'>) => ({
       headline: `Phase 1: ${proposer} asks the acceptors for promises.`,
-      body: `${proposer} prefers ${pizza}, but Prepare carries no value. It has only a [proposal number](proposalNumber), here ${ballot}, which no other proposer uses. The copy for ${late} is delayed.`,
+      body: `${proposer} prefers ${pizza}, but Prepare carries no value. It has only a [proposal number](proposalNumber), or ballot, here ${ballot}, which no other proposer uses. The copy for ${late} is delayed.`,
     }),
     promise: ({ early, both, ballot }: NamedFacts<'early' | 'both', 'ballot'>) => ({
       headline: 'Two of three have promised, which completes phase 1.',
@@ -59,7 +59,7 @@ export const text = defineText('choosingOneValueLesson', {
     }),
     chosen: ({ both, late, pizza }: NamedFacts<'both' | 'late' | 'pizza'>) => ({
       headline: `A majority has accepted, so ${pizza} is chosen.`,
-      body: `${both} and ${late} wrote the proposal to disk. That makes ${pizza} [chosen](chosen), although no node knows it yet. Each phase needs a majority, but not the same one.`,
+      body: `${both} and ${late} wrote the proposal to disk, which also counts as promising its number. That makes ${pizza} [chosen](chosen), although no node knows it yet. Each phase needs a majority, but not the same one.`,
     }),
     explore: () => ({
       headline: 'Which crashes keep a value from being chosen?',

@@ -12,6 +12,7 @@ testLesson('two proposers preempt each other until one of them waits', competing
       .flatMap(({ data }) => (data['ballot'] === ballot ? [data['promised']] : []));
 
   expect(rejectionsOf(low, 'rivals')).toEqual([]);
+  expect(at('rivals').labels).toContain(`Accept ${first}, tea`);
   expect(rejectionsOf(low, 'lowPrepare')).toEqual([first, first, first]);
 
   expect(rejectionsOf(first, 'predict')).toEqual([]);

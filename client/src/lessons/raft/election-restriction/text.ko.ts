@@ -38,7 +38,7 @@ export const electionRestrictionLesson: typeof text.value = {
     }),
     refused: ({ behind, successor }) => ({
       headline: `${behind}의 로그가 뒤처져서 ${josa(successor, '이/가')} 거절합니다.`,
-      body: 'RequestVote에는 후보의 마지막 엔트리의 인덱스와 임기가 담깁니다. 받은 노드는 자기 마지막 임기가 더 높거나, 임기가 같고 자기 로그가 더 길면 거절합니다. 이 규칙이 [선거 제한(election restriction)](electionRestriction)입니다.',
+      body: 'RequestVote에는 후보가 가진 마지막 엔트리의 인덱스와 임기가 담깁니다. 받은 노드는 자기 마지막 엔트리의 임기가 더 높거나, 임기가 같고 인덱스가 더 크면 거절합니다. 이 규칙이 [선거 제한(election restriction)](electionRestriction)입니다.',
     }),
     explore: ({ behind, tea }) => ({
       headline: '로그를 비교하지 않고 투표하면 어떻게 될까요?',
@@ -46,7 +46,7 @@ export const electionRestrictionLesson: typeof text.value = {
     }),
     conclusion: ({ successor, behind, tea }) => ({
       headline: `규칙이 있으면 ${josa(successor, '이/가')} 당선되어 ${behind}에게 ${josa(tea, '을/를')} 보냅니다.`,
-      body: '커밋된 엔트리는 과반수에 저장되어 있고 리더는 과반수의 표를 얻어야 합니다. 두 과반수는 겹치므로 새 리더에게는 커밋된 엔트리가 모두 있습니다. 이것이 리더 완전성(Leader Completeness)입니다.',
+      body: '커밋된 엔트리는 과반수에 저장되어 있고 리더는 과반수의 표를 얻어야 합니다. 양쪽에 모두 속한 노드가 로그를 비교하므로 새 리더에게는 커밋된 엔트리가 모두 있습니다. 이것이 리더 완전성(Leader Completeness)입니다.',
     }),
   },
   experiment: ([, , behind = '']) => ({

@@ -10,7 +10,7 @@ export const text = defineText('electionRestrictionLesson', {
   },
   steps: {
     missing: ({ leader, behind, tea }: NamedFacts<'leader' | 'behind' | 'tea'>) => ({
-      headline: `${tea} is committed, but ${behind} does not have it.`,
+      headline: `The entry ${tea} is committed, but ${behind} does not have it.`,
       body: `The [leader](leader), ${leader}, stored ${tea} on a [majority](majority), two of three, so that [entry](logEntry) is [committed](commit). The link to ${behind} is cut. Next, ${leader} crashes.`,
     }),
     predict: ({
@@ -44,7 +44,7 @@ export const text = defineText('electionRestrictionLesson', {
     }),
     refused: ({ behind, successor }: NamedFacts<'behind' | 'successor'>) => ({
       headline: `${successor} refuses, because ${behind}’s log is behind.`,
-      body: 'RequestVote carries the index and term of the candidate’s last entry. A voter refuses if its own last term is higher, or if that term is equal and its own log is longer. This is the [election restriction](electionRestriction).',
+      body: 'RequestVote carries the index and term of the candidate’s last entry. A voter refuses if its own last entry has a higher term, or the same term and a higher index. This is the [election restriction](electionRestriction).',
     }),
     explore: ({ behind, tea }: NamedFacts<'behind' | 'tea'>) => ({
       headline: 'What if voters did not compare logs?',
@@ -52,7 +52,7 @@ export const text = defineText('electionRestrictionLesson', {
     }),
     conclusion: ({ successor, behind, tea }: NamedFacts<'successor' | 'behind' | 'tea'>) => ({
       headline: `With the rule, ${successor} wins and sends ${tea} to ${behind}.`,
-      body: 'A committed entry is stored on a majority, and a leader needs a majority’s votes. The two overlap, so every new leader already has every committed entry. Raft calls this Leader Completeness.',
+      body: 'A committed entry is stored on a majority, and a leader needs a majority’s votes. Some voter is in both and compares logs, so every new leader already has every committed entry. Raft calls this Leader Completeness.',
     }),
   },
   experiment: ([, , behind]: readonly string[]) => ({

@@ -28,8 +28,8 @@ export const logRepairLesson: typeof text.value = {
     }),
     predict: ({ first, third }) => ({
       headline: `새 리더 ${josa(third, '이/가')} ${first}의 로그를 끝에서부터 확인합니다.`,
-      body: '[AppendEntries](appendEntries)에는 보낼 엔트리가 없을 때도 직전 엔트리의 인덱스와 임기가 담깁니다. 그 엔트리가 없는 팔로워는 거절하고, 리더는 더 앞에서 다시 시도합니다. 이것이 일관성 검사(consistency check)입니다.',
-      question: `${josa(first, '은/는')} 수락하기 전까지 몇 번 거절할까요?`,
+      body: '[AppendEntries](appendEntries)에는 보낼 엔트리가 없을 때도 직전 엔트리의 인덱스와 임기가 담깁니다. 그 엔트리가 없는 팔로워는 거절하고, 리더는 한 칸 앞에서 다시 시도합니다. 이것이 일관성 검사(consistency check)입니다.',
+      question: `거절될 때마다 한 칸 앞에서 재시도하면 ${josa(first, '은/는')} 몇 번 거절할까요?`,
       choices: {
         none: {
           label: '0회',
@@ -44,7 +44,7 @@ export const logRepairLesson: typeof text.value = {
       body: `인덱스 1에서 검사를 통과하자 ${josa(first, '은/는')} ${josa(tea, '을/를')} 지우고 리더의 엔트리를 저장합니다. ${josa(tea, '은/는')} 커밋된 적이 없어 지워도 안전합니다. 적용한 노드도, 성공 응답을 받은 클라이언트도 없습니다.`,
     }),
     explore: ({ first }) => ({
-      headline: '팔로워가 임기를 비교하지 않으면 어떻게 될까요?',
+      headline: '직전 엔트리의 임기를 비교하지 않으면 어떻게 될까요?',
       body: `검사를 끄고 다시 복구해 보세요. ${josa(first, '은/는')} 빈칸은 여전히 허용하지 않지만 직전 엔트리가 무엇인지는 따지지 않습니다. 두 노드의 상태를 비교해 보세요.`,
     }),
     conclusion: ({ second }) => ({

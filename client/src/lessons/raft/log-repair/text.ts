@@ -28,8 +28,8 @@ export const text = defineText('logRepairLesson', {
     }),
     predict: ({ first, third }: NamedFacts<'first' | 'third'>) => ({
       headline: `The next leader, ${third}, checks ${first}’s log, starting from the end.`,
-      body: 'Every [AppendEntries](appendEntries), even an empty one, names the index and term of the preceding entry. A follower without that entry rejects it, and the leader tries an earlier one. This is the consistency check.',
-      question: `How many AppendEntries does ${first} reject before accepting one?`,
+      body: 'Every [AppendEntries](appendEntries), even an empty one, names the index and term of the preceding entry. A follower without that entry rejects it, and the leader backs up by one entry. This is the consistency check.',
+      question: `${third} backs up one entry per rejection. How often does ${first} reject?`,
       choices: {
         none: {
           label: '0',
@@ -44,7 +44,7 @@ export const text = defineText('logRepairLesson', {
       body: `The check passes at index 1. ${first} deletes ${tea} and stores the leader’s entries. That is safe: ${tea} was never committed, so no node applied it and its client got no confirmation.`,
     }),
     explore: ({ first }: NamedFacts<'first'>) => ({
-      headline: 'What if followers did not compare terms?',
+      headline: 'What if followers ignored the preceding entry’s term?',
       body: `Switch the check off and repeat the repair. ${first} still refuses to leave a gap, but accepts any entry as the preceding one. Compare the two nodes’ states.`,
     }),
     conclusion: ({ second }: NamedFacts<'second'>) => ({

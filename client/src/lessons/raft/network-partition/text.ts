@@ -14,7 +14,7 @@ export const text = defineText('networkPartitionLesson', {
   steps: {
     partition: ({ oldLeader }: Facts) => ({
       headline: `The network splits, and separates ${oldLeader} from its followers.`,
-      body: 'In a [network partition](partition), no node has crashed, but no message crosses the line, not even a [heartbeat](heartbeat). Each side has one client.',
+      body: 'In this [network partition](partition), no node has crashed, but no message crosses the line, not even a [heartbeat](heartbeat). Each side has one client.',
     }),
     minority: ({ oldLeader, tea }: Facts) => ({
       headline: `Client A writes ${tea}, but ${oldLeader} cannot copy it to anyone.`,

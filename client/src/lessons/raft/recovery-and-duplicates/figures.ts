@@ -98,7 +98,9 @@ function drawLogs(run: TracedRun): Panel {
     const cells = row.cells.map((cell, i): LogCell => {
       const outcome = getOutcome(run, node, i + 1);
       const tone = outcome === 'repeated' ? 'fault' : cell.tone;
-      return { ...cell, text: formatOrder(run, i + 1), tone, isSkipped: outcome === 'skipped' };
+      // The commit index is not on disk.
+      const isCommitted = cell.isCommitted === true && run.isUp(node);
+      return { ...cell, text: formatOrder(run, i + 1), tone, isCommitted, isSkipped: outcome === 'skipped' };
     });
     return { ...row, cells };
   });

@@ -16,7 +16,7 @@ export const text = defineText('splitVoteLesson', {
     predict: ({ leader, first, second, minMs }: NamedFacts<'leader' | 'first' | 'second', 'minMs'>) => ({
       headline: `Suppose that every election timeout is exactly ${minMs} ms.`,
       body: `Why are Raft’s [election timeouts](electionTimeout) random? Here they are not. Each [heartbeat](heartbeat) restarts both followers’ timers with the same length. Next, the leader, ${leader}, crashes.`,
-      question: `${leader} crashes. How many votes does ${first} get in the next term?`,
+      question: `${leader} crashes. What is ${first}’s total of votes in the next term?`,
       choices: {
         none: {
           label: 'No votes',
