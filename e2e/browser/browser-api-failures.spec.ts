@@ -183,8 +183,8 @@ test('a node loses no data when IndexedDB transactions abort, as they do when a 
   await browser.close();
 });
 
-/** Returns the time at which this browser last stored a room. */
-function savedAtMs(): Promise<number> {
+/** Returns the stored room documents as text. Their encoding leaves strings readable. */
+function readStoredDocuments(): Promise<string> {
   return new Promise((resolve) => {
     const opening = indexedDB.open('quorate-rooms');
     opening.onsuccess = () => {
@@ -192,7 +192,7 @@ function savedAtMs(): Promise<number> {
       const asked = database.transaction('rooms').objectStore('rooms').getAll();
       asked.onsuccess = () => {
         database.close();
-        resolve(Math.max(...asked.result.map((room) => room.savedAtMs)));
+        resolve(asked.result.map((room) => new TextDecoder().decode(room.document.body)).join());
       };
     };
   });
@@ -213,10 +213,10 @@ test('the room is still stored after the browser has closed the database connect
     Object.assign(window, { closeDatabases: () => opened.map(({ result }) => result.close()) });
   });
   const { page } = await openTab(context, `${server.url}/?host=1&name=kim`);
+  await expect.poll(() => page.evaluate(readStoredDocuments)).toContain('own-node');
   await page.evaluate('closeDatabases()');
-  const before = await page.evaluate(savedAtMs);
   await page.evaluate(() => window.quorate.setStudentPermissions('everything'));
-  await expect(async () => expect(await page.evaluate(savedAtMs)).toBeGreaterThan(before)).toPass();
+  await expect.poll(() => page.evaluate(readStoredDocuments)).toContain('everything');
   const address = page.url();
   await page.close();
   const back = await openTab(context, address);
