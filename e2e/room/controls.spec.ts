@@ -51,13 +51,14 @@ test('a tab crashes and restarts its own node without reloading, and the node re
   await waitForLeader(tabs);
   await waitForStoresToAgree(tabs);
   expect(await tab.status()).toMatchObject({ run, running: true });
-  const restarted = await tab.page.evaluate(() => {
-    const self = window.quorate.nodeId();
-    return window.quorate
-      .trace()
-      .findLast((event) => event.type === 'started' && event.node === self && event.instance === 'server');
-  });
-  expect(restarted).toMatchObject({ type: 'started', recovered: true });
+  const findLastStart = () =>
+    tab.page.evaluate(() => {
+      const self = window.quorate.nodeId();
+      return window.quorate
+        .trace()
+        .findLast((event) => event.type === 'started' && event.node === self && event.instance === 'server');
+    });
+  await expect.poll(findLastStart).toMatchObject({ type: 'started', recovered: true });
   expect(await tab.submit({ op: 'get', path: '/crash' })).toMatchObject({ value: 1 });
 });
 
@@ -152,14 +153,16 @@ test('slow motion slows cluster time and adds a transit delay to every message',
   const ratio = ((to?.wallMs ?? 0) - from.wallMs) / ((to?.atMs ?? 0) - from.atMs);
   expect(ratio).toBeGreaterThan(9);
   expect(ratio).toBeLessThan(11);
-  const waits = await first.page.evaluate((node) => {
-    const events = window.quorate.trace().filter((event) => event.node === node);
-    const since = events.findLastIndex((event) => event.type === 'speed');
-    return events
-      .slice(since)
-      .flatMap((event) => (event.type === 'arrived' ? [event.dueAtMs - event.atMs] : []));
-  }, id);
-  expect(waits.length).toBeGreaterThan(0);
+  const listWaits = () =>
+    first.page.evaluate((node) => {
+      const events = window.quorate.trace().filter((event) => event.node === node);
+      const since = events.findLastIndex((event) => event.type === 'speed');
+      return events
+        .slice(since)
+        .flatMap((event) => (event.type === 'arrived' ? [event.dueAtMs - event.atMs] : []));
+    }, id);
+  await expect.poll(listWaits).not.toEqual([]);
+  const waits = await listWaits();
   // 25 ms of cluster time take one second at a speed of 1/40. Closer to real time, slightly less delay is
   // added.
   expect(Math.min(...waits)).toBeGreaterThan(20);
@@ -266,10 +269,9 @@ test('trace(offset) returns the events from that offset onwards', async () => {
     return { all: all.length, first: first.length, rest: window.quorate.trace(10).length };
   });
   expect(pieces.first + pieces.rest).toBe(pieces.all);
-  const nodes = await tab.page.evaluate(() => [
-    ...new Set(window.quorate.trace().map((event) => event.node)),
-  ]);
-  expect(nodes.sort()).toEqual((await Promise.all(tabs.map((each) => each.id()))).sort());
+  const listNodes = () =>
+    tab.page.evaluate(() => [...new Set(window.quorate.trace().map((event) => event.node))].sort());
+  await expect.poll(listNodes).toEqual((await Promise.all(tabs.map((each) => each.id()))).sort());
 });
 
 test('a spectator tab can observe the room and the running protocol without being a node', async ({

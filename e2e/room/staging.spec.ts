@@ -32,7 +32,7 @@ async function crashSenderMidBroadcast(protocol: (typeof protocols)[number]): Pr
   await chooseScenario(page, 'Crash sender mid-broadcast');
   await page.waitForFunction(() => !window.quorate.status().running);
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().paused);
-  expect(await haveDelivered()).toEqual([true, true, true, false]);
+  await expect.poll(haveDelivered).toEqual([true, true, true, false]);
   await page.evaluate(() => window.quorate.resume());
   await expect.poll(haveDelivered).toEqual([true, true, true, protocol !== 'best-effort']);
   await page.evaluate(() => window.quorate.stop());
