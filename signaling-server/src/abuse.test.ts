@@ -1,6 +1,9 @@
+import { TestMember } from '@quorate/shared/testing/member';
 import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { Namespace } from 'socket.io';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { RoomRegistry } from './rooms/rooms.js';
+import { singleServerCluster } from './server-cluster/cluster-messages.js';
 import {
   openRoom,
   openTab,
@@ -77,3 +80,37 @@ it('issues different TURN usernames for the same node id in different rooms', as
   };
   expect(await user('ann')).not.toBe(await user('ben'));
 });
+
+it('still forwards signals to another server while one member floods the queue to Redis', async () => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const claims = vi.spyOn(RoomRegistry.prototype, 'createClaim');
+  const [ann, eve] = (await openRoom(await startServer(), 'ann', 'eve')).tabs;
+  const [rooms] = claims.mock.contexts;
+  if (!(rooms instanceof RoomRegistry)) throw new Error('No member has joined.');
+  const { ticket } = ann.key.admit(ann.credentials.policy, new TestMember('ben').applicant);
+  rooms.applyClaim({ host: ann.nodeId, ticket, takenAt: 1 }, 'another server');
+  // Redis reads nothing, and a hundred signals fill its queue.
+  const queue = vi.spyOn(singleServerCluster, 'broadcast').mock.calls;
+  vi.spyOn(singleServerCluster, 'congestion', 'get').mockImplementation(() => queue.length / 100);
+  await Promise.all(Array.from({ length: 110 }, () => eve.signal(ticket.nodeId, 'x'.repeat(40_000))));
+  expect(queue.length).toBeGreaterThanOrEqual(50);
+  expect(await ann.signal(ticket.nodeId)).toEqual({ ok: true });
+});
+
+it.each(['idle sessions', 'its own rooms'])(
+  'lets a member return after a script on the same address has filled the server with %s',
+  async (way) => {
+    const server = await startServer({ limits: { maxConnections: 12 } });
+    const [kim, ada] = (await openRoom(server, 'kim', 'ada')).tabs;
+    ada.socket.disconnect();
+    const flood = async (name: string): Promise<void> => {
+      for (let i = 0; i < 14; i++)
+        await (way === 'idle sessions' ? fetch(server.url + polling) : openRoom(server, `${name}${i}`));
+    };
+    await flood('eve');
+    const back = await openTab(server, 'ada');
+    expect(await back.joinWith(ada.credentials)).toMatchObject({ ok: true });
+    await flood('mal');
+    expect(await back.signal(kim.nodeId)).toEqual({ ok: true });
+  },
+);

@@ -152,6 +152,7 @@ export class MessageDispatcher {
       membership: undefined,
       sendQueue: this.backlog.track(socket.conn),
       relayRate: new RateMeter(),
+      clusterRate: new RateMeter(),
       droppedRate: new RateMeter(),
     };
     // The rate limiter is asynchronous, so messages are queued: a signal sent right after a join must be

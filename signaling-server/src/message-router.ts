@@ -1,9 +1,12 @@
 import type { AckResponse } from '@quorate/shared/wire';
-import type { RelayDropReason, RelayLimiter } from './bounds/relay.js';
+import { type RelayDropReason, type RelayLimiter, relayPacketOverheadBytes } from './bounds/relay.js';
 import { createRefusal, notInRoomRefusal } from './refuse.js';
 import type { RoomRegistry } from './rooms/rooms.js';
 import type { ConnectedClient, Membership } from './rooms/state.js';
 import type { RoutedMessage, ServerCluster } from './server-cluster/cluster-messages.js';
+
+/** The second half of the queue to Redis is kept for clients that send fewer bytes per second than this. */
+const maxCongestedRate = 128 * 1024;
 
 /**
  * Routes signals and relay packets between the members of a room, including members connected to other
@@ -32,13 +35,13 @@ export class MessageRouter {
         'unknown-member',
         'The recipient is not another member of this room. It may have just left.',
       );
-    if (this.#isBusy(location, membership.nodeId))
+    if (this.#isBusy(client, location, membership.nodeId))
       return createRefusal(
         'member-busy',
         "The recipient's connection is congested. Try again in a moment.",
         1000,
       );
-    this.#send(location, {
+    this.#send(client, location, {
       kind: 'signal',
       host: membership.room.host,
       from: membership.nodeId,
@@ -60,10 +63,16 @@ export class MessageRouter {
     const { membership } = client;
     const location = membership?.room.memberships.get(to)?.location;
     if (!membership || location === undefined || location === client) return 'no-member';
-    if (this.#isBusy(location, membership.nodeId)) return 'member-busy';
+    if (this.#isBusy(client, location, membership.nodeId)) return 'member-busy';
     if (!this.relay.admit(client.relayRate, membership.room.relayRate, packet.length, nowMs))
       return 'over-rate';
-    this.#send(location, { kind: 'packet', host: membership.room.host, from: membership.nodeId, to, packet });
+    this.#send(client, location, {
+      kind: 'packet',
+      host: membership.room.host,
+      from: membership.nodeId,
+      to,
+      packet,
+    });
     return undefined;
   }
 
@@ -80,14 +89,16 @@ export class MessageRouter {
     else if (message.kind === 'packet') this.relay.recordDropped(isLocal ? 'member-busy' : 'no-member');
   }
 
-  #isBusy(location: Membership['location'], from: string): boolean {
-    return typeof location === 'string' ? this.cluster.isBusy : location.sendQueue.isBusy(from);
+  #isBusy({ clusterRate }: ConnectedClient, location: Membership['location'], from: string): boolean {
+    if (typeof location !== 'string') return location.sendQueue.isBusy(from);
+    return this.cluster.congestion >= (clusterRate.read(performance.now()) > maxCongestedRate ? 0.5 : 1);
   }
 
-  #send(location: Membership['location'], message: RoutedMessage): void {
-    if (typeof location === 'string')
-      this.cluster.broadcast({ kind: 'routed', server: location, routed: message });
-    else this.#deliver(location, message);
+  #send({ clusterRate }: ConnectedClient, location: Membership['location'], message: RoutedMessage): void {
+    if (typeof location !== 'string') return this.#deliver(location, message);
+    const { length } = message.kind === 'packet' ? message.packet : message.json;
+    clusterRate.add(length + relayPacketOverheadBytes, performance.now());
+    this.cluster.broadcast({ kind: 'routed', server: location, routed: message });
   }
 
   #deliver({ socket, sendQueue }: ConnectedClient, message: RoutedMessage): void {

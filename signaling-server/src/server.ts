@@ -9,6 +9,7 @@ import { createThrottledErrorLog } from './bounds/error-log.js';
 import { limitHttpConnections } from './bounds/http-connections.js';
 import { RefusalLog } from './bounds/refusal-log.js';
 import { RelayLimiter } from './bounds/relay.js';
+import { SessionIndex } from './bounds/session-index.js';
 import { checkOrigin } from './handshake-checks.js';
 import { createHttpHandler } from './http.js';
 import { type Certificate, getCertificateDnsNames } from './https/certificate.js';
@@ -181,15 +182,11 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   if (port !== 0 && new URL(getLocalUrl(listenAddress())).hostname === 'localhost')
     await requireFreeLocalhostPort(port);
   const stun = await listenForStun(options, host, log);
-  const addresses = new LanAddressMonitor(
-    listenAddress,
-    options.readNetwork ?? readNetworkSnapshot,
-    log,
-    () => {
-      ice.refreshAll();
-      options.onAddressChange?.();
-    },
-  );
+  const { readNetwork = readNetworkSnapshot } = options;
+  const addresses = new LanAddressMonitor(listenAddress, readNetwork, log, () => {
+    ice.refreshAll();
+    options.onAddressChange?.();
+  });
   const stunUrlFor = (pageHost: string | undefined) => stunUrl(stun, pageHost, addresses.list());
   const ice = new IceServerProvider(iceServers, stunUrlFor, options.turn, limits.turnCredentialsTtlMs);
   const identifyCaller = createRequestSourceResolver(options.trustedProxies ?? []);
@@ -208,9 +205,10 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     onError: createThrottledErrorLog(log, 'could not answer an HTTP request'),
   });
   const http = createHttpServer(certificate, requestHandler);
-  const isLoadBalanced = redis !== undefined;
-  const io = createSocketServer(http, { limits, origins, refusals, identifyCaller, isLoadBalanced });
-  limitHttpConnections(http, io.path(), limits);
+  const sessions = new SessionIndex();
+  const settings = { limits, origins, isLoadBalanced: redis !== undefined };
+  const io = createSocketServer(http, { ...settings, sessions, refusals, identifyCaller });
+  limitHttpConnections(http, io.path(), limits, sessions);
   const close = createClose(io, http, () => {
     // Clear the rooms first, so that the shutdown sends no `memberLeft` events for clients that are about to
     // reconnect.
@@ -231,9 +229,11 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   const router = new MessageRouter(rooms, cluster, new RelayLimiter(limits, relay));
   const backlog = new SendBacklog(limits);
   const dispatcher = new MessageDispatcher(roomService, router, limits, backlog, refusals, log);
-  io.on('connection', (socket) =>
-    ice.startRefreshing(dispatcher.accept(socket, identifyCaller(socket.request))),
-  );
+  io.on('connection', (socket) => {
+    const client = dispatcher.accept(socket, identifyCaller(socket.request));
+    sessions.addClient(client);
+    ice.startRefreshing(client);
+  });
 
   await cluster.sync();
   await addresses.start();

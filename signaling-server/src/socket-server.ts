@@ -8,6 +8,7 @@ import {
 import { Server, type Socket } from 'socket.io';
 import { ConnectionShares } from './bounds/connection-shares.js';
 import type { RefusalLog } from './bounds/refusal-log.js';
+import type { SessionIndex } from './bounds/session-index.js';
 import { BoundedWebSocketServer, rejectUnsupportedPackets } from './bounds/transport.js';
 import { checkOrigin, checkProtocolVersion } from './handshake-checks.js';
 import type { ServerLimits } from './limits.js';
@@ -26,6 +27,7 @@ const spareConnections = 32;
 type SocketServerOptions = {
   readonly limits: ServerLimits;
   readonly origins: readonly string[];
+  readonly sessions: SessionIndex;
   readonly refusals: RefusalLog;
   readonly identifyCaller: (request: IncomingMessage) => RequestSource;
   /**
@@ -41,10 +43,12 @@ type SocketServerOptions = {
  */
 export function createSocketServer(
   http: HttpServer,
-  { limits, origins, refusals, identifyCaller, isLoadBalanced }: SocketServerOptions,
+  { limits, origins, sessions, refusals, identifyCaller, isLoadBalanced }: SocketServerOptions,
 ): SocketServer {
-  const shares = new ConnectionShares<Socket['conn']>(limits.maxConnections, (connection) =>
-    connection.close(true),
+  const shares = new ConnectionShares<Socket['conn']>(
+    limits.maxConnections,
+    (connection) => connection.close(true),
+    ({ transport }) => sessions.findRoomOfSession(transport.sid),
   );
   const io: SocketServer = new Server(http, {
     serveClient: false,
@@ -60,7 +64,7 @@ export function createSocketServer(
       // Node goes on parsing pipelined requests after their connection was destroyed.
       if (request.socket.destroyed) return decide('The connection is closed.', false);
       const { address, host } = identifyCaller(request);
-      shares.makeSpaceFor(address, io.engine.clientsCount);
+      shares.makeSpaceFor(address, io.engine.clientsCount + 1);
       const reason =
         checkOrigin(originOf(request), host, origins) ??
         checkConnectionLimit(io.engine.clientsCount, limits.maxConnections + spareConnections);
@@ -75,7 +79,6 @@ export function createSocketServer(
   });
   io.use((socket, next) => {
     const { address } = identifyCaller(socket.request);
-    shares.makeSpaceFor(address, io.engine.clientsCount);
     const refusal =
       checkProtocolVersion(socket.handshake.auth) ??
       checkConnectionLimit(io.engine.clientsCount, limits.maxConnections);

@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import type { ServerLimits } from '../limits.js';
 import { rateLimitKey } from '../request-source.js';
 import { ConnectionShares } from './connection-shares.js';
+import type { SessionIndex } from './session-index.js';
 
 /** Maximum number of unanswered requests on one connection. Browsers do not pipeline requests at all. */
 const maxPipelinedRequests = 16;
@@ -11,9 +12,15 @@ const maxPipelinedRequests = 16;
  * Limits the number of TCP connections and pipelined requests, and rejects upgrades to unknown paths. Call it
  * after socket.io has attached to `http`, because socket.io hides its own requests from earlier listeners.
  */
-export function limitHttpConnections(http: Server, socketPath: string, limits: ServerLimits): void {
+export function limitHttpConnections(
+  http: Server,
+  socketPath: string,
+  limits: ServerLimits,
+  sessions: SessionIndex,
+): void {
   // Long polling takes two connections per tab. The rest are for page loads.
-  limitTcpConnections(http, 2 * limits.maxConnections + 4096);
+  limitTcpConnections(http, 2 * limits.maxConnections + 4096, sessions);
+  for (const event of ['request', 'upgrade']) http.on(event, (request) => sessions.addRequest(request));
 
   const unanswered = new WeakMap<Socket, number>();
   http.prependListener('request', ({ socket }, response) => {
@@ -33,13 +40,13 @@ export function limitHttpConnections(http: Server, socketPath: string, limits: S
 }
 
 /** Limits the number of TCP connections. Node's own `maxConnections` would let one address keep all of them. */
-function limitTcpConnections(http: Server, maxConnections: number): void {
+function limitTcpConnections(http: Server, maxConnections: number, sessions: SessionIndex): void {
   const open = new Set<Socket>();
   const close = (socket: Socket): void => {
     open.delete(socket);
     socket.destroy();
   };
-  const shares = new ConnectionShares(maxConnections, close);
+  const shares = new ConnectionShares(maxConnections, close, (socket) => sessions.findRoomOfSocket(socket));
   http.on('connection', (socket) => {
     const address = rateLimitKey(socket.remoteAddress ?? '');
     shares.makeSpaceFor(address, open.size + 1);

@@ -33,6 +33,7 @@ export class RoomRegistry {
   readonly #rooms = new Map<string, Room>();
   /** The deletion timers of empty rooms, by host, oldest first. */
   readonly #empty = new Map<string, NodeJS.Timeout>();
+  #createdCount = 0;
 
   constructor(private readonly limits: ServerLimits) {}
 
@@ -164,6 +165,7 @@ export class RoomRegistry {
     if (longestEmpty !== undefined && this.#rooms.size >= this.limits.maxRooms)
       this.#deleteRoom(longestEmpty);
     const room: Room = {
+      serial: this.#createdCount++,
       code,
       host,
       policy,

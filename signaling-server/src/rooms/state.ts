@@ -14,6 +14,8 @@ export type ConnectedClient = RequestSource & {
   /** Rates of this client's forwarded and dropped relay traffic. */
   readonly relayRate: RateMeter;
   readonly droppedRate: RateMeter;
+  /** Rate of this client's signals and packets to other servers. */
+  readonly clusterRate: RateMeter;
 };
 
 /** A record that a member has joined a room, in the form that servers replicate to each other. */
@@ -37,6 +39,8 @@ export type Membership = {
 };
 
 export type Room = {
+  /** Numbers the rooms in the order in which this server learned of them. */
+  readonly serial: number;
   readonly code: string;
   /** The host's node id, which identifies the room. Two hosts can have the same code. */
   readonly host: string;

@@ -42,11 +42,8 @@ export type ClusterMessage =
 export type ServerCluster = {
   /** Broadcasts a message to all other servers. Delivery is in order and at most once. */
   broadcast(message: ClusterMessage): void;
-  /**
-   * Whether Redis is unreachable or congested, in which case signals and packets for other servers should be
-   * refused.
-   */
-  readonly isBusy: boolean;
+  /** How full the queue to Redis is. At 1, or if Redis is unreachable, it takes no more signals or packets. */
+  readonly congestion: number;
   /**
    * Resolves to true once this server has all the state that the other servers had at the time of the call,
    * or to false if that cannot be confirmed.
@@ -62,7 +59,7 @@ export type ServerCluster = {
 /** The no-op cluster of a server that runs without Redis. */
 export const singleServerCluster: ServerCluster = {
   broadcast: () => undefined,
-  isBusy: false,
+  congestion: 0,
   sync: () => Promise.resolve(true),
   serverCount: 1,
   isDisconnected: false,

@@ -93,8 +93,8 @@ export class RedisServerCluster implements ServerCluster {
     return !this.redis.isUp();
   }
 
-  get isBusy(): boolean {
-    return this.isDisconnected || this.redis.queuedBytes() > maxQueuedBytes;
+  get congestion(): number {
+    return this.isDisconnected ? 1 : this.redis.queuedBytes() / maxQueuedBytes;
   }
 
   get serverCount(): number {
