@@ -119,14 +119,23 @@ const singleWasmCopy: Plugin = {
   },
 };
 
-/** Removes library code that never runs from the first download: simple-peer's debug messages, and WebTransport. */
+/** Matches simple-peer's methods for sending media, and MessagePack's for decoding streams. */
+const unusedMethods =
+  /^( +)(?:async )?\*?(?:(?:add|remove|replace)(?:Track|Stream)|decode(?:Multi|Array)?(?:Async|Stream)) ?\(.*\{$[\s\S]*?^\1\}$/gm;
+
+/** Removes library code that never runs from the first download: those methods, debug messages and WebTransport. */
 const withoutUnusedCode: Plugin = {
   name: 'without-unused-code',
   enforce: 'pre',
   transform: {
-    filter: { id: /simple-peer\/index\.js$|engine\.io-client\/build\/esm\/transports\/index\.js$/ },
+    filter: {
+      id: /simple-peer\/index\.js$|msgpack\/dist\.esm\/Decoder\.mjs$|engine\.io-client\/build\/esm\/transports\/index\.js$/,
+    },
     handler: (code) => ({
-      code: code.replaceAll('this._debug(', 'false && this._debug(').replace('webtransport: WT,', ''),
+      code: code
+        .replaceAll(unusedMethods, '')
+        .replaceAll('this._debug(', 'false && this._debug(')
+        .replace('webtransport: WT,', ''),
       map: null,
     }),
   },
