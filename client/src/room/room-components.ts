@@ -48,7 +48,7 @@ export function createRoomComponents(options: RoomOptions) {
     stored: options.version,
     dateMs: () => scheduler.dateMs(),
   };
-  const document = new RoomDocuments(replicaOptions, options.groups.document);
+  const document = new RoomDocuments(replicaOptions, options.groups);
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   const quotas = new RoomQuotas(scheduler, (member) => getRoomRole(document.version, member) !== 'student');

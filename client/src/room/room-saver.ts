@@ -1,5 +1,5 @@
 import type { TicketHolders } from './admission/ticket-holders.js';
-import type { StoredGroups } from './document/group-report.js';
+import { emptyStoredGroups, type StoredGroups } from './document/group-report.js';
 import type { RoomDocuments } from './document/room-documents.js';
 import type { PersistedRoomState, RoomOptions } from './room-options.js';
 import type { TabPresenceTracker } from './tabs/presence.js';
@@ -36,7 +36,7 @@ export class RoomSaver {
     const { version } = document.room;
     if (version === null || this.#isStopped) return done(null);
     const ownGroup = document.groupOf(self) === null ? null : document.group;
-    const groups = { document: ownGroup?.lastSigned ?? null, reports: this.#reports };
+    const groups = { ...(ownGroup?.lastSigned ?? emptyStoredGroups), reports: this.#reports };
     save({ version, groups, holders: holders.seen, tabs: presence.recordsToStore(), ...this.#secrets }, done);
   }
 

@@ -56,7 +56,7 @@ function listAttacks(
   const version = nextBoolean(random, 0.5) ? maxCounter : document.version + 1;
   signGroupDocument(
     attacker.signer,
-    { ...key, progress: 0, authors: [] },
+    { ...key, progress: 0, authors: [], resultAuthors: [] },
     { ...document, version, runs: stopRuns(document.runs) },
     (signed) => {
       const message = {

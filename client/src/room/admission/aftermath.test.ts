@@ -109,3 +109,15 @@ test('a student cannot keep classmates from returning by turning signaling off',
   sim.advance(5_000);
   expect(sim.host.room.isUp(ada.id)).toBe(true);
 });
+
+test.each([
+  ['restores the teacher’s speed if the student set the current one', 4, 0.5],
+  ['keeps a speed that another student has set since', 1, 0.25],
+])('a removal %s', async (_, last, speed) => {
+  const { sim, request } = await openRoom();
+  await sim.waitFor(sim.host.quorate.speed.set(0.5));
+  await request({ kind: 'speed', speed: 0.001 });
+  await sim.waitFor(sim.tab(last).quorate.speed.set(0.25));
+  await expectRecovery(sim);
+  expect(sim.host.quorate.status().speed).toBe(speed);
+});

@@ -2,7 +2,7 @@ import { type NodeId, nextCounterValue } from '@quorate/shared/core';
 import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type { DocumentChange } from './changes.js';
-import { listActiveRuns, type RoomDocument } from './document.js';
+import { listActiveRuns, type RoomDocument, setSpeed } from './document.js';
 import { seat } from './group-changes.js';
 import { startGenerations } from './group-generation.js';
 import type { RoomDocumentVersion } from './signed.js';
@@ -17,14 +17,19 @@ export function applyAdmissionChange(
   change: AdmissionChange,
 ): Partial<RoomDocument> {
   const { document, charter } = version;
-  const { admission, removed } = document;
+  const { admission, removed, speedOverride } = document;
   switch (change.kind) {
     case 'lock':
       return { admission: { ...startEpoch(admission, change.holders, removed), locked: true } };
     case 'unlock':
       return { admission: { ...admission, locked: false } };
     case 'remove':
-      return removeMembers(version, change.nodes, change.holders);
+      return {
+        ...removeMembers(version, change.nodes, change.holders),
+        ...(speedOverride &&
+          change.nodes.includes(speedOverride.by) &&
+          setSpeed(document, speedOverride.original)),
+      };
     case 'admit': {
       const listed = union(admission.listed, [change.node]);
       if (listed.length > maxMembers) throw new QuorateError('room-full', 'The room is full.');

@@ -1,6 +1,6 @@
 import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
 import { maxFaults } from '@quorate/shared/faults';
-import { computeEncodedLength } from '@quorate/shared/wire';
+import { computeEncodedLength, isHostOrCoHost } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { mapError, requireProtocol, validateVoters } from '../../api/validation.js';
@@ -16,6 +16,7 @@ import {
   type RoomDocument,
   type RunEntry,
   ServerIdListSchema,
+  setSpeed,
   stopRuns,
   updateRun,
   upsertRun,
@@ -45,10 +46,11 @@ export function applyDocumentChange(
   change: DocumentChange,
   signer: NodeId,
   nowMs: number,
+  requester = signer,
 ): AppliedChange {
   const { document, charter } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
-  const fields = computeChangedFields(version, change, signer);
+  const fields = computeChangedFields(version, change, signer, requester);
   assertNoRevivedRun(document, fields.runs ?? []);
   const { runs, poll } = { ...document, ...fields };
   return {
@@ -78,6 +80,7 @@ function computeChangedFields(
   version: RoomDocumentVersion,
   change: DocumentChange,
   signer: NodeId,
+  requester: NodeId,
 ): Partial<RoomDocument> {
   const { document } = version;
   switch (change.kind) {
@@ -96,7 +99,7 @@ function computeChangedFields(
     case 'breakpointHit':
       return { runs: hitBreakpoint(document, change) };
     case 'speed':
-      return { speed: change.speed, runs: setSpeed(document.runs, change.speed) };
+      return changeSpeed(version, change.speed, requester);
     case 'faults':
       return { runs: limitGrowth(document, changeFaults(document, change)) };
     case 'reveal':
@@ -243,8 +246,13 @@ function retireServers(document: RoomDocument, { run: id, nodes }: ChangeOf<'ret
   return updateRun(document.runs, id, { retired });
 }
 
-function setSpeed(runs: Runs, speed: number): Runs {
-  return runs.map((run) => (run.running ? { ...run, speed } : run));
+function changeSpeed(
+  { document, policy }: RoomDocumentVersion,
+  speed: number,
+  by: NodeId,
+): Partial<RoomDocument> {
+  const original = document.speedOverride?.original ?? document.speed;
+  return setSpeed(document, speed, isHostOrCoHost(policy, by) ? null : { by, original });
 }
 
 function pauseOrResume(

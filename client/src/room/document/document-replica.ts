@@ -236,7 +236,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       return done(new QuorateError('busy', 'This tab can no longer sign changes. Try again.'));
     if (triesLeft === 0)
       return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
-    const next = catchQuorateError(() => applyDocumentChange(whole, change, self, dateMs()));
+    const next = catchQuorateError(() => applyDocumentChange(whole, change, self, dateMs(), by));
     if (next instanceof QuorateError) return done(next);
     this.sign(signer, base, next, (version) => {
       if (!version?.signed)

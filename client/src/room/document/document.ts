@@ -145,6 +145,8 @@ export const RoomDocumentSchema = v.object({
   ended: v.boolean(),
   /** The speed at which future runs start. */
   speed: RunSpeedSchema,
+  /** The student who set `speed`, if one did, and the teacher's speed, which that student's removal restores. */
+  speedOverride: v.exactOptional(v.nullable(v.object({ by: NodeIdSchema, original: RunSpeedSchema }))),
   runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRunsInDocument)),
   /** False if all tabs must run without the signaling server. */
   signalingEnabled: v.optional(v.boolean(), true),
@@ -284,4 +286,13 @@ export function updateRun(runs: readonly RunEntry[], id: RunId, change: Partial<
 
 export function stopRuns(runs: readonly RunEntry[]): RunEntry[] {
   return runs.map((run) => ({ ...run, running: false }));
+}
+
+/** Returns the fields that set the speed of the active run and of future runs. */
+export function setSpeed(
+  { runs }: RoomDocument,
+  speed: number,
+  speedOverride: RoomDocument['speedOverride'] = null,
+): Partial<RoomDocument> {
+  return { speed, speedOverride, runs: runs.map((run) => (run.running ? { ...run, speed } : run)) };
 }

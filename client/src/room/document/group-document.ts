@@ -21,6 +21,7 @@ export type GroupKey = v.InferOutput<typeof GroupKeySchema>;
 
 /** It exceeds a full group and its host, so a truncated list of authors always names an outsider. */
 export const maxAuthors = maxGroupMembers + 2;
+export const AuthorsSchema = v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAuthors)), []);
 
 /**
  * A group document has the fields of the room document that describe an activity, and takes their place for the
@@ -32,7 +33,9 @@ const GroupDocumentSchema = v.object({
   /** The number of changes to `lab` or `lesson`. */
   progress: CounterSchema,
   /** The tabs that signed earlier versions or requested changes. A signer that omits itself is added by the next one. */
-  authors: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAuthors)), []),
+  authors: AuthorsSchema,
+  /** The tabs that were seen to record a verdict, or an answer for another member. */
+  resultAuthors: AuthorsSchema,
   lab: v.nullable(LabProgressSchema),
   answers: GroupAnswersSchema,
 });
@@ -67,12 +70,13 @@ export function createGroupVersion(
   key: GroupKey,
   inherited?: Partial<GroupDocument>,
 ): GroupDocumentVersion {
-  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [], authors: [] };
+  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [] };
+  const history = { version: 0, progress: 0, changes: [], authors: [], resultAuthors: [] };
   return {
     signed: null,
     signer: host,
     digest: '',
-    document: { ...key, ...activity, host, version: 0, progress: 0, changes: [], ...inherited },
+    document: { ...key, ...activity, ...history, host, ...inherited },
   };
 }
 
@@ -94,7 +98,7 @@ export function verifyGroupSignature(
 /** Signs the group's part of a combined document. Calls `done` with null if signing fails. */
 export function signGroupDocument(
   signer: Signer,
-  header: GroupKey & Pick<GroupDocument, 'progress' | 'authors'>,
+  header: GroupKey & Pick<GroupDocument, 'progress' | 'authors' | 'resultAuthors'>,
   { host, version, changes, speed, runs, poll, lesson, group }: RoomDocument,
   done: (signed: SignedGroupDocument | null) => void,
 ): void {

@@ -34,13 +34,25 @@ export function startGenerations(work: GroupWork, removed: readonly NodeId[]): G
   return { ...work, assignment: { ...assignment, generations: [...kept, ...started] } };
 }
 
+/** Returns whether a version has a new verdict, or a new answer by a member other than its signer. */
+export function addsResults(before: GroupDocument, { document, signer }: GroupDocumentVersion): boolean {
+  const listResults = ({ lab, answers }: GroupDocument): string[] => [
+    ...(lab?.verdicts ?? []).flatMap((verdict, round) => (verdict === null ? [] : `${round} ${verdict}`)),
+    ...answers.flatMap((answer) => (answer.node === signer ? [] : JSON.stringify(answer))),
+  ];
+  const known = new Set(listResults(before));
+  return listResults(document).some((result) => !known.has(result));
+}
+
 /**
  * Returns what a generation takes from an earlier one. That is the whole activity if no former member has taken part
- * in it, and otherwise the round or step, the verdicts and the members' answers.
+ * in it, and otherwise the round or step. The verdicts and the members' answers are kept unless a former member
+ * is among `resultAuthors`.
  */
 export function inheritProgress(
   { host, groupWork }: RoomDocument,
   { document: { generation: _, ...earlier }, signer }: GroupDocumentVersion,
+  resultAuthors: NodeId[],
 ): Partial<GroupDocument> {
   const { number, version, lab, lesson, answers, runs } = earlier;
   const { activity, move } = groupWork?.assignment ?? {};
@@ -50,16 +62,19 @@ export function inheritProgress(
     revision: advance(before.revision),
     move: Math.min(before.move, move?.serial ?? 0),
   });
+  const isTrusted = (node: NodeId): boolean => node === host || members.includes(node);
+  const keepsResults = resultAuthors.every(isTrusted);
   const common = {
+    resultAuthors: keepsResults ? resultAuthors : [],
     version: advance(version),
-    answers: answers.filter(
+    answers: (keepsResults ? answers : []).filter(
       (answer) => members.includes(answer.node) && computeEncodedLength(answer) <= maxInheritedAnswerBytes,
     ),
   };
   const authors = [...earlier.authors, signer];
   const involved = [...authors, ...(lab?.players ?? []), ...(runs.at(-1)?.servers ?? [])];
   // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.
-  if (involved.every((node) => node === host || members.includes(node)))
+  if (keepsResults && involved.every(isTrusted))
     return { ...earlier, ...common, authors, progress: lab?.round ?? lesson?.group?.step ?? 0 };
   if (activity?.kind === 'lesson' && lesson?.group !== undefined) {
     const { step } = lesson.group;
@@ -71,7 +86,8 @@ export function inheritProgress(
     };
   }
   if (activity?.kind !== 'lab' || lab === null) return common;
-  const { round, verdicts } = lab;
+  const { round } = lab;
+  const verdicts = keepsResults ? lab.verdicts : [];
   const phase = lab.phase === 'finished' && verdicts[round - 1] ? 'finished' : 'predict';
   return {
     ...common,

@@ -16,7 +16,8 @@ import {
   signGroupDocument,
   verifyGroupSignature,
 } from './group-document.js';
-import { inheritProgress } from './group-generation.js';
+import { addsResults, inheritProgress } from './group-generation.js';
+import { emptyStoredGroups, type StoredGroupDocument } from './group-report.js';
 import { isController } from './permissions.js';
 import { InvalidDocumentVersionError, type RoomDocumentVersion, type Signer } from './signed.js';
 
@@ -29,41 +30,62 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   /** The room's current version, which determines who may sign. The owner keeps it up to date. */
   room: RoomDocumentVersion;
   protected override readonly maxBytes = maxGroupDocumentBytes;
-  readonly #stored: SignedGroupDocument | null;
+  readonly #stored: StoredGroupDocument;
+  readonly #self: NodeId;
   readonly #dateMs: () => number;
   /** The tabs on whose behalf this tab has made changes, which it may have to reapply. */
   readonly #requesters = new Set<NodeId>();
+  #resultAuthors: NodeId[];
 
   /** `stored` comes from this tab's disk or its previous replica. It is ignored if it belongs to another group. */
   constructor(
     options: DocumentReplicaOptions,
     room: RoomDocumentVersion,
     key: GroupKey,
-    stored: SignedGroupDocument | null,
+    stored: StoredGroupDocument,
   ) {
-    const version = stored && decodeOrWarn(stored);
+    const version = stored.document && decodeOrWarn(stored.document);
     const isOwn = version?.document.assignment === key.assignment && version.document.number === key.number;
     const own = isOwn ? version : undefined;
     super(
       options,
       own?.document.generation === key.generation
         ? version
-        : createGroupVersion(room.document, key, own && inheritProgress(room.document, own)),
+        : createGroupVersion(
+            room.document,
+            key,
+            own && inheritProgress(room.document, own, stored.resultAuthors),
+          ),
     );
-    this.#stored = isOwn ? stored : null;
+    this.#stored = isOwn ? stored : emptyStoredGroups;
     this.key = key;
+    this.#self = options.self;
     this.#dateMs = options.dateMs;
-
     this.room = room;
+    let before = this.version;
+    this.#resultAuthors = (before?.signed === null ? before.document : stored).resultAuthors;
+    this.onVersion((next) => {
+      this.#addResultAuthors(next.document.resultAuthors);
+      if (before && addsResults(before.document, next)) this.#addResultAuthors([next.signer]);
+      before = next;
+    });
+  }
+
+  #addResultAuthors(nodes: readonly NodeId[]): void {
+    this.#resultAuthors = [...new Set([...this.#resultAuthors, ...nodes])].slice(-maxAuthors);
   }
 
   /** The newest signed version, which may belong to an earlier generation. */
-  get lastSigned(): SignedGroupDocument | null {
-    return this.version?.signed ?? this.#stored;
+  get lastSigned(): StoredGroupDocument {
+    const document = this.version?.signed;
+    return document ? { document, resultAuthors: this.#resultAuthors } : this.#stored;
   }
 
   override change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
-    if (isController(this.version && this.combine(this.version), by)) this.#requesters.add(by);
+    if (isController(this.version && this.combine(this.version), by)) {
+      this.#requesters.add(by);
+      if (['setLab', 'answer'].includes(change.kind) && by !== this.#self) this.#addResultAuthors([by]);
+    }
     super.change(change, by, done);
   }
 
@@ -95,7 +117,8 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   ): void {
     const hasProgressed = document.lesson !== before.lesson || document.group?.lab !== before.lab;
     const authors = [...new Set([...before.authors, previous, ...this.#requesters])].slice(-maxAuthors);
-    const header = { ...this.key, authors, progress: before.progress + Number(hasProgressed) };
+    const progress = before.progress + Number(hasProgressed);
+    const header = { ...this.key, authors, progress, resultAuthors: this.#resultAuthors };
     signGroupDocument(signer, header, document, (signed) => done(signed && decodeOrWarn(signed)));
   }
 }

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
 import type { GroupReport } from '../../api/types.js';
 import { RunEntrySchema } from './document.js';
-import { GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
+import { AuthorsSchema, GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
 import { GroupAnswersSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
 import { LessonProgressSchema, NodesSchema } from './lesson.js';
@@ -46,6 +46,8 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
 /** What a tab stores about groups: its own group's document and, for a teacher, each group's latest report. */
 export const StoredGroupsSchema = v.object({
   document: v.nullable(SignedGroupDocumentSchema),
+  /** Completes the document's own list, from which its signer may have omitted itself. */
+  resultAuthors: AuthorsSchema,
   reports: v.pipe(
     v.array(
       v.object({
@@ -59,5 +61,6 @@ export const StoredGroupsSchema = v.object({
   ),
 });
 export type StoredGroups = v.InferOutput<typeof StoredGroupsSchema>;
+export type StoredGroupDocument = Omit<StoredGroups, 'reports'>;
 
-export const emptyStoredGroups: StoredGroups = { document: null, reports: [] };
+export const emptyStoredGroups: StoredGroups = { document: null, resultAuthors: [], reports: [] };

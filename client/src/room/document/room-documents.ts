@@ -5,9 +5,10 @@ import { Listeners } from '../../net/index.js';
 import type { DoneCallback } from '../tools/done.js';
 import type { DocumentChange } from './changes.js';
 import { findActiveRunForNode, type RunEntry } from './document.js';
-import { isSameGroup, type SignedGroupDocument } from './group-document.js';
+import { isSameGroup } from './group-document.js';
 import { getGeneration } from './group-generation.js';
 import { GroupDocumentReplica } from './group-replica.js';
+import { emptyStoredGroups, type StoredGroupDocument } from './group-report.js';
 import { isActivityChange, isRemovedFromRoom } from './permissions.js';
 import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
 import type { RoomDocumentVersion } from './signed.js';
@@ -42,7 +43,7 @@ export class RoomDocuments {
   #opened: number | null = null;
   #previousGroupRuns: readonly RunEntry[] = [];
 
-  constructor(options: RoomDocumentReplicaOptions, storedGroup: SignedGroupDocument | null = null) {
+  constructor(options: RoomDocumentReplicaOptions, storedGroup?: StoredGroupDocument) {
     this.#options = options;
     this.room = new RoomDocumentReplica(options);
     this.room.onVersion((version, mustBroadcast) => {
@@ -103,7 +104,7 @@ export class RoomDocuments {
     this.group?.forget(peer);
   }
 
-  #selectGroup(stored = this.group?.lastSigned ?? null): void {
+  #selectGroup(stored = this.group?.lastSigned ?? emptyStoredGroups): void {
     const room = this.room.version;
     if (room === null) return;
     const { assignment = null, groups = [] } = room.document.groupWork ?? {};
