@@ -66,24 +66,30 @@ export function keepEndedRecordings(stores: Stores): () => void {
   const { cluster, room } = stores;
   const read = () => ({
     status: cluster.status.value,
-    lesson: getRoomLesson(room)?.id,
+    lesson: getRoomLesson(room),
     byzantineNodes: [
       ...new Set(cluster.byzantineNodes.value.flatMap(({ node, revealed }) => (revealed ? node : []))),
     ],
   });
   let last = untracked(read);
   let startedMs = cluster.nowMs();
+  /** The number of the lesson's latest step that the class has seen in this run, or 0. */
+  let shownStep = 0;
   return effect(() => {
     const ended = last;
     last = read();
+    const { lesson } = last;
+    if (ended.lesson?.status === 'waiting') shownStep = ended.lesson.scenes.length;
     if (last.status.run === ended.status.run) return;
     untracked(() => {
-      // A lesson restarts its cluster as part of its script.
-      const isWithinLesson = ended.lesson !== undefined && ended.lesson === last.lesson;
+      const isRepeated = shownStep > (lesson?.replayTo === undefined ? (lesson?.scenes.length ?? 0) : 0);
+      shownStep = 0;
+      // A lesson also restarts its cluster as part of its script.
+      const isScripted = lesson !== null && ended.lesson?.id === lesson.id && !isRepeated;
       const isOutranked = previousRecording.value !== null && cluster.nowMs() - startedMs < briefRunMs;
       startedMs = cluster.nowMs();
       // The view store switches to the next run only in its next frame.
-      if (!isWithinLesson && !isOutranked && isUnsaved(stores, ended.status))
+      if (!isScripted && !isOutranked && isUnsaved(stores, ended.status))
         previousRecording.value = buildRecording(stores, ended.status, ended.byzantineNodes);
     });
   });

@@ -317,10 +317,10 @@ export class TeachingSession {
     await this.#publish('running');
     // A command can fail before the list of tabs shows why.
     await this.#clock.advance(2 * watchIntervalMs);
-    const getPatienceMs = (): number => returnMs[this.#lacksTabs() ? 'needed' : 'replaceable'];
+    const getTimeoutMs = (): number => returnMs[this.#lacksTabs() ? 'needed' : 'replaceable'];
     for (
       let ms = 0;
-      findAbsentNodes(this.#cluster, awaited ?? voters).length > 0 && ms < getPatienceMs();
+      findAbsentNodes(this.#cluster, awaited ?? voters).length > 0 && ms < getTimeoutMs();
       ms += watchIntervalMs
     )
       await this.#clock.advance(watchIntervalMs);
