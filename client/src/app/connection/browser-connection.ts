@@ -107,6 +107,7 @@ export class BrowserConnection implements RoomConnection {
     return this.#enter(async () => {
       const room = parseRoomCode(code);
       const hostKey = validateHostKey(key);
+      this.#signaling.preconnect();
       const claim = await this.#claim(room, checkDisplayName(name));
       const member = memberFromClaim(claim, room);
       const stored = await this.#load(member, hostKey);

@@ -55,6 +55,8 @@ export class SignalingConnection {
   readonly #errorListeners = new Listeners<[SignalingError]>();
   readonly #closing = new AbortController();
   #state: SignalingState = 'offline';
+  /** The attempt in progress. A second one would repeat the handshake, which the server forbids. */
+  #attempt: { readonly socket: SignalingSocket; readonly connected: Promise<void> } | undefined;
   #lastErrorCode: SignalingErrorCode | undefined;
 
   readonly onState = this.#stateListeners.add;
@@ -109,7 +111,13 @@ export class SignalingConnection {
     const { signal: closed } = this.#closing;
     if (closed.aborted) return Promise.reject(createConnectionClosedError());
     if (socket.connected) return Promise.resolve();
-    const connected = waitForConnection(socket, this.#timeoutMs, closed, () => this.disconnectIfIdle());
+    if (this.#attempt?.socket === socket) return this.#attempt.connected;
+    const connected = waitForConnection(socket, this.#timeoutMs, closed, () =>
+      this.disconnectIfIdle(),
+    ).finally(() => {
+      if (this.#attempt?.socket === socket) this.#attempt = undefined;
+    });
+    this.#attempt = { socket, connected };
     this.setState('connecting');
     socket.connect();
     return connected;

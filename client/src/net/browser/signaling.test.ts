@@ -7,6 +7,7 @@ import {
   type SignalingServerOptions,
 } from '@quorate/signaling-server';
 import { Server } from 'socket.io';
+import { Socket as ClientSocket } from 'socket.io-client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SignalingClient } from './signaling.js';
 import type { SignalingState } from './signaling-connection.js';
@@ -328,4 +329,14 @@ it('receives TURN credentials once a server that was down at join time comes up'
   expect(signaling.iceServers).toEqual([]);
   await startServer({ port: away.port, turn });
   await eventually(() => expect(signaling.iceServers).toMatchObject([{ urls: turn.urls }]));
+});
+
+it('lets a request use the connection attempt that `preconnect` has started', async () => {
+  const { signaling, states } = createTab((await startServer()).url);
+  const connect = vi.spyOn(ClientSocket.prototype, 'connect');
+  onTestFinished(() => connect.mockRestore());
+  signaling.preconnect();
+  expect(states).toEqual(['connecting']);
+  await host(signaling);
+  expect(connect).toHaveBeenCalledOnce();
 });

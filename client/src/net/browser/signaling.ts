@@ -141,6 +141,11 @@ export class SignalingClient {
     this.#lastProof = undefined;
   }
 
+  /** Starts to connect ahead of the first request. That request reports a failure, or tries again. */
+  preconnect(): void {
+    void Promise.allSettled([this.#connection.connect()]);
+  }
+
   /**
    * Resolves to the room code for a new host.
    *
