@@ -37,6 +37,8 @@ export interface Cluster {
   readonly hasSharedClock: boolean;
   /** Returns the current time on the clock that the trace is displayed on. It is virtual in a simulation. */
   nowMs(): number;
+  /** Returns the estimated current time on each node's own clock, if the nodes have separate clocks. */
+  readNodeClocks?(): ReadonlyMap<string, number> | undefined;
   /** Returns the current status, without the delay of `status`. */
   readStatus(): ClusterStatus;
   /** Returns the result of checking the displayed run's invariants, or null if nothing has been checked. */
@@ -146,6 +148,7 @@ export function withoutControl(cluster: Cluster): Cluster {
     evidence,
     hasSharedClock,
     nowMs: () => cluster.nowMs(),
+    readNodeClocks: () => cluster.readNodeClocks?.(),
     readStatus: () => cluster.readStatus(),
     safety: () => cluster.safety(),
     trace: (since) => cluster.trace(since),

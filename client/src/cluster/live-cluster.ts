@@ -36,6 +36,10 @@ export class LiveCluster implements Cluster {
     return wallNowMs();
   }
 
+  readNodeClocks(): ReadonlyMap<string, number> | undefined {
+    return this.#room.readNodeClocks();
+  }
+
   readStatus(): ClusterStatus {
     return this.#room.api.status();
   }

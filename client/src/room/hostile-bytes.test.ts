@@ -246,7 +246,7 @@ describe(`a malicious trace (seed ${seed})`, () => {
     const random = seedRandom(seed, 'chunks');
     const bad: string[] = [];
     const received: unknown[] = [];
-    const traces = new TraceStore();
+    const traces = new TraceStore(() => 0);
     const reader = new TraceReader({
       traces,
       scheduler: new VirtualClock(),

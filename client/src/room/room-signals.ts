@@ -72,6 +72,11 @@ export class RoomSignals {
     return this.#room?.page.scheduler.dateMs() ?? null;
   }
 
+  /** Returns the estimated current time on the clock of each node whose trace this tab stores. */
+  readNodeClocks(): ReadonlyMap<string, number> | undefined {
+    return this.#room?.trace.readNodeClocks();
+  }
+
   /** Declares which nodes' traces the screen needs, so that other traces are not transferred. */
   setTraceScope(shown: TraceScope): void {
     this.#shown = shown;

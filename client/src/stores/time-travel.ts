@@ -63,14 +63,14 @@ export class TimeTravel {
   /**
    * Adds a batch of trace events, and the resulting view state, to the history.
    * Returns null, unless events arrived out of order. In that case it returns a corrected clock and timeline.
-   * `hasSharedClock` means that all nodes use this tab's clock, so that the time of a crash is known exactly.
+   * `backdatesCrashes` means that the trace dates the newly reported crashes better than `nowMs` does.
    */
   record(
     before: ViewState,
     { run, clock, down }: ViewState,
     events: readonly TraceEvent[],
     nowMs: number,
-    hasSharedClock = false,
+    backdatesCrashes = false,
   ): Pick<ViewState, 'clock' | 'narration'> | null {
     if (this.#recording?.run !== run) return null;
     this.#clock = clock;
@@ -83,7 +83,7 @@ export class TimeTravel {
     const correctedClock = recorded.length > 0 ? recording.add(clock, recorded) : null;
     const bestClock = correctedClock ?? clock;
     const hasGoneLate = down !== before.down && recording.addDown(bestClock, nowMs, down);
-    if (correctedClock === null && !(hasGoneLate && hasSharedClock)) return null;
+    if (correctedClock === null && !(hasGoneLate && backdatesCrashes)) return null;
     this.#clock = bestClock;
     const shown = this.#shown.peek();
     // A newly opened projector view receives the history gradually, so recompute the state that it displays.

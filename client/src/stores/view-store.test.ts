@@ -65,6 +65,7 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
     status,
     faults: signal([]),
     nowMs: wallNowMs,
+    readStatus: () => status.value,
     onTrace: (listener: typeof emit) => {
       emit = listener;
       return () => undefined;
@@ -214,4 +215,17 @@ test('processes queued trace events without waiting for an animation frame if th
   emit(...new Array<TraceEvent>(20).fill(createLargeEvent('r')));
   emit(good);
   expect(reduceRuns).toHaveBeenCalledOnce();
+});
+
+test('dates a crash by the trace if the page has never seen the node running', async () => {
+  const { store, nodes, draw, emit } = makeStore();
+  emit(good, { ...good, node: 'n2' });
+  await draw();
+  const lastEventMs = wallNowMs();
+  nodes.value = [{ ...fakeTabInfo('n1'), nodeState: 'crashed' }, fakeTabInfo('n2')];
+  store.requestRedraw();
+  await draw();
+  expect(store.now.value.narration.events).toMatchObject([
+    { kind: 'crashed', seenMs: expect.closeTo(lastEventMs, -2) },
+  ]);
 });

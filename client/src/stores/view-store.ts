@@ -82,6 +82,7 @@ export class ViewStore {
   readonly safety: ReadonlySignal<SafetyReport | null>;
   readonly #now = signal(emptyViewState(null));
   readonly #cluster: Cluster;
+  readonly #seenRunning = new Set<string>();
   readonly #reducers: ReadonlySignal<TraceReducers | null>;
   readonly #painters = new Set<(frame: RenderFrame) => void>();
   #views: RunViews = new Map();
@@ -287,6 +288,7 @@ export class ViewStore {
     const isNew = wallNowMs() - (this.#joinedAtMs ?? 0) < reconnectGraceMs;
     for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#seenTabs.add(tab.id);
     const there = new Set(tabs.filter((tab) => !hasCrashed(tab)).map(({ id }) => id));
+    for (const id of there) this.#seenRunning.add(id);
     return [...this.#seenTabs].filter((id) => !there.has(id));
   }
 
@@ -315,6 +317,7 @@ export class ViewStore {
         down: this.#down(),
         stoppedRun: hasStopped ? this.#shown : null,
         hasSharedClock,
+        nodeClocks: this.#cluster.readNodeClocks?.(),
       });
     });
     this.#shown = this.#cluster.status.peek().run ?? this.#shown;
@@ -325,7 +328,11 @@ export class ViewStore {
       const protocol = shown === null ? undefined : this.#protocols.get(shown);
       if (protocol !== undefined)
         this.past.selectRun(this.#view.run, (run) => reducers.newRecording(protocol, run));
-      const correction = this.past.record(before, this.#view, events, nowMs, this.#cluster.hasSharedClock);
+      // A node that this page has never seen running crashed before the page opened.
+      const backdatesCrashes =
+        this.#cluster.hasSharedClock ||
+        [...this.#view.down].some((node) => !before.down.has(node) && !this.#seenRunning.has(node));
+      const correction = this.past.record(before, this.#view, events, nowMs, backdatesCrashes);
       if (correction !== null && shown !== null) this.#applyCorrection(shown, correction);
     });
   }

@@ -16,8 +16,9 @@ export function observeViewState(tab: VirtualTab): () => ViewState {
     const nowMs = tab.room.page.wallMs();
     const { run, protocol } = tab.quorate.status();
     const runs = new Map(run === null || protocol === null ? [] : [[run, getProtocolView(protocol).trace]]);
+    const nodeClocks = tab.room.trace.readNodeClocks();
     for (const event of events)
-      views = applyEventsToRunViews(runs, views, { events: [event], nowMs, down: [] });
+      views = applyEventsToRunViews(runs, views, { events: [event], nowMs, nodeClocks, down: [] });
   };
   let drawn = 0;
   tab.room.trace.buffer.on(draw);
@@ -45,15 +46,15 @@ export const toComparableViewState = ({ nodes, stores, deliveries, tallies, even
   tallies: new Map([...tallies].sort()),
   // The view may merge near-simultaneous events or commits into one line, so expand them before comparing.
   eventLog: eventLog
-    .flatMap(({ node, code, data }) => {
+    .flatMap(({ node, code, data, count }) => {
       const { first, last, term } = data;
       if (code === 'note:committed')
         return Array.from({ length: Number(last) - Number(first) + 1 }, (_, i) =>
           [node, code, term, Number(first) + i].join(' '),
         );
-      return String(data['nodes'] ?? node)
-        .split(' ')
-        .map((each) => JSON.stringify([each, code, { ...data, nodes: each }]));
+      return (
+        data['nodes'] === undefined ? Array<string>(count).fill(node) : String(data['nodes']).split(' ')
+      ).map((each) => JSON.stringify([each, code, { ...data, nodes: each }]));
     })
     .sort(),
 });

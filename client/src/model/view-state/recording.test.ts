@@ -9,7 +9,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, expect, test } from 'vitest';
 import { createLargeEvent } from '../../../testing/api/large-event.js';
 import { protocolViews } from '../../protocols/registry.js';
-import { refineOffsetsFromMessages } from './clock.js';
+import { refineOffsetsFromMessages } from './clock-offsets.js';
 import { TraceRecording } from './recording.js';
 import { applyEventsToViewState } from './reduce.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from './state.js';

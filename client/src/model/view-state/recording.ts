@@ -9,7 +9,8 @@ import {
   takeFromSurplus,
 } from '@quorate/shared/trace';
 import type { TraceRules } from '../trace-rules.js';
-import { type DisplayClock, eventToLocalTime, refineOffsetsFromMessages } from './clock.js';
+import { type DisplayClock, eventToLocalTime } from './clock.js';
+import { refineOffsetsFromMessages } from './clock-offsets.js';
 import { applyEventsToViewState } from './reduce.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from './state.js';
 

@@ -22,7 +22,7 @@ export type RunViews = ReadonlyMap<RunId, RunView>;
 
 /** A batch of trace events from any number of runs. */
 export type MultiRunEventBatch = Required<Pick<ViewStateEventBatch, 'events' | 'nowMs' | 'down'>> &
-  Pick<ViewStateEventBatch, 'hasSharedClock'> & {
+  Pick<ViewStateEventBatch, 'hasSharedClock' | 'nodeClocks'> & {
     /** A run that has been stopped. `down` does not apply to it, because its crashed nodes never restart. */
     readonly stoppedRun?: RunId | null;
   };

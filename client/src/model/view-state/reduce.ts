@@ -12,12 +12,12 @@ import type { TraceRules } from '../trace-rules.js';
 import { isBackgroundProcess } from './background-process.js';
 import {
   type DisplayClock,
-  estimateClockOffsets,
   eventToLocalTime,
   localToClusterTime,
   recordSpeedChange,
   startClock,
 } from './clock.js';
+import { estimateClockOffsets } from './clock-offsets.js';
 import { addDeliveredMessage } from './deliveries.js';
 import { addNodeDigests, removeNodeDigests } from './digests.js';
 import { addEventLogItem, toEventLogItem, toRetryLogItems } from './event-log.js';
@@ -47,6 +47,8 @@ export type ViewStateEventBatch = {
   readonly down?: readonly NodeId[];
   /** True if all nodes run in this page and therefore share its clock. */
   readonly hasSharedClock?: boolean;
+  /** The estimated time on each node's own clock at `nowMs`. */
+  readonly nodeClocks?: ReadonlyMap<NodeId, number> | undefined;
   /** The clock to use when replaying recorded events, instead of estimating offsets from this batch. */
   readonly clock?: DisplayClock;
 };
@@ -70,7 +72,9 @@ export function applyEventsToViewState(
     return start.run === run ? start : { ...start, run };
   const clock =
     input.clock ??
-    (input.hasSharedClock ? start.clock : estimateClockOffsets(start.clock, events, input.nowMs));
+    (input.hasSharedClock
+      ? start.clock
+      : estimateClockOffsets(start.clock, events, input.nowMs, input.nodeClocks));
   const draft = new ViewStateDraft(rules, { ...start, run, clock }, input.nowMs, historyBeforeMs(input));
   for (const event of sortByTime(clock, events)) draft.takeEvent(event);
   if (!isSame) draft.takeDown(down);

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { observeViewState, toComparableViewState } from '../../../testing/simulated-room/cluster-view.js';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { TraceRecording } from '../../model/view-state/recording.js';
+import { protocolViews } from '../../protocols/registry.js';
 
 test('a cluster view that was opened late and hidden for a while matches one that was always visible', async () => {
   const sim = createSimulatedRoom(6, 3);
@@ -41,3 +43,38 @@ test('a cluster view that was opened late and hidden for a while matches one tha
   for (const other of [lateView, lastView])
     expect(toComparableViewState(other())).toEqual(toComparableViewState(view()));
 });
+
+test.each(['open', 'closed'])(
+  'a late cluster view dates a crash correctly if the node’s tab is %s',
+  async (state) => {
+    const sim = createSimulatedRoom(5, 3, { isFast: true });
+    const [voters, late] = [sim.tabs.slice(1, 4), sim.tab(4)];
+    late.close();
+    sim.host.room.trace.setScope('run');
+    await sim.waitFor(sim.host.quorate.start({ protocol: 'raft', voters: voters.map(({ id }) => id) }));
+    const leader = waitForLeader(sim, voters);
+    sim.advance(1_000);
+    await sim.waitFor(sim.host.quorate.crash(leader.id));
+    const crashedMs = sim.host.room.page.wallMs();
+    sim.advance(2_000);
+    if (state === 'closed') leader.close();
+    sim.advance(20_000);
+    late.open();
+    sim.advance(3_000);
+    late.room.trace.setScope('run');
+    const view = observeViewState(late);
+    sim.advance(3_000);
+    const ageMs = sim.host.room.page.wallMs() - crashedMs;
+    const { run, clock } = view();
+    const nowMs = late.room.page.wallMs();
+    const recording = new TraceRecording(protocolViews.raft.trace, run ?? '');
+    // At full speed, a page records no messages from which it could correct the clock.
+    recording.add(
+      clock,
+      late.quorate.trace().filter(({ type }) => type !== 'sent'),
+    );
+    recording.addDown(clock, nowMs, new Set([leader.id]));
+    const crash = recording.viewAt(clock, nowMs).narration.events.find(({ kind }) => kind === 'crashed');
+    expect(crash?.seenMs).toBeCloseTo(nowMs - ageMs, -3);
+  },
+);

@@ -90,7 +90,7 @@ export class TraceExchange {
   readonly faultCounts = new FaultedMessageCounter();
   readonly evidence: EvidenceLog;
   readonly #context: TraceExchangeDependencies;
-  readonly #traces = new TraceStore();
+  readonly #traces = new TraceStore(() => this.#context.scheduler.now());
   readonly #fetcher: TraceFetcher;
   readonly #reader: TraceReader;
   /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
@@ -177,6 +177,11 @@ export class TraceExchange {
   /** Sets the node whose trace this tab serves. */
   attachNode(nodeHandle: NodeHandle): void {
     this.#nodeHandle = nodeHandle;
+  }
+
+  /** Returns the estimated current time on the clock of each node whose trace this tab stores. */
+  readNodeClocks(): ReadonlyMap<NodeId, number> {
+    return this.#traces.readClocks();
   }
 
   #refuse(peer: NodeId, message: string): void {

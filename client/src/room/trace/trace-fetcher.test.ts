@@ -23,7 +23,7 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
     links.flatMap(([a, b]) => (idOf(a) === id ? [idOf(b)] : idOf(b) === id ? [idOf(a)] : []));
   const tabs = new Map<string, ReturnType<typeof open>>();
   const open = (id: string) => {
-    const traces = new TraceStore();
+    const traces = new TraceStore(() => 0);
     const followed = new Set<string>();
     const fetcher = new TraceFetcher({
       self: id,

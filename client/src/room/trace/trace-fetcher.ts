@@ -247,7 +247,7 @@ export class TraceFetcher {
           request?.nodes.has(node) === true && (node !== self || chunk.incarnation < incarnation),
       )
       .map((each) => this.#applyQuota(from, each))
-      .filter(({ node, chunk }) => traces.add(node, chunk));
+      .filter(({ node, chunk, ageMs }) => traces.add(node, chunk, ageMs));
     for (const each of update) this.#rewindSubscribers(each);
     for (const { node } of update) if (node !== from) this.forwarded.add(node);
     for (const node of new Set(update.map((each) => each.node))) this.#notifySubscribers(node);

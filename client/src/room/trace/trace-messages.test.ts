@@ -5,7 +5,7 @@ import { initialTraceCursor, TraceStore } from './trace-store.js';
 
 /** Stores chunks of the given sizes for each node, and returns the first response to a request for all of them. */
 function respond(sizes: { readonly [node: string]: readonly number[] }) {
-  const traces = new TraceStore();
+  const traces = new TraceStore(() => 0);
   for (const [node, chunks] of Object.entries(sizes))
     for (const [i, bytes] of chunks.entries())
       traces.add(node, {

@@ -28,6 +28,8 @@ const ChunkSchema = v.tuple([
   wallMs,
   v.instance(Uint8Array),
   v.nullable(v.instance(Uint8Array)),
+  /** The chunk's age in ms. */
+  v.optional(CounterSchema, 0),
 ]);
 
 const TraceMessageSchema = v.variant('type', [
@@ -51,7 +53,7 @@ const TraceMessageSchema = v.variant('type', [
 const FrameSchema = v.tuple([v.literal(controlPlaneVersion), TraceMessageSchema]);
 
 export type TraceCursors = ReadonlyMap<NodeId, TraceCursor>;
-export type NodeTraceChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
+export type NodeTraceChunk = { readonly node: NodeId; readonly chunk: TraceChunk; readonly ageMs?: number };
 export type TraceMessage =
   | { readonly type: 'follow'; readonly pollDelayMs: number; readonly after: TraceCursors }
   | { readonly type: 'chunks'; readonly removals: number; readonly chunks: readonly NodeTraceChunk[] };
@@ -80,7 +82,8 @@ export function encodeChunksAfter(
   for (const { node, chunk } of interleaveChunks(traces, after)) {
     if (bytes > responseBytes || chunks.length >= maxChunks) break;
     bytes += getChunkBytes(chunk);
-    chunks.push([node, chunk.incarnation, chunk.number, chunk.wallMs, chunk.essential, chunk.detail]);
+    const ageMs = traces.getAgeMs(node, chunk);
+    chunks.push([node, chunk.incarnation, chunk.number, chunk.wallMs, chunk.essential, chunk.detail, ageMs]);
     upTo.set(node, [chunk.incarnation, chunk.number]);
   }
   if (chunks.length === 0) return null;
@@ -115,8 +118,9 @@ export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
         pollDelayMs: message.pollDelayMs,
         after: new Map(message.after.map(([node, incarnation, number]) => [node, [incarnation, number]])),
       };
-    const chunks = message.chunks.map(([node, incarnation, number, writtenMs, essential, detail]) => ({
+    const chunks = message.chunks.map(([node, incarnation, number, writtenMs, essential, detail, ageMs]) => ({
       node,
+      ageMs,
       // A view would keep the whole frame in memory.
       chunk: {
         incarnation,

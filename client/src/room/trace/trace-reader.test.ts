@@ -5,7 +5,7 @@ import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 
 test('a trace chunk that arrives out of order is read exactly once', () => {
-  const traces = new TraceStore();
+  const traces = new TraceStore(() => 0);
   let read = 0;
   const reader = new TraceReader({
     traces,
@@ -35,7 +35,7 @@ test('a trace chunk that arrives out of order is read exactly once', () => {
 });
 
 test("a node's chunks are read exactly once even if its clock goes backwards", () => {
-  const traces = new TraceStore();
+  const traces = new TraceStore(() => 0);
   const onEvents = vi.fn();
   const reader = new TraceReader({
     traces,

@@ -15,7 +15,7 @@ const numbers = (chunks: readonly TraceChunk[]) =>
   chunks.map(({ incarnation, number }) => `${incarnation}.${number}`);
 
 test('the store returns the trace chunks after any position, even across node restarts', () => {
-  const traces = new TraceStore();
+  const traces = new TraceStore(() => 0);
   for (const each of [chunk(1, 1), chunk(1, 2), chunk(5, 1), chunk(5, 2)]) traces.add('n', each);
   expect(numbers(traces.after('n', initialTraceCursor))).toEqual(['1.1', '1.2', '5.1', '5.2']);
   expect(numbers(traces.after('n', [1, 2]))).toEqual(['5.1', '5.2']);
@@ -24,7 +24,7 @@ test('the store returns the trace chunks after any position, even across node re
 });
 
 test('the store ignores duplicate trace chunks and inserts late ones in order', () => {
-  const traces = new TraceStore();
+  const traces = new TraceStore(() => 0);
   expect([chunk(2, 1), chunk(2, 1), chunk(1, 9), chunk(2, 2)].map((each) => traces.add('n', each))).toEqual([
     true,
     false,
@@ -35,7 +35,7 @@ test('the store ignores duplicate trace chunks and inserts late ones in order', 
 });
 
 test('at its size limits, the store drops old non-essential events and evicts the oldest chunks', () => {
-  const traces = new TraceStore();
+  const traces = new TraceStore(() => 0);
   for (let i = 1; i <= 20; i += 1) traces.add('n', chunk(1, i, 1_000, 8 * 1024));
   const withDetail = (): readonly number[] =>
     traces.after('n', initialTraceCursor).flatMap(({ number, detail }) => (detail === null ? [] : [number]));
@@ -51,7 +51,7 @@ test('at its size limits, the store drops old non-essential events and evicts th
 });
 
 test('the store forgets old chunks that have no essential events, and does not accept them again', () => {
-  const traces = new TraceStore();
+  const traces = new TraceStore(() => 0);
   const heartbeats = (number: number) => ({
     ...chunk(1, number, 0, 32 * 1024),
     essential: encodeTraceEvents([]),
@@ -64,7 +64,7 @@ test('the store forgets old chunks that have no essential events, and does not a
 });
 
 test('a flood of empty chunks counts towards the size limit', () => {
-  const traces = new TraceStore();
+  const traces = new TraceStore(() => 0);
   for (let i = 1; i <= 100_000; i += 1) traces.add('n', chunk(1, i, 0, 0));
   expect(traces.after('n', initialTraceCursor).length).toBeLessThan(50_000);
 });

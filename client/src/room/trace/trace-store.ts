@@ -1,4 +1,4 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
+import { evictOldest, maxCounter, type NodeId } from '@quorate/shared/core';
 import { readInflatedLength } from '@quorate/shared/wire';
 import type { TraceChunk } from '../../node/index.js';
 
@@ -24,6 +24,8 @@ const maxChunkBytes = 3 * 1024 * 1024;
 const chunkOverheadBytes = 256;
 /** Maximum encoded size of an empty list of events. Used to recognise such a list without decoding it. */
 const maxEmptyListBytes = 8;
+/** If a chunk seems to have travelled for more than this many ms, its node's clock has been set back. */
+const maxTransitMs = 5_000;
 
 /**
  * A read position in a node's trace. It identifies the last chunk read, by the node's incarnation and the
@@ -35,6 +37,8 @@ export const initialTraceCursor: TraceCursor = [0, 0];
 
 /** The retained part of one node's trace. */
 class NodeTrace {
+  /** How far the node's clock is ahead of this tab's, in ms, assuming that the fastest chunk had no delay. */
+  clockOffsetMs = Number.NEGATIVE_INFINITY;
   readonly #chunks: TraceChunk[] = [];
   #essentialBytes = 0;
   #detailBytes = 0;
@@ -126,19 +130,39 @@ function withoutDetail(chunk: TraceChunk): TraceChunk {
 /** Stores encoded trace chunks for this tab's node and for the nodes that it follows. */
 export class TraceStore {
   readonly #traces = new Map<NodeId, NodeTrace>();
+  readonly #now: () => number;
+
+  constructor(now: () => number) {
+    this.#now = now;
+  }
 
   /**
    * Stores a chunk of a node's trace. Returns false if it has no new events to keep, or is too large to
-   * forward to other tabs.
+   * forward to other tabs. `ageMs` is how old the chunk was when a peer sent it.
    */
-  add(node: NodeId, chunk: TraceChunk): boolean {
+  add(node: NodeId, chunk: TraceChunk, ageMs = 0): boolean {
     if (getChunkBytes(chunk) > maxChunkBytes) return false;
     const trace = this.#traces.get(node) ?? new NodeTrace();
     // Reinsert the entry so that the least recently active node is evicted first.
     this.#traces.delete(node);
     this.#traces.set(node, trace);
     evictOldest(this.#traces, maxNodes);
+    const offsetMs = chunk.wallMs + ageMs - this.#now();
+    const transitMs = trace.clockOffsetMs - offsetMs;
+    if (transitMs < 0 || transitMs > maxTransitMs) trace.clockOffsetMs = offsetMs;
     return trace.add(chunk, maxEssentialBytes / Math.max(minShares, this.#traces.size));
+  }
+
+  /** Returns the estimated current time on each node's clock, even if the node has long stopped reporting. */
+  readClocks(): ReadonlyMap<NodeId, number> {
+    const nowMs = this.#now();
+    return new Map([...this.#traces].map(([node, { clockOffsetMs }]) => [node, nowMs + clockOffsetMs]));
+  }
+
+  /** Returns how many whole ms ago a stored chunk was written. The node chooses its times, so the result is clamped. */
+  getAgeMs(node: NodeId, { wallMs }: TraceChunk): number {
+    const ageMs = this.#now() + (this.#traces.get(node)?.clockOffsetMs ?? 0) - wallMs;
+    return Math.min(maxCounter, Math.max(0, Math.floor(ageMs)));
   }
 
   newest(node: NodeId): TraceCursor {
