@@ -19,8 +19,6 @@ export type StudentTask = { readonly nodes: readonly string[] } & (
 export type Scene<Name = string, StepFacts = Facts> = {
   readonly step: Name;
   readonly facts: StepFacts;
-  /** The log index to highlight. */
-  readonly entry?: number;
   readonly task?: StudentTask;
 };
 

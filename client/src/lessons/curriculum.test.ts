@@ -3,6 +3,7 @@ import { listAssignments } from '@quorate/shared/assignments';
 import { describe, expect, it } from 'vitest';
 import { challengeNames } from './challenges/all.js';
 import { course, units } from './curriculum.js';
+import { experimentStep } from './lesson.js';
 import { extractFunction } from './player/source-code.js';
 
 it('gives every lesson its own id', () => {
@@ -23,12 +24,24 @@ it('links every assignment except Bracha’s broadcast to a lesson, and refers t
   expect(new Set([...linked, 'bracha'])).toEqual(new Set(listAssignments('en').map(({ id }) => id)));
 });
 
+it('runs at least 20 lessons on four tabs, and lets at least five switch a rule off', () => {
+  expect(course.filter(({ lesson }) => lesson.nodeCount <= 4).length).toBeGreaterThanOrEqual(20);
+  expect(course.filter(({ lesson }) => lesson.experiment.control === 'rule').length).toBeGreaterThanOrEqual(
+    5,
+  );
+});
+
 describe.each(course)('$id', ({ lesson }) => {
   it('has at most seven steps, and asks a question in some step but not in the last', () => {
     const steps = Object.values(lesson.steps);
     expect(steps.length).toBeLessThanOrEqual(7);
     expect(steps.some(({ answer }) => answer !== undefined)).toBe(true);
     expect(steps.at(-1)?.answer).toBeUndefined();
+  });
+
+  it('has a step for its experiment, and a figure for every other step', () => {
+    const undrawn = Object.entries(lesson.steps).filter(([, { figure }]) => figure === undefined);
+    expect(undrawn.map(([name]) => name)).toEqual([experimentStep]);
   });
 
   it('links to a function that exists', async () => {

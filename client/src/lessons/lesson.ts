@@ -1,5 +1,4 @@
 import type { ReadonlySignal } from '@preact/signals';
-import type { FunctionComponent } from 'preact';
 import type { Scene } from '../api/types.js';
 import type { Figure } from './figure/figure.js';
 import type { TracedRun } from './figure/traced-run.js';
@@ -18,11 +17,9 @@ export type NamedFacts<Strings extends string, Numbers extends string = never> =
 /** The text of one step. `[label](id)` in the body links to an entry of the glossary. */
 export type StepText = {
   /** One sentence above the figure. It is the only text that the projector shows. */
-  readonly headline?: string;
+  readonly headline: string;
   /** The step's explanation, in at most 40 words. */
   readonly body: string;
-  /** Results to compare, such as those of two runs. The first row is the header. */
-  readonly table?: readonly (readonly string[])[];
   /** A prediction that the learner makes before the run continues. */
   readonly question?: string;
   /** The answers to the question. The next step shows the `reply` to the learner's choice. */
@@ -63,7 +60,7 @@ export const experimentStep = 'explore';
 
 export type LessonText = {
   /** Returns the experiment's text, given the names of its voters. */
-  readonly experiment?: (names: readonly string[]) => ExperimentText;
+  readonly experiment: (names: readonly string[]) => ExperimentText;
   readonly title: string;
   /** One sentence for the table of contents. It names the lesson's terms without answering its question. */
   readonly summary: string;
@@ -74,16 +71,6 @@ export type LessonText = {
   readonly steps: { readonly [step: string]: (facts: never) => StepText };
 };
 
-/** The standard panels that a step can show beside the cluster diagram. */
-export type PanelName =
-  | 'nodes'
-  | 'mergedLog'
-  | 'deliveries'
-  | 'leases'
-  | 'messages'
-  | 'invariants'
-  | 'evidence';
-
 /** What a step displays, apart from its text. */
 export type Step<StepFacts = never, Choice = string> = {
   /**
@@ -91,12 +78,6 @@ export type Step<StepFacts = never, Choice = string> = {
    * ids. Only `experimentStep` has no figure.
    */
   figure?(run: TracedRun, facts: StepFacts | undefined): Figure;
-  /**
-   * The name of a standard panel, or a custom component. The component's `facts` contain node ids, not names.
-   */
-  readonly panel?: PanelName | FunctionComponent<{ readonly facts: StepFacts }>;
-  /** The protocol phase to mark, if the step explains one that the cluster has just completed. */
-  readonly phase?: string;
   /** The correct choice, if the step has a question. */
   readonly answer?: Choice;
 };
@@ -113,15 +94,14 @@ export type CodeReference = {
 type StepName<Text extends LessonText> = keyof Text['steps'] & string;
 export type FactsOf<Text extends LessonText, Name extends StepName<Text>> =
   Parameters<Text['steps'][Name]> extends [infer StepFacts] ? StepFacts : Record<string, never>;
-type ChoiceOf<Text extends LessonText, Name extends StepName<Text>> = string & keyof ReturnType<
-  Text['steps'][Name]
->['choices'];
+type ChoiceOf<Text extends LessonText, Name extends StepName<Text>> = string &
+  keyof ReturnType<Text['steps'][Name]>['choices'];
 type SceneOf<Text extends LessonText> = {
   [Name in StepName<Text>]: Scene<Name, FactsOf<Text, Name>>;
 }[StepName<Text>];
 
 type ExperimentOf<Text extends LessonText> =
-  ReturnType<NonNullable<Text['experiment']>> extends ExperimentText<infer Value, infer Result>
+  ReturnType<Text['experiment']> extends ExperimentText<infer Value, infer Result>
     ? Experiment<unknown extends Value ? RuleValue : Value, Result & ExperimentResult>
     : never;
 
@@ -140,7 +120,7 @@ export type LessonDefinition<Text extends LessonText> = {
   readonly steps: {
     readonly [Name in StepName<Text>]: Step<FactsOf<Text, Name>, ChoiceOf<Text, Name>>;
   } & KeyTermCheck<Text>;
-  readonly experiment?: ExperimentOf<Text>;
+  readonly experiment: ExperimentOf<Text>;
   /** Drives the cluster, and yields once for each step. The run is paused at every step. */
   play(stage: Stage): AsyncGenerator<SceneOf<Text>, void>;
 };

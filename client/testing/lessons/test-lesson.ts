@@ -115,10 +115,10 @@ type TrialRecord<Value, Result> = Pick<StepRecord<unknown>, 'labels' | 'safety'>
 
 /** Defines a test that runs a lesson's experiment with every value. `check` must verify the result against the trace. */
 export function testExperiment<Value, Result>(
-  definition: { readonly experiment?: Experiment<Value, Result> },
+  definition: { readonly experiment: Experiment<Value, Result> },
   check: (trial: TrialRecord<Value, Result>) => void,
 ): void {
-  const { experiment, text } = definition as unknown as Required<Lesson>;
+  const { experiment, text } = definition as unknown as Lesson;
   it.each(experiment.values)('the experiment with %s has the stated outcome and a legible figure', (value) =>
     inEachLanguage(async (language) => {
       const trial = new ExperimentTrial(experiment, value);
@@ -132,7 +132,7 @@ export function testExperiment<Value, Result>(
       expect(findFigureProblems(figure), language).toEqual([]);
       expect(trial.clock.slowMotionMs - setUpMs).toBeLessThanOrEqual(maxPlaybackMs);
       checkHeadline(
-        text.value.experiment?.(run.voters.map((node) => run.nameOf(node))).describe(result).headline,
+        text.value.experiment(run.voters.map((node) => run.nameOf(node))).describe(result).headline,
       );
       const record = { value, result, run, labels: listLabels(figure), safety: trial.cluster.safety() };
       if (language === 'en') check(record as TrialRecord<Value, Result>);
@@ -158,9 +158,9 @@ async function checkFigures(lesson: Lesson, stage: Stage): Promise<void> {
   }
 }
 
-function checkHeadline(headline: string | undefined): void {
-  expect.soft(`${headline}`).not.toMatch(/undefined|NaN/);
-  expect.soft(estimateWidth(stripMarkup(`${headline}`)), headline).toBeLessThanOrEqual(maxHeadlineWidth);
+function checkHeadline(headline: string): void {
+  expect.soft(headline).not.toMatch(/undefined|NaN/);
+  expect.soft(estimateWidth(stripMarkup(headline)), headline).toBeLessThanOrEqual(maxHeadlineWidth);
 }
 
 async function inEachLanguage(check: (language: string) => Promise<void> | void): Promise<void> {

@@ -131,12 +131,9 @@ function TabLesson({ lesson }: Props) {
 function ProjectorLesson({ lesson }: Props) {
   const invite = useInvite();
   const shown = getShownLesson(lesson);
-  const { entry, scenes, scene, poll, result } = shown;
+  const { entry, scenes, scene, result } = shown;
   const { steps, text } = entry.lesson;
   const experiment = useClassExperiment(shown);
-  const getText = useStepText(entry.lesson);
-  const table =
-    scene !== undefined && (poll ?? result ?? experiment) === null ? getText(scene).table : undefined;
   const showsExperiment = experiment !== null && (result === null || experiment.chosen.value !== undefined);
   return (
     <main class="projected-lesson" inert>
@@ -147,7 +144,6 @@ function ProjectorLesson({ lesson }: Props) {
         ) : (
           <LessonPollResult lesson={shown} />
         )}
-        {table !== undefined && <StepBody text={{ body: '', table }} />}
         <LessonPoll lesson={shown} />
         <TaskPrompt lesson={lesson} />
         <InviteBack lesson={lesson} />

@@ -182,7 +182,7 @@ export function createExperimentControls(stores: Stores, lesson: ClassLesson): E
   if (!canSetView(stores, lesson) || getGroupPauseReason(stores) !== null) return null;
   const { entry, scenes, view } = getShownLesson(lesson);
   const { index = 0, serial = 0 } = view?.trial ?? {};
-  const values: readonly unknown[] = entry.lesson.experiment?.values ?? [];
+  const values: readonly unknown[] = entry.lesson.experiment.values;
   const publish = (trial: NonNullable<LessonView['trial']>): void =>
     stores.commands.act(() => requireRoom(stores.room).api.setLessonView({ step: scenes.length, trial }));
   return {

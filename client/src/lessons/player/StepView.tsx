@@ -48,44 +48,12 @@ export function LessonHeading({
   );
 }
 
-/** Shows a step's explanation and its table of results. */
-export function StepBody({ text: { body, table } }: { readonly text: Pick<StepText, 'body' | 'table'> }) {
-  const [header = [], ...rows] = table ?? [];
+/** Shows a step's explanation. */
+export function StepBody({ text: { body } }: { readonly text: Pick<StepText, 'body'> }) {
   return (
     <div class="step-body">
-      {body !== '' && <TextWithTerms key={body} text={body} />}
-      {table !== undefined && (
-        <table>
-          <thead>
-            <tr>
-              {header.map((cell, i) =>
-                cell === '' ? <td key={i} /> : <HeaderCell key={i} scope="col" text={cell} />,
-              )}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map(([name = '', ...cells]) => (
-              <tr key={name}>
-                <HeaderCell scope="row" text={name} />
-                {cells.map((cell, i) => (
-                  <td key={i}>
-                    <Sentence text={cell} />
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
+      <TextWithTerms key={body} text={body} />
     </div>
-  );
-}
-
-function HeaderCell({ scope, text }: { readonly scope: 'col' | 'row'; readonly text: string }) {
-  return (
-    <th scope={scope}>
-      <Sentence text={text} />
-    </th>
   );
 }
 

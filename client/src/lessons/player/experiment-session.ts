@@ -22,7 +22,6 @@ export class ExperimentSession {
   #isSkipped = false;
 
   constructor(lesson: Lesson, page: Stores) {
-    if (lesson.experiment === undefined) throw new Error('The lesson has no experiment.');
     this.definition = lesson.experiment;
     this.#lesson = lesson;
     this.#page = page;
@@ -30,7 +29,7 @@ export class ExperimentSession {
 
   /** The experiment's text, or undefined until the names of its voters are known. */
   get text(): ExperimentText | undefined {
-    return this.#names.value === null ? undefined : this.#lesson.text.value.experiment?.(this.#names.value);
+    return this.#names.value === null ? undefined : this.#lesson.text.value.experiment(this.#names.value);
   }
 
   get isPlaying(): boolean {
@@ -39,9 +38,9 @@ export class ExperimentSession {
 
   /** The outcome of each value that has been played to its end, most recent first. */
   get outcomes(): readonly TrialOutcome[] {
-    return [...this.#finished.value].toReversed().flatMap(([value, { result, names }]) => {
-      const description = this.#lesson.text.value.experiment?.(names).describe(result);
-      return description === undefined ? [] : { value, isViolation: result.isViolation, ...description };
+    return [...this.#finished.value].toReversed().map(([value, { result, names }]) => {
+      const description = this.#lesson.text.value.experiment(names).describe(result);
+      return { value, isViolation: result.isViolation, ...description };
     });
   }
 

@@ -32,7 +32,6 @@ const TaskSchema = v.variant('action', [
 const SceneSchema = v.object({
   step: NameSchema,
   facts: FactsSchema,
-  entry: v.exactOptional(CounterSchema),
   task: v.exactOptional(TaskSchema),
 });
 
