@@ -81,7 +81,7 @@ export const glossary: typeof glossaryText.value = {
   eventuallyPerfect: {
     term: '언젠가는 정확해지는 장애 감지기(eventually perfect, ◇P)',
     definition:
-      '다운된 노드는 결국 모두 의심하고(completeness), 정상 노드는 언젠가부터 의심하지 않는(accuracy) 장애 감지기.',
+      '다운된 노드는 결국 모두 의심하고(completeness), 정상 노드는 언젠가부터 의심하지 않는(accuracy) 장애 감지기. 타임아웃으로 구현하려면 언젠가부터는 지연에 상한이 있어야 합니다.',
   },
   gossip: {
     term: '가십(gossip)',
@@ -245,7 +245,7 @@ export const glossary: typeof glossaryText.value = {
   },
   view: {
     term: '뷰(view)',
-    definition: 'PBFT에서 프라이머리 하나가 재임하는 기간의 번호. 그림의 노드에 적힌 숫자입니다.',
+    definition: 'PBFT에서 프라이머리 하나가 재임하는 기간의 번호. 0부터 시작합니다.',
   },
   sequenceNumber: {
     term: '순번(sequence number)',
@@ -254,11 +254,11 @@ export const glossary: typeof glossaryText.value = {
   prepared: {
     term: 'prepared',
     definition:
-      '레플리카가 PRE-PREPARE와, 서로 다른 백업이 보낸 일치하는 PREPARE 2f개를 가진 상태. 같은 뷰의 같은 순번에서 다른 배치는 이 상태가 될 수 없습니다.',
+      '레플리카가 PRE-PREPARE와, 서로 다른 백업이 보낸 일치하는 PREPARE 2f개를 가진 상태. 비잔틴 노드가 f개 이하이면 같은 뷰의 같은 순번에서 다른 요청은 이 상태가 될 수 없습니다.',
   },
   viewChange: {
     term: '뷰 변경(view change)',
-    definition: 'PBFT에서 프라이머리를 교체하는 절차. 커밋되었을 수 있는 배치는 모두 새 뷰로 이어집니다.',
+    definition: 'PBFT에서 프라이머리를 교체하는 절차. 커밋되었을 수 있는 요청은 모두 새 뷰로 이어집니다.',
   },
   equivocation: {
     term: '모순된 메시지 보내기(equivocation)',

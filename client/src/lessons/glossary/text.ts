@@ -83,7 +83,7 @@ export const glossaryText = defineText('glossary', {
   eventuallyPerfect: {
     term: 'Eventually perfect failure detector (◇P)',
     definition:
-      'A detector that eventually suspects every crashed node (completeness), and eventually stops suspecting correct nodes (accuracy).',
+      'A detector that eventually suspects every crashed node (completeness), and eventually stops suspecting correct nodes (accuracy). Timeouts can achieve this only if delays are eventually bounded.',
   },
   gossip: {
     term: 'Gossip',
@@ -275,7 +275,7 @@ export const glossaryText = defineText('glossary', {
   },
   view: {
     term: 'View',
-    definition: 'PBFT’s number for a period with one primary. Each node in the diagram shows its view.',
+    definition: 'PBFT’s number for a period with one primary. The first is view 0.',
   },
   sequenceNumber: {
     term: 'Sequence number',
@@ -284,12 +284,12 @@ export const glossaryText = defineText('glossary', {
   prepared: {
     term: 'Prepared',
     definition:
-      'The state of a replica that has a PRE-PREPARE and 2f matching PREPAREs from different backups. No other batch can be prepared for that sequence number in that view.',
+      'The state of a replica that has a PRE-PREPARE and 2f matching PREPAREs from different backups. With at most f Byzantine nodes, no other request can be prepared for that sequence number in that view.',
   },
   viewChange: {
     term: 'View change',
     definition:
-      'PBFT’s procedure for replacing the primary. The new view keeps every batch that may have committed.',
+      'PBFT’s procedure for replacing the primary. The new view keeps every request that may have committed.',
   },
   equivocation: { term: 'Equivocation', definition: 'Sending conflicting messages to different nodes.' },
   collusion: { term: 'Collusion', definition: 'An attack that several Byzantine nodes coordinate.' },

@@ -19,13 +19,13 @@ export const text = defineText('atomicBroadcastLesson', {
   },
   steps: {
     fifo: ({ top }: Facts) => ({
-      headline: 'FIFO order: one sender’s messages are delivered as they were sent.',
+      headline: 'FIFO order: one sender’s messages are delivered in sending order.',
       body: `[Reliable broadcast](reliableBroadcast) promises no order. For [FIFO order](fifoOrder), each sender numbers its messages. Message 2 arrives first here, so ${top} holds it back until the retransmitted message 1 fills the gap.`,
     }),
     predict: ({ top, first, second, pizza, tea }: Facts) => ({
       headline: `Now ${first} broadcasts ${pizza} while ${second} broadcasts ${tea}.`,
       body: 'This new run also has FIFO order. Each node is a replica of one value, which every [delivery](deliver) overwrites. Three copies are delayed, but all will arrive.',
-      question: `Which of these replicas end up with ${tea}?`,
+      question: `Each delivery overwrites a node’s value. Who ends up with ${tea}?`,
       choices: {
         unchanged: {
           label: `${top} and ${second}`,

@@ -13,12 +13,12 @@ export const failureDetectionLesson: typeof text.value = {
   steps: {
     heartbeats: ({ crashed, observer, timeoutMs }) => ({
       headline: '노드들이 하트비트를 주고받습니다.',
-      body: `주기적인 핑과 그 응답이 [하트비트(heartbeat)](heartbeat) 역할을 합니다. 눈금은 ${observer}에게 도착한 시각입니다. [장애 감지기(failure detector)](failureDetector)는 약 ${timeoutMs}ms의 타임아웃이 지나면 그 노드를 의심합니다. 이제 ${josa(crashed, '이/가')} 다운됩니다.`,
+      body: `주기적인 핑과 그 응답이 [하트비트(heartbeat)](heartbeat) 역할을 합니다. 눈금은 ${observer}에게 도착한 시각입니다. [장애 감지기(failure detector)](failureDetector)는 타임아웃인 약 ${timeoutMs}ms 동안 하트비트가 없는 노드를 의심합니다. 이제 ${josa(crashed, '이/가')} 다운됩니다.`,
     }),
     predict: ({ crashed, slow, late, observer, longMs, shortMs }) => ({
       headline: `${josa(crashed, '은/는')} 다운되었고 ${josa(slow, '과/와')} ${late}의 링크는 느려집니다.`,
       body: `지금부터 ${slow}의 메시지는 ${longMs}ms, ${late}의 메시지는 ${shortMs}ms 더 걸립니다. 둘 다 하트비트를 계속 보내고 유실은 없습니다.`,
-      question: `${josa(observer, '은/는')} 셋 중 몇 노드를 의심하게 될까요?`,
+      question: `${josa(observer, '이/가')} 잠깐이라도 의심하게 될 노드는 몇 개일까요?`,
       choices: {
         none: { label: '0개', reply: '감지기는 다운의 증거가 없어도 하트비트가 끊기면 의심합니다.' },
         one: {

@@ -21,12 +21,12 @@ export const text = defineText('failureDetectionLesson', {
   steps: {
     heartbeats: ({ crashed, observer, timeoutMs }: Facts) => ({
       headline: 'The nodes exchange heartbeats.',
-      body: `Regular pings and their replies serve as [heartbeats](heartbeat). The ticks mark their arrivals at ${observer}, whose [failure detector](failureDetector) suspects a node after a timeout of about ${timeoutMs} ms. Next, ${crashed} crashes.`,
+      body: `Regular pings and their replies serve as [heartbeats](heartbeat). The ticks mark their arrivals at ${observer}, whose [failure detector](failureDetector) suspects a node after a timeout: about ${timeoutMs} ms of silence. Next, ${crashed} crashes.`,
     }),
     predict: ({ crashed, slow, late, observer, longMs, shortMs }: Facts) => ({
       headline: `${crashed} has crashed, and the network slows down for ${slow} and ${late}.`,
       body: `From now on, ${slow}’s messages take ${longMs} ms longer, and ${late}’s ${shortMs} ms longer. Both keep sending heartbeats, and none is lost.`,
-      question: `How many of the three will ${observer} suspect?`,
+      question: `How many of the three will ${observer} suspect, even briefly?`,
       choices: {
         none: { label: '0', reply: 'A detector needs no proof of a crash. Silence is enough.' },
         one: {
@@ -43,11 +43,11 @@ export const text = defineText('failureDetectionLesson', {
     }),
     explore: () => ({
       headline: 'Which timeout avoids false suspicions, and at what price?',
-      body: 'Repeat the crash with another timeout. A red bar is a false suspicion. This detector notifies the suspect and waits for its answer, so older heartbeats do not end the bar.',
+      body: 'Repeat the crash with another timeout. A red bar is a false suspicion. This detector notifies the suspect and waits for its answer, so heartbeats sent before that answer do not end the bar.',
     }),
     conclusion: ({ crashed, slow }: Facts) => ({
       headline: `${slow} answers the suspicion and is trusted again. ${crashed} never answers.`,
-      body: 'If delays have no known limit, any timeout can be wrong. An [eventually perfect](eventuallyPerfect) detector suspects every crashed node, and eventually stops suspecting [correct nodes](correctNode). A protocol must stay safe until then.',
+      body: 'If delays have no known limit, any timeout can be wrong. An [eventually perfect](eventuallyPerfect) detector ends up suspecting every crashed node, and eventually stops suspecting [correct nodes](correctNode). A protocol must stay safe until then.',
     }),
   },
   experiment: () => ({

@@ -11,8 +11,8 @@ export const gossipLesson: typeof text.value = {
   },
   steps: {
     firstRound: ({ sender, pizza, fanOut }) => ({
-      headline: `${josa(sender, '이/가')} 무작위로 고른 피어 ${fanOut}개에만 ${josa(pizza, '을/를')} 보냅니다.`,
-      body: `클러스터가 크면 모든 노드에 직접 보내기 어렵습니다. [가십(gossip)](gossip)에서는 새 메시지를 알게 된 노드가 피어 몇 개를 무작위로 골라 중계합니다. 그 수가 [팬아웃(fan-out)](fanOut)입니다. 이제 ${josa(sender, '이/가')} 다운됩니다.`,
+      headline: `새 메시지는 무작위 피어 ${fanOut}개에 보냅니다. 시작은 ${sender}의 ${pizza}입니다.`,
+      body: `클러스터가 크면 모든 노드에 직접 보내는 비용이 큽니다. [가십(gossip)](gossip)에서는 새 메시지를 알게 된 노드가 피어 몇 개를 무작위로 골라 중계합니다. 그 수가 [팬아웃(fan-out)](fanOut)입니다. 이제 ${josa(sender, '이/가')} 다운됩니다.`,
     }),
     predict: ({ sender, pizza, fanOut }) => ({
       headline: `${josa(sender, '이/가')} 다운되어 나머지는 수신자들의 몫입니다.`,
@@ -43,7 +43,7 @@ export const gossipLesson: typeof text.value = {
         node === undefined
           ? `누락된 노드는 안티 엔트로피로 ${josa(message, '을/를')} 받습니다.`
           : `${josa(node, '이/가')} 잠시 끊겨 놓친 ${josa(message, '을/를')} 안티 엔트로피로 받습니다.`,
-      body: '노드가 N개일 때 팬아웃을 ln N보다 몇 개 크게 잡으면 누락은 드물지만 없어지지는 않습니다. 그래서 주기적으로 무작위 피어와 메시지를 비교해 빠진 것을 채웁니다. 이것이 [안티 엔트로피(anti-entropy)](antiEntropy)입니다.',
+      body: '노드가 N개일 때 팬아웃을 ln N보다 조금 크게 잡으면 누락은 드물지만 없어지지는 않습니다. 그래서 주기적으로 무작위 피어와 메시지를 비교해 빠진 것을 채웁니다. 이것이 [안티 엔트로피(anti-entropy)](antiEntropy)입니다.',
     }),
   },
   experiment: () => ({

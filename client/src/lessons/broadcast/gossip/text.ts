@@ -16,7 +16,7 @@ export const text = defineText('gossipLesson', {
   },
   steps: {
     firstRound: ({ sender, pizza, fanOut }: FirstRound) => ({
-      headline: `${sender} sends ${pizza} to only ${fanOut} random ${fanOut === 1 ? 'peer' : 'peers'}.`,
+      headline: `Nodes send what is new to ${fanOut} random ${fanOut === 1 ? 'peer' : 'peers'}. ${sender} starts with ${pizza}.`,
       body: `In a large cluster, sending to every node is expensive. In [gossip](gossip), a node that learns something new forwards it to a few random peers. Their number is the [fan-out](fanOut). Next, ${sender} crashes.`,
     }),
     predict: ({ sender, pizza, fanOut }: FirstRound) => ({

@@ -19,7 +19,7 @@ export const text = defineText('costOfByzantineToleranceLesson', {
     predict: ({ leader, victim, tea }: NamedFacts<'leader' | 'victim' | 'tea'>) => ({
       headline: `${leader} is Byzantine, and sends ${victim} a different entry #2.`,
       body: `Two followers will receive ${tea}. ${victim} will receive a no-op, an [entry](logEntry) without a command, with the same index and [term](term). Otherwise, ${leader} follows the protocol.`,
-      question: 'How many followers will apply the entry that they receive?',
+      question: `${leader} otherwise follows Raft. How many followers apply their #2?`,
       choices: {
         none: {
           label: '0',

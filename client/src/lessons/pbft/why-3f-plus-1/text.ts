@@ -23,7 +23,7 @@ export const text = defineText('whyThreeFPlusOneLesson', {
     }: NamedFacts<'primary' | 'partner' | 'deceived' | 'pizza' | 'tea'>) => ({
       headline: `${primary} and ${partner} collude. ${primary} proposes two requests as #1.`,
       body: 'In the remaining phases, the colluders will send each [correct](correctNode) replica votes for the request that it has accepted.',
-      question: `What will ${deceived} execute as #1?`,
+      question: `If ${primary} and ${partner} vote for both, what will ${deceived} execute as #1?`,
       choices: {
         pizza: {
           label: pizza,
@@ -32,7 +32,7 @@ export const text = defineText('whyThreeFPlusOneLesson', {
         tea: { label: tea, reply: `${deceived}’s own vote and the two colluders’ votes are a quorum.` },
         nothing: {
           label: 'Nothing',
-          reply: `That would be true if ${primary} acted alone. But ${partner} supplies the third vote.`,
+          reply: `If ${primary} acted alone, ${tea} would have only two votes. But ${partner} supplies the third vote.`,
         },
       },
     }),

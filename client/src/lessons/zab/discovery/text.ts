@@ -25,18 +25,18 @@ export const text = defineText('zabDiscoveryLesson', {
       body: `${elected} is only a [prospective leader](prospectiveLeader), and begins [discovery](discovery). It collects the last accepted [epochs](epoch) of a [quorum](quorum) (CEPOCH), and proposes a higher one (NEWEPOCH). ${follower} writes it to disk.`,
     }),
     report: ({ elected, follower }: NamedFacts<'elected' | 'follower'>) => ({
-      headline: `${follower} reports its history: current epoch first, then last zxid.`,
-      body: `A node’s current epoch is the last one whose [synchronization](synchronization) it completed. The higher current epoch marks the more recent history, and the last [zxid](zxid) breaks a tie. Here both are equal, so ${elected}’s history will start the new epoch.`,
+      headline: `${follower} reports its last synchronized epoch and its last zxid.`,
+      body: `An accepted epoch becomes a node’s current epoch only in [synchronization](synchronization). The higher current epoch marks the more recent history, and the last [zxid](zxid) breaks a tie. Here both are equal, so ${elected}’s history will start the new epoch.`,
     }),
     predict: ({ former, elected, follower, tea }: NamedFacts<'former' | 'elected' | 'follower' | 'tea'>) => ({
       headline: `The partition heals, and ${former}’s PROPOSAL is about to arrive.`,
       body: `${former} still acts as the leader. ${elected} is not established yet, and has proposed no transaction.`,
-      question: `Which of the other two will store ${tea}?`,
+      question: `When the delayed PROPOSAL arrives, who else stores ${tea}?`,
       choices: {
         neither: { label: 'Neither', reply: 'Both have already accepted a higher epoch.' },
         follower: {
           label: `Only ${follower}`,
-          reply: `That would be right before ${follower} left ${former}. Now it would make ${follower}’s report false.`,
+          reply: `${follower} no longer follows ${former}. Storing it now would make ${follower}’s report false.`,
         },
         elected: {
           label: `Only ${elected}`,
