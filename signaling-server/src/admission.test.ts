@@ -140,6 +140,18 @@ describe('a policy', () => {
     expect(await jun.join(code)).toMatchObject(ok);
   });
 
+  it('counts towards the rate limit of a member who joins with an older, shorter one', async () => {
+    const server = await startServer({ limits: { maxMessagePoints: 500, messageWindowMs: 600_000 } });
+    const [mal] = (await openRoom(server, 'mal')).tabs;
+    const short = mal.credentials;
+    await mal.changePolicy({ removed: Array(256).fill('z'.repeat(64)) });
+    for (let i = 0; i < 3; i++) {
+      await mal.request('leave', {});
+      expect(await mal.joinWith(short)).toMatchObject(ok);
+    }
+    expect(await mal.joinWith(short)).toMatchObject(refusal('rate-limited'));
+  });
+
   it('is rejected if a student has signed or altered it', async () => {
     const { code, kim, ada, eve } = await openClass();
     const { policy } = kim.credentials;
@@ -193,6 +205,13 @@ describe('after a restart with the host away', () => {
     await waitUntilDisconnected(eveAgain);
   });
 
+  it('lets a student return although a script has used up the rooms', async () => {
+    const { ada } = await openClass();
+    const server = await startServer({ limits: { maxRooms: 2 } });
+    for (const name of ['mal1', 'mal2']) await openRoom(server, name);
+    expect(await (await openTab(server, 'ada')).joinWith(ada.credentials)).toMatchObject(ok);
+  });
+
   it('refuses to recreate the room under another host’s key', async () => {
     const eve = await openTab(await startServer(), 'eve');
     const code = deriveRoomCode(new TestMember('kim').nodeId);
@@ -240,6 +259,16 @@ describe('a script on another address', () => {
     const { server, code, jun } = await openClass({ trustedProxies, limits });
     await hoard(await openTab(server, 'mal', elsewhere), code, 'key');
     expect(await jun.join(code)).toMatchObject(ok);
+  });
+
+  it('cannot hide a latecomer from the teacher of a locked room', async () => {
+    const limits = { maxApplications: 6, messageWindowMs: 600_000 };
+    const { server, code, kim, jun } = await openClass({ trustedProxies, limits });
+    await kim.changePolicy(rules({ locked: true }));
+    for (let i = 0; i < 12; i++) await hoard(await openTab(server, 'mal', elsewhere), code, `key${i}-`);
+    expect(await jun.apply(code)).toMatchObject(refusal('room-locked'));
+    await flushServerEvents(kim);
+    expect(kim.applicants.at(-1)?.name).toBe('jun');
   });
 
   it('cannot refill the room at once after its keys have been removed', async () => {

@@ -1,6 +1,9 @@
 /** The server's resource limits. Each one can be overridden in the options of `createSignalingServer`. */
 export type ServerLimits = {
-  /** Maximum number of non-empty rooms in the whole server cluster. */
+  /**
+   * Number of non-empty rooms in the whole server cluster at which `open` is refused. Only `maxConnections` limits
+   * the rooms that `join` creates, because a script could otherwise keep a class from returning.
+   */
   readonly maxRooms: number;
   /** Maximum number of members in one room, including spectators. */
   readonly maxMembers: number;

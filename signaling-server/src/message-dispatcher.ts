@@ -56,17 +56,18 @@ type Task = {
   readonly extraPoints?: number;
 };
 
+type TaskCost = Required<Omit<Task, 'run'>>;
 type Handler = (payload: unknown) => Task;
 
 function reply(answer: Reply): Task {
   return { run: () => answer };
 }
 
-function measure(json: string, lengthPerPoint: number): Omit<Task, 'run'> {
+function measure(json: string, lengthPerPoint: number): TaskCost {
   return { length: json.length, extraPoints: Math.floor(json.length / lengthPerPoint) };
 }
 
-function measurePolicy(policy: RoomPolicy): Omit<Task, 'run'> {
+function measurePolicy(policy: RoomPolicy): TaskCost {
   return measure(JSON.stringify(policy), policyLengthPerPoint);
 }
 
@@ -243,9 +244,12 @@ export class MessageDispatcher {
     }
     if (acknowledge) acknowledge(answer);
     else if (!answer.ok) socket.emit('refused', answer.error);
-    // A join notifies every other member.
-    if ('members' in answer && Array.isArray(answer.members))
-      await this.#messages.penalise(socket.id, answer.members.length - 1);
+    if ('members' in answer && client.membership) {
+      // A join notifies every other member. It can also replicate the room's policy, however short the presented one is.
+      const { memberships, policy } = client.membership.room;
+      const unpaidPoints = Math.max(0, measurePolicy(policy).extraPoints - extraPoints);
+      await this.#messages.penalise(socket.id, memberships.size - 1 + unpaidPoints);
+    }
     if (exceeded && exceeded.pointsUsed > rateLimitDisconnectFactor * this.limits.maxMessagePoints)
       this.#disconnectFlooder(client);
   }

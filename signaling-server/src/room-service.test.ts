@@ -274,8 +274,6 @@ describe('limits', () => {
     await openRoom(server, 'ann');
     const ben = await openTab(server, 'ben');
     expect(await ben.open()).toEqual(refusal('too-many-rooms'));
-    const { tabs } = await openRoom(await startServer(), 'ben');
-    expect(await ben.joinWith(tabs[0].credentials)).toEqual(refusal('too-many-rooms'));
   });
 
   it('rejects new connections at the connection limit', async () => {

@@ -105,7 +105,7 @@ export class RoomService {
     if (room === undefined) return refuse('other-host');
     if (rival !== undefined) return refuse('ambiguous-code');
     const refusal = findAdmissionRefusal(room.policy, applicant.nodeId);
-    if (refusal === 'room-locked' && (await this.#applicationLimiter.announce(room.policy, client.socket.id)))
+    if (refusal === 'room-locked' && (await this.#applicationLimiter.announce(room.policy, client)))
       this.applications.announce(room, applicant);
     if (refusal !== null) return refuse(refusal);
     if (applicant.nodeId === room.host) return { ok: true, ticket: null, policy: room.policy };
@@ -128,7 +128,6 @@ export class RoomService {
     if (refused) return refused;
     // If the connection closed while the request was delayed, its membership would never be removed.
     if (!socket.connected) return notInRoomRefusal;
-    if (!this.rooms.find(host)?.memberships.size && this.rooms.isFull) return tooManyRooms;
     const room = this.#applyPolicy(policy);
     if (room === null || !verifyTicket(room.policy, ticket)) return refuse('bad-ticket');
     if (!haveSameRules(policy, room.policy)) socket.emit('policy', room.policy);

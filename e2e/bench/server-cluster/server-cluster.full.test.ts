@@ -161,6 +161,19 @@ it('a lock and a removal apply on every server, also after all are killed while 
   });
 });
 
+it('a restarted server learns of a removal from a server whose members have all left', async () => {
+  const [kim, ada, eve] = [tabAt(one), tabAt(one), tabAt(one)];
+  const code = await fillRoom(kim, ada, eve);
+  const hoarded = eve.credentials ?? expect.unreachable();
+  await two.stop('SIGKILL');
+  await lockAndRemove(kim, code, ada, eve);
+  for (const { socket } of [kim, ada]) socket.disconnect();
+  await two.start();
+  await tabAt(two, 'websocket', eve.keys).joinWith(hoarded);
+  await expect.poll(() => two.metric('quorate_members'), { timeout: 15_000 }).toBe(0);
+  expect(await tabAt(two).join(code)).toBe('room-locked');
+});
+
 it('a removal during an outage of Redis reaches the other server afterwards', async () => {
   const [kim, ada, eve] = [tabAt(one), tabAt(one), tabAt(two)];
   const code = await fillRoom(kim, ada, eve);

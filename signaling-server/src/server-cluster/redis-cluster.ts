@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { comparePolicies, type RoomPolicy } from '@quorate/shared/wire';
 import type { Logger } from 'pino';
 import type { DefaultEventsMap, Server } from 'socket.io';
 import type { MessageRouter } from '../message-router.js';
@@ -175,12 +176,18 @@ export class RedisServerCluster implements ServerCluster {
       this.receivers().router.receive(message.routed, server);
     else if (message.kind === 'application' || message.kind === 'decision')
       this.receivers().roomService.applications.receive(message);
-    else if (message.kind === 'policy') this.rooms.applyPolicy(message.policy);
+    else if (message.kind === 'policy') this.#receivePolicy(message.policy);
     else if (message.kind === 'displaced') this.rooms.evict(message.host, message.nodeId);
     else if (message.kind === 'joined') this.rooms.applyClaim(message.claim, server);
     else if (message.kind === 'left')
       this.rooms.removeMember(message.host, { nodeId: message.nodeId, reason: message.reason }, server);
     else if (message.kind === 'memberships') this.rooms.replaceServerMemberships(server, message.claims);
+  }
+
+  /** Applies a policy, or schedules a newer one as the reply. Synchronisation omits rooms without local members. */
+  #receivePolicy(policy: RoomPolicy): void {
+    const room = this.rooms.applyPolicy(policy);
+    if (comparePolicies(room.policy, policy) > 0) this.#unsentRooms.add(room.host);
   }
 
   /**

@@ -78,6 +78,17 @@ describe('a newcomer', () => {
     expect(listWaiting()).toEqual([]);
   });
 
+  test('stays first on the waiting list while a script applies under new keys', async () => {
+    const { sim, kim, jun } = openClass();
+    await sim.waitFor(kim.quorate.members.lock());
+    jun.open();
+    for (let round = 0; round < 3; round++) {
+      sim.advance(10_000);
+      for (let i = 0; i < 100; i++) expect(() => hoard(sim, `r${round}k${i}`)).toThrow('room-locked');
+      expect(kim.quorate.members.waiting()[0]?.name).toBe('Jun');
+    }
+  });
+
   test('keeps its name and its rank if it applies again', () => {
     const { sim, ada } = openClass();
     expect(sim.server.apply({ nodeId: ada.id, name: 'Eve', watch: false })).toEqual(

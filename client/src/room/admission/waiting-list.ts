@@ -18,6 +18,9 @@ export class WaitingList {
   }
 
   add(applicant: Applicant): void {
+    // Expired entries must not displace the applicant who has waited longest.
+    for (const [nodeId, { atMs }] of this.#entries)
+      if (this.#scheduler.now() - atMs >= expiryMs) this.#entries.delete(nodeId);
     this.#entries.set(applicant.nodeId, { ...applicant, atMs: this.#scheduler.now() });
     evictOldest(this.#entries, signalingLimits.maxMembers);
   }
