@@ -7,6 +7,7 @@ import UPNG from 'upng-js';
 import { browserOptions } from '../bench/browser.js';
 import { repositoryRoot } from '../support/root.js';
 import { chooseScenario, getResumeButton } from '../support/screens/cluster-view.js';
+import { chooseLastValue, skipToNextStep, skipTrial } from '../support/screens/lesson-player.js';
 import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
 import { screenshotDemoCases } from './cases.js';
 
@@ -115,6 +116,22 @@ async function screenshotOverview(): Promise<void> {
   await page.close();
 }
 
+/** Takes a screenshot of a lesson's experiment, after a trial with its last value. */
+async function screenshotExperiment(lesson: string, step: number): Promise<void> {
+  const page = await browser.newPage({ viewport: { width: 1200, height: 700 }, colorScheme: 'light' });
+  await openSimulatedRoom(server, page, `solo=${lesson}`);
+  const firstChoice = page.locator('.step-choices > *').first();
+  for (let reached = 1; reached < step; reached++) {
+    if (await firstChoice.isVisible()) await firstChoice.click();
+    await skipToNextStep(page);
+  }
+  await chooseLastValue(page);
+  await skipTrial(page);
+  await page.locator('.scene[data-running="false"]').waitFor();
+  await save(`lesson-${lesson}`, await page.screenshot());
+  await page.close();
+}
+
 async function screenshotPoll(
   name: string,
   size: typeof laptop,
@@ -154,6 +171,8 @@ try {
     await recordElection();
     await screenshotPartition();
     await screenshotOverview();
+    await screenshotExperiment('leases', 5);
+    await screenshotExperiment('election-restriction', 4);
     await screenshotPoll('poll-projector', projector, 'dark', 'watch=1');
     await screenshotPoll('poll-phone', phone, 'light', 'host=0');
   }

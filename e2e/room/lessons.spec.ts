@@ -34,12 +34,14 @@ for (const entry of course)
     server,
   }) => {
     const { nodeCount, steps } = entry.lesson;
-    // One more tab than the lesson needs, because most of a class are not voters.
-    const tabs = await openRoom(context, server.url, names.slice(0, nodeCount + 1));
+    // A table of four, in which most lessons leave one tab without a vote.
+    const tabs = await openRoom(context, server.url, names.slice(0, Math.max(4, nodeCount)));
     const { page: teacher } = getHostTab(tabs);
     const stepCount = Object.keys(steps).length;
     await pickLesson(teacher, entry);
     await advanceTo(teacher, stepCount);
+    // A script that fails on real tabs would continue in a simulation.
+    expect((await getHostTab(tabs).room()).lesson).not.toMatchObject({ isSimulated: true });
     for (const { page } of tabs) {
       await expect(page.getByRole('img', { name: `Step ${stepCount} of ${stepCount}` })).toBeVisible();
       await expect(page.getByRole('alert')).toHaveCount(0);

@@ -48,6 +48,8 @@ const speed = 1 / 20;
  * is built from the nodes' state changes.
  */
 const networkEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
+  'held',
+  'sentLocally',
   'sent',
   'arrived',
   'delivered',

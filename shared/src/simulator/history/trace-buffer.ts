@@ -11,6 +11,8 @@ export const maxMessageLatencyMs = 2_000;
 const maxInFlightMessages = 4_096;
 
 const messageEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
+  'held',
+  'sentLocally',
   'sent',
   'arrived',
   'delivered',
