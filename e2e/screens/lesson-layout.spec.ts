@@ -68,6 +68,7 @@ function findOverflow(): string[] {
     ...(scrollHeight > innerHeight ? [`the page is ${scrollHeight} px high`] : []),
     ...(document.querySelector('.figure text') === null ? ['the figure is empty'] : []),
     ...listOutside(':is(text, path)', '.figure'),
+    ...listOutside(':is(p, table, button, .glossary-word)', '.lesson-step'),
     ...listOutside('> *', '.lesson-buttons'),
     ...listOutside(':is(p, li, button, tr)', '.projected-strip'),
   ];

@@ -78,6 +78,11 @@ export class SimulatedCluster implements Cluster {
     return this.#simulation.self;
   }
 
+  /** A counter that increases whenever a pending call may have settled. */
+  get resultCount(): number {
+    return this.#simulation.resultCount;
+  }
+
   nowMs(): number {
     return this.#simulation.nowMs;
   }

@@ -34,7 +34,7 @@ function StepScene({ lesson, scene, experiment }: Props & { readonly scene: Scen
   const history = useMemo(() => new Map<string, Snapshot>(), []);
   const recorded = history.get(scene.step);
   const kept = isPast && recorded?.key === live?.key ? recorded : undefined;
-  const simulated = useSimulatedStep(entry, isPast && kept === undefined ? scenes.length : null);
+  const simulated = useSimulatedStep(entry, isPast && kept === undefined ? scenes : null);
   const source = experiment?.source ?? (isPast ? simulated : live);
   const snapshot = useSnapshot(kept ?? source);
   const isLive = snapshot?.stores === stores;

@@ -1,10 +1,12 @@
 import type { Stores } from '../../stores/index.js';
 import type { CourseEntry } from '../curriculum.js';
+import type { Facts, Scene } from '../lesson.js';
 import { createLessonCluster, LessonSession } from '../player/lesson-session.js';
 import { PlaybackClock } from '../player/playback-clock.js';
 import { createSimulationStores } from '../player/simulation-stores.js';
 import { getStepSource } from '../player/step-source.js';
 import type { FigureSource } from '../player/use-snapshot.js';
+import { without } from '../stage/nodes.js';
 import type { ClassLesson } from './class-lesson.js';
 import { ClassStage } from './class-stage.js';
 
@@ -24,17 +26,35 @@ export function createLessonSimulation(
   return { session, stores: createSimulationStores(session.cluster, page, formerVoters) };
 }
 
-/** Returns the source of an earlier step's figure, for a page that did not see that step. */
+/** Returns the source of the last scene's figure, for a page that did not see that step. */
 export async function simulateStep(
   entry: CourseEntry,
-  step: number,
+  scenes: readonly Scene[],
   page: Stores,
 ): Promise<FigureSource | null> {
   const session = new LessonSession(entry);
-  await session.replayTo({ step, choices: {} });
-  const stores = createSimulationStores(session.cluster, page, page.cluster.status.peek().voters);
+  await session.replayTo({ step: scenes.length, choices: {} });
   const scene = session.scenes.peek().at(-1);
-  return scene === undefined ? null : getStepSource(stores, entry.lesson, scene, false);
+  if (scene === undefined) return null;
+  const namesakes = matchVoters(
+    { voters: session.cluster.readStatus().voters, facts: scene.facts },
+    { voters: page.cluster.status.peek().voters, facts: scenes.at(-1)?.facts ?? {} },
+  );
+  return getStepSource(createSimulationStores(session.cluster, page, namesakes), entry.lesson, scene, false);
+}
+
+type Roles = { readonly voters: readonly string[]; readonly facts: Facts };
+
+/** Returns, for each simulated voter, the real voter that has its role. Another node may have won a real election. */
+export function matchVoters(simulated: Roles, real: Roles): readonly string[] {
+  const matches = new Map<unknown, string>();
+  for (const [name, value] of Object.entries(simulated.facts))
+    for (const [i, node] of [value].flat().entries()) {
+      const match = real.voters.find((voter) => voter === [real.facts[name]].flat()[i]);
+      if (match !== undefined) matches.set(node, match);
+    }
+  const others = [...without(real.voters, ...matches.values())];
+  return simulated.voters.flatMap((voter) => matches.get(voter) ?? others.shift() ?? []);
 }
 
 /** Creates the stage on which a simulated lesson's script runs, without animation, and its clock. */

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { type Stores, useStores } from '../../stores/index.js';
 import type { CourseEntry } from '../curriculum.js';
-import { experimentStep } from '../lesson.js';
+import { experimentStep, type Scene } from '../lesson.js';
 import type { ExperimentSession } from '../player/experiment-session.js';
 import type { FigureSource } from '../player/use-snapshot.js';
 import type { ClassLesson } from './class-lesson.js';
@@ -32,16 +32,16 @@ export function useClassExperiment({ entry, scene, status, view }: ClassLesson):
   return experiment;
 }
 
-/** Simulates a lesson up to the step with this number. Returns null until that is done, and if `step` is null. */
-export function useSimulatedStep(entry: CourseEntry, step: number | null): FigureSource | null {
+/** Simulates a lesson up to the last of these steps. Returns null until that is done, and if `scenes` is null. */
+export function useSimulatedStep(entry: CourseEntry, scenes: readonly Scene[] | null): FigureSource | null {
   const stores = useStores();
   const [sources, setSources] = useState<{ readonly [key: string]: FigureSource | null }>({});
-  const key = `${entry.id} ${step} ${formatVoterNames(stores)}`;
+  const key = `${entry.id} ${JSON.stringify(scenes?.at(-1))} ${formatVoterNames(stores)}`;
   useLayoutEffect(() => {
-    if (step === null || key in sources) return undefined;
+    if (scenes === null || key in sources) return undefined;
     let isWanted = true;
     stores.commands.actInBackground(async () => {
-      const source = await (await import('./simulation.js')).simulateStep(entry, step, stores);
+      const source = await (await import('./simulation.js')).simulateStep(entry, scenes, stores);
       if (isWanted) setSources({ [key]: source });
     });
     return () => {

@@ -45,7 +45,7 @@ export function ExperimentView({ experiment, controls }: Props) {
         {controls === null && !isSet && (
           <p>{stripMarkup(definition.values.map((each) => experiment.formatValue(each)).join(' · '))}</p>
         )}
-        {controls !== null && isSet && (
+        {controls !== null && (isPlaying || definition.control !== 'target') && (
           <Button onClick={() => (isPlaying ? controls.skip() : controls.choose(value))}>
             {isPlaying ? text.skip : runLabel}
           </Button>

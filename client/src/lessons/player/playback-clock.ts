@@ -38,9 +38,13 @@ export class PlaybackClock implements StageClock {
 
   async waitFor<Result>(call: Promise<Result>): Promise<Result> {
     const settled = Promise.allSettled([call]);
+    let checkedCount = -1;
     for (let waitedMs = 0; waitedMs < callTimeoutMs; waitedMs += frameMs) {
       // A new task starts only after all promise callbacks have run, so the call is then waiting for a result.
-      if ((await Promise.race([settled, yieldToEventLoop()])) !== undefined) return call;
+      // A task takes much longer than a frame's simulation, so yield only after a new result.
+      const maySettle = checkedCount !== this.#cluster.resultCount;
+      checkedCount = this.#cluster.resultCount;
+      if (maySettle && (await Promise.race([settled, yieldToEventLoop()])) !== undefined) return call;
       await this.advance(frameMs);
     }
     throw new Error(`the call did not settle within ${callTimeoutMs} ms`);
