@@ -4,9 +4,9 @@ import type { Actor } from '../figure/parts/actor.js';
 import type { Arrow } from '../figure/parts/arrow.js';
 import { disk } from '../figure/parts/details.js';
 import type { Place } from '../figure/parts/network.js';
-import { listChosenValues } from './set-up.js';
 import { keepFirst, type TracedMessage } from '../figure/traced-messages.js';
 import type { TracedRun } from '../figure/traced-run.js';
+import { listChosenValues } from './set-up.js';
 import { paxosFigureText } from './text.js';
 
 /** Returns an acceptor with the value that it has accepted, and the numbers on its disk. */

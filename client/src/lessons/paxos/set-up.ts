@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
 import type { PaxosOptions } from '@quorate/shared/protocols/paxos';
+import type { TraceEvent } from '@quorate/shared/trace';
 import { getPaxosNodeState, type PaxosNodeState } from '../../protocols/paxos/ballots.js';
 import { startRun } from '../common/start.js';
 import type { Nodes } from '../stage/nodes.js';

@@ -33,7 +33,14 @@ describe('trace subscriptions of a hidden page', () => {
     // New events must not be mistaken for the end of the catch-up.
     for (let value = 0; value < 8; value += 1)
       await sim.waitFor(host.quorate.submit({ op: 'put', path: '/b', value }));
-    const verdict = ({ quorate }: VirtualTab): string => JSON.stringify(quorate.safety());
+    const verdict = ({ quorate }: VirtualTab): string => {
+      const report = quorate.safety();
+      // Logs are compared in state events, of which keyframes replace the older ones.
+      const invariants = report?.invariants.map((each) =>
+        ['append-only', 'log-matching', 'leader-complete'].includes(each.kind) ? each.verdict : each,
+      );
+      return JSON.stringify({ ...report, invariants });
+    };
     sim.advanceUntil(() => verdict(hidden) === verdict(visible));
     expect(hidden.quorate.safety()?.missing).toBe(0);
   });

@@ -1,5 +1,8 @@
+import type { NodeId } from '@quorate/shared/core';
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson, ruleValues } from '../../lesson.js';
+import type { Nodes } from '../../stage/nodes.js';
+import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
   listChosenValues,
@@ -10,9 +13,6 @@ import {
   untilPreempted,
 } from '../set-up.js';
 import { drawFirstProposal, drawRetry, drawSecondProposal } from './figures.js';
-import type { NodeId } from '@quorate/shared/core';
-import type { Nodes } from '../../stage/nodes.js';
-import type { Hold, Stage } from '../../stage/stage.js';
 import { text } from './text.js';
 
 /** A proposer must adopt the highest-numbered value that the promises report (Paxos Made Simple, section 2.2). */

@@ -1,9 +1,9 @@
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import { without } from '../../stage/nodes.js';
 import { exampleValues } from '../../text.js';
 import { listChosenValues, sendPrepare, startPaxos, untilEachStateMatches } from '../set-up.js';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { drawPhase1, drawPhase2 } from './figures.js';
 import { text } from './text.js';
 

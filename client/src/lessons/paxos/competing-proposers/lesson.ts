@@ -1,18 +1,18 @@
 import type { MessageDisplayInfo, NodeId } from '@quorate/shared/core';
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson, ruleValues } from '../../lesson.js';
 import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
-  retryTimer,
   listChosenValues,
-  untilPreempted,
+  retryTimer,
   sendPrepare,
   startPaxos,
   untilEachStateMatches,
   untilPhase,
+  untilPreempted,
 } from '../set-up.js';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { drawExchanges, drawRequests } from './figures.js';
 import { text } from './text.js';
 
