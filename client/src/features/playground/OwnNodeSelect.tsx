@@ -13,7 +13,7 @@ export function OwnNodeSelect() {
     <label class="own-node-select" title={text.ownNodeTitle}>
       {text.ownNode}
       <select
-        class="button"
+        class="button dropdown"
         value={roster.self?.id}
         onChange={({ currentTarget }) => setOwnNode(currentTarget.value)}
       >

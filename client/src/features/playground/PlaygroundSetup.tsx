@@ -66,7 +66,7 @@ function NodeCountSelect() {
       {playgroundSetupText.value.nodeCount}{' '}
       <select
         ref={ref}
-        class="button"
+        class="button dropdown"
         value={roster.tabs.length}
         disabled={isRunActive(cluster)}
         onChange={({ currentTarget }) => {

@@ -37,7 +37,7 @@ export function ProgramChoice() {
   return (
     <>
       <select
-        class="button"
+        class="button dropdown"
         aria-label={text.assignment}
         value={assignment}
         onChange={({ currentTarget }) =>

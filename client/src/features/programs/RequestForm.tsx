@@ -52,7 +52,7 @@ export function RequestForm() {
           <strong>{label(target)}</strong>
         ) : (
           <select
-            class="button"
+            class="button dropdown"
             aria-label={text.target}
             value={target}
             onChange={({ currentTarget }) => setChosen(currentTarget.value)}

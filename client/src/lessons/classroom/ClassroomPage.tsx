@@ -31,7 +31,6 @@ import { classroomText } from './text.js';
 import { useClassExperiment } from './use-simulations.js';
 import '../player/lesson-page.css';
 import './classroom.css';
-import './projected-lesson.css';
 
 type Props = { readonly lesson: ClassLesson };
 
@@ -107,7 +106,7 @@ function TabLesson({ lesson }: Props) {
           <LessonPollResult lesson={shown} />
           {text !== undefined && <StepBody text={text} />}
           {text !== undefined && isReviewing(lesson) && (
-            <StepQuestion text={text} chosen={undefined} onChoose={null} />
+            <StepQuestion isDense text={text} chosen={undefined} onChoose={null} />
           )}
           <LessonPoll lesson={shown} />
           {experiment !== null && (

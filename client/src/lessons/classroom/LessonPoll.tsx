@@ -47,6 +47,7 @@ export function LessonPoll({ lesson }: Props) {
         <Distribution poll={poll} text={getText(scene)} />
       ) : (
         <StepQuestion
+          isDense
           text={getText(scene)}
           chosen={poll.choices[chosen ?? -1]}
           onChoose={canAnswer ? (choice) => answer(poll.choices.indexOf(choice)) : null}

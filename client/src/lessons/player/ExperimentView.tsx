@@ -132,7 +132,7 @@ function TrialList({ experiment, title }: Pick<Props, 'experiment'> & { readonly
         {outcomes.map(({ value, summary, isViolation }) => (
           <li key={value}>
             <span>{stripMarkup(experiment.formatValue(value))}</span>{' '}
-            <strong class={isViolation ? 'violated' : ''}>
+            <strong class={isViolation ? 'trial-violation' : ''}>
               <Sentence text={summary} />
             </strong>
           </li>

@@ -62,6 +62,7 @@ export function LessonPage({ session, actions }: Props) {
             )}
             <StepBody text={stepText} />
             <StepQuestion
+              isDense
               text={stepText}
               chosen={choices[scene.step]}
               onChoose={isRunning ? null : (choice) => session.choose(scene.step, choice)}

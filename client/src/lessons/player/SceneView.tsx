@@ -59,7 +59,7 @@ export function SceneView({ headline, snapshot, experiment, note, isPast = false
           )}
         </p>
       </div>
-      {canInspect && selection.inspected.value !== null && <Inspector />}
+      {canInspect && selection.inspected.value !== null && <Inspector isDocked />}
     </StoresProvider>
   );
 }

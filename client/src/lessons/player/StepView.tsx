@@ -62,17 +62,19 @@ type QuestionProps = {
   readonly chosen: string | undefined;
   /** Null if the choice can no longer be changed. */
   readonly onChoose: ((choice: string) => void) | null;
+  /** Leaves more space for a figure on a phone and on the projector. */
+  readonly isDense?: boolean;
 };
 
 /** Shows a step's question and its choices. Renders nothing if the step has no question. */
-export function StepQuestion({ text: { question, choices = {} }, chosen, onChoose }: QuestionProps) {
+export function StepQuestion({ text: { question, choices = {} }, chosen, onChoose, isDense }: QuestionProps) {
   if (question === undefined) return null;
   return (
     <fieldset class="step-question" tabindex={-1} disabled={onChoose === null}>
       <legend>
         <Sentence text={question} />
       </legend>
-      <div class="step-choices">
+      <div class={`step-choices ${isDense ? 'dense' : ''}`}>
         {Object.entries(choices).map(([id, { label }], i) => (
           <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onChoose?.(id)}>
             <kbd>{String.fromCharCode('A'.charCodeAt(0) + i)}</kbd>

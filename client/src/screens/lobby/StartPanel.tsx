@@ -36,7 +36,7 @@ export function StartPanel() {
       <h2>{title}</h2>
       {!isRunning && (
         <select
-          class="button"
+          class="button dropdown"
           aria-label={text.chooseProtocol}
           value={protocol}
           onChange={({ currentTarget }) => chooseProtocol(currentTarget.value)}

@@ -47,7 +47,7 @@ export function EventList({ replay }: Props) {
   return (
     <div class="run-events">
       <select
-        class="button"
+        class="button dropdown"
         aria-label={text.filter}
         value={replay.filter.value}
         onChange={({ currentTarget }) => {

@@ -82,7 +82,7 @@ function OtherActivitySelect() {
   ];
   return (
     <select
-      class="button"
+      class="button dropdown"
       aria-label={text.otherActivity}
       value={chosen.kind === 'lab' ? '' : getActivityKey(chosen)}
       onChange={({ currentTarget: { value } }) => {
@@ -116,7 +116,7 @@ function SeatingOptions({ work }: Props) {
       {/* A new size would discard the tables that the students have chosen. */}
       {work.seating === 'dealt' && (
         <select
-          class="button"
+          class="button dropdown"
           aria-label={text.size}
           value={work.size}
           onChange={({ currentTarget }) => split(Number(currentTarget.value), work.seating)}
@@ -129,7 +129,7 @@ function SeatingOptions({ work }: Props) {
         </select>
       )}
       <select
-        class="button"
+        class="button dropdown"
         aria-label={text.seating}
         value={work.seating}
         onChange={({ currentTarget }) =>

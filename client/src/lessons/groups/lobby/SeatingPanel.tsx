@@ -77,7 +77,7 @@ function GroupSelect({ work, tab }: Props & { readonly tab: TabInfo }) {
   const current = work.groups.find(({ members }) => members.includes(tab.id));
   return (
     <select
-      class="button"
+      class="button dropdown"
       aria-label={text.groupOf(tab.name)}
       value={current?.number ?? ''}
       onChange={({ currentTarget: { value } }) =>

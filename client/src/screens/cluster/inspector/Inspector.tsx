@@ -6,8 +6,13 @@ import { NodeInspector } from './NodeInspector.js';
 import { inspectorText } from './text.js';
 import './inspector.css';
 
+type Props = {
+  /** Fills the grid area in `--inspector-area`, even on a phone. */
+  readonly isDocked?: boolean;
+};
+
 /** Shows the state and the actions of what the user has clicked. Renders nothing while it is closed. */
-export function Inspector() {
+export function Inspector({ isDocked }: Props) {
   const selection = useSelection();
   const subject = selection.inspected.value;
   const ref = useRef<HTMLElement>(null);
@@ -31,7 +36,12 @@ export function Inspector() {
   }, []);
   if (subject === null) return null;
   return (
-    <aside class="inspector" aria-label={inspectorText.value.title} tabIndex={-1} ref={ref}>
+    <aside
+      class={`inspector ${isDocked ? 'docked' : ''}`}
+      aria-label={inspectorText.value.title}
+      tabIndex={-1}
+      ref={ref}
+    >
       <button
         type="button"
         class="inspector-close"

@@ -28,7 +28,7 @@ export function PauseConditionSelect() {
   const awaited = until ?? (pausesOnViolation ? violationOption : '');
   return (
     <select
-      class="button"
+      class="button dropdown"
       value={awaited}
       disabled={disabledReason !== null}
       title={disabledReason ?? text.pauseWhen}

@@ -46,7 +46,7 @@ function SelectedPanel() {
     <>
       <header>
         <select
-          class="button panel-select"
+          class="button dropdown panel-select"
           aria-label={panelsText.value.choose}
           value={panel.name}
           onChange={({ currentTarget }) => navigation.showPanel(currentTarget.value)}

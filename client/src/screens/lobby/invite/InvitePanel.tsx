@@ -79,7 +79,7 @@ function AddressChoice() {
   if (addresses.length < 2) return null;
   return (
     <select
-      class="button"
+      class="button dropdown"
       aria-label={text.changeAddress}
       title={text.changeAddressTitle}
       value=""
