@@ -58,3 +58,17 @@ export const toComparableViewState = ({ nodes, stores, deliveries, tallies, even
     })
     .sort(),
 });
+
+/**
+ * Returns a tab's safety report without the number of log comparisons. Those use state events, and a page that
+ * catches up receives keyframes in place of the older ones.
+ */
+export function readComparableSafety({ quorate }: VirtualTab): unknown {
+  const report = quorate.safety();
+  const invariants = report?.invariants.map((each) =>
+    ['append-only', 'log-matching', 'leader-complete'].includes(each.kind)
+      ? { ...each, checked: null }
+      : each,
+  );
+  return { ...report, invariants };
+}

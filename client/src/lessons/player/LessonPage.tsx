@@ -35,9 +35,10 @@ export function LessonPage({ session, actions }: Props) {
   const isRunning = session.isRunning.value;
   const experiment = useExperiment(session);
   if (scene === undefined) return null;
-  const stepText = getText(scene);
+  const upcoming = session.upcoming.value;
+  const stepText = getText(upcoming ?? scene);
   const choices = session.choices.value;
-  const prediction = previous && choices[previous.step];
+  const prediction = upcoming === undefined ? choices[previous?.step ?? ''] : undefined;
   const isLast = scenes.length === Object.keys(lesson.steps).length;
   const isUntried = experiment?.outcomes.length === 0;
   return (
@@ -56,14 +57,14 @@ export function LessonPage({ session, actions }: Props) {
       <main class="lesson">
         <div class="panel lesson-text">
           <LessonHeading entry={entry} step={scenes.length} />
-          <StepArea step={scenes.length}>
+          <StepArea step={scenes.length + Number(upcoming !== undefined)}>
             {previous !== undefined && prediction !== undefined && (
               <PredictionFeedback lesson={lesson} asked={previous} chosen={prediction} />
             )}
             <StepBody text={stepText} />
             <StepQuestion
               isDense
-              text={stepText}
+              text={upcoming === undefined ? stepText : {}}
               chosen={choices[scene.step]}
               onChoose={isRunning ? null : (choice) => session.choose(scene.step, choice)}
             />
@@ -115,9 +116,14 @@ function SoloScene(
   const { lesson } = session.entry;
   const isRunning = session.isRunning.value;
   const snapshot = useSnapshot(experiment?.source ?? getStepSource(stores, lesson, scene, isRunning));
-  const { headline } = useStepText(lesson)(scene);
+  const upcoming = session.upcoming.value;
+  const { headline, question = headline } = useStepText(lesson)(upcoming ?? scene);
+  const note = experiment === null ? undefined : playerText.value.separateRun;
   return (
-    <SceneView headline={isRunning ? playerText.value.running : headline} {...{ snapshot, experiment }} />
+    <SceneView
+      headline={isRunning && upcoming === undefined ? question : headline}
+      {...{ snapshot, experiment, note }}
+    />
   );
 }
 

@@ -1,4 +1,5 @@
 import type { Action, Shortcut } from '../../screens/actions/action.js';
+import { experimentStep } from '../lesson.js';
 import type { LessonSession } from './lesson-session.js';
 import { playerText } from './text.js';
 
@@ -48,7 +49,8 @@ export function createLessonActions(session: LessonSession, goBack: () => Promis
         const text = playerText.value;
         const task = getScene()?.task;
         if (session.isRunning.value) return text.skip;
-        if (task !== undefined)
+        // An experiment has a cluster of its own, in which the task's effect would not show.
+        if (task !== undefined && Object.keys(steps)[session.position.step] !== experimentStep)
           return text.tasks[task.action](task.nodes.map((id) => roster.nameOf(id)).join(', '));
         return isQuestion() ? text.run : text.next;
       },

@@ -27,3 +27,13 @@ it('binds the arrow keys and the keys of a presentation remote', () => {
   expect(back.shortcut?.keys).toEqual(['ArrowLeft', 'PageUp']);
   expect(next.shortcut?.keys).toEqual(['ArrowRight', 'PageDown']);
 });
+
+it('provides a step’s facts while it plays, except for the answer to a prediction', async () => {
+  const session = new LessonSession(entry);
+  await session.replayTo({ step: 1, choices: {} });
+  const announced: unknown[] = [];
+  session.upcoming.subscribe((scene) => void (scene && announced.push(scene)));
+  // The second call skips the animation.
+  for (let step = 2; step <= 5; step++) await Promise.all([session.next(), session.next()]);
+  expect(announced).toEqual(session.scenes.value.slice(1).filter(({ step }) => step !== 'refused'));
+});

@@ -33,12 +33,16 @@ export class LessonSession {
   readonly choices = signal<LessonPosition['choices']>({});
   /** Whether the cluster is running to the next step. */
   readonly isRunning = signal(false);
+  /** The step that is playing, unless it answers a prediction. Its text accompanies the animation. */
+  readonly upcoming = signal<Scene | undefined>(undefined);
   readonly #clock: PlaybackClock;
   readonly #runner: LessonRunner;
   /** The arguments of the latest call to `follow`. */
   #followed = { step: 0, playsNext: false };
   /** Whether a call to `follow` is in progress. Unlike `isRunning`, it stays true between two steps. */
   #isFollowing = false;
+  /** A copy of this session that runs ahead, because a step's facts are known only at its end. */
+  #lookahead: LessonSession | undefined;
 
   constructor(entry: CourseEntry) {
     const { lesson } = entry;
@@ -63,7 +67,7 @@ export class LessonSession {
   async next(): Promise<void> {
     this.#clock.isAnimated = !this.isRunning.peek();
     if (this.isRunning.peek() || this.#runner.isFinished) return;
-    await this.#advance();
+    await this.#advance({ looksAhead: true });
     if (this.#runner.isFinished) markCompleted(`lesson:${this.entry.id}`);
   }
 
@@ -98,13 +102,23 @@ export class LessonSession {
     return formatPlaygroundLink(nodes.peek().length, { setup: run.setup, branch: run.history.branch });
   }
 
-  async #advance(): Promise<void> {
+  async #findUpcomingScene(): Promise<Scene | undefined> {
+    const { scenes } = this.#runner;
+    if (this.entry.lesson.steps[scenes.at(-1)?.step ?? '']?.answer !== undefined) return undefined;
+    this.#lookahead ??= new LessonSession(this.entry);
+    await this.#lookahead.follow(scenes.length + 1, false);
+    return this.#lookahead.scenes.peek().at(-1);
+  }
+
+  async #advance({ looksAhead = false } = {}): Promise<void> {
     this.isRunning.value = true;
     try {
+      if (looksAhead) this.upcoming.value = await this.#findUpcomingScene();
       await this.#runner.next();
       this.cluster.advance(settleMs);
       this.scenes.value = this.#runner.scenes;
     } finally {
+      this.upcoming.value = undefined;
       this.isRunning.value = false;
     }
   }

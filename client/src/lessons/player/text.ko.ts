@@ -31,6 +31,7 @@ export const lessonPlayer: typeof playerText.value = {
   clusterTime: '클러스터 시간',
   paused: '일시정지됨',
   catchingUp: '불러오는 중…',
+  separateRun: '별도 실행',
   running: '느리게 재생 중…',
   inspect: '노드나 메시지를 누르면 내용을 볼 수 있습니다.',
   showCode: '코드 보기',

@@ -31,6 +31,7 @@ export const playerText = defineText('lessonPlayer', {
   clusterTime: 'Cluster time',
   paused: 'Paused',
   catchingUp: 'Catching up…',
+  separateRun: 'Separate run',
   running: 'Running in slow motion…',
   inspect: 'Select a node or a message to inspect it.',
   showCode: 'See the code',

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { readComparableSafety } from '../../../testing/simulated-room/cluster-view.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
@@ -33,14 +34,7 @@ describe('trace subscriptions of a hidden page', () => {
     // New events must not be mistaken for the end of the catch-up.
     for (let value = 0; value < 8; value += 1)
       await sim.waitFor(host.quorate.submit({ op: 'put', path: '/b', value }));
-    const verdict = ({ quorate }: VirtualTab): string => {
-      const report = quorate.safety();
-      // Logs are compared in state events, of which keyframes replace the older ones.
-      const invariants = report?.invariants.map((each) =>
-        ['append-only', 'log-matching', 'leader-complete'].includes(each.kind) ? each.verdict : each,
-      );
-      return JSON.stringify({ ...report, invariants });
-    };
+    const verdict = (tab: VirtualTab): string => JSON.stringify(readComparableSafety(tab));
     sim.advanceUntil(() => verdict(hidden) === verdict(visible));
     expect(hidden.quorate.safety()?.missing).toBe(0);
   });

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { observeViewState, toComparableViewState } from '../../../testing/simulated-room/cluster-view.js';
+import {
+  observeViewState,
+  readComparableSafety,
+  toComparableViewState,
+} from '../../../testing/simulated-room/cluster-view.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { ViewState } from '../../model/view-state/state.js';
 
@@ -25,7 +29,7 @@ test('a cluster view opened late in a long run reaches the same state from under
   sim.advance(3_000);
   const known = (view: ViewState) => [toComparableViewState(view).nodes, view.stores, committedTexts(view)];
   expect(known(lateView())).toEqual(known(view()));
-  expect(late.quorate.safety()).toEqual(always.quorate.safety());
+  expect(readComparableSafety(late)).toEqual(readComparableSafety(always));
   expect(late.quorate.safety()?.missing).toBe(0);
   expect(late.room.trace.buffer.totalCount).toBeLessThan(always.room.trace.buffer.totalCount / 2);
 });

@@ -63,7 +63,9 @@ export const whyConsensusLesson: typeof text.value = {
   experiment: () => ({
     label: '늦출 메시지',
     formatValue: (delays) =>
-      ({ clientA: 'A의 쓰기', clientB: 'B의 쓰기', near: '세로', far: '대각선' })[delays],
+      ({ clientA: 'A의 쓰기', clientB: 'B의 쓰기', near: '가까운 레플리카 쪽', far: '먼 레플리카 쪽' })[
+        delays
+      ],
     describe: ({ left, right }) =>
       left === right
         ? {

@@ -67,7 +67,12 @@ export const text = defineText('whyConsensusLesson', {
   experiment: () => ({
     label: 'Delayed messages',
     formatValue: (delays: Delays) =>
-      ({ clientA: 'Client A’s', clientB: 'Client B’s', near: 'Vertical', far: 'Diagonal' })[delays],
+      ({
+        clientA: 'Client A’s',
+        clientB: 'Client B’s',
+        near: 'To the near replica',
+        far: 'To the far replica',
+      })[delays],
     describe: ({ left, right }: ExperimentResult & NamedFacts<'left' | 'right'>) =>
       left === right
         ? { summary: `both ${left}`, headline: `Both receive ${left} last. They agree, but only by luck.` }

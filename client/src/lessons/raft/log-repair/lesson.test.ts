@@ -16,7 +16,7 @@ testLesson('a leader backs up twice, and overwrites the conflicting entry', logR
     expect.arrayContaining([
       'rejected: no entry 3',
       'rejected: entry 2 is t1',
-      'Append [soup, rice] after 1 (t1)',
+      'Append soup, rice after entry 1 (t1)',
       't1 tea',
     ]),
   );

@@ -2,7 +2,8 @@ import { appendKoreanParticle as josa } from '../../../ui/text/josa.js';
 import type { labels, text } from './text.js';
 
 export const logRepairLabels: typeof labels.value = {
-  append: (commands, index, term) => `${index}번(t${term}) 뒤에 [${commands}] 추가`,
+  append: (commands, index, term) =>
+    `${index}번(t${term}) 뒤에 ${commands === '' ? '추가할 것 없음' : `${commands} 추가`}`,
   missing: (index) => `거절: ${index}번 없음`,
   otherTerm: (index, term) => `거절: ${index}번은 t${term}`,
   accepted: '수락',
@@ -20,7 +21,7 @@ export const logRepairLesson: typeof text.value = {
   steps: {
     isolated: ({ first, tea }) => ({
       headline: `${josa(first, '이/가')} ${josa(tea, '을/를')} 추가했지만 복제하지 못합니다.`,
-      body: `[리더](leader)의 링크가 모두 끊겨 이 [엔트리](logEntry)는 리더의 로그에만 있습니다. “t1”은 [임기(term)](term) 1에 만들어졌다는 뜻입니다. 다음에는 ${josa(first, '이/가')} 다운됩니다.`,
+      body: `[리더](leader)의 링크가 모두 끊겨 이 [엔트리](logEntry)는 리더의 로그에만 있습니다. 이 레슨에서 노드의 상태는 적용한 명령의 목록입니다. 다음에는 ${josa(first, '이/가')} 다운됩니다.`,
     }),
     diverged: ({ first, second, soup, rice }) => ({
       headline: `${josa(second, '이/가')} 리더가 되고 로그가 서로 달라집니다.`,
@@ -28,7 +29,7 @@ export const logRepairLesson: typeof text.value = {
     }),
     predict: ({ first, third }) => ({
       headline: `새 리더 ${josa(third, '이/가')} ${first}의 로그를 끝에서부터 확인합니다.`,
-      body: '[AppendEntries](appendEntries)에는 보낼 엔트리가 없을 때도 직전 엔트리의 인덱스와 임기가 담깁니다. 그 엔트리가 없는 팔로워는 거절하고, 리더는 한 칸 앞에서 다시 시도합니다. 이것이 일관성 검사(consistency check)입니다.',
+      body: '이제 시간은 아래로 흐릅니다. [AppendEntries](appendEntries)에는 항상 직전 엔트리의 인덱스와 임기가 담깁니다. 그 엔트리가 없는 팔로워는 거절하고, 리더는 한 칸 앞에서 다시 시도합니다. 이것이 일관성 검사(consistency check)입니다.',
       question: `거절될 때마다 한 칸 앞에서 재시도하면 ${josa(first, '은/는')} 몇 번 거절할까요?`,
       choices: {
         none: {

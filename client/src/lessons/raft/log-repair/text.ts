@@ -2,7 +2,8 @@ import { defineText } from '../../../ui/text/language.js';
 import type { ExperimentResult, NamedFacts } from '../../lesson.js';
 
 export const labels = defineText('logRepairLabels', {
-  append: (commands: string, index: number, term: number) => `Append [${commands}] after ${index} (t${term})`,
+  append: (commands: string, index: number, term: number) =>
+    `Append ${commands || 'nothing'} after entry ${index} (t${term})`,
   missing: (index: number) => `rejected: no entry ${index}`,
   otherTerm: (index: number, term: number) => `rejected: entry ${index} is t${term}`,
   accepted: 'accepted',
@@ -20,7 +21,7 @@ export const text = defineText('logRepairLesson', {
   steps: {
     isolated: ({ first, tea }: NamedFacts<'first' | 'tea'>) => ({
       headline: `${first} appends ${tea}, but cannot replicate it.`,
-      body: `Both links of the [leader](leader) are cut, so this [entry](logEntry) is in one log only. “t1” means that it was created in [term](term) 1. Next, ${first} crashes.`,
+      body: `Both links of the [leader](leader) are cut, so this [entry](logEntry) is in one log only. In this lesson, a node’s state is the list of commands that it has applied. Next, ${first} crashes.`,
     }),
     diverged: ({ first, second, soup, rice }: NamedFacts<'first' | 'second' | 'soup' | 'rice'>) => ({
       headline: `${second} takes over, and the logs diverge.`,
@@ -28,7 +29,7 @@ export const text = defineText('logRepairLesson', {
     }),
     predict: ({ first, third }: NamedFacts<'first' | 'third'>) => ({
       headline: `The next leader, ${third}, checks ${first}’s log, starting from the end.`,
-      body: 'Every [AppendEntries](appendEntries), even an empty one, names the index and term of the preceding entry. A follower without that entry rejects it, and the leader backs up by one entry. This is the consistency check.',
+      body: 'Time now runs downwards. Every [AppendEntries](appendEntries) names the index and term of the preceding entry. A follower without that entry rejects it, and the leader backs up by one entry. This is the consistency check.',
       question: `${third} backs up one entry per rejection. How often does ${first} reject?`,
       choices: {
         none: {

@@ -20,7 +20,7 @@ testLesson('the leader is the first to apply an entry, once a majority stores it
       '3. stored',
       '4. OK',
       'tea on disk',
-      'counts 2',
+      'copies: 2',
     ]),
   );
   expect(applying('notified')).toEqual([leader, follower]);
