@@ -13,3 +13,9 @@ it('redacts the words that the host has hidden', () => {
   enableRedaction(() => ['durian']);
   expect(getHeadline()).not.toContain('durian');
 });
+
+it('describes an experiment with this page’s example values, whatever the teacher’s language', () => {
+  const { lesson } = findLesson('election-restriction') ?? expect.unreachable();
+  const scene = { step: 'explore', facts: { behind: 'b', tea: '녹차' } };
+  expect(getStepText(lesson, scene, () => undefined).body).toContain('tea');
+});

@@ -1,6 +1,7 @@
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import type { Facts, Lesson, Scene, StepText } from '../lesson.js';
+import { experimentStep, type Facts, type Lesson, type Scene, type StepText } from '../lesson.js';
+import { exampleValues } from '../text.js';
 
 /** Returns the display name of a node, or undefined if the string is not a node's id. */
 export type FindNodeName = (id: string) => string | undefined;
@@ -9,7 +10,10 @@ export type FindNodeName = (id: string) => string | undefined;
 export function getStepText(lesson: Lesson, { step, facts }: Scene, findName: FindNodeName): StepText {
   const render = lesson.text.value.steps[step] as ((facts: Facts) => StepText) | undefined;
   if (render === undefined) throw new Error(`The lesson has no step "${step}".`);
-  return render(markUpFacts(facts, findName));
+  // Each page runs the experiment with the example values of its own language, which may not be the teacher's.
+  return render(
+    markUpFacts(step === experimentStep ? { ...facts, ...exampleValues.value } : facts, findName),
+  );
 }
 
 /** Prepares facts for display: node ids become names, and all other strings are marked up as commands. */
