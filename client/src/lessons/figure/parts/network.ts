@@ -20,7 +20,7 @@ import {
 import { figureText } from '../text.js';
 import { type Actor, crownHeight, drawActor, listCaptionLines, nodeRadius } from './actor.js';
 import { type Arrow, drawArrow } from './arrow.js';
-import { drawDetail, measureDetail } from './details.js';
+import { type Detail, drawDetail, measureDetail } from './details.js';
 import { drawLabels, type Route } from './label-placement.js';
 
 /** An actor's position as fractions of the panel, and the side of its caption (by default, below). */
@@ -140,12 +140,22 @@ function placeActor(actor: Actor & Place, radius: number, box: Box): PlacedActor
   return { actor, centre, body, caption: moveInside({ ...centred, ...shifts[actor.side ?? 'below'] }, box) };
 }
 
-function drawCaption({ actor, centre, caption }: PlacedActor): readonly Shape[] {
-  return listCaptionLines(actor).flatMap((line, i) => {
+function drawCaption(placed: PlacedActor): readonly Shape[] {
+  return placeCaptionLines(placed).flatMap(({ line, x, y }) =>
+    drawDetail(line, { x, y: y + lineHeight / 2 }),
+  );
+}
+
+function placeCaptionLines({
+  actor,
+  centre,
+  caption,
+}: PlacedActor): readonly (Box & { readonly line: Detail })[] {
+  return listCaptionLines(actor).map((line, i) => {
     const width = measureDetail(line);
     // Each line is as close to the actor as the caption's box allows.
     const x = Math.max(caption.x, Math.min(centre.x - width / 2, caption.x + caption.width - width));
-    return drawDetail(line, { x, y: caption.y + (i + 0.5) * lineHeight });
+    return { line, x, y: caption.y + i * lineHeight, width, height: lineHeight };
   });
 }
 
@@ -166,7 +176,13 @@ function connect(a: PlacedActor, b: PlacedActor, offset: number, radius: number)
   const leave = (own: PlacedActor, other: PlacedActor): Point => {
     const pointAt = (distance: number) =>
       interpolate(shift(own.centre), shift(other.centre), distance / length);
+    const lines = placeCaptionLines(own);
     let distance = radius + 7;
+    // A link can start clear of the caption and cross its text further on.
+    for (let ahead = distance; ahead < length / 2; ahead += 2) {
+      const stroke = centreBox(pointAt(ahead), { width: 1, height: 1 });
+      if (lines.some((line) => measureOverlap(stroke, line) > 0)) distance = ahead;
+    }
     while (
       distance < length / 2 &&
       measureOverlap(centreBox(pointAt(distance), { width: 14, height: 8 }), own.caption) > 0

@@ -50,7 +50,7 @@ export function drawTrial(run: TracedRun): Figure {
   );
   return drawCluster(run, {
     cuts,
-    arrows: [...describeWrite(run, first, tea), ...describeWrite(run, second, soup)],
+    arrows: [...summariseWrite(run, first, tea), ...summariseWrite(run, second, soup)],
   });
 }
 
@@ -69,6 +69,13 @@ function describeWrite(run: TracedRun, node: NodeId, command = ''): readonly Arr
     { ...request, label: command },
     { ...reply, label: 'OK', tone: 'good' },
   ];
+}
+
+/** Returns one arrow for a request and its outcome, because two do not fit between the cut links. */
+function summariseWrite(run: TracedRun, node: NodeId, command: string): readonly Arrow[] {
+  const [request, reply] = describeWrite(run, node, command);
+  if (request === undefined) return [];
+  return [reply === undefined ? request : { ...request, label: `${command}, OK`, tone: 'good' }];
 }
 
 function drawPartition(run: TracedRun, arrows: readonly Arrow[]): Figure {
