@@ -11,7 +11,7 @@ import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 /** Timeout for one lesson step, in virtual ms. It is longer than any timeout in a lesson script. */
 const stepTimeoutMs = 300_000;
 
-/** Starts a lesson in a tab of a simulated room. Returns its session, its cluster and a function that presses Next. */
+/** Starts a lesson in a tab of a simulated room. Returns its session, cluster and room, and a function that presses Next. */
 export async function teachLesson(
   sim: SimulatedRoom,
   entry: CourseEntry,
@@ -25,7 +25,7 @@ export async function teachLesson(
   const next = async (times = 1): Promise<void> => {
     for (let i = 0; i < times; i++) await sim.waitFor(session.next(), stepTimeoutMs);
   };
-  return { session, cluster, next };
+  return { session, cluster, room, next };
 }
 
 /** Continues the lesson in a teacher's reopened tab, as its page does. */

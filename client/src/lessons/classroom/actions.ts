@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import { maxCounter, type NodeId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { isTabResponding } from '../../api/availability.js';
 import type { LessonReplay, LessonRequest, LessonView } from '../../api/lessons.js';
@@ -185,8 +185,10 @@ export function createExperimentControls(stores: Stores, lesson: ClassLesson): E
   const values: readonly unknown[] = entry.lesson.experiment.values;
   const publish = (trial: NonNullable<LessonView['trial']>): void =>
     stores.commands.act(() => requireRoom(stores.room).api.setLessonView({ step: scenes.length, trial }));
+  // A group member can publish the highest valid serial number.
+  const nextSerial = (serial + 1) % maxCounter;
   return {
-    choose: (value) => publish({ index: values.indexOf(value), serial: serial + 1, isSkipped: false }),
+    choose: (value) => publish({ index: values.indexOf(value), serial: nextSerial, isSkipped: false }),
     skip: () => publish({ index, serial, isSkipped: true }),
   };
 }

@@ -1,10 +1,14 @@
-import { describe, expect, it } from 'vitest';
+import { maxCounter } from '@quorate/shared/core';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { formatPollResults } from '../../features/polls/poll-results.js';
+import { createStores } from '../../stores/index.js';
 import { closeUpSpeed } from '../common/start.js';
 import { findLesson } from '../curriculum.js';
+import { createExperimentControls } from './actions.js';
 import {
   findTabsToInviteBack,
   getShownLesson,
@@ -168,6 +172,18 @@ describe('the teacher', () => {
     await expect(quorate.setLessonView({ step: 0 })).rejects.toMatchObject({ code: 'bad-options' });
     await sim.waitFor(session.skip());
     expect(getShownLesson(read()).scene?.step).toBe('refused');
+  });
+
+  it('accepts a choice after a trial with the highest serial number', async () => {
+    onTestFinished(stubBrowser());
+    const sim = createClass(4);
+    const { cluster, room } = await teach(sim);
+    const read = () => readLesson(sim, sim.host) ?? expect.fail('no lesson');
+    const trial = { index: 0, serial: maxCounter, isSkipped: false };
+    await sim.waitFor(sim.host.quorate.setLessonView({ step: 1, trial }));
+    createExperimentControls(createStores({ cluster, room, connection: null }), read())?.choose('off');
+    sim.advanceUntil(() => read().view?.trial?.serial !== maxCounter);
+    expect(read().view?.trial?.index).toBe(1);
   });
 
   it('skips a question without revealing its poll', async () => {
