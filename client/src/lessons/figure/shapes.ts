@@ -1,5 +1,6 @@
 import { splitGraphemes } from '@quorate/shared/core';
 import type { InspectorSubject } from '../../stores/selection.js';
+import { redact } from '../../ui/redaction/redact.js';
 
 /* The drawing primitives of figures. Lengths are in figure units, which are CSS pixels on a phone. */
 
@@ -70,17 +71,21 @@ export function estimateWidth(text: string): number {
   return ems * fontSize;
 }
 
-/** Shortens text with an ellipsis if it is wider than `maxWidth`. */
+/** Shortens text with an ellipsis if it is wider than `maxWidth`. Hidden words are redacted before the cut. */
 export function truncate(text: string, maxWidth: number): string {
-  if (estimateWidth(text) <= maxWidth) return text;
-  const letters = [...splitGraphemes(text)];
-  while (letters.length > 1 && estimateWidth(`${letters.join('')}…`) > maxWidth) letters.pop();
-  return `${letters.join('')}…`;
+  const whole = redact(text);
+  if (estimateWidth(whole) <= maxWidth) return whole;
+  let kept = '';
+  for (const letter of splitGraphemes(whole)) {
+    if (kept !== '' && estimateWidth(`${kept}${letter}…`) > maxWidth) break;
+    kept += letter;
+  }
+  return `${kept}…`;
 }
 
-/** Returns one line of text, centred vertically on the point. */
+/** Returns one line of text, centred vertically on the point. It is redacted, because any label may quote a trace. */
 export function drawText(text: string, { x, y }: Point, style: TextStyle = {}): TextShape {
-  return { type: 'text', text, x, y, ...style };
+  return { type: 'text', text: redact(text), x, y, ...style };
 }
 
 export function drawPath(d: string, paint: Paint, tone: Tone = 'plain'): Shape {

@@ -36,6 +36,8 @@ export class TracedRun {
   readonly #running: readonly NodeId[];
   readonly #byzantine: readonly NodeId[];
   #messages: readonly TracedMessage[] | undefined;
+  /** The log entries, latest epoch first. Their text depends on the current language and hidden words. */
+  #written: readonly { readonly at: number; readonly of: number; getText(): string }[] | undefined;
 
   constructor(cluster: Cluster, view: ViewState, nameOf: (node: NodeId) => string) {
     const { run, protocol, voters } = cluster.status.value;
@@ -107,20 +109,23 @@ export class TracedRun {
     return localToClusterTime(this.view.clock, eventToLocalTime(this.view.clock, node, wallMs));
   }
 
-  /** Returns the remaining fraction of a node's timer, or undefined if it is not running. */
-  getTimerFraction(node: NodeId, name: string): number | undefined {
-    const timer = this.view.nodes.get(node)?.timers[name];
-    return timer && Math.max(0, (timer.dueMs - this.nowMs) / (timer.dueMs - timer.setMs || 1));
-  }
-
   /** Returns the command that was written at a log index, by default in the latest epoch. */
   getCommand(index: number, epoch?: number): string | undefined {
-    const written = this.eventsOf('entryText').flatMap(({ entries, internal = [] }) => [
-      ...entries.map(([at, of, , command]) => ({ at, of, text: redact(summarizeCommand(command)) })),
-      ...internal.map(([at, of, kind]) => ({ at, of, text: figureText.value.internalEntries[kind] })),
-    ]);
-    return written.sort((a, b) => b.of - a.of).find(({ at, of }) => at === index && of === (epoch ?? of))
-      ?.text;
+    this.#written ??= this.eventsOf('entryText')
+      .flatMap(({ entries, internal = [] }) => [
+        ...entries.map(([at, of, , command]) => ({
+          at,
+          of,
+          getText: () => redact(summarizeCommand(command)),
+        })),
+        ...internal.map(([at, of, kind]) => ({
+          at,
+          of,
+          getText: () => figureText.value.internalEntries[kind],
+        })),
+      ])
+      .sort((a, b) => b.of - a.of);
+    return this.#written.find(({ at, of }) => at === index && of === (epoch ?? of))?.getText();
   }
 
   /** Returns the text commands that a node's state machine has executed since its latest start, by log index. */

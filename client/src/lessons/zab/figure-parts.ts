@@ -20,7 +20,10 @@ export type Transaction = {
 /** The id of the one client in a figure. It stands for the client in the current leader's tab. */
 export const clientId = getClientId('');
 
-/** Returns every transaction that has been proposed, in zxid order. */
+/** Maximum number of transactions to consider. A hostile node could report any number. */
+const maxTransactions = 64;
+
+/** Returns the transactions that have been proposed, in zxid order. */
 export function listTransactions(run: TracedRun): readonly Transaction[] {
   const entries = run.eventsOf('entryText').flatMap((event) => event.entries);
   const distinct = [
@@ -28,6 +31,7 @@ export function listTransactions(run: TracedRun): readonly Transaction[] {
   ];
   return distinct
     .sort((a, b) => a.epoch - b.epoch || a.index - b.index)
+    .slice(0, maxTransactions)
     .map(({ index, epoch }, i, all) => ({
       index,
       epoch,

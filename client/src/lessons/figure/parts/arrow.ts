@@ -1,3 +1,4 @@
+import { redact } from '../../../ui/redaction/redact.js';
 import {
   type Box,
   drawBox,
@@ -66,6 +67,6 @@ export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
     ),
     ...(tracked === undefined
       ? []
-      : [{ type: 'target', box, label: lines.join(' '), subject: { message: tracked } } as const]),
+      : [{ type: 'target', box, label: redact(lines.join(' ')), subject: { message: tracked } } as const]),
   ];
 }

@@ -58,12 +58,16 @@ function drawSlots(run: TracedRun): Panel {
   return logs({ rows, columns: slotCount, heading, legend });
 }
 
+/** Maximum number of rounds to consider. A hostile node could report any number. */
+const maxRounds = 16;
+
 function listRounds(run: TracedRun): readonly Round[] {
   const labels = text.value.figure;
   const getKey = ({ epoch, summary }: TracedMessage): string => `${epoch} ${summary['slot']}`;
   const [requests, replies] = [run.messages('Prepare', 'Accept'), run.messages('Promise', 'Accepted')];
-  return [...new Map(requests.map((each) => [getKey(each), each]))].map(
-    ([key, { kind, from, epoch, summary }]) => {
+  return [...new Map(requests.map((each) => [getKey(each), each]))]
+    .slice(0, maxRounds)
+    .map(([key, { kind, from, epoch, summary }]) => {
       const phase = kind === 'Prepare' ? 1 : 2;
       const select = (messages: readonly TracedMessage[], label: string): Row =>
         keepFirst(messages.filter((each) => getKey(each) === key)).map((each) => ({
@@ -89,6 +93,5 @@ function listRounds(run: TracedRun): readonly Round[] {
         requests: [submission, ...select(requests, labels.accept(epoch, slot))],
         replies: select(replies, 'Accepted'),
       };
-    },
-  );
+    });
 }

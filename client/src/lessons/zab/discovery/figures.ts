@@ -112,16 +112,16 @@ function getRoles(run: TracedRun): Record<'former' | 'elected' | 'follower', Nod
 }
 
 function describeNewEpoch(run: TracedRun): Row {
-  const messages = run.messages('LeaderInfo').filter(({ from }) => from === getRoles(run).elected);
+  const { elected } = getRoles(run);
+  const messages = run.messages('LeaderInfo').filter(({ from }) => from === elected);
   return labelMessages(messages, ({ epoch }) => `NEWEPOCH ${epoch}`);
 }
 
 function describePromises(run: TracedRun): Row {
+  const { elected } = getRoles(run);
   return run.notes('epoch-promised').flatMap(({ node, data }) => {
     const epoch = Number(data['term']);
-    return data['to'] === getRoles(run).elected
-      ? { ...disk(zabFigureText.value.epoch(epoch), epoch), at: node }
-      : [];
+    return data['to'] === elected ? { ...disk(zabFigureText.value.epoch(epoch), epoch), at: node } : [];
   });
 }
 
