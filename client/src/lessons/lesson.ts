@@ -115,6 +115,8 @@ export type LessonDefinition<Text extends LessonText> = {
   readonly nodeCount: number;
   /** Number of nodes to simulate, if that is more than `nodeCount`. */
   readonly simulatedNodeCount?: number;
+  /** Sorts voters by their roles, if those do not follow their positions. Simulations reuse names in this order. */
+  readonly rankVoters?: (voters: readonly string[]) => readonly string[];
   readonly code: CodeReference;
   /** The steps in order. There are at most seven, and the last one concludes the lesson. */
   readonly steps: {

@@ -23,7 +23,7 @@ export function createLessonSimulation(
   page: Stores,
 ): LessonSimulation {
   const session = new LessonSession(entry);
-  return { session, stores: createSimulationStores(session.cluster, page, formerVoters) };
+  return { session, stores: createSimulationStores(session.cluster, page, formerVoters, entry.lesson) };
 }
 
 /** Returns the source of the last scene's figure, for a page that did not see that step. */

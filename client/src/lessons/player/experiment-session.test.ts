@@ -4,6 +4,8 @@ import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createStores } from '../../stores/index.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { findLesson } from '../curriculum.js';
+import { Stage } from '../stage/stage.js';
+import { startZab } from '../zab/set-up.js';
 import { ExperimentSession } from './experiment-session.js';
 
 const { lesson } = findLesson('election-restriction') ?? expect.fail('the lesson is missing');
@@ -43,4 +45,15 @@ it('lists each value once, most recent first', async () => {
   const experiment = await createExperiment();
   for (const value of ['on', 'off', 'on']) await chooseAndSkip(experiment, value);
   expect(experiment.outcomes.map(({ value }) => value)).toEqual(['on', 'off']);
+});
+
+it('gives ZAB’s leader the name of the lesson’s leader, wherever that is in the list of voters', async () => {
+  const zab = findLesson('zab-broadcast')?.lesson ?? expect.fail('the lesson is missing');
+  const cluster = new SimulatedCluster({ names: ['Sora', 'Kofi', 'Oto'] });
+  const [leader] = await startZab(new Stage(cluster, cluster), 3);
+  const page = createStores({ cluster, room: null, connection: null });
+  const experiment = new ExperimentSession(zab, page);
+  await experiment.choose();
+  const trial = experiment.source?.stores;
+  expect(trial?.roster.nameOf(trial.cluster.readStatus().leader ?? '')).toBe(page.roster.nameOf(leader));
 });

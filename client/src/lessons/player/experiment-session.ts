@@ -84,7 +84,12 @@ export class ExperimentSession {
     this.#isSkipped = false;
     await trial.setUp();
     if (trial !== this.#latest) return;
-    const stores = createSimulationStores(trial.cluster, this.#page, this.#page.cluster.status.peek().voters);
+    const stores = createSimulationStores(
+      trial.cluster,
+      this.#page,
+      this.#page.cluster.status.peek().voters,
+      this.#lesson,
+    );
     const listNames = () => trial.stage.status.voters.map((id) => markUpNodeName(stores.roster.nameOf(id)));
     this.#names.value = listNames();
     this.#shown.value = { trial, stores };

@@ -2,15 +2,23 @@ import { computed } from '@preact/signals';
 import { type Cluster, withoutControl } from '../../cluster/cluster.js';
 import { createStores, type Stores } from '../../stores/index.js';
 import { rankTabs } from '../common/start.js';
+import type { Lesson } from '../lesson.js';
 
 /**
  * Creates the stores with which a page observes a simulated cluster. The simulation's voters are displayed with
  * the names of `namesakes`, which are nodes of the page's cluster, so that the lesson's text matches the figure.
  */
-export function createSimulationStores(cluster: Cluster, page: Stores, namesakes: readonly string[]): Stores {
-  const ranked = [...new Set([...cluster.readStatus().voters, ...rankTabs(cluster.nodes.peek(), [])])];
+export function createSimulationStores(
+  cluster: Cluster,
+  page: Stores,
+  namesakes: readonly string[],
+  { rankVoters = (voters) => voters }: Pick<Lesson, 'rankVoters'> = {},
+): Stores {
+  const ranked = rankVoters([
+    ...new Set([...cluster.readStatus().voters, ...rankTabs(cluster.nodes.peek(), [])]),
+  ]);
   // A subscription to the page's roster would keep every simulation in memory.
-  const names = namesakes.map((node) => page.roster.nameOf(node));
+  const names = rankVoters(namesakes).map((node) => page.roster.nameOf(node));
   const nodes = computed(() => {
     const unused = cluster.nodes.value.map(({ name }) => name).filter((name) => !names.includes(name));
     return cluster.nodes.value.map((node) => ({

@@ -9,7 +9,7 @@ import type { Stage } from '../stage/stage.js';
 const longTimeouts = { syncLimit: 20, initLimit: 100, retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 /** Returns the leader, and then the other voters in the order in which an election breaks ties between them. */
-export function rankVoters(voters: readonly NodeId[], leader: NodeId | undefined): readonly NodeId[] {
+export function rankVoters(voters: readonly NodeId[], leader?: NodeId): readonly NodeId[] {
   return voters.toSorted((a, b) => Number(b === leader) - Number(a === leader) || compareIds(b, a));
 }
 

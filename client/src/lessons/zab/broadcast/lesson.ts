@@ -2,7 +2,15 @@ import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
 import { exampleValues } from '../../text.js';
-import { commit, createExamplePutCommand, getEpoch, propose, startZab, untilApplied } from '../set-up.js';
+import {
+  commit,
+  createExamplePutCommand,
+  getEpoch,
+  propose,
+  rankVoters,
+  startZab,
+  untilApplied,
+} from '../set-up.js';
 import { drawCatchUp, drawFirstWrite, drawPipeline, drawQuorum, drawTrees } from './figures.js';
 import { text } from './text.js';
 
@@ -10,6 +18,7 @@ import { text } from './text.js';
 export const zabBroadcast = defineLesson({
   text,
   nodeCount: 3,
+  rankVoters,
   code: {
     path: 'shared/src/protocols/zab/broadcast.ts',
     functionName: 'advanceCommit',

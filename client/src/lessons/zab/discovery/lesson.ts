@@ -5,7 +5,15 @@ import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson, ruleValues } from '../../lesson.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
-import { commit, createExamplePutCommand, getEpoch, propose, startZab, untilPhase } from '../set-up.js';
+import {
+  commit,
+  createExamplePutCommand,
+  getEpoch,
+  propose,
+  rankVoters,
+  startZab,
+  untilPhase,
+} from '../set-up.js';
 import { drawDiscovery, drawLowerEpoch, drawProposal } from './figures.js';
 import { text } from './text.js';
 
@@ -16,6 +24,7 @@ const shortTimeouts = { tickMs: 50, syncLimit: 4 };
 export const zabDiscovery = defineLesson({
   text,
   nodeCount: 3,
+  rankVoters,
   code: {
     path: 'shared/src/protocols/zab/follower.ts',
     functionName: 'onLeaderInfo',

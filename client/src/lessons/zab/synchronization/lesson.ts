@@ -10,6 +10,7 @@ import {
   createExamplePutCommand,
   getEpoch,
   propose,
+  rankVoters,
   startZab,
   untilApplied,
   untilEstablished,
@@ -25,6 +26,7 @@ const earlySnapshot = { snapshotEveryTransactions: 3, snapshotTrailingTransactio
 export const zabSynchronization = defineLesson({
   text,
   nodeCount: 3,
+  rankVoters,
   code: {
     path: 'shared/src/protocols/zab/replication.ts',
     functionName: 'synchronizeFollower',
