@@ -3,7 +3,7 @@ import { withoutControl } from '../../cluster/cluster.js';
 import { Inspector } from '../../screens/cluster/inspector/Inspector.js';
 import { StoresProvider, useStores } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { formatNumber, stripMarkup } from '../../ui/text/sentence.js';
+import { formatNumber } from '../../ui/text/sentence.js';
 import { FigureView } from '../figure/FigureView.js';
 import type { ExperimentSession } from './experiment-session.js';
 import { playerText } from './text.js';
@@ -51,7 +51,7 @@ export function SceneView({ headline, snapshot, experiment, note, isPast = false
           canInspect={canInspect}
         />
         <p class="scene-status">
-          {warning !== undefined && <strong class="scene-warning">{stripMarkup(warning)}</strong>}
+          {warning !== undefined && <strong class="scene-warning">{warning}</strong>}
           {warning === undefined && canInspect && <span class="scene-hint">{text.inspect}</span>}
           {note !== undefined && <strong>{note}</strong>}
           {snapshot !== null && (

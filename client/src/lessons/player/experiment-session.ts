@@ -59,7 +59,7 @@ export class ExperimentSession {
       stores,
       key: `${value} ${result !== undefined}`,
       isRunning: this.isPlaying,
-      warning: this.isUnsafe(value) ? `${this.text?.label}: ${this.formatValue(value)}` : undefined,
+      warning: this.isUnsafe(value) ? playerText.value.ruleWarning : undefined,
       draw: (run) => this.definition.figure(run, value, result),
     };
   }

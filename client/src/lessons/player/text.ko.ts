@@ -17,6 +17,7 @@ export const lessonPlayer: typeof playerText.value = {
     becomeByzantine: (names) => `${names} 비잔틴으로 만들기`,
   },
   rule: { on: '켬', off: '끔(안전하지 않음)' },
+  ruleWarning: '규칙 끔(안전하지 않음)',
   correct: '정답입니다.',
   incorrect: '예측과 달랐습니다.',
   yourPrediction: (label) => `내 예측: ${label}`,

@@ -17,6 +17,7 @@ export const playerText = defineText('lessonPlayer', {
     becomeByzantine: (names: string) => `Make ${names} Byzantine`,
   },
   rule: { on: 'on', off: 'off (unsafe)' },
+  ruleWarning: 'Rule off (unsafe)',
   correct: 'Correct.',
   incorrect: 'Not quite.',
   yourPrediction: (label: string) => `You predicted: ${label}`,

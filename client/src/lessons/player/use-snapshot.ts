@@ -16,7 +16,7 @@ export type FigureSource = {
   readonly key: string;
   /** Whether a script is driving the cluster. */
   readonly isRunning: boolean;
-  /** Names the rule that is switched off in this cluster, if any. */
+  /** The warning to display if a rule is switched off in this cluster. */
   readonly warning?: string | undefined;
   draw(run: TracedRun): Figure | null;
 };
