@@ -325,7 +325,7 @@ export interface QuorateApi extends ClientApi, RunControlApi {
   readonly polls: PollsApi;
   /** Shows a lesson's progress on every screen, or removes it if null. Host and co-hosts only. */
   setLesson(lesson: LessonProgress | null): Promise<void>;
-  /** Shows an earlier step or a trial on every page, until the next `setLesson`. Ignored unless the lesson waits. */
+  /** Shows an earlier step or a trial on every page, until the next `setLesson`. Ignored once the lesson moves on. */
   setLessonView(view: LessonView): Promise<void>;
   /** Sets what students are allowed to do. Host and co-hosts only. */
   setStudentPermissions(studentPermissions: StudentPermissions): Promise<void>;

@@ -37,9 +37,12 @@ export function formatValue({ preview }: Delivery): string {
 }
 
 export function findBroadcast(run: TracedRun, origin: NodeId, sequence = 1): TracedBroadcast {
-  const deliveries = run
+  const reported = run
     .eventsOf('delivery')
     .filter((each) => each.origin === origin && each.sequence === sequence);
+  // Only each node's first report counts. A hostile node could repeat it thousands of times.
+  const first = new Map(reported.toReversed().map((each) => [each.node, each]));
+  const deliveries = reported.filter((each) => first.get(each.node) === each);
   const own = deliveries.find(({ node }) => node === origin);
   return { origin, sequence, deliveries, value: own === undefined ? '' : formatValue(own) };
 }

@@ -51,7 +51,7 @@ function StepScene({ lesson, scene, experiment }: Props & { readonly scene: Scen
   const isSimulated = lesson.isSimulated === true || (snapshot !== null && !isLive);
   return (
     <SceneView
-      headline={isRunning ? text.running : sentence}
+      headline={isRunning ? (question ?? text.running) : sentence}
       snapshot={snapshot}
       experiment={experiment}
       note={isSimulated ? classroomText.value.simulated : isCatchingUp ? text.catchingUp : undefined}

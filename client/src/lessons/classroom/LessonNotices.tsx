@@ -115,7 +115,10 @@ function Delay({ lesson, replay }: Props & { readonly replay: LessonReplay }) {
       ? text.simulate
       : waitText.value.continueWithout(formatNodeNames(stores, replay.without));
   return (
-    <Notice isCalm text={replayTo === undefined ? waitText.value.overdue(names) : text.replaying(names)}>
+    <Notice
+      isInformational
+      text={replayTo === undefined ? waitText.value.overdue(names) : text.replaying(names)}
+    >
       {!stores.navigation.isProjector && <ActionButton action={createRerunAction(lesson, label, replay)} />}
     </Notice>
   );
@@ -142,19 +145,22 @@ function TeacherNotice({ lesson }: Props) {
   if (isTeachingTabLost(stores, lesson)) return isLastStep(lesson) ? null : <Notice text={text.scriptLost} />;
   if (!isTeaching(stores, lesson)) return <p class="muted">{text.taughtBy(teacher)}</p>;
   if (disturbed.length === 0) return null;
-  return <Notice isCalm text={text.disturbed(formatNodeNames(stores, disturbed))} />;
+  return <Notice isInformational text={text.disturbed(formatNodeNames(stores, disturbed))} />;
 }
 
 type NoticeProps = {
   readonly text: string;
   /** True if the lesson continues without anyone's help. */
-  readonly isCalm?: boolean;
+  readonly isInformational?: boolean;
   readonly children?: ComponentChildren;
 };
 
 function Notice(props: NoticeProps) {
   return (
-    <section ref={scrollIntoView} class={`lesson-notice ${props.isCalm === true ? 'is-calm' : ''}`}>
+    <section
+      ref={scrollIntoView}
+      class={`lesson-notice ${props.isInformational === true ? 'is-informational' : ''}`}
+    >
       <p role="status">{props.text}</p>
       {props.children}
     </section>

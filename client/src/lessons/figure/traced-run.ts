@@ -7,6 +7,8 @@ import { summarizeCommand } from '../../model/narration/command-entry.js';
 import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
 import type { ViewState } from '../../model/view-state/state.js';
 import { redact } from '../../ui/redaction/redact.js';
+import type { Facts } from '../lesson.js';
+import { type ExampleValues, exampleValues } from '../text.js';
 import type { Actor } from './parts/actor.js';
 import type { LogCell, LogRow } from './parts/logs.js';
 import { truncate } from './shapes.js';
@@ -35,17 +37,19 @@ export class TracedRun {
   readonly #names: ReadonlyMap<NodeId, string>;
   readonly #running: readonly NodeId[];
   readonly #byzantine: readonly NodeId[];
+  readonly #facts: Facts;
   #messages: readonly TracedMessage[] | undefined;
   /** The log entries, latest epoch first. Their text depends on the current language and hidden words. */
   #written: readonly { readonly at: number; readonly of: number; getText(): string }[] | undefined;
 
-  constructor(cluster: Cluster, view: ViewState, nameOf: (node: NodeId) => string) {
+  constructor(cluster: Cluster, view: ViewState, nameOf: (node: NodeId) => string, facts: Facts = {}) {
     const { run, protocol, voters } = cluster.status.value;
     this.protocol = protocol;
     this.voters = voters;
     this.events = cluster.trace().filter((event) => event.run === run);
     this.faults = cluster.faults.value.map(({ fault }) => fault);
     this.view = view;
+    this.#facts = facts;
     this.nowMs = localToClusterTime(view.clock, cluster.nowMs());
     this.#names = new Map(cluster.nodes.value.map(({ id }) => [id, nameOf(id)]));
     this.#running = cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? [] : tab.id));
@@ -126,6 +130,11 @@ export class TracedRun {
       ])
       .sort((a, b) => b.of - a.of);
     return this.#written.find(({ at, of }) => at === index && of === (epoch ?? of))?.getText();
+  }
+
+  /** Returns an example command that is not yet in the trace, in the language of the tab that runs the script. */
+  getExample(name: keyof ExampleValues): string {
+    return redact(summarizeCommand(String(this.#facts[name] ?? exampleValues.value[name])));
   }
 
   /** Returns the text commands that a node's state machine has executed since its latest start, by log index. */

@@ -9,7 +9,6 @@ import { type Badge, badgeHeight, type Phase, phases } from '../figure/parts/pha
 import { figureText } from '../figure/text.js';
 import { getClientId, keepFirst, type TracedMessage } from '../figure/traced-messages.js';
 import type { TracedRun } from '../figure/traced-run.js';
-import { exampleValues } from '../text.js';
 import { findSlot } from './queries.js';
 import { pbftFigureText } from './text.js';
 
@@ -25,10 +24,8 @@ export function describeRequest(
   const name = digest === first ? 'pizza' : 'tea';
   const accepted = run.eventsOf('proposed').find((event) => event.digest === digest);
   // The trace has a command's text only once some replica has accepted it.
-  const command =
-    accepted === undefined
-      ? exampleValues.value[name]
-      : (accepted.entries[0]?.[1] ?? figureText.value.internalEntries['no-op']);
+  if (accepted === undefined) return { text: run.getExample(name), tone: tones[name] };
+  const command = accepted.entries[0]?.[1] ?? figureText.value.internalEntries['no-op'];
   return { text: redact(summarizeCommand(command)), tone: tones[name] };
 }
 
@@ -128,7 +125,7 @@ export function drawRivalRequests(run: TracedRun): Figure {
   const clients = run.voters.slice(-2);
   const requests = (['pizza', 'tea'] as const).flatMap((name, i) =>
     listSent(run, 'Request', ({ from, to }) => from === getClientId(clients[i] ?? '') && to === primary).map(
-      (request) => ({ ...request, label: exampleValues.value[name], tone: tones[name] }),
+      (request) => ({ ...request, label: run.getExample(name), tone: tones[name] }),
     ),
   );
   const prePrepares = listPhaseMessages(run, 'PrePrepare');

@@ -13,5 +13,11 @@ export function getStepSource(
   const steps = Object.keys(lesson.steps);
   const drawn = isRunning ? { step: steps[steps.indexOf(scene.step) + 1] ?? scene.step } : scene;
   if (drawn.step === experimentStep) return null;
-  return { stores, key: JSON.stringify(drawn), isRunning, draw: (run) => getStepFigure(lesson, drawn, run) };
+  return {
+    stores,
+    key: JSON.stringify(drawn),
+    isRunning,
+    facts: scene.facts,
+    draw: (run) => getStepFigure(lesson, drawn, run),
+  };
 }

@@ -5,6 +5,7 @@ import type { Stores } from '../../stores/index.js';
 import { setUpSpeed } from '../common/start.js';
 import type { Figure } from '../figure/figure.js';
 import { TracedRun } from '../figure/traced-run.js';
+import type { Facts } from '../lesson.js';
 
 /** Minimum time between two snapshots of a source, in real ms. CSS animates the messages in between. */
 const snapshotIntervalMs = 60;
@@ -18,6 +19,8 @@ export type FigureSource = {
   readonly isRunning: boolean;
   /** The warning to display if a rule is switched off in this cluster. */
   readonly warning?: string | undefined;
+  /** The facts of the latest step. */
+  readonly facts?: Facts;
   draw(run: TracedRun): Figure | null;
 };
 
@@ -66,7 +69,7 @@ function takeSnapshots(
     dueMs = performance.now() + snapshotIntervalMs;
     drawn = view;
     mayKeep = true;
-    onSnapshot({ ...source, run: new TracedRun(cluster, view, (node) => roster.nameOf(node)) });
+    onSnapshot({ ...source, run: new TracedRun(cluster, view, (node) => roster.nameOf(node), source.facts) });
   });
   return () => {
     stopWatching();

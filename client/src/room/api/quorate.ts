@@ -241,7 +241,8 @@ export class Quorate implements QuorateApi {
   }
 
   async setLessonView(view: LessonView): Promise<void> {
-    await this.#change({ kind: 'setLessonView', view: checkLessonData(LessonViewSchema, view) });
+    const reached = this.room().lesson?.scenes.length ?? 0;
+    await this.#change({ kind: 'setLessonView', view: checkLessonData(LessonViewSchema, view), reached });
   }
 
   async setStudentPermissions(given: StudentPermissions): Promise<void> {

@@ -47,6 +47,14 @@ describe('applyDocumentChange', () => {
     });
   });
 
+  test('ignores a choice in a lesson that has moved on since', () => {
+    const scenes = ['explore', 'conclusion'].map((step) => ({ step, facts: {} }));
+    const base = after([{ kind: 'setLesson', lesson: { id: 'leases', status: 'waiting', scenes } }]);
+    const getView = (reached: number) =>
+      after([{ kind: 'setLessonView', view: { step: 1 }, reached }], base).document.lesson?.view;
+    expect([getView(1), getView(2)]).toEqual([undefined, { step: 1 }]);
+  });
+
   test('refuses to restart a run that has ended', () => {
     const over = after([
       { kind: 'start', run: run('one') },

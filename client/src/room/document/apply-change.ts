@@ -121,7 +121,8 @@ function computeChangedFields(
       if (change.lesson !== null) assertNoGroupWork(document);
       return { lesson: change.lesson && replaceLesson(document.lesson, { ...change.lesson, by: signer }) };
     case 'setLessonView':
-      return document.lesson?.status === 'waiting'
+      // A delayed choice must not take the group back after another member has moved on.
+      return document.lesson?.status === 'waiting' && document.lesson.scenes.length === change.reached
         ? { lesson: { ...document.lesson, view: change.view } }
         : {};
     case 'requestLesson':

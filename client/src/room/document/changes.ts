@@ -112,7 +112,7 @@ export const DocumentChangeSchema = v.variant('kind', [
   }),
   v.object({ kind: v.literal('withdraw'), serial: CounterSchema }),
   v.object({ kind: v.literal('setLesson'), lesson: v.nullable(LessonProgressSchema) }),
-  v.object({ kind: v.literal('setLessonView'), view: LessonViewSchema }),
+  v.object({ kind: v.literal('setLessonView'), view: LessonViewSchema, reached: CounterSchema }),
   v.object({ kind: v.literal('requestLesson'), request: LessonRequestSchema, revision: CounterSchema }),
   /** Forms groups, or dissolves them if `seating` is null. Either ends the current assignment. */
   v.object({ kind: v.literal('setSeating'), seating: v.nullable(SeatingSchema) }),

@@ -50,3 +50,13 @@ test.each<[string, State, State, string[]]>([
     expect(violated.map(({ invariant }) => invariant)).toEqual(expected);
   }
 });
+
+test('remembers a committed entry, however many terms another node reports', () => {
+  const flood = Array.from({ length: 200 }, (_, term): State => ['b', term, '']);
+  const states: State[] = [['a', 1, '11', 2], ...flood, ['L', 2, '1']];
+  const checker = new TraceInvariantChecker(listTraceInvariants('raft', {}));
+  for (const event of states.map(toEvent)) checker.add(event);
+  expect(checker.verdict(new Set()).invariants).toContainEqual(
+    expect.objectContaining({ invariant: 'leader-completeness', verdict: 'violated' }),
+  );
+});

@@ -1,11 +1,4 @@
-import {
-  type Epoch,
-  evictOldest,
-  type Index,
-  isLeader,
-  type Observation,
-  type TraceInvariant,
-} from '../../core/index.js';
+import { type Epoch, type Index, isLeader, type Observation, type TraceInvariant } from '../../core/index.js';
 import type { TraceEventRef } from './conflicting-report-store.js';
 
 /** Maximum number of logs that are kept for comparison. A node adds about two in each term. */
@@ -63,8 +56,17 @@ export class LogComparer {
       checkCompleteness(other, log) ?? checkCompleteness(log, other),
     ]);
     if (known === undefined || known.event.seq < event.seq) this.#logs.set(key, log);
-    evictOldest(this.#logs, maxLogs);
+    if (this.#logs.size > maxLogs) this.#evict();
     return conflicts.filter((conflict) => conflict !== null);
+  }
+
+  /** Forgets the oldest log of the node that has the most, so that no node can push out the others' logs. */
+  #evict(): void {
+    const keysByNode = new Map<string, string[]>();
+    for (const [key, { event }] of this.#logs)
+      keysByNode.set(event.node, [...(keysByNode.get(event.node) ?? []), key]);
+    const [oldest] = [...keysByNode.values()].reduce((a, b) => (b.length > a.length ? b : a));
+    if (oldest !== undefined) this.#logs.delete(oldest);
   }
 }
 

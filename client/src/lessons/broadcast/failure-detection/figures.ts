@@ -8,6 +8,8 @@ import { text } from './text.js';
 
 /** Length of the time axis. */
 const windowMs = 750;
+/** Maximum number of heartbeats and of suspicions in a row. A hostile node could report any number. */
+const maxMarks = 64;
 
 /** Draws three nodes, and on a time axis what the last voter's failure detector receives from them. */
 export function drawDetector(run: TracedRun, timeoutMs: number): Figure {
@@ -63,7 +65,7 @@ function describeRow(run: TracedRun, observer: NodeId, node: NodeId, ticks: read
   const listTimes = (code: string) =>
     run.notes(code, observer).flatMap((note) => (note.data['node'] === node ? run.getTimeMs(note) : []));
   const [suspected, trusted] = [listTimes('node-suspected'), listTimes('node-trusted')];
-  const spans = suspected.map(
+  const spans = suspected.slice(-maxMarks).map(
     (from): Span => ({
       from,
       to: trusted.find((ms) => ms >= from) ?? run.nowMs,
@@ -76,6 +78,6 @@ function describeRow(run: TracedRun, observer: NodeId, node: NodeId, ticks: read
     label: labels.heartbeatsOf(run.nameOf(node)),
     value: suspected.length > trusted.length ? suspicion : trust,
     spans,
-    ticks,
+    ticks: ticks.slice(-maxMarks),
   };
 }

@@ -66,7 +66,9 @@ export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth
   const shown = rows
     .flatMap((source) => ('rows' in source ? source.rows : [source]).map((items) => ({ items, source })))
     .filter(({ items }) => items.length > 0)
-    .slice(-rowCount);
+    .slice(-rowCount)
+    // A hostile node could report any number of messages.
+    .map(({ items, source }) => ({ items: items.slice(0, actors.length ** 2), source }));
   const draw = (bounds: Box): readonly Shape[] => {
     const box = { ...bounds, x: bounds.x + gutterWidth, width: bounds.width - gutterWidth };
     const lanes = placeLanes(actors, box);

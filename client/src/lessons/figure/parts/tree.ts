@@ -80,7 +80,8 @@ function drawTree(spec: Tree, box: Box): readonly Shape[] {
     ];
   };
   return [
-    ...otherCopies.flatMap(drawCopy),
+    // A hostile node could report more copies than there are links.
+    ...otherCopies.slice(0, nodes.length ** 2).flatMap(drawCopy),
     ...nodes.flatMap((node) =>
       drawCopy({ id: node.id, from: node.parent ?? '', to: node.id, fate: 'delivered', tone: getTone(node) }),
     ),

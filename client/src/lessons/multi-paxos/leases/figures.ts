@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Figure, Panel } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
-import { bars } from '../../figure/parts/bars.js';
+import { type BarRow, bars, type Span } from '../../figure/parts/bars.js';
 import { clock, type Detail } from '../../figure/parts/details.js';
 import { network } from '../../figure/parts/network.js';
 import { figureText } from '../../figure/text.js';
@@ -43,6 +43,31 @@ export function drawLease(run: TracedRun): Figure {
       minSize: { width: 360, height: 260 },
     }),
     drawTimeAxis(run),
+  ];
+}
+
+/** Compares the grants with the length of the lease on three clocks: accurate, at the bound, and beyond it. */
+export function drawDriftBound(): Figure {
+  const labels = text.value.figure;
+  const describe = (label: string, rate: number): BarRow => {
+    const endMs = Math.round(leaseMs / rate);
+    const spans: Span[] = [
+      { from: 0, to: Math.min(endMs, grantMs), tone: 1 },
+      { from: grantMs, to: endMs, tone: 'fault' },
+    ];
+    return { label, value: `${endMs} ms`, spans };
+  };
+  const rate = 0.5;
+  return [
+    bars({
+      range: [0, leaseMs / rate],
+      rows: [
+        describe(labels.accurate, 1),
+        describe(labels.atBound, leaseMs / grantMs),
+        describe(labels.slow(100 - 100 * rate), rate),
+      ],
+      marks: [{ from: grantMs, to: grantMs, tone: 'plain', label: labels.grantsExpire }],
+    }),
   ];
 }
 

@@ -6,7 +6,7 @@ import type { Nodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { electionTimer, electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
-import { drawLease } from './figures.js';
+import { drawDriftBound, drawLease } from './figures.js';
 import { text } from './text.js';
 import { driftPercent, grantMs, leaseMs } from './timing.js';
 
@@ -39,7 +39,7 @@ export const leases = defineLesson({
     predict: { figure: drawLease, answer: 'stale' },
     stale: { figure: drawLease },
     explore: {},
-    conclusion: { figure: drawLease },
+    conclusion: { figure: drawDriftBound },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;

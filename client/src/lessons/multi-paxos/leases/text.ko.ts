@@ -83,6 +83,10 @@ export const leasesLesson: typeof text.value = {
     elapsed: (name, ms, totalMs) => `${name} ${ms}/${totalMs}ms`,
     lease: (name, slowPercent) => `${name}의 리스${slowPercent > 0 ? `, 시계 ${slowPercent}% 느림` : ''}`,
     leads: (name) => `${name}의 리더 기간`,
+    accurate: '리스, 정확한 시계',
+    atBound: '리스, 허용 한도',
+    slow: (percent) => `리스, ${percent}% 느림`,
+    grantsExpire: '승인 만료',
     overlap: '위험한 겹침',
   },
 };

@@ -5,7 +5,6 @@ import { network } from '../../figure/parts/network.js';
 import { type Phase, phases } from '../../figure/parts/phases.js';
 import { figureText } from '../../figure/text.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import { exampleValues } from '../../text.js';
 import { describeClientPhases, describePhases, describeReplica, listSent, tones } from '../figure-parts.js';
 import { listExecutedCommands } from '../queries.js';
 import { pbftFigureText } from '../text.js';
@@ -50,7 +49,7 @@ export function drawRaftCost(run: TracedRun): Figure {
 /** Draws the second entry that a Byzantine Raft leader sends to each follower, and the followers' logs. */
 export function drawRaftAttack(run: TracedRun): Figure {
   const [leader = '', ...followers] = run.voters;
-  const tea = { text: run.getCommand(2) ?? exampleValues.value.tea, tone: tones.tea };
+  const tea = { text: run.getCommand(2) ?? run.getExample('tea'), tone: tones.tea };
   const noOp = { text: figureText.value.internalEntries['no-op'], tone: 'fault' as const };
   const getEntry = (node: string) => {
     const { length } = listExecutedCommands(run.events, node);
@@ -112,7 +111,7 @@ export function drawPbftCost(run: TracedRun): Figure {
 export function drawTrial(run: TracedRun, size: number, result: Costs | undefined): Figure {
   return [
     phases({ actors: run.voters.map((id) => run.node(id)), columns: describePhases(run).map(withCount) }),
-    compare(text.value.figure.messages(size), result ?? { pbft: countMessages(run.events) }, maxMessages),
+    compareMessages(size, result ?? { pbft: countMessages(run.events) }, maxMessages),
   ];
 }
 
@@ -121,7 +120,7 @@ export function drawComparison(run: TracedRun, costs: Costs | undefined): Figure
   const f = 2;
   const nodes = { raft: 2 * f + 1, pbft: 3 * f + 1 };
   return [
-    compare(figure.messages(run.voters.length), costs ?? {}, costs?.pbft ?? 1),
+    compareMessages(run.voters.length, costs ?? {}, costs?.pbft ?? 1),
     compare(figure.nodes(f), nodes, nodes.pbft),
   ];
 }
@@ -131,11 +130,23 @@ function withCount({ title, width, arrows = [] }: Phase): Phase {
   return { title, width, arrows, subtitle: `${arrows.length}` };
 }
 
-function compare(quantity: string, { raft, pbft }: Partial<Costs>, max: number): Panel {
-  const describe = (protocol: string, count: number | undefined) => ({
-    label: `${protocol}: ${quantity}`,
+function compareMessages(size: number, costs: Partial<Costs>, max: number): Panel {
+  const quantity = text.value.figure.messages(size);
+  return compare({ raft: quantity, pbft: quantity }, costs, max);
+}
+
+function compare(
+  quantity: { readonly raft: string; readonly pbft: string },
+  { raft, pbft }: Partial<Costs>,
+  max: number,
+): Panel {
+  const describe = (label: string, count: number | undefined) => ({
+    label,
     value: count?.toString(),
     spans: [{ from: 0, to: count ?? 0, tone: 'muted' as const }],
   });
-  return bars({ range: [0, max], rows: [describe('Raft', raft), describe('PBFT', pbft)] });
+  return bars({
+    range: [0, max],
+    rows: [describe(`Raft: ${quantity.raft}`, raft), describe(`PBFT: ${quantity.pbft}`, pbft)],
+  });
 }

@@ -63,6 +63,9 @@ export const text = defineText('costOfByzantineToleranceLesson', {
     acknowledge: 'acknowledge',
     total: (protocol: string, count: number) => `${protocol}: ${count} messages between the nodes`,
     messages: (size: number) => `messages, ${size} nodes`,
-    nodes: (faults: number) => `nodes to tolerate ${faults} faults`,
+    nodes: (faults: number) => ({
+      raft: `nodes for ${faults} crashes`,
+      pbft: `nodes for ${faults} Byzantine faults`,
+    }),
   },
 });

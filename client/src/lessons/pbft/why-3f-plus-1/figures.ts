@@ -2,7 +2,6 @@ import { byzantineQuorumSize } from '@quorate/shared/core';
 import type { Figure } from '../../figure/figure.js';
 import { type OverlapSet, overlap } from '../../figure/parts/overlap.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import { exampleValues } from '../../text.js';
 import { listPhaseMessages, listProgress, tones } from '../figure-parts.js';
 import { text } from './text.js';
 
@@ -40,7 +39,7 @@ export function drawVotes(run: TracedRun): Figure {
     ];
     const isQuorum = ids.length >= quorum;
     return {
-      label: figure.tally(accepted[0]?.text ?? exampleValues.value[name], ids.length, isQuorum),
+      label: figure.tally(accepted[0]?.text ?? run.getExample(name), ids.length, isQuorum),
       tone,
       ids,
       isQuorum,

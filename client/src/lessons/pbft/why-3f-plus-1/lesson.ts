@@ -36,7 +36,7 @@ export const whyThreeFPlusOne = defineLesson({
     const colluders = [primary, partner];
     yield {
       step: 'overlap',
-      facts: { primary, partner },
+      facts: { primary, partner, pizza, tea },
       task: { action: 'becomeByzantine', strategy: 'colluding', nodes: colluders },
     };
 

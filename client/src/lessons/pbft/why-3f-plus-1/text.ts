@@ -10,7 +10,7 @@ export const text = defineText('whyThreeFPlusOneLesson', {
     conclusion: ['3f + 1'],
   },
   steps: {
-    overlap: ({ primary, partner }: NamedFacts<'primary' | 'partner'>) => ({
+    overlap: ({ primary, partner }: NamedFacts<'primary' | 'partner' | 'pizza' | 'tea'>) => ({
       headline: 'Among four replicas, any two quorums share at least two.',
       body: `One [replica](replica) may stay silent, so a [quorum](quorum) is three of the four. Two quorums have six places, so at least two replicas are in both. Next, ${primary} and ${partner} become [Byzantine](byzantine) and [collude](collusion).`,
     }),
