@@ -64,7 +64,7 @@ export const glossary: typeof glossaryText.value = {
   reliableBroadcast: {
     term: '신뢰성 브로드캐스트(reliable broadcast)',
     definition:
-      '송신자가 다운되더라도 정상 노드 모두에 전달되거나 어느 정상 노드에도 전달되지 않는 브로드캐스트.',
+      '송신자가 다운되더라도 정상 노드 모두에 전달되거나 어느 정상 노드에도 전달되지 않는 브로드캐스트. 송신자가 정상이면 반드시 전달됩니다.',
   },
   atomicBroadcast: {
     term: '원자적 브로드캐스트(atomic broadcast)',
@@ -81,7 +81,7 @@ export const glossary: typeof glossaryText.value = {
   eventuallyPerfect: {
     term: '언젠가는 정확해지는 장애 감지기(eventually perfect, ◇P)',
     definition:
-      '다운된 노드는 결국 모두 의심하고(completeness), 정상 노드는 언젠가부터 의심하지 않는(accuracy) 장애 감지기. 타임아웃으로 구현하려면 언젠가부터는 지연에 상한이 있어야 합니다.',
+      '다운된 노드는 결국 모두 의심하고(completeness), 정상 노드는 언젠가부터 의심하지 않는(accuracy) 장애 감지기. 언젠가부터 지연에 상한이 있으면, 오판할 때마다 타임아웃을 늘려 구현할 수 있습니다.',
   },
   gossip: {
     term: '가십(gossip)',

@@ -66,7 +66,8 @@ export const glossaryText = defineText('glossary', {
   },
   reliableBroadcast: {
     term: 'Reliable broadcast',
-    definition: 'A broadcast that all correct nodes deliver or none does, even if the sender crashes.',
+    definition:
+      'A broadcast that all correct nodes deliver or none does, even if the sender crashes. If the sender is correct, all of them deliver it.',
   },
   atomicBroadcast: {
     term: 'Atomic broadcast',
@@ -83,7 +84,7 @@ export const glossaryText = defineText('glossary', {
   eventuallyPerfect: {
     term: 'Eventually perfect failure detector (◇P)',
     definition:
-      'A detector that eventually suspects every crashed node (completeness), and eventually stops suspecting correct nodes (accuracy). Timeouts can achieve this only if delays are eventually bounded.',
+      'A detector that eventually suspects every crashed node (completeness), and eventually stops suspecting correct nodes (accuracy). Timeouts that grow after each mistake achieve this if delays are eventually bounded.',
   },
   gossip: {
     term: 'Gossip',

@@ -5,7 +5,7 @@ export const failureDetectionLesson: typeof text.value = {
   title: '장애 감지',
   summary:
     '하트비트, 타임아웃, 의심: 장애 감지기(failure detector)는 다운된 노드와 느린 노드를 어떻게 다룰까요?',
-  source: 'Chandra, Toueg (1996) 1~2절',
+  source: 'Chandra, Toueg (1996) 1~2절, SWIM (2002) 4.2절',
   keyTerms: {
     heartbeats: ['장애 감지기'],
     mistaken: ['잘못된 의심'],

@@ -13,7 +13,7 @@ export type Detection = {
 export const text = defineText('failureDetectionLesson', {
   title: 'Failure detection',
   summary: 'Heartbeats, timeouts and suspicion: how a failure detector treats a crashed node and a slow one.',
-  source: 'Chandra and Toueg (1996), sections 1 and 2',
+  source: 'Chandra and Toueg (1996), sections 1 and 2; SWIM (2002), section 4.2',
   keyTerms: {
     heartbeats: ['Failure detector'],
     mistaken: ['False suspicion'],

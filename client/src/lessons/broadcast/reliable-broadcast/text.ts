@@ -42,7 +42,7 @@ export const text = defineText('reliableBroadcastLesson', {
     }),
     conclusion: () => ({
       headline: 'All correct nodes deliver the message, or none of them does.',
-      body: 'This algorithm is called lazy, because nodes relay only once they suspect the sender. A false suspicion costs extra copies, but never violates agreement. What a crashed node has delivered does not count.',
+      body: 'A correct sender’s message is always delivered. This algorithm is lazy: nodes relay only once they suspect the sender. A false suspicion costs copies, but never violates agreement. What a crashed node has delivered does not count.',
     }),
   },
   experiment: ([sender]: readonly string[]) => ({

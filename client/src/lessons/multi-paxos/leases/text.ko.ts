@@ -52,7 +52,7 @@ export const leasesLesson: typeof text.value = {
     }),
     conclusion: ({ driftPercent }) => ({
       headline: '리스는 시계 드리프트가 가정한 한도 이내일 때만 안전합니다.',
-      body: `Paxos는 시계와 무관하게 값을 안전하게 선택합니다. 리스 읽기는 시계 속도의 차이가 가정한 한도(여기서는 ${driftPercent}%) 이내일 때만 보장됩니다. 리스는 기간으로 재므로 일정한 시각 차이는 상관없습니다.`,
+      body: `Paxos는 시계와 무관하게 값을 안전하게 선택합니다. 리스 읽기는 다른 시계가 리더의 시계보다 한도(여기서는 ${driftPercent}%) 넘게 빠르지 않을 때만 보장됩니다. 리스는 기간으로 재므로 일정한 시각 차이는 상관없습니다.`,
     }),
   },
   experiment: ([leader]) => ({

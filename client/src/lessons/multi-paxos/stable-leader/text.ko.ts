@@ -21,7 +21,7 @@ export const stableLeaderLesson: typeof text.value = {
   steps: {
     prepare: ({ leader }) => ({
       headline: `로그에는 슬롯마다 값이 필요합니다. ${josa(leader, '이/가')} 1단계부터 시작합니다.`,
-      body: `Paxos는 값을 하나만 선택하므로 Multi-Paxos는 [슬롯(slot)](slot)마다 인스턴스를 하나씩 둡니다. 세 노드 모두 [수락자](acceptor)입니다. [과반수](majority)의 약속을 받은 ${josa(leader, '은/는')} 유일한 [제안자](proposer)인 [리더](leader)가 됩니다.`,
+      body: `Paxos는 값을 하나만 선택하므로 Multi-Paxos는 [슬롯(slot)](slot)마다 인스턴스를 하나씩 둡니다. 세 노드 모두 [수락자](acceptor)입니다. [과반수](majority)의 약속을 받은 ${josa(leader, '은/는')} [리더](leader)가 되고, 평소에는 리더만 [제안자](proposer)로 나섭니다.`,
     }),
     accept: ({ leader, pizza }) => ({
       headline: `2단계에서 슬롯 1의 값으로 ${josa(pizza, '이/가')} 선택됩니다.`,
@@ -53,7 +53,7 @@ export const stableLeaderLesson: typeof text.value = {
     }),
     conclusion: () => ({
       headline: '1단계는 선거마다 한 번, 2단계는 명령마다 한 번 실행합니다.',
-      body: '리더가 안정적이면 로그가 길수록 왕복이 기본 Paxos의 절반에 가까워집니다. Raft도 구조가 같습니다. 선거가 1단계, AppendEntries가 2단계에 해당합니다.',
+      body: '리더가 안정적이면 로그가 길수록 왕복이 기본 Paxos의 절반에 가까워집니다. 새 리더는 먼저 약속으로 보고받은 값을 다시 제안하고, 빈 슬롯은 no-op으로 채웁니다. Raft에서는 선거가 1단계에 해당합니다.',
     }),
   },
   experiment: () => ({

@@ -11,7 +11,7 @@ import { text } from './text.js';
 
 type Exchange = { readonly request: TracedMessage; readonly reply: TracedMessage | undefined };
 
-/** Draws the requests that one acceptor has handled with its replies, and then the oldest pending one. */
+/** Draws the requests that one acceptor has handled with its replies, and then the pending ones. */
 export function drawExchanges(run: TracedRun): Figure {
   const chosen = listChosenValues(run.events);
   const rows = listExchanges(run).flatMap(({ request, reply }) => {
@@ -73,6 +73,6 @@ function listExchanges(run: TracedRun): readonly Exchange[] {
   }));
   const answered = replies.flatMap((reply) => exchanges.find((each) => each.reply === reply) ?? []);
   const pending = exchanges.filter(({ reply }) => reply === undefined);
-  const oldestHeld = pending.find(({ request }) => request.fate === 'held') ?? [];
-  return [...answered, ...pending.filter(({ request }) => request.fate !== 'held')].concat(oldestHeld);
+  const isHeld = ({ request }: Exchange): boolean => request.fate === 'held';
+  return [...answered, ...pending.filter((each) => !isHeld(each)), ...pending.filter(isHeld)];
 }

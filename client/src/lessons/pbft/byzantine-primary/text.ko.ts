@@ -17,7 +17,7 @@ export const byzantinePrimaryLesson: typeof text.value = {
     predict: ({ primary, deceived, pizza, tea }) => ({
       headline: `비잔틴이 된 ${josa(primary, '이/가')} 두 요청을 모두 1번으로 제안합니다.`,
       body: '[모순된 메시지(equivocation)](equivocation)입니다. 각 [백업](backup)은 서명이 유효한 PRE-PREPARE를 하나만 받았으므로 그대로 수락했습니다. 이제 서로 PREPARE를 보냅니다.',
-      question: `${josa(primary, '이/가')} 프라이머리인 동안 ${josa(deceived, '은/는')} 어느 요청의 정족수를 채울까요?`,
+      question: `${josa(primary, '이/가')} 프라이머리인 동안 ${josa(deceived, '은/는')} 1번에서 어느 요청의 정족수를 채울까요?`,
       choices: {
         pizza: {
           label: `${pizza}만`,

@@ -28,7 +28,7 @@ export const logRepairLesson: typeof text.value = {
       body: `${josa(second, '이/가')} 당선되어 ${josa(soup, '과/와')} ${josa(rice, '을/를')} [커밋](commit)합니다. 다음에는 ${josa(second, '이/가')} 다운되고 ${josa(first, '이/가')} 재시작합니다. 로그는 디스크에 남아 있지만, 어디까지 커밋되었는지 알 때까지 상태는 비어 있습니다.`,
     }),
     predict: ({ first, third }) => ({
-      headline: `새 리더 ${josa(third, '이/가')} ${first}의 로그를 끝에서부터 확인합니다.`,
+      headline: `새 리더 ${josa(third, '이/가')} 자기 마지막 엔트리부터 ${josa(first, '과/와')} 맞춰 봅니다.`,
       body: '이제 시간은 아래로 흐릅니다. [AppendEntries](appendEntries)에는 항상 직전 엔트리의 인덱스와 임기가 담깁니다. 그 엔트리가 없는 팔로워는 거절하고, 리더는 한 칸 앞에서 다시 시도합니다. 이것이 일관성 검사(consistency check)입니다.',
       question: `거절될 때마다 한 칸 앞에서 재시도하면 ${josa(first, '은/는')} 몇 번 거절할까요?`,
       choices: {

@@ -28,7 +28,7 @@ export const text = defineText('logRepairLesson', {
       body: `${second} is elected and [commits](commit) ${soup} and ${rice}. Next, ${second} crashes. ${first} restarts with the log from its disk, but with an empty state, because it has yet to learn which entries are committed.`,
     }),
     predict: ({ first, third }: NamedFacts<'first' | 'third'>) => ({
-      headline: `The next leader, ${third}, checks ${first}’s log, starting from the end.`,
+      headline: `The next leader, ${third}, checks ${first} from its own last entry.`,
       body: 'Time now runs downwards. Every [AppendEntries](appendEntries) names the index and term of the preceding entry. A follower without that entry rejects it, and the leader backs up by one entry. This is the consistency check.',
       question: `${third} backs up one entry per rejection. How often does ${first} reject?`,
       choices: {

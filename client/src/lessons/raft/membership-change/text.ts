@@ -64,7 +64,7 @@ export const text = defineText('membershipChangeLesson', {
     }),
     conclusion: () => ({
       headline: 'In a run without the partition, “old+new” commits, and then “new”.',
-      body: 'Once both majorities store “old+new”, no node without it can be elected. Only then does the leader append “new”. When that commits, the removed nodes can shut down. At no time could old and new both decide alone.',
+      body: 'Once “old+new” commits with both majorities, no node without it can be elected. Only then does the leader append “new”. When that commits, the removed nodes can shut down. At no time could old and new both decide alone.',
     }),
   },
   experiment: ([leader, , rival]: readonly string[]) => ({

@@ -52,7 +52,7 @@ export const networkPartitionLesson: typeof text.value = {
     }),
     conclusion: ({ newLeader, tea }) => ({
       headline: `클라이언트 A가 ${newLeader}에게 재시도해 ${josa(tea, '이/가')} 새 엔트리가 됩니다.`,
-      body: `복구된 네트워크로 돌아왔습니다. 재시도가 없었다면 ${josa(tea, '은/는')} 사라졌을 것입니다. 파티션 중에는 과반수가 있는 쪽만 커밋할 수 있고, 다른 쪽 클라이언트는 틀린 응답을 받는 대신 기다립니다.`,
+      body: `복구된 네트워크로 돌아왔습니다. 재시도가 없었다면 ${josa(tea, '은/는')} 사라졌을 것입니다. 파티션 중에는 과반수가 있는 쪽만 커밋할 수 있고, 다른 쪽의 쓰기는 거짓 OK를 받는 대신 기다립니다.`,
     }),
   },
   experiment: (names) => ({

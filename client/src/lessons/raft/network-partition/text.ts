@@ -57,7 +57,7 @@ export const text = defineText('networkPartitionLesson', {
     }),
     conclusion: ({ newLeader, tea }: Facts) => ({
       headline: `Client A retries with ${newLeader}, and ${tea} becomes a new entry.`,
-      body: `Back in the healed network, only the client’s retry saves ${tea}. During a partition, only a side with a majority can commit. Clients on any other side wait instead of getting a wrong answer.`,
+      body: `Back in the healed network, only the client’s retry saves ${tea}. During a partition, only a side with a majority can commit. Writes on any other side wait instead of getting a false OK.`,
     }),
   },
   experiment: (names: readonly string[]) => ({

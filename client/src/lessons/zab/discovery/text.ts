@@ -5,7 +5,8 @@ export const text = defineText('zabDiscoveryLesson', {
   title: 'The discovery phase',
   summary:
     'How a prospective leader chooses a new epoch, and what happens to a proposal from an outdated epoch.',
-  source: 'Zab paper (DSN 2011), section IV, phase 1',
+  source:
+    'Zab paper (DSN 2011), section IV, phase 1. As in ZooKeeper, ACK-E carries the last zxid instead of the history.',
   keyTerms: {
     newEpoch: ['Prospective leader', 'Discovery'],
     rejected: ['Outdated epoch'],
