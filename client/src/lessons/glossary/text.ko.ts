@@ -19,7 +19,7 @@ export const glossary: typeof glossaryText.value = {
   flp: {
     term: 'FLP 불가능성(FLP impossibility)',
     definition:
-      'Fischer, Lynch, Paterson(1985)의 정리. 메시지 지연과 처리 시간에 상한이 없고 노드가 하나라도 다운될 수 있으면, 일치성과 유효성을 지키는 어떤 결정론적 프로토콜에도 끝내 결정하지 못하는 실행이 있습니다. 메시지 유실이 없어도 그렇습니다. 모든 실행이 그렇다는 뜻은 아닙니다.',
+      'Fischer, Lynch, Paterson(1985)의 정리. 메시지 지연과 처리 시간에 상한이 없고 노드가 하나라도 다운될 수 있으면, 일치성과 유효성을 지키는 어떤 결정론적 프로토콜에도 끝내 결정하지 못하는 실행이 있습니다. 메시지 유실이 없어도 그렇습니다. 모든 실행이 그렇다는 뜻은 아닙니다. 무작위 타임아웃을 쓰는 Raft도 메시지가 제때 와야 결정합니다.',
   },
   correctNode: { term: '정상 노드(correct node)', definition: '프로토콜을 따르고 다운되지 않는 노드.' },
   majority: {

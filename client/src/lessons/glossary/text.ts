@@ -22,7 +22,7 @@ export const glossaryText = defineText('glossary', {
   flp: {
     term: 'FLP impossibility',
     definition:
-      'Fischer, Lynch and Paterson (1985): without bounds on message delays and node speeds, every deterministic protocol that keeps agreement and validity has a run that never decides, if even one node may crash. This holds although no message is lost. Other runs can still decide.',
+      'Fischer, Lynch and Paterson (1985): without bounds on message delays and node speeds, every deterministic protocol that keeps agreement and validity has a run that never decides, if even one node may crash. This holds although no message is lost. Other runs can still decide. Despite its random timeouts, Raft too needs timely messages to finish.',
   },
   correctNode: { term: 'Correct node', definition: 'A node that follows the protocol and does not crash.' },
   majority: {

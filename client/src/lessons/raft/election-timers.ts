@@ -14,7 +14,7 @@ export const timeoutRange = { minMs: 150, maxMs: 300 };
 export const countdownSpeed = 1 / 15;
 
 const heartbeat = { event: 'send', kind: 'AppendEntries' } as const;
-const maxHeartbeatRounds = 4;
+const maxHeartbeatRounds = 10;
 
 /** Sorts paused nodes by the time left on their election timers, shortest first. */
 export function sortByTimeLeft(stage: Stage, nodes: readonly NodeId[]): readonly NodeId[] {

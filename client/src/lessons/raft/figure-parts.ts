@@ -9,13 +9,14 @@ import { raftFigureText } from './text.js';
 
 /** Returns a node in the colour of its term, with its applied value, its role and a candidate's votes. */
 export function describeNode(run: TracedRun, id: NodeId): Actor {
-  const [node, state] = [{ ...run.node(id), value: run.getAppliedCommand(id) }, run.observe(id)];
+  const [node, state] = [run.node(id), run.observe(id)];
   if (state === undefined || node.isCrashed) return node;
   const { role, epoch, votes } = state;
   const granted = new Set([id, ...run.voters.filter((voter) => votes?.[voter] === 'yes')]);
   const { length } = run.voters;
   return {
     ...node,
+    value: run.getAppliedCommand(id),
     tone: epoch,
     isLeader: role === 'leader',
     details: [

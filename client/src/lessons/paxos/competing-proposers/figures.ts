@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Figure } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import { type LocalEvent, type Sequence, sequence } from '../../figure/parts/sequence.js';
+import { figureText } from '../../figure/text.js';
 import type { TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import { describeAcceptor, describeMessage } from '../figure-parts.js';
@@ -24,7 +25,13 @@ export function drawExchanges(run: TracedRun): Figure {
       isBold: true,
     };
     const outcome = position >= 0 ? choice : reply && describeMessage(run, reply);
-    return [[describeMessage(run, request)], outcome === undefined ? [] : [outcome]];
+    const arrow = describeMessage(run, request);
+    // Rows are in order of arrival, and the script delays every Accept that is refused.
+    const isLate = request.kind === 'Accept' && reply?.kind === 'Refused';
+    return [
+      [isLate ? { ...arrow, label: figureText.value.late(arrow.label ?? '') } : arrow],
+      outcome === undefined ? [] : [outcome],
+    ];
   });
   return drawDuel(run, rows);
 }

@@ -11,7 +11,7 @@ export const electionRestrictionLesson: typeof text.value = {
   steps: {
     missing: ({ leader, behind, tea }) => ({
       headline: `${josa(tea, '은/는')} 커밋되었지만 ${behind}에게는 없습니다.`,
-      body: `[리더](leader) ${josa(leader, '이/가')} ${josa(tea, '을/를')} [과반수](majority)인 두 노드에 저장했으므로 이 [엔트리](logEntry)는 [커밋](commit)되었습니다. ${behind} 쪽 링크는 끊겨 있습니다. 다음에는 ${josa(leader, '이/가')} 다운됩니다.`,
+      body: `[리더](leader) ${josa(leader, '이/가')} ${josa(tea, '을/를')} 만든 임기 안에 [과반수](majority)인 두 노드에 저장했으므로 이 [엔트리](logEntry)는 [커밋](commit)되었습니다. ${behind} 쪽 링크는 끊겨 있습니다. 다음에는 ${josa(leader, '이/가')} 다운됩니다.`,
     }),
     predict: ({ leader, behind, successor, term, tea }) => ({
       headline: `${josa(behind, '이/가')} 먼저 타임아웃되어 투표를 요청합니다.`,

@@ -11,7 +11,7 @@ export const text = defineText('electionRestrictionLesson', {
   steps: {
     missing: ({ leader, behind, tea }: NamedFacts<'leader' | 'behind' | 'tea'>) => ({
       headline: `The entry ${tea} is committed, but ${behind} does not have it.`,
-      body: `The [leader](leader), ${leader}, stored ${tea} on a [majority](majority), two of three, so that [entry](logEntry) is [committed](commit). The link to ${behind} is cut. Next, ${leader} crashes.`,
+      body: `The [leader](leader), ${leader}, created ${tea} and stored it on a [majority](majority) in the same term, so that [entry](logEntry) is [committed](commit). The link to ${behind} is cut. Next, ${leader} crashes.`,
     }),
     predict: ({
       leader,

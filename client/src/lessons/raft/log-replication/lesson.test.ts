@@ -20,7 +20,7 @@ testLesson('the leader is the first to apply an entry, once a majority stores it
       '3. stored',
       '4. OK',
       'tea on disk',
-      'copies: 2',
+      '2 confirmed',
     ]),
   );
   expect(applying('notified')).toEqual([leader, follower]);

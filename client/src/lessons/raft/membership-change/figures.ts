@@ -73,7 +73,7 @@ export function drawCommits(run: TracedRun): Figure {
   const describe = (index: number, voters: readonly NodeId[]): QuorumBand => {
     const commit = run.notes('committed', nodes[0]).find(({ data }) => data['last'] === index);
     const band = countVoters(voters, `${commit?.data['holders'] ?? ''}`.split(' '));
-    return { ...band, label: `${figureText.value.index} ${index} · ${band.label}` };
+    return { ...band, label: `${labels.value.commit(index)} · ${band.label}` };
   };
   return drawCluster(run, [
     describe(changeIndex, nodes),

@@ -4,6 +4,7 @@ import type { labels, text } from './text.js';
 export const membershipChangeLabels: typeof labels.value = {
   names: { old: '기존', new: '신규', joint: '기존+신규' },
   removed: '제외됨',
+  commit: (index) => `${index}번 커밋 시점`,
   majorityOf: (name) => `${name} 과반수`,
   needs: (name, quorum, total) => `${name} 구성: ${total}개 중 ${quorum}개 필요`,
   count: (name, count, total, isMajority) =>

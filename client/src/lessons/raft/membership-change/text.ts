@@ -4,6 +4,7 @@ import type { ExperimentResult, NamedFacts } from '../../lesson.js';
 export const labels = defineText('membershipChangeLabels', {
   names: { old: 'old', new: 'new', joint: 'old+new' },
   removed: 'removed',
+  commit: (index: number) => `commit of #${index}`,
   majorityOf: (name: string) => `${name} majority`,
   needs: (name: string, quorum: number, total: number) => `${name} voters: ${quorum} of ${total} needed`,
   count: (name: string, count: number, total: number, isMajority: boolean) =>

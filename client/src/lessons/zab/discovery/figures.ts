@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Figure } from '../../figure/figure.js';
 import { disk } from '../../figure/parts/details.js';
 import type { Row, Sequence } from '../../figure/parts/sequence.js';
+import { figureText } from '../../figure/text.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import {
   countAcks,
@@ -30,6 +31,7 @@ export function drawProposal(run: TracedRun): Figure {
     if (writes.length > 0 || state.lastIndex >= late.index) return markAsFault(writes);
     return [{ at: to, text: text.value.figure.rejected(late.epoch, state.epoch), isBold: true }];
   });
+  const label = `PROPOSAL ${late.zxid} ${late.command}`;
   const isArrived = outcomes.length > 0;
   const truncations = run.messages('Trunc').filter(({ from, to }) => from === elected && to === follower);
   return drawRows(run, [
@@ -39,7 +41,10 @@ export function drawProposal(run: TracedRun): Figure {
     {
       tone: 'muted',
       rows: [
-        proposals.map((arrow) => ({ ...arrow, label: `PROPOSAL ${late.zxid} ${late.command}` })),
+        proposals.map((arrow) => ({
+          ...arrow,
+          label: arrow.fate === 'held' ? label : figureText.value.late(label),
+        })),
         outcomes,
       ],
     },
@@ -121,7 +126,7 @@ function describePromises(run: TracedRun): Row {
   const { elected } = getRoles(run);
   return run.notes('epoch-promised').flatMap(({ node, data }) => {
     const epoch = Number(data['term']);
-    return data['to'] === elected ? { ...disk(zabFigureText.value.epoch(epoch), epoch), at: node } : [];
+    return data['to'] === elected ? { ...disk(text.value.figure.accepted(epoch), epoch), at: node } : [];
   });
 }
 

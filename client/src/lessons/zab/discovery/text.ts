@@ -13,6 +13,7 @@ export const text = defineText('zabDiscoveryLesson', {
   },
   figure: {
     rejected: (epoch: number, accepted: number) => `${epoch} < ${accepted}: reject`,
+    accepted: (epoch: number) => `accepted ${epoch}`,
     currentEpochs: (reported: string, own: string) => `first, current epoch: ${reported} vs ${own}`,
     lastZxids: (reported: string, own: string) => `then, last zxid: ${reported} vs ${own}`,
   },
