@@ -18,10 +18,9 @@ import {
 function saveDraft({ page }: Tab, assignment: string, source: string): Promise<void> {
   return page.evaluate(
     (draft) => {
-      localStorage.setItem(`quorate.draft.${draft.assignment}/${draft.starter}`, JSON.stringify(draft));
-      localStorage.setItem(`quorate.latest-starter.${draft.assignment}`, draft.starter);
+      localStorage.setItem(`quorate.draft.${draft.assignment}/${draft.assignment}`, JSON.stringify(draft));
     },
-    { assignment, starter: assignment, source },
+    { assignment, source },
   );
 }
 

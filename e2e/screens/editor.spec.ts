@@ -96,7 +96,7 @@ test('the editor completes a message and marks a syntax error at its line @full'
   await expect(page.getByText('Line 2: Unexpected token')).toBeVisible();
 });
 
-test("a lesson's conclusion leads to the reference Raft, whose starter opens at the missing function @full", async ({
+test("a lesson's conclusion leads to the reference Raft, and its stages share one draft @full", async ({
   page,
   server,
 }) => {
@@ -104,10 +104,11 @@ test("a lesson's conclusion leads to the reference Raft, whose starter opens at 
   await page.getByRole('link', { name: 'Read raft.ts' }).click();
   await expect(getCodeEditor(page)).toHaveAttribute('aria-readonly', 'true');
   await page.getByRole('link', { name: 'Open my draft' }).click();
-  const body = page.locator('.cm-line', { hasText: 'Write grantVote.' });
-  await expect(body).toBeInViewport();
-  await page.keyboard.type('//');
-  await expect(body).toContainText('//throw');
+  await pasteCode(page, '// mine');
+  await page.getByText('Stage 1: Elect a leader ▾').click();
+  await page.getByRole('link', { name: 'Stage 2' }).click();
+  await expect(page).toHaveURL(/stage=replication/);
+  await expect(getCodeEditor(page)).toHaveText('// mine');
 });
 
 test('the editor runs tests in the offline file @full', async ({ page, context }) => {

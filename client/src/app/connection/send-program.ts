@@ -1,5 +1,5 @@
 import nodeProgramUrl from 'node-program-url';
-import { readLatestDraft } from '../../browser/drafts.js';
+import { readDraft } from '../../browser/drafts.js';
 import { loadEngineBytes } from '../../browser/sandbox-engine.js';
 import type { ProgramFiles, ProgramRequest } from '../../node/worker/messages.js';
 import { copyScriptToBlobUrl } from './worker-copy.js';
@@ -25,7 +25,7 @@ export async function sendProgram({ options, port }: ProgramRequest): Promise<vo
     loadEngineBytes(),
   ]);
   scriptUrl = url;
-  const source = options.source ?? readLatestDraft(options.assignment)?.source ?? null;
+  const source = options.source ?? readDraft(options.assignment);
   port.postMessage({ scriptUrl, wasm, source } satisfies ProgramFiles);
   await new Promise((resolve, reject) => {
     port.onmessage = resolve;

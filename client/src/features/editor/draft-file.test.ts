@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { savePreference } from '../../preferences.js';
 import { DraftFile, maxVersions } from './draft-file.js';
 
-const open = () => new DraftFile('raft', 'vote', 'starter');
+const open = () => new DraftFile('raft', 'starter');
 const listVersions = () => open().versions.value.map(({ source }) => source);
 const fillStorage = () =>
   vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
@@ -15,7 +15,7 @@ beforeEach(() => {
     setItem: (key: string, value: string) => Object.assign(storage, { [key]: value }),
   };
   vi.stubGlobal('localStorage', storage);
-  savePreference('quorate.versions.raft/vote', '[]');
+  savePreference('quorate.versions.raft/raft', '[]');
 });
 afterEach(() => vi.unstubAllGlobals());
 

@@ -20,18 +20,17 @@ export class DraftFile {
   readonly isSaved = signal(true);
   /** The earlier versions, newest first. */
   readonly versions = signal<v.InferOutput<typeof versionsSchema>>([]);
-  readonly #key: { readonly assignment: string; readonly starter: string };
+  readonly #assignment: string;
   readonly #versionsKey: string;
   /** The stored source when this tab last read or wrote it. */
   #lastStored: string | null;
 
   constructor(
     assignment: string,
-    starter: string,
     readonly starterCode: string,
   ) {
-    this.#key = { assignment, starter };
-    this.#versionsKey = `quorate.versions.${assignment}/${starter}`;
+    this.#assignment = assignment;
+    this.#versionsKey = `quorate.versions.${assignment}/${assignment}`;
     this.#lastStored = this.#readSource();
     this.source.value = this.#lastStored ?? starterCode;
     this.versions.value = this.#readVersions();
@@ -41,7 +40,7 @@ export class DraftFile {
     const stored = this.#readSource();
     const canOverwrite = stored === null || stored === this.#lastStored || this.#keepVersion(stored);
     this.source.value = source;
-    this.isSaved.value = canOverwrite && writeDraft({ ...this.#key, source });
+    this.isSaved.value = canOverwrite && writeDraft(this.#assignment, source);
     if (this.isSaved.value) this.#lastStored = source;
   }
 
@@ -72,7 +71,7 @@ export class DraftFile {
   }
 
   #readSource(): string | null {
-    return readDraft(this.#key.assignment, this.#key.starter)?.source ?? null;
+    return readDraft(this.#assignment);
   }
 
   #readVersions() {

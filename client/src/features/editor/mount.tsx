@@ -5,7 +5,7 @@ import { EditorPage } from './views/EditorPage.js';
 import { Workspace } from './workspace.js';
 
 /**
- * Renders the editor for the page's URL. Switching to another assignment, starter or replay reloads the page.
+ * Renders the editor for the page's URL. Switching to another assignment, stage or replay reloads the page.
  */
 export function mountEditor(element: Element): void {
   const workspace = new Workspace(new URL(location.href));

@@ -1,14 +1,15 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import {
   type Assignment,
-  createStarterCode,
   decodeReplayFragment,
   encodeReplayFragment,
   listAssignments,
+  listStages,
+  listTests,
   type Replay,
   type RunSpec,
   replayFragmentPrefix,
-  type Starter,
+  type Stage,
   type Violation,
 } from '@quorate/shared/assignments';
 import { programLimits } from '@quorate/shared/sdk';
@@ -17,7 +18,7 @@ import { formatEditorUrl, standalonePageUrl } from '../../ui/platform/page-urls.
 import { language } from '../../ui/text/language.js';
 import { DraftFile } from './draft-file.js';
 import { normaliseLineEndings, readExample } from './examples.js';
-import { markPassed } from './progress.js';
+import { hasPassed, markPassed } from './progress.js';
 import { runJob } from './runner/run-job.js';
 import { TestRun } from './runner/test-run.js';
 import type { EditorText } from './text/en.js';
@@ -27,10 +28,10 @@ export const assignments = computed(() => listAssignments(language.value));
 /** The tabs beside the code. On a phone, the code is a tab too. */
 export type Pane = 'statement' | 'code' | 'tests' | 'api';
 
-/** The state of the editor's page: one starter of one assignment, the displayed code and its test results. */
+/** The state of the editor's page: one stage of one assignment, the displayed code and its test results. */
 export class Workspace {
   readonly assignment: ReadonlySignal<Assignment>;
-  readonly starter: ReadonlySignal<Starter>;
+  readonly stage: ReadonlySignal<Stage>;
   readonly draft: DraftFile;
   /** Where the displayed code comes from. Only the draft can be edited. */
   readonly origin = signal<'draft' | 'reference' | 'link'>('draft');
@@ -48,13 +49,14 @@ export class Workspace {
     const decoded = hasLink ? decodeReplayFragment(hash) : null;
     const id = decoded?.assignment ?? searchParams.get('assignment');
     this.assignment = computed(() => findOrFirst(assignments.value, id));
-    this.starter = computed(() => findOrFirst(this.assignment.value.starters, searchParams.get('starter')));
-    const [assignment, starter] = [this.assignment.value, this.starter.value];
-    this.draft = new DraftFile(
-      assignment.id,
-      starter.id,
-      createStarterCode(starter, readExample(starter.file)),
-    );
+    const assignment = this.assignment.value;
+    const stages = listStages(assignment);
+    // The last stage has every test that a link or the reference solution may need.
+    const isDraft = !hasLink && !searchParams.has('view');
+    const unfinished = stages.find((stage) => isDraft && !hasPassed(assignment.id, stage.id));
+    const stageId = searchParams.get('stage') ?? (unfinished ?? stages.at(-1))?.id ?? null;
+    this.stage = computed(() => findOrFirst(listStages(this.assignment.value), stageId));
+    this.draft = new DraftFile(assignment.id, readExample(`starters/${assignment.id}.js`));
     this.#link = decoded !== null && canReplay(assignment, decoded) ? decoded : null;
     const readOnlySource = normaliseLineEndings(this.#link?.source ?? readExample(`${assignment.id}.ts`));
     this.source = computed(() => (this.origin.value === 'draft' ? this.draft.source.value : readOnlySource));
@@ -69,8 +71,13 @@ export class Workspace {
     }
   }
 
-  get route(): { readonly assignment: string; readonly starter: string } {
-    return { assignment: this.assignment.value.id, starter: this.starter.value.id };
+  get route(): { readonly assignment: string } {
+    return { assignment: this.assignment.value.id };
+  }
+
+  /** The tests of the current stage, which include those of the earlier stages. */
+  get tests() {
+    return listTests(this.assignment.value, this.stage.value.id);
   }
 
   /** Whether the code has changed since the tests were started. */
@@ -78,19 +85,22 @@ export class Workspace {
     return this.testRun.status.value !== 'idle' && this.testRun.source.value !== this.source.value;
   }
 
-  /** Replays the link's failure if the code is from a link, and otherwise runs all tests. */
+  /** Replays the link's failure if the code is from a link, and otherwise runs the stage's tests. */
   async run(): Promise<void> {
     const origin = this.origin.value;
-    const { assignment, starter } = this.route;
     if (origin === 'link' && this.#link !== null) {
       await this.#start([this.#link.spec.test], this.#link.spec);
       return;
     }
-    const hasPassed = await this.#start(
-      this.assignment.value.tests.map(({ id }) => id),
+    const isPassing = await this.#start(
+      this.tests.map(({ id }) => id),
       null,
     );
-    if (hasPassed && origin === 'draft') markPassed(assignment, starter);
+    if (!isPassing || origin !== 'draft') return;
+    for (const { id } of listStages(this.assignment.value)) {
+      markPassed(this.route.assignment, id);
+      if (id === this.stage.value.id) break;
+    }
   }
 
   async runOneTest(test: string): Promise<void> {
@@ -115,7 +125,7 @@ export class Workspace {
   async play(): Promise<void> {
     const { assignment } = this.route;
     const script = await this.compileDraft(new AbortController().signal);
-    // The playground links back to the draft that was stored last, and unedited starter code has not been stored.
+    // Unedited starter code has not been stored.
     this.draft.edit(this.draft.source.value);
     if (script !== null && this.draft.isSaved.value && writePlaygroundScript(assignment, script))
       location.assign(`${standalonePageUrl}?tabs=5&play=${assignment}`);

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { readLatestDraft } from '../../browser/drafts.js';
+import { readDraft } from '../../browser/drafts.js';
 import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
 import { getRoomInfo, isSpectator } from '../../stores/room.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
@@ -28,12 +28,12 @@ export function OfferDialog() {
   // The editor saves its drafts from another tab.
   usePeriodicRerender(1_000);
   const assignments = useAssignments();
-  const drafted = assignments.filter(({ id }) => readLatestDraft(id) !== null);
+  const drafted = assignments.filter(({ id }) => readDraft(id) !== null);
   const offer = (assignment: string, title: string): Action => ({
     label: () => text.offer(title),
     perform: controlRoom(async (api) => {
       setOffered(null);
-      await api.offerCode({ assignment, source: readLatestDraft(assignment)?.source ?? '' });
+      await api.offerCode({ assignment, source: readDraft(assignment) ?? '' });
       setOffered(title);
     }),
   });

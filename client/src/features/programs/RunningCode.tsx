@@ -1,5 +1,4 @@
 import { customManifest } from '@quorate/shared/protocols/custom';
-import { readLatestDraft } from '../../browser/drafts.js';
 import { useStores } from '../../stores/index.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
@@ -13,7 +12,7 @@ export function RunningCode() {
   const { assignment, source } = customManifest.parseOptions(options);
   const title = useAssignments().find(({ id }) => id === assignment)?.title;
   const runsOwnDraft = source === null && voters.some((id) => id === roster.self?.id);
-  const query = new URLSearchParams({ assignment, starter: readLatestDraft(assignment)?.starter ?? '' });
+  const query = new URLSearchParams({ assignment });
   return (
     <div class="running-code">
       <p>

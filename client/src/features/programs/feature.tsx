@@ -1,4 +1,3 @@
-import { readLatestDraft } from '../../browser/drafts.js';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { getLobbyProtocol } from '../../screens/lobby/protocol-choice.js';
@@ -32,9 +31,8 @@ export const programs: Feature = {
 };
 
 function EditLink({ assignment }: { readonly assignment: string }) {
-  const starter = readLatestDraft(assignment)?.starter ?? '';
   return (
-    <a class="button" href={formatEditorUrl({ assignment, starter })}>
+    <a class="button" href={formatEditorUrl({ assignment })}>
       {programsText.value.edit}
     </a>
   );

@@ -6,7 +6,7 @@ export const standalonePageUrl = isOfflineFile ? '' : '../playground/';
 
 export type EditorRoute = {
   readonly assignment?: string;
-  readonly starter?: string;
+  readonly stage?: string;
   /** Shows the reference solution instead of the user's draft. */
   readonly view?: 'reference';
 };

@@ -30,7 +30,6 @@ export function createBrachaAssignment(texts: AssignmentsText): Assignment {
     statement,
     hints,
     formats,
-    starters: [{ id: 'bracha', title: texts.harness.starter, file: 'starters/bracha.js' }],
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
     createChecker: (nodes) => new BrachaChecker(nodes, texts),
     createRules: (node, nodes) => new BrachaRules(node, nodes, texts),

@@ -57,7 +57,6 @@ export function createElectionAssignment({ election: text, harness }: Assignment
     statement,
     hints,
     formats,
-    starters: [{ id: 'election', title: harness.starter, file: 'starters/election.js' }],
     sampleRequests: [],
     createChecker: (nodes) => new ElectionChecker(nodes, text),
     createRules: (_node, nodes) => new ElectionRules(nodes, text),

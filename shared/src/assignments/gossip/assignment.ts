@@ -40,7 +40,6 @@ export function createGossipAssignment({ gossip: text, broadcast, harness }: Ass
     statement,
     hints,
     formats,
-    starters: [{ id: 'gossip', title: harness.starter, file: 'starters/gossip.js' }],
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
     createChecker: () => new BroadcastChecker(options),
     createRules: (node) => new BroadcastRules(node, options),

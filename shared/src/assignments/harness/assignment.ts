@@ -1,10 +1,11 @@
 import type { Formats, RequestOf } from './formats.js';
 import type { Specification, TestCluster } from './test-cluster.js';
 
-/** One stage of an assignment's tests. */
 export type AssignmentTest<F extends Formats = Formats> = {
   readonly id: string;
   readonly title: string;
+  /** The id of the first stage that must pass this test. The default is the last stage. */
+  readonly stage?: string | undefined;
   /** The default number of runs. Each has its own seed. */
   readonly runs: number;
   /** The cluster sizes to test, smallest first. Successive runs cycle through them. */
@@ -13,19 +14,17 @@ export type AssignmentTest<F extends Formats = Formats> = {
   run(cluster: TestCluster<F>): void;
 };
 
-/** Code that a student starts from. */
-export type Starter = {
+/** A milestone of an assignment. A student extends one file from stage to stage. */
+export type Stage = {
   readonly id: string;
   readonly title: string;
-  /** A path within `shared/examples`. */
-  readonly file: string;
-  /** The name of a top-level function in the file whose body the student writes. */
-  readonly missingFunction?: string;
+  /** What to write in this stage, in one paragraph. */
+  readonly goal: string;
 };
 
 /** A programming assignment, with its text in one language. Text may contain `code` in backticks. */
 export type Assignment<F extends Formats = Formats> = Specification<F> & {
-  /** Also the name of the reference solution in `shared/examples`. */
+  /** Also the name of the reference solution in `shared/examples`, and of the starter code in `starters`. */
   readonly id: string;
   readonly title: string;
   /** The goal, in one sentence. */
@@ -34,7 +33,7 @@ export type Assignment<F extends Formats = Formats> = Specification<F> & {
   readonly statement: readonly string[];
   /** Hints, from the least to the most revealing. */
   readonly hints: readonly string[];
-  readonly starters: readonly Starter[];
+  readonly stages?: readonly Stage[] | undefined;
   /** Requests that a user can send by hand, as they are or edited. */
   readonly sampleRequests: readonly RequestOf<F>[];
   /** Returns false for a well-formed request that a program need not handle. A live node refuses it. */
@@ -56,10 +55,23 @@ export function defineAssignment<F extends Formats>(assignment: Assignment<F>): 
   return assignment as unknown as Assignment;
 }
 
-/** Returns a starter's code, given the content of its file. */
-export function createStarterCode({ missingFunction }: Starter, source: string): string {
-  if (missingFunction === undefined) return source;
-  const body = new RegExp(`(^function ${missingFunction}\\([^]*?\\{\\r?\\n)[^]*?^\\}`, 'm');
-  if (!body.test(source)) throw new RangeError(`the starter has no function ${missingFunction}`);
-  return source.replace(body, `$1  throw new Error('Write ${missingFunction}.');\n}`);
+type Outline = Pick<Assignment, 'id' | 'title' | 'summary' | 'stages'>;
+
+/** Returns an assignment's stages. An assignment that defines none is a single stage. */
+export function listStages({ id, title, summary, stages }: Outline): readonly Stage[] {
+  return stages ?? [{ id, title, goal: summary }];
+}
+
+/** Returns the tests of a stage and of all earlier stages. The default is the last stage. */
+export function listTests<Test extends Pick<AssignmentTest, 'stage'>>(
+  assignment: Outline & { readonly tests: readonly Test[] },
+  stage?: string,
+): Test[] {
+  const ids = listStages(assignment).map(({ id }) => id);
+  const indexOf = (id: string | undefined): number => {
+    if (id === undefined) return ids.length - 1;
+    if (!ids.includes(id)) throw new RangeError(`there is no stage "${id}". Use one of ${ids.join(', ')}.`);
+    return ids.indexOf(id);
+  };
+  return assignment.tests.filter((test) => indexOf(test.stage) <= indexOf(stage));
 }

@@ -9,7 +9,6 @@ export const harness: HarnessText = {
     partitions: '네트워크 파티션',
     crashes: '다운과 재시작',
   },
-  starter: '시작 코드',
   program: '프로그램',
   programErrors: {
     syntax: (_node, message) => ({ title: '문법 오류', explanation: message }),

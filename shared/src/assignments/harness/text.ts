@@ -8,7 +8,6 @@ export const harness = {
     partitions: 'Network partitions',
     crashes: 'Crashes and restarts',
   },
-  starter: 'Starter code',
   /** Replaces the node's name in the `programErrors` messages if the program fails before any node starts. */
   program: 'The program',
   programErrors: {

@@ -33,7 +33,6 @@ export function createPaxosAssignment({ paxos: text, harness }: AssignmentsText)
     statement,
     hints,
     formats,
-    starters: [{ id: 'paxos', title: harness.starter, file: 'starters/paxos.js' }],
     sampleRequests: [
       { type: 'propose', value: 'pizza' },
       { type: 'propose', value: 'bulgogi' },

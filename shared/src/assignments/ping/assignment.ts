@@ -15,7 +15,7 @@ const formats = {
 };
 type PingStep = StepOf<typeof formats>;
 
-export function createPingAssignment({ ping: text, harness }: AssignmentsText): Assignment {
+export function createPingAssignment({ ping: text }: AssignmentsText): Assignment {
   const { title, summary, statement, hints } = text;
   return defineAssignment({
     id: 'ping',
@@ -24,7 +24,6 @@ export function createPingAssignment({ ping: text, harness }: AssignmentsText): 
     statement,
     hints,
     formats,
-    starters: [{ id: 'ping', title: harness.starter, file: 'starters/ping.js' }],
     sampleRequests: [{ type: 'ping', to: 'n2' }],
     acceptsRequest: ({ to }, nodes) => nodes.includes(to),
     createChecker: () => new PingChecker(text),

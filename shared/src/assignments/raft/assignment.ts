@@ -20,8 +20,7 @@ type Test = AssignmentTest<typeof formats>;
 const faultPhaseMs = 2_000;
 
 export function createRaftAssignment(text: AssignmentsText): Assignment {
-  const { title, summary, statement, hints, starters } = text.raft;
-  const missingFunctions = ['grantVote', 'appendEntries', 'advanceCommitIndex'] as const;
+  const { title, summary, statement, hints, stages } = text.raft;
   return defineAssignment({
     id: 'raft',
     title,
@@ -29,10 +28,7 @@ export function createRaftAssignment(text: AssignmentsText): Assignment {
     statement,
     hints,
     formats,
-    starters: [
-      ...missingFunctions.map((id) => ({ id, title: starters[id], file: 'raft.ts', missingFunction: id })),
-      { id: 'raft', title: starters.raft, file: 'starters/raft.js' },
-    ],
+    stages: Object.entries(stages).map(([id, stage]) => ({ id, ...stage })),
     sampleRequests: [
       { type: 'put', key: 'lunch', value: 'pizza' },
       { type: 'get', key: 'lunch' },
@@ -68,12 +64,28 @@ function createTests(text: AssignmentsText): Test[] {
     },
   });
   return [
-    define('no-faults', 4, [3, 5], (driver) => {
-      driver.scheduleRequests(8, 800);
-      runWithFaults(driver.cluster, [], 800);
-      driver.expectStableLeader();
-      driver.expectWrites();
-    }),
+    {
+      id: 'elections',
+      title: titles.elections,
+      stage: 'election',
+      runs: 6,
+      nodeCounts: [3, 4, 5],
+      run(cluster) {
+        const driver = new RaftDriver(cluster, text);
+        scheduleElections(cluster, faultPhaseMs);
+        runWithFaults(cluster, ['messages', 'partitions', 'crashes'], faultPhaseMs);
+        driver.expectStableLeader();
+      },
+    },
+    {
+      stage: 'replication',
+      ...define('no-faults', 4, [3, 5], (driver) => {
+        driver.scheduleRequests(8, 800);
+        runWithFaults(driver.cluster, [], 800);
+        driver.expectStableLeader();
+        driver.expectWrites();
+      }),
+    },
     define('two-candidates', 2, [3], ({ cluster }) => runTwoCandidates(cluster)),
     define('lagging-candidate', 2, [3], runLaggingCandidate),
     define('stale-append', 2, [3], runStaleAppend),

@@ -4,7 +4,6 @@ export const raft: RaftText = {
   title: 'Raft',
   summary: 'Raft 논문의 Figure 2를 따라 선형화 가능한(linearizable) 키-값 저장소를 복제합니다.',
   statement: [
-    '먼저 동작하는 Raft에서 빠진 함수 하나(투표, 로그 추가, 커밋)를 채우고, 그다음 전체를 직접 작성하세요. 테스트는 모두 같습니다.',
     '선거와 `leader` 출력은 리더 선출 과제와 같고, 타이머도 `election`과 `heartbeat`만 씁니다. 다만 `AppendEntries`가 하트비트를 겸하고, 로그가 자신보다 뒤처지지 않은 후보에게만 투표합니다. 로그 인덱스는 1부터 시작하며 인덱스 0의 임기는 0입니다.',
     '`AppendEntries`에는 그것을 받은 핸들러 안에서 바로 답하세요. `matchIndex`는 성공하면 `prevLogIndex + entries.length`, 실패하면 0입니다. 엔트리는 리더의 것과 충돌할 때만 지웁니다.',
     '리더는 클라이언트의 요청을 `id`까지 통째로 엔트리의 `command`에 넣습니다. `command`가 `null`인 no-op을 추가해도 됩니다. 모든 노드는 엔트리를 적용할 때마다 인덱스 순서대로 `committed`를 출력합니다. 재시작한 뒤에는 인덱스 1부터 다시 출력해도 됩니다.',
@@ -17,13 +16,22 @@ export const raft: RaftText = {
     '커밋: 리더 자신도 세어야 합니다. 복제본 수로 커밋할 수 있는 것은 현재 임기의 엔트리뿐입니다(Figure 8).',
     '파티션으로 고립된 리더는 자신이 교체된 것을 모릅니다. `get`도 `put`처럼 로그를 거치게 하는 것이 가장 간단합니다.',
   ],
-  starters: {
-    grantVote: '투표 규칙 작성',
-    appendEntries: '로그 추가 규칙 작성',
-    advanceCommitIndex: '커밋 규칙 작성',
-    raft: 'Raft 전체 작성',
+  stages: {
+    election: {
+      title: '리더 선출',
+      goal: '리더를 선출하고 빈 `AppendEntries`로 리더를 유지하세요(§5.2). 아직 클라이언트 요청이 없으므로 로그는 비어 있습니다.',
+    },
+    replication: {
+      title: '로그 복제',
+      goal: '클라이언트 요청을 로그에 추가하고, 복제해서 커밋한 뒤 응답하세요(§5.3). 요청을 처리하는 동안에는 장애가 없습니다.',
+    },
+    safety: {
+      title: '장애 견디기',
+      goal: '메시지 유실, 파티션, 크래시, 리더 교체가 일어나도 커밋된 엔트리를 잃지 않게 하세요(§5.3, §5.4).',
+    },
   },
   tests: {
+    elections: '클라이언트 요청이 없는 선거',
     'lagging-candidate': '로그가 뒤처진 후보',
     'stale-append': '지연된 AppendEntries',
     'stale-leader': '고립된 리더',

@@ -2,7 +2,6 @@ export const raft = {
   title: 'Raft',
   summary: 'Replicate a linearizable key-value store, following Figure 2 of the Raft paper.',
   statement: [
-    'Start by writing one missing function of a working Raft: voting, appending or committing. Then write all of it. The tests are the same each time.',
     'Elections work as in the leader election assignment, with only the timers `election` and `heartbeat`, and the same `leader` output. `AppendEntries` serves as the heartbeat, and a node votes only for a candidate whose log is at least as up to date as its own. Log indexes start at 1. Index 0 has term 0.',
     'Answer every `AppendEntries` in the handler that receives it. On success, `matchIndex` is `prevLogIndex + entries.length`; otherwise it is 0. Delete entries only if they conflict with the leader’s.',
     'The leader appends a client’s whole request, including its `id`, as an entry’s `command`. It may also append no-ops, whose command is `null`. Every node outputs `committed` for each entry that it applies, in index order. After a restart, it may start again from index 1.',
@@ -15,13 +14,22 @@ export const raft = {
     'Committing: count the leader itself, and count replicas only for entries of the current term (Figure 8).',
     'A partitioned leader does not know that it has been replaced. The simplest correct `get` goes through the log like a `put`.',
   ],
-  starters: {
-    grantVote: 'Write the voting rules',
-    appendEntries: 'Write the append rules',
-    advanceCommitIndex: 'Write the commit rule',
-    raft: 'Write all of Raft',
+  stages: {
+    election: {
+      title: 'Elect a leader',
+      goal: 'Elect a leader, and keep it in office with empty `AppendEntries` (§5.2). There are no client requests yet, so every log stays empty.',
+    },
+    replication: {
+      title: 'Replicate the log',
+      goal: 'Append client requests to the log, replicate and commit them, and reply (§5.3). Nothing fails while clients send requests.',
+    },
+    safety: {
+      title: 'Survive faults',
+      goal: 'Keep every committed entry through lost messages, partitions, crashes and changes of leader (§5.3, §5.4).',
+    },
   },
   tests: {
+    elections: 'Elections without client requests',
     'lagging-candidate': 'A candidate whose log is behind',
     'stale-append': 'A delayed AppendEntries',
     'stale-leader': 'A partitioned leader',

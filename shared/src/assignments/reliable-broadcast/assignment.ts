@@ -71,7 +71,6 @@ export function createReliableBroadcastAssignment({
     statement,
     hints,
     formats,
-    starters: [{ id: 'reliable-broadcast', title: harness.starter, file: 'starters/reliable-broadcast.js' }],
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
     createChecker: () => new BroadcastChecker(options),
     createRules: (node) => new BroadcastRules(node, options),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadEngine, readExample } from '../../../testing/programs.js';
 import { forEachSeed, listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
-import { assignmentsText, createStarterCode, type Failure, findAssignment, Tester } from '../index.js';
+import { assignmentsText, type Failure, findAssignment, Tester } from '../index.js';
 
 /** Replacements in the reference solution's source. Each must match. */
 export type Edits = readonly (readonly [from: string | RegExp, to: string])[];
@@ -71,8 +71,8 @@ export function testAssignment(
       expect(await findFailure()).toBeNull();
     });
 
-  it.each(findAssignment(id, 'en')?.starters ?? [])('loads and rejects the starter $id', async (starter) => {
-    const { findFailure } = await createTester(id, createStarterCode(starter, readExample(starter.file)));
+  it('loads and rejects the starter code', async () => {
+    const { findFailure } = await createTester(id, readExample(`starters/${id}.js`));
     expect(await findFailure()).not.toBeNull();
   });
 

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import { CodeView, type LineError } from './code-view.js';
-import { findFunctionBody, mapLine } from './lines.js';
+import { mapLine } from './lines.js';
 import './code-editor.css';
 
 /** The pause in typing after which the draft is compiled. */
@@ -21,7 +21,7 @@ export function CodeEditor({
   const text = editorText.value;
   const { testRun } = workspace;
   const source = workspace.source.value;
-  const { parent, view } = useCodeView(workspace, isHidden);
+  const { parent, view } = useCodeView(workspace);
   const syntaxError = useSyntaxError(workspace);
   const replay = testRun.replay.value;
   const violation = testRun.error.value ?? replay?.failure.violation;
@@ -60,11 +60,9 @@ export function CodeEditor({
   );
 }
 
-/** Creates the view. When it first becomes visible, the cursor moves to the function that the user has to write. */
-function useCodeView(workspace: Workspace, isHidden: boolean) {
+function useCodeView(workspace: Workspace) {
   const parent = useRef<HTMLDivElement>(null);
   const view = useRef<CodeView>(null);
-  const hasBeenShown = useRef(false);
   useLayoutEffect(() => {
     if (parent.current === null) return undefined;
     view.current = new CodeView({
@@ -80,14 +78,6 @@ function useCodeView(workspace: Workspace, isHidden: boolean) {
   const isDraft = workspace.origin.value === 'draft';
   // This comes first, because CodeMirror discards a pending scroll when its phrases change.
   useLayoutEffect(() => view.current?.configure(!isDraft, text), [isDraft, text]);
-  useLayoutEffect(() => {
-    if (isHidden || hasBeenShown.current) return;
-    hasBeenShown.current = true;
-    const { missingFunction } = workspace.starter.value;
-    if (missingFunction === undefined || !isDraft) return;
-    const line = findFunctionBody(workspace.source.value, missingFunction);
-    if (line !== null) view.current?.moveCursorToLine(line);
-  }, [isHidden]);
   return { parent, view };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findFunctionBody, mapLine } from './lines.js';
+import { mapLine } from './lines.js';
 
 it.each([
   ['a line before an edit', 'aab', 'aac', 2, 2],
@@ -10,8 +10,4 @@ it.each([
   ['a line that does not exist', 'ab', 'ab', 999, null],
 ])('maps %s', (_, before, after, line, expected) => {
   expect(mapLine([...before].join('\n'), [...after].join('\n'), line)).toBe(expected);
-});
-
-it('finds the body of a function whose parameters span several lines', () => {
-  expect(findFunctionBody('vote();\nfunction vote(\n  { term },\n) {\n  body\n}', 'vote')).toBe(5);
 });

@@ -9,9 +9,3 @@ export function mapLine(oldSource: string, newSource: string, line: number): num
   const isUniqueIn = (lines: string[]) => lines.filter((each) => each === text).length === 1;
   return isUniqueIn(before) && isUniqueIn(after) ? after.indexOf(text) + 1 : null;
 }
-
-/** Returns the first line of a top-level function's body, or null if the source has no such function. */
-export function findFunctionBody(source: string, name: string): number | null {
-  const header = new RegExp(`^function ${name}\\([^]*?\\{\\n`, 'm').exec(source);
-  return header && source.slice(0, header.index + header[0].length).split('\n').length;
-}

@@ -11,8 +11,7 @@ export const en = {
   passed: 'Passed',
   partlyPassed: (passed: number, count: number) => `${passed} of ${count} passed`,
   started: 'In progress',
-  writeFunction: (name: string) =>
-    `In this stage, write only the function \`${name}\`. The rest of the file already works.`,
+  stage: (number: number, title: string) => `Stage ${number}: ${title}`,
   formats: {
     requests: 'Client requests (each also has an id)',
     messages: 'Messages',

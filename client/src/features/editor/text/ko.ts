@@ -11,7 +11,7 @@ export const ko: EditorText = {
   passed: '통과',
   partlyPassed: (passed, count) => `${count}개 중 ${passed}개 통과`,
   started: '작성 중',
-  writeFunction: (name) => `이 단계에서는 \`${name}\` 함수만 작성합니다. 나머지는 이미 구현되어 있습니다.`,
+  stage: (number, title) => `${number}단계: ${title}`,
   formats: {
     requests: '클라이언트 요청(id 필드도 함께 전달됨)',
     messages: '메시지',

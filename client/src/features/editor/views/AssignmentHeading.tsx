@@ -1,4 +1,4 @@
-import type { Starter } from '@quorate/shared/assignments';
+import { listStages, type Stage } from '@quorate/shared/assignments';
 import { readDraft } from '../../../browser/drafts.js';
 import { Menu } from '../../../ui/Menu.js';
 import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
@@ -7,7 +7,7 @@ import { editorText } from '../text/index.js';
 import { assignments, type Workspace } from '../workspace.js';
 import './panes.css';
 
-/** The assignment's title, and the menus that open another assignment or starter. */
+/** The assignment's title, and the menus that open another assignment or stage. */
 export function AssignmentHeading({ workspace }: { readonly workspace: Workspace }) {
   const text = editorText.value;
   const all = assignments.value;
@@ -16,27 +16,31 @@ export function AssignmentHeading({ workspace }: { readonly workspace: Workspace
     <div class="buttons assignment-heading">
       <h1>{current.title}</h1>
       <Menu title={`${text.place(all.indexOf(current) + 1, all.length)} ▾`}>
-        {all.map(({ id, title, starters }, i) => (
+        {all.map((assignment, i) => (
           <a
-            key={id}
+            key={assignment.id}
             class="button"
-            href={formatEditorUrl({ assignment: id })}
-            aria-current={id === current.id}
+            href={formatEditorUrl({ assignment: assignment.id })}
+            aria-current={assignment === current}
           >
-            {i + 1}. {title} <Progress assignment={id} starters={starters} />
+            {i + 1}. {assignment.title}{' '}
+            <Progress assignment={assignment.id} stages={listStages(assignment)} />
           </a>
         ))}
       </Menu>
-      {current.starters.length > 1 && workspace.origin.value === 'draft' && (
-        <Menu title={`${workspace.starter.value.title} ▾`}>
-          {current.starters.map((starter) => (
+      {current.stages !== undefined && workspace.origin.value === 'draft' && (
+        <Menu
+          title={`${text.stage(current.stages.indexOf(workspace.stage.value) + 1, workspace.stage.value.title)} ▾`}
+        >
+          {current.stages.map((stage, i) => (
             <a
-              key={starter.id}
+              key={stage.id}
               class="button"
-              href={formatEditorUrl({ assignment: current.id, starter: starter.id })}
-              aria-current={starter === workspace.starter.value}
+              href={formatEditorUrl({ assignment: current.id, stage: stage.id })}
+              aria-current={stage === workspace.stage.value}
             >
-              {starter.title} <Progress assignment={current.id} starters={[starter]} />
+              {text.stage(i + 1, stage.title)}{' '}
+              {hasPassed(current.id, stage.id) && <Progress assignment={current.id} stages={[stage]} />}
             </a>
           ))}
         </Menu>
@@ -47,17 +51,14 @@ export function AssignmentHeading({ workspace }: { readonly workspace: Workspace
 
 function Progress({
   assignment,
-  starters,
+  stages,
 }: {
   readonly assignment: string;
-  readonly starters: readonly Starter[];
+  readonly stages: readonly Stage[];
 }) {
   const text = editorText.value;
-  const passed = starters.filter(({ id }) => hasPassed(assignment, id)).length;
-  if (passed === starters.length) return <span class="assignment-progress passed">✓ {text.passed}</span>;
-  if (passed > 0)
-    return <span class="assignment-progress">{text.partlyPassed(passed, starters.length)}</span>;
-  return starters.some(({ id }) => readDraft(assignment, id) !== null) ? (
-    <span class="assignment-progress">{text.started}</span>
-  ) : null;
+  const passed = stages.filter(({ id }) => hasPassed(assignment, id)).length;
+  if (passed === stages.length) return <span class="assignment-progress passed">✓ {text.passed}</span>;
+  if (passed > 0) return <span class="assignment-progress">{text.partlyPassed(passed, stages.length)}</span>;
+  return readDraft(assignment) !== null ? <span class="assignment-progress">{text.started}</span> : null;
 }

@@ -13,15 +13,18 @@ import './panes.css';
 type Props = { readonly workspace: Workspace };
 
 export function ProblemStatementPane({ workspace }: Props) {
-  const { summary, statement, formats } = workspace.assignment.value;
-  const { missingFunction } = workspace.starter.value;
+  const { summary, statement, formats, stages } = workspace.assignment.value;
+  const stage = workspace.stage.value;
   return (
     <div class="panel editor-prose">
       <strong>
         <TextWithCode text={summary} />
       </strong>
-      {missingFunction !== undefined && workspace.origin.value === 'draft' && (
-        <Paragraphs texts={[editorText.value.writeFunction(missingFunction)]} />
+      {stages !== undefined && workspace.origin.value === 'draft' && (
+        <p>
+          <strong>{editorText.value.stage(stages.indexOf(stage) + 1, stage.title)}.</strong>{' '}
+          <TextWithCode text={stage.goal} />
+        </p>
       )}
       <Paragraphs texts={statement} />
       <FormatList formats={formats} />

@@ -12,8 +12,7 @@ const formatScore = (value: number) => String(Number(value.toFixed(1)));
 
 export function TestsPane({ workspace }: Props) {
   const text = editorText.value;
-  const { testRun } = workspace;
-  const { tests } = workspace.assignment.value;
+  const { testRun, tests } = workspace;
   const status = testRun.status.value;
   const isComplete = status === 'passed' && testRun.results.value.length === tests.length;
   const isStale = workspace.isResultStale;
@@ -81,18 +80,21 @@ function TestRow({ workspace, test }: Props & { readonly test: AssignmentTest })
 
 function NextSteps({ workspace }: Props) {
   const text = editorText.value;
-  const tasks = assignments.value.flatMap(({ id, title, starters }) =>
-    starters.map((starter, i) => ({
-      starter,
-      title: i === 0 ? title : starter.title,
-      url: formatEditorUrl({ assignment: id, starter: starter.id }),
-    })),
-  );
-  const next = tasks[tasks.findIndex(({ starter }) => starter === workspace.starter.value) + 1];
+  const assignment = workspace.assignment.value;
+  const stage = assignment.stages?.[assignment.stages.indexOf(workspace.stage.value) + 1];
+  if (stage !== undefined)
+    return (
+      <div class="buttons">
+        <a class="button" href={formatEditorUrl({ ...workspace.route, stage: stage.id })}>
+          {text.nextTask(stage.title)}
+        </a>
+      </div>
+    );
+  const next = assignments.value.find((_, i, all) => all[i - 1] === assignment);
   return (
     <div class="buttons">
       {next !== undefined && (
-        <a class="button" href={next.url}>
+        <a class="button" href={formatEditorUrl({ assignment: next.id })}>
           {text.nextTask(next.title)}
         </a>
       )}

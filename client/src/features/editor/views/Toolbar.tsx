@@ -43,7 +43,7 @@ function FileMenu({ workspace }: Props) {
   const { draft, source } = workspace;
   const isDraft = workspace.origin.value === 'draft';
   const versions = isDraft ? draft.versions.value : [];
-  const extension = isDraft && workspace.starter.value.file.endsWith('.js') ? 'js' : 'ts';
+  const extension = isDraft ? 'js' : 'ts';
   return (
     <>
       <Menu title={`${text.file} ▾`}>
