@@ -2,17 +2,7 @@ import { nextInt, pickRandom, type RandomState } from '../../core/index.js';
 import type { Formats } from '../harness/formats.js';
 import { maxExtraDelayMs } from '../harness/network.js';
 import type { TestCluster } from '../harness/test-cluster.js';
-
-export const sampleValues = [
-  'pizza',
-  'bulgogi',
-  'tacos',
-  'sushi',
-  'curry',
-  'falafel',
-  'pho',
-  'paella',
-] as const;
+import { sampleValues } from './values.js';
 
 type BroadcastCluster = Pick<TestCluster, 'nodes' | 'random' | 'scheduleOptional'> & {
   request(node: string, body: { type: 'broadcast'; value: string }): string;

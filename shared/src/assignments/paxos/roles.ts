@@ -1,6 +1,7 @@
 /* The tests of a single role. Only n1 runs the user's program, and the test plays four correct peers. */
 import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
-import { expectCompletion, sampleValues } from '../common/workload.js';
+import { sampleValues } from '../common/values.js';
+import { expectCompletion } from '../common/workload.js';
 import { getOwner, type PaxosCluster, type PaxosMessage, type Proposal } from './formats.js';
 import { deadlineMs } from './schedules.js';
 

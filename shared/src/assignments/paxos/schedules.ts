@@ -1,7 +1,8 @@
 /* The tests in which every node runs the user's program. */
 import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
 import { listSends } from '../common/rules.js';
-import { expectCompletion, sampleValues } from '../common/workload.js';
+import { sampleValues } from '../common/values.js';
+import { expectCompletion } from '../common/workload.js';
 import { type RandomFaultKind, runWithFaults } from '../harness/faults.js';
 import type { Envelope } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
