@@ -1,9 +1,7 @@
-import { createHash } from 'node:crypto';
 import { parentPort, workerData } from 'node:worker_threads';
 import { assignmentsText, describeLoadError, Tester } from '../../src/assignments/index.js';
 import { ProgramError } from '../../src/sdk/index.js';
 import { loadEngine } from '../../testing/programs.js';
-import { listSeeds } from '../seed-pool.js';
 import type { Job, JobEvent } from './job.js';
 import { loadAssignment } from './load.js';
 
@@ -13,18 +11,13 @@ const text = assignmentsText[language].harness;
 const assignment = await loadAssignment(job.assignment, language);
 const emit = (event: JobEvent) => parentPort?.postMessage(event);
 
-function deriveSeed(run: number): number {
-  return job.seed === undefined
-    ? run
-    : createHash('sha256').update(`${run}/${job.seed}`).digest().readUInt32BE();
-}
-
 try {
   const tester = await Tester.create({ engine: await loadEngine(), assignment, source, text, isGrading });
   for (const test of assignment.tests.filter(({ id }) => id === (job.only ?? id))) {
     const { title } = test;
     const result = await tester.runTest(test, {
-      seeds: listSeeds(1, job.runs ?? test.runs).map(deriveSeed),
+      multiplier: Math.max(1, (job.runs ?? 0) / test.runs),
+      seed: job.seed,
       onProgress: (progress) => emit({ kind: 'progress', title, ...progress }),
     });
     emit({ kind: 'result', title, ...result });

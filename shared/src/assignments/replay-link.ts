@@ -8,6 +8,7 @@ import type { RunSpec } from './harness/types.js';
 /** Everything that is needed to repeat a failure in the editor. */
 export type Replay = { readonly assignment: string; readonly source: string; readonly spec: RunSpec };
 
+const maxBranches = 100;
 const maxDecodedBytes = 1_000_000;
 const replaySchema = v.object({
   assignment: v.string(),
@@ -16,6 +17,10 @@ const replaySchema = v.object({
     test: v.string(),
     seed: naturalNumber,
     nodeCount: naturalNumber,
+    branches: v.optional(
+      v.pipe(v.array(v.object({ timeMs: naturalNumber, seed: naturalNumber })), v.maxLength(maxBranches)),
+    ),
+    isRetry: v.optional(v.boolean()),
     only: v.nullable(v.array(v.string())),
   }),
 });

@@ -1,5 +1,5 @@
+import { deferredSends, directCalls } from '../../../corpus/common-edits.js';
 import { testAssignment } from '../test/assignment-suite.js';
-import { deferredSends, directCalls } from '../test/variants.js';
 
 testAssignment('bracha', {
   correct: {

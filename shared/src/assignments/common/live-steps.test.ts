@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { deferredSends, directCalls } from '../../../corpus/common-edits.js';
 import { loadEngine } from '../../../testing/programs.js';
 import { listSeeds } from '../../../testing/seeds.js';
 import { nextInt, pickRandom, type RandomState, seedRandom } from '../../core/index.js';
@@ -12,7 +13,6 @@ import {
   type Step,
 } from '../index.js';
 import { editReference } from '../test/assignment-suite.js';
-import { deferredSends, directCalls } from '../test/variants.js';
 import { NodeHistory } from './history.js';
 
 const nodes = listNodeIds(4);

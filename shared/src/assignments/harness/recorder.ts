@@ -1,4 +1,4 @@
-import type { Scheduler } from '../../core/index.js';
+import { type RandomState, type Scheduler, seedRandom } from '../../core/index.js';
 import type { Fault, RunEvent, RunSpec } from './types.js';
 
 const maxRecordedEvents = 1_500;
@@ -27,6 +27,19 @@ export class RunRecorder {
     private readonly scheduler: Scheduler,
   ) {
     this.only = spec.only === null ? null : new Set(spec.only);
+  }
+
+  /** The seed of the random choices that are made now. */
+  get seed(): number {
+    let { seed } = this.spec;
+    for (const branch of this.spec.branches ?? [])
+      if (branch.timeMs <= this.scheduler.nowMs) seed = branch.seed;
+    return seed;
+  }
+
+  /** Returns a generator for one named choice. Its samples do not depend on the run's other choices. */
+  createRandom(choice: string): RandomState {
+    return seedRandom(this.seed, `${this.spec.test}/${choice}`);
   }
 
   /**

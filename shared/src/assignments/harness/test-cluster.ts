@@ -55,6 +55,11 @@ export class RunFailed extends Error {
   }
 }
 
+/** Ends a run that has not reached the situation that its test is about. The message is the reason. */
+export class SituationMissed extends Error {
+  override readonly name = 'SituationMissed';
+}
+
 /**
  * Limits on the handlers' actions, computation (fuel) and JSON output in one run, per node. They are many
  * times what any reference solution needs.
@@ -66,6 +71,11 @@ const runLimits = { actions: 6_000, fuel: 40_000_000, characters: 3_000_000 };
  */
 const totalFuelLimit = 3 * runLimits.fuel;
 
+/** The limits of a run grow by their initial amount in this much virtual time. */
+const limitGrowthMs = 4_000;
+
+type TimerFilter = (node: string, name: string) => boolean;
+
 type TestNode = {
   readonly id: string;
   readonly sandbox: Sandbox;
@@ -73,6 +83,8 @@ type TestNode = {
   readonly timers: Map<string, { readonly dueMs: number; readonly cancel: () => void }>;
   readonly requests: Map<string, Tagged>;
   isRunning: boolean;
+  /** How far the node's clock is ahead of the cluster's. */
+  clockOffsetMs: number;
   durable: string | null;
   state: NodeState | null;
   lastStep: Step | null;
@@ -104,7 +116,9 @@ export class TestCluster<F extends Formats = Formats> {
   private readonly byId = new Map<string, TestNode>();
   private readonly rules = new Map<string, NodeRules<StepOf<F>>[]>();
   private readonly listeners: ((step: StepOf<F>) => void)[] = [];
-  private heldTimers: readonly string[] = [];
+  private isHeld: TimerFilter = () => false;
+  private isAdvancing = false;
+  private skippedMs = 0;
   private readonly startFuel: number;
   private requestCount = 0;
   private optionalCount = 0;
@@ -120,7 +134,7 @@ export class TestCluster<F extends Formats = Formats> {
     for (const [i, id] of this.nodes.entries()) {
       const sandbox = sandboxes[i];
       if (sandbox === undefined) throw new RangeError(`there is no sandbox for ${id}`);
-      const blank = { isRunning: false, durable: null, state: null, lastStep: null };
+      const blank = { isRunning: false, clockOffsetMs: 0, durable: null, state: null, lastStep: null };
       const random = seedRandom(spec.seed, `${spec.test}/${id}`);
       this.byId.set(id, { id, sandbox, random, timers: new Map(), requests: new Map(), ...blank });
       this.rules.set(id, specification.createRules ? [specification.createRules(id, this.nodes)] : []);
@@ -129,6 +143,11 @@ export class TestCluster<F extends Formats = Formats> {
 
   get nowMs(): number {
     return this.scheduler.nowMs;
+  }
+
+  /** Whether this run replaces one that missed the test's situation. See `assume`. */
+  get isRetry(): boolean {
+    return this.options.spec.isRetry ?? false;
   }
 
   /** The nodes that are running the user's program. */
@@ -184,14 +203,47 @@ export class TestCluster<F extends Formats = Formats> {
   }
 
   /**
-   * Stops the timers with these names from firing, except through `fireTimer`. The list replaces the previous
-   * one, and overdue timers that are no longer held fire now.
+   * Lets up to `maxMs` pass for one node, and fires its timers, even held ones, until `isDone` returns true.
+   * Returns whether it did. Unlike `fireTimer`, this also expires a polled deadline or a count of ticks.
+   *
+   * The node's clock jumps forward, and no time passes for the other nodes. A retry waits for the real timeout
+   * instead, unless the caller is a scheduled action.
    */
-  holdTimers(names: readonly string[]): void {
-    this.heldTimers = names;
+  timeOut(id: string, maxMs: number, isDone: () => boolean): boolean {
+    if (this.isRetry && !this.isAdvancing) {
+      const { isHeld } = this;
+      this.holdTimers((node, name) => node !== id && isHeld(node, name));
+      const hasTimedOut = this.runUntil(maxMs, isDone);
+      this.holdTimers(isHeld);
+      return hasTimedOut;
+    }
+    const node = this.node(id);
+    for (let elapsedMs = 0, isFirst = true; !isDone(); isFirst = false) {
+      const timers = [...node.timers].sort(([, a], [, b]) => a.dueMs - b.dueMs);
+      if (timers[0] === undefined) return false;
+      const [name, { dueMs }] = timers[0];
+      const jumpMs = Math.max(0, dueMs - this.nowMs);
+      elapsedMs += jumpMs;
+      if (elapsedMs > maxMs) return false;
+      if (isFirst) this.recorder.addFault({ kind: 'earlyTimeout', node: id, name });
+      node.clockOffsetMs += jumpMs;
+      this.skippedMs += jumpMs;
+      for (const [other, timer] of timers)
+        this.setTimer(node, other, Math.max(0, timer.dueMs - this.nowMs - jumpMs));
+      this.fireTimer(id, name);
+    }
+    return true;
+  }
+
+  /**
+   * Stops the timers that have these names, or that match a filter, from firing by themselves. Each call replaces
+   * the previous one, and overdue timers that are no longer held fire now.
+   */
+  holdTimers(held: readonly string[] | TimerFilter): void {
+    this.isHeld = typeof held === 'function' ? held : (_node, name) => held.includes(name);
     for (const { id, timers } of this.byId.values())
       for (const name of [...timers.keys()])
-        if (!names.includes(name) && (timers.get(name)?.dueMs ?? Infinity) < this.nowMs)
+        if (!this.isHeld(id, name) && (timers.get(name)?.dueMs ?? Infinity) <= this.nowMs)
           this.fireTimer(id, name);
   }
 
@@ -209,23 +261,29 @@ export class TestCluster<F extends Formats = Formats> {
     this.scheduler.schedule(afterMs, action);
   }
 
-  /** Schedules a fault or request that shrinking may remove. A correct program must also pass without it. */
-  scheduleOptional(afterMs: number, action: () => void): void {
+  /**
+   * Schedules a fault or request that shrinking may remove. A correct program must also pass without it. The
+   * action receives a generator of its own, which a guided test varies.
+   */
+  scheduleOptional(afterMs: number, action: (random: RandomState) => void): void {
     const choice = String(++this.optionalCount);
     this.schedule(afterMs, () => {
-      if (this.recorder.allows(choice)) action();
+      if (this.recorder.allows(choice)) action(this.recorder.createRandom(choice));
     });
   }
 
   runFor(durationMs: number): void {
-    this.scheduler.advanceTo(this.nowMs + durationMs);
+    this.runUntil(durationMs, () => false);
   }
 
   /** Runs until `isDone` returns true, for at most `maxMs`. Returns whether it did. */
   runUntil(maxMs: number, isDone: () => boolean): boolean {
     const deadlineMs = this.nowMs + maxMs;
     while (!isDone()) {
-      if (this.scheduler.runNext(deadlineMs)) continue;
+      this.isAdvancing = true;
+      const hasRun = this.scheduler.runNext(deadlineMs);
+      this.isAdvancing = false;
+      if (hasRun) continue;
       this.scheduler.advanceTo(deadlineMs);
       return false;
     }
@@ -242,6 +300,18 @@ export class TestCluster<F extends Formats = Formats> {
   /** Ends the run if `violation` is not null. */
   check(violation: Violation | null | undefined): void {
     if (violation) throw new RunFailed(violation);
+  }
+
+  /**
+   * States the situation that a scripted test needs. If the condition is false, the run ends and is retried with
+   * another seed. For anything that every correct program does, use `expectProgress` instead.
+   */
+  assume(condition: boolean, reason: string): void {
+    if (!condition) throw new SituationMissed(reason);
+  }
+
+  private checkError(violation: Violation | null): void {
+    this.check(violation && { ...violation, kind: 'error' });
   }
 
   private node(id: string): TestNode {
@@ -273,7 +343,7 @@ export class TestCluster<F extends Formats = Formats> {
       this.checkOwnInvariants(node.id);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
-      this.check({
+      this.checkError({
         ...text.programErrors[error.kind](node.id, error.message),
         nodes: [node.id],
         line: error.line ?? undefined,
@@ -283,7 +353,7 @@ export class TestCluster<F extends Formats = Formats> {
     }
     node.lastStep = step;
     this.checkUsage(node.id);
-    this.check(checkFormats(specification.formats, step, text));
+    this.checkError(checkFormats(specification.formats, step, text));
     const validated = step as Step as StepOf<F>;
     for (const rules of this.rules.get(node.id) ?? []) this.check(rules.afterStep(validated));
     this.check(this.checker.afterStep(validated));
@@ -291,14 +361,18 @@ export class TestCluster<F extends Formats = Formats> {
     for (const listener of this.listeners) listener(validated);
   }
 
-  private callHandler({ id, sandbox, durable, random }: TestNode, input: NodeInput): HandlerResult {
+  private callHandler(
+    { id, sandbox, durable, random, clockOffsetMs }: TestNode,
+    input: NodeInput,
+  ): HandlerResult {
     const { fuel, characters } = sandbox.usage;
+    const clockMs = this.nowMs + clockOffsetMs;
     const start = () => {
       const peers = this.nodes.filter((other) => other !== id);
       const recordsLines = this.options.recordsEvents;
-      return sandbox.start({ id, peers, durable, seed: nextUint32(random), recordsLines }, this.nowMs);
+      return sandbox.start({ id, peers, durable, seed: nextUint32(random), recordsLines }, clockMs);
     };
-    const result = input.kind === 'start' ? start() : sandbox.handle(input, this.nowMs);
+    const result = input.kind === 'start' ? start() : sandbox.handle(input, clockMs);
     this.usage.actions += result.actions.length;
     this.usage.fuel += sandbox.usage.fuel - fuel;
     this.usage.characters += sandbox.usage.characters - characters;
@@ -322,11 +396,13 @@ export class TestCluster<F extends Formats = Formats> {
   }
 
   private checkUsage(node: string): void {
-    const exceeds = (name: keyof typeof runLimits) => this.usage[name] > runLimits[name] * this.nodes.length;
+    const scale = this.nodes.length + (this.nodes.length * this.nowMs + this.skippedMs) / limitGrowthMs;
+    const exceeds = (name: keyof typeof runLimits) => this.usage[name] > runLimits[name] * scale;
     const { text } = this.options;
-    if (exceeds('actions') || exceeds('characters')) this.check({ ...text.flood(this.nowMs), nodes: [node] });
-    if (exceeds('fuel') || this.sumFuel() - this.startFuel > totalFuelLimit * this.nodes.length)
-      this.check({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
+    if (exceeds('actions') || exceeds('characters'))
+      this.checkError({ ...text.flood(this.nowMs), nodes: [node] });
+    if (exceeds('fuel') || this.sumFuel() - this.startFuel > totalFuelLimit * scale)
+      this.checkError({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
   }
 
   private sumFuel(): number {
@@ -334,16 +410,21 @@ export class TestCluster<F extends Formats = Formats> {
     return sandboxes.reduce((sum, { usage }) => sum + usage.fuel, invariantSandbox?.usage.fuel ?? 0);
   }
 
-  private perform({ id, timers }: TestNode, action: NodeAction<MessageOf<F>>): void {
-    if (action.kind === 'send') this.send({ from: id, to: action.to, message: action.message }, action.line);
-    if (action.kind !== 'setTimer' && action.kind !== 'clearTimer') return;
-    timers.get(action.name)?.cancel();
-    timers.delete(action.name);
-    if (action.kind === 'clearTimer') return;
-    const cancel = this.scheduler.schedule(action.delayMs, () => {
-      if (!this.heldTimers.includes(action.name)) this.fireTimer(id, action.name);
+  private perform(node: TestNode, action: NodeAction<MessageOf<F>>): void {
+    if (action.kind === 'send')
+      this.send({ from: node.id, to: action.to, message: action.message }, action.line);
+    if (action.kind === 'setTimer') this.setTimer(node, action.name, action.delayMs);
+    if (action.kind !== 'clearTimer') return;
+    node.timers.get(action.name)?.cancel();
+    node.timers.delete(action.name);
+  }
+
+  private setTimer({ id, timers }: TestNode, name: string, delayMs: number): void {
+    timers.get(name)?.cancel();
+    const cancel = this.scheduler.schedule(delayMs, () => {
+      if (!this.isHeld(id, name)) this.fireTimer(id, name);
     });
-    timers.set(action.name, { dueMs: this.nowMs + action.delayMs, cancel });
+    timers.set(name, { dueMs: this.nowMs + delayMs, cancel });
   }
 
   private send(envelope: Envelope<MessageOf<F>>, line: number | undefined): void {

@@ -1,7 +1,8 @@
 import { minimiseFailingInput } from '../../core/index.js';
 import { compileProgram, type Engine, Sandbox } from '../../sdk/index.js';
 import type { Assignment, AssignmentTest } from './assignment.js';
-import { RunFailed, TestCluster } from './test-cluster.js';
+import { ScheduleSearch } from './search.js';
+import { RunFailed, SituationMissed, TestCluster } from './test-cluster.js';
 import type { HarnessText } from './text.js';
 import type { Failure, RunEvent, RunSpec, Score } from './types.js';
 
@@ -16,6 +17,10 @@ export type TesterOptions = {
 
 export type TestResult = {
   readonly test: string;
+  /** A test is inconclusive if nothing failed, but no run of some cluster size reached the test's situation. */
+  readonly verdict: 'passed' | 'failed' | 'inconclusive';
+  /** Why the test is inconclusive, or null if it is not. */
+  readonly missed: string | null;
   /** The number of runs, including the one that failed. */
   readonly runs: number;
   readonly failure: Failure | null;
@@ -26,8 +31,10 @@ export type TestResult = {
 export type TestProgress = { readonly run: number; readonly runs: number; readonly isShrinking: boolean };
 
 export type TestOptions = {
-  /** One seed per run. The default is 1, 2 and so on. */
-  readonly seeds?: readonly number[] | undefined;
+  /** Multiplies the test's number of runs. It must be at least 1, which is the default. */
+  readonly multiplier?: number | undefined;
+  /** A phrase from which private seeds are derived. */
+  readonly seed?: string | undefined;
   /** Called before each run, and before a failure is shrunk. */
   readonly onProgress?: (progress: TestProgress) => void;
 };
@@ -39,10 +46,16 @@ export type TestOptions = {
 const shrinkingFuel = 100_000_000;
 /** The number of further seeds that are searched for a smaller example of a failure. */
 const alternativeSeeds = 12;
+/** Maximum number of retries of a run that misses its test's situation. */
+const maxRetries = 8;
 
-type Run = { readonly cluster: TestCluster; readonly failed: RunFailed | null };
+type Run = {
+  readonly cluster: TestCluster;
+  readonly failed: RunFailed | null;
+  readonly missed: string | null;
+};
 type Recording = { readonly events: readonly RunEvent[]; readonly failure: Failure | null };
-type FailedRun = Run & { readonly failed: RunFailed };
+type FailedRun = { readonly cluster: TestCluster; readonly failed: RunFailed };
 
 /** Tests one program against an assignment. Its methods block, so a page must use it in a worker. */
 export class Tester {
@@ -66,35 +79,59 @@ export class Tester {
   /** Runs a test until its first failure, which it then shrinks. */
   async runTest(test: AssignmentTest, options: TestOptions = {}): Promise<TestResult> {
     await this.loadSandboxes(Math.max(...test.nodeCounts));
-    const { seeds = Array.from({ length: test.runs }, (_, i) => i + 1), onProgress } = options;
+    const { multiplier = 1, seed, onProgress } = options;
+    if (!(multiplier >= 1)) throw new RangeError('the multiplier must be at least 1');
+    const runs = (test.kept?.length ?? 0) + Math.ceil(test.runs * multiplier);
+    const search = new ScheduleSearch(test, seed);
     const scores: Score[] = [];
-    for (const [i, seed] of seeds.entries()) {
-      const progress = { run: i + 1, runs: seeds.length, isShrinking: false };
-      onProgress?.(progress);
-      const nodeCount = test.nodeCounts[i % test.nodeCounts.length] ?? test.nodeCounts[0];
-      const { cluster, failed } = this.run(test, { test: test.id, seed, nodeCount, only: null }, false);
+    const missedBySize = new Map<number, string | null>();
+    for (let run = 1; run <= runs; run++) {
+      onProgress?.({ run, runs, isShrinking: false });
+      const spec = search.next();
+      // Once all retries have missed, further retries would only make the test slow.
+      const retries = missedBySize.get(spec.nodeCount) ? 0 : maxRetries;
+      let outcome = this.run(test, spec, false);
+      for (let i = 0; i < retries && outcome.missed !== null; i++)
+        outcome = this.run(test, search.retry(spec), false);
+      const { cluster, failed, missed } = outcome;
       if (failed !== null) {
-        onProgress?.({ ...progress, isShrinking: true });
+        onProgress?.({ run, runs, isShrinking: true });
+        const failure = this.explain(test, { cluster, failed });
         return {
           test: test.id,
-          runs: i + 1,
-          failure: this.explain(test, { cluster, failed }),
+          verdict: 'failed',
+          missed: null,
+          runs: run,
+          failure,
           scores: average(scores),
         };
       }
+      if (missedBySize.get(spec.nodeCount) !== null) missedBySize.set(spec.nodeCount, missed);
       scores.push(...cluster.scores);
     }
-    return { test: test.id, runs: seeds.length, failure: null, scores: average(scores) };
+    const missed = [...missedBySize.values()].find((reason) => reason !== null) ?? null;
+    const verdict = missed === null ? 'passed' : 'inconclusive';
+    return { test: test.id, verdict, missed, runs, failure: null, scores: average(scores) };
   }
 
   /** Repeats one run and records it. Rejects with a `RangeError` if the assignment has no such test or cluster size. */
   async replay(spec: RunSpec): Promise<Recording> {
+    return this.record(await this.prepare(spec), spec);
+  }
+
+  /** Like `replay`, but much faster, because it records no events. */
+  async check(spec: RunSpec): Promise<Failure | null> {
+    const { cluster, failed } = this.run(await this.prepare(spec), spec, false);
+    return failed && toFailure({ cluster, failed });
+  }
+
+  private async prepare(spec: RunSpec): Promise<AssignmentTest> {
     const { assignment } = this.options;
     const test = assignment.tests.find(({ id }) => id === spec.test);
     if (test === undefined || !test.nodeCounts.includes(spec.nodeCount))
       throw new RangeError(`${assignment.id} has no test "${spec.test}" with ${spec.nodeCount} nodes`);
     await this.loadSandboxes(spec.nodeCount);
-    return this.record(test, spec);
+    return test;
   }
 
   private async loadSandboxes(count: number): Promise<void> {
@@ -118,11 +155,11 @@ export class Tester {
       text,
     });
     try {
-      test.run(cluster);
+      const missed = drive(test, cluster);
       cluster.check(cluster.checker.afterRun?.());
-      return { cluster, failed: null };
+      return { cluster, failed: null, missed };
     } catch (error) {
-      if (error instanceof RunFailed) return { cluster, failed: error };
+      if (error instanceof RunFailed) return { cluster, failed: error, missed: null };
       throw error;
     }
   }
@@ -155,10 +192,22 @@ export class Tester {
   }
 }
 
+/** Drives one run. Returns why it missed the test's situation, or null if it did not. */
+function drive(test: AssignmentTest, cluster: TestCluster): string | null {
+  try {
+    test.run(cluster);
+    return null;
+  } catch (error) {
+    if (error instanceof SituationMissed) return error.message;
+    throw error;
+  }
+}
+
 function toFailure({ cluster, failed: { violation, stall } }: FailedRun): Failure {
   const { spec, events, eventCount, faultCount } = cluster.recorder;
   const scriptedNodes = [...cluster.scripted.keys()];
   return {
+    kind: violation.kind ?? (stall === null ? 'safety' : 'liveness'),
     spec,
     violation,
     stall,

@@ -8,7 +8,12 @@ export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged
   readonly actions: readonly NodeAction<Message, Output>[];
 };
 
+/** An `error` is an exception, a malformed message or an exceeded limit. */
+export type FailureKind = 'safety' | 'liveness' | 'error';
+
 export type Violation = {
+  /** The default is `liveness` in `TestCluster.expectProgress`, and `safety` elsewhere. */
+  readonly kind?: FailureKind | undefined;
   /**
    * Names the violated property, as in "Election safety violated". It must not contain details of the run,
    * because shrinking compares titles to recognise the same failure.
@@ -40,6 +45,11 @@ export interface Checker<S = Step> {
   findPending(nodes: readonly string[]): Violation | null;
   /** Checks a property of the whole history, such as linearizability. */
   afterRun?(): Violation | null;
+  /**
+   * Describes the cluster's state, so that a guided test can explore from rare states. Similar states must
+   * have the same description, so leave out node ids, and use ranks instead of terms and indexes.
+   */
+  describeState?(): string;
 }
 
 /**
@@ -79,11 +89,22 @@ export type RunEvent =
   | StepEvent
   | ((Fault | ({ readonly kind: 'scripted' } & Envelope)) & { readonly timeMs: number });
 
-/** Identifies one run of a test. With the same program, it always produces the same events. */
-export type RunSpec = {
-  readonly test: string;
+/** From `timeMs` on, a run samples its faults and latencies from this seed. */
+export type Branch = { readonly timeMs: number; readonly seed: number };
+
+/** Determines the random choices of a run. */
+export type Schedule = {
   readonly seed: number;
   readonly nodeCount: number;
+  /** The changes of seed, earliest first. */
+  readonly branches?: readonly Branch[] | undefined;
+  /** True if the run replaces one that missed the test's situation. */
+  readonly isRetry?: boolean | undefined;
+};
+
+/** Identifies one run of a test. With the same program, it always produces the same events. */
+export type RunSpec = Schedule & {
+  readonly test: string;
   /**
    * The optional faults and requests to include in a shrunk run, or null to include all that the seed
    * produces.
@@ -104,6 +125,7 @@ export type Stall = {
 
 /** A failed run, with everything that is needed to display it. It is plain data. */
 export type Failure = {
+  readonly kind: FailureKind;
   readonly spec: RunSpec;
   readonly violation: Violation;
   readonly stall: Stall | null;

@@ -1,5 +1,5 @@
+import { deferredSends, directCalls } from '../../../corpus/common-edits.js';
 import { type Edits, testAssignment } from '../test/assignment-suite.js';
-import { deferredSends, directCalls } from '../test/variants.js';
 
 const forget = (field: string, initial: string): Edits => [
   ['onTimer(node)', `onStart(node) { node.durable.${field} = ${initial}; }, $&`],

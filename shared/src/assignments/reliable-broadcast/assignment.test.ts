@@ -1,5 +1,5 @@
+import { deferredSends } from '../../../corpus/common-edits.js';
 import { testAssignment } from '../test/assignment-suite.js';
-import { deferredSends } from '../test/variants.js';
 
 const relay = /node.broadcast.*\n.*/;
 const ack = "node.send(from, { type: 'Ack'";

@@ -1,30 +1,14 @@
 import { expect, it } from 'vitest';
+import { type Corpus, type Edits, readMistake, readStyle, type Style } from '../../../corpus/corpus.js';
 import { loadEngine, readExample } from '../../../testing/programs.js';
 import { forEachSeed, listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
 import { assignmentsText, type Failure, findAssignment, Tester } from '../index.js';
 
-/** Replacements in the reference solution's source. Each must match. */
-export type Edits = readonly (readonly [from: string | RegExp, to: string])[];
-
-export type Mistake = {
-  readonly edits: Edits;
-  /**
-   * The id of the first assignment test that this mistake fails. Earlier tests run only in the full suite.
-   */
-  readonly test: string;
-  /** Matches the violation's title and explanation. */
-  readonly report: RegExp;
-};
+export type { Edits };
 
 export function editReference(id: string, edits: Edits): string {
-  return edits.reduce(
-    (source, [from, to]) => {
-      expect(source).toMatch(from);
-      return source.replace(from, to);
-    },
-    readExample(`${id}.ts`),
-  );
+  return readStyle(id, edits);
 }
 
 export async function createTester(id: string, source: string, isGrading = true) {
@@ -32,33 +16,39 @@ export async function createTester(id: string, source: string, isGrading = true)
   if (assignment === null) throw new RangeError(`there is no assignment ${id}`);
   const text = assignmentsText.en.harness;
   const tester = await Tester.create({ engine: await loadEngine(), assignment, source, text, isGrading });
+  /**
+   * Runs one test or all of them, and returns the first failure. With `seeds`, each test runs once per seed.
+   * Rejects if nothing fails but a test is inconclusive.
+   */
   const findFailure = async (only?: string, seeds?: readonly number[]): Promise<Failure | null> => {
-    for (const test of assignment.tests.filter((test) => only === undefined || test.id === only)) {
-      const { failure } = await tester.runTest(test, { seeds });
+    const tests = assignment.tests.filter((test) => only === undefined || test.id === only);
+    if (tests.length === 0) throw new RangeError(`${id} has no test ${only}`);
+    const inconclusive: string[] = [];
+    for (const test of tests) {
+      const { nodeCounts } = test;
+      const kept = seeds?.map((seed) => ({
+        seed,
+        nodeCount: nodeCounts[(seed - 1) % nodeCounts.length] ?? nodeCounts[0],
+      }));
+      const { failure, missed } = await tester.runTest(kept ? { ...test, runs: 0, kept } : test);
       if (failure !== null) return failure;
+      if (missed !== null) inconclusive.push(`${test.id}: ${missed}`);
     }
+    expect(inconclusive).toEqual([]);
     return null;
   };
   return { tester, findFailure };
 }
 
 /** Tests that correct programs pass an assignment, and that its starter code and typical mistakes fail. */
-export function testAssignment(
-  id: string,
-  cases: {
-    readonly correct: Record<string, Edits>;
-    readonly mistakes: Record<string, Mistake>;
-    /** The names of the cases that the default suite runs, if not all. The full suite runs every case. */
-    readonly quick?: readonly string[];
-  },
-): void {
+export function testAssignment(id: string, corpus: Corpus): void {
   const select = <Case>(all: Record<string, Case>) =>
-    Object.entries(all).filter(([name]) => isFull || (cases.quick?.includes(name) ?? true));
+    Object.entries(all).filter(([name]) => isFull || (corpus.quick?.includes(name) ?? true));
 
-  it.each<[string, Edits]>([['the reference solution', []], ...select(cases.correct)])(
+  it.each<[string, Style]>([['the reference solution', []], ...select(corpus.correct)])(
     'accepts %s',
-    async (_, edits) => {
-      const { findFailure } = await createTester(id, editReference(id, edits));
+    async (_, style) => {
+      const { findFailure } = await createTester(id, readStyle(id, style));
       await forEachSeed(listSeeds([1], 10), async (seed) => {
         expect(await findFailure(undefined, [seed])).toBeNull();
       });
@@ -76,10 +66,9 @@ export function testAssignment(
     expect(await findFailure()).not.toBeNull();
   });
 
-  it.each(select(cases.mistakes))('reports %s', async (_, { edits, test, report }) => {
-    const { findFailure } = await createTester(id, editReference(id, edits));
-    const failure = await findFailure(isFull ? undefined : test);
-    expect(`${failure?.violation.title}: ${failure?.violation.explanation}`).toMatch(report);
-    expect(failure?.spec.test).toBe(test);
+  it.each(select(corpus.mistakes))('reports %s', async (_, mistake) => {
+    const { findFailure } = await createTester(id, readMistake(id, corpus, mistake));
+    const failure = await findFailure(mistake.test);
+    expect(`${failure?.violation.title}: ${failure?.violation.explanation}`).toMatch(mistake.report);
   });
 }

@@ -28,6 +28,7 @@ const failure: Failure = {
   violation: { title: '', explanation: '', nodes: [] },
   stall: null,
   scriptedNodes: [],
+  kind: 'safety',
   omittedEventCount: 0,
   faultCount: 1,
   events: [

@@ -1,4 +1,11 @@
-import { assignmentsText, describeLoadError, findAssignment, Tester } from '@quorate/shared/assignments';
+import {
+  assignmentsText,
+  describeLoadError,
+  findAssignment,
+  type RunSpec,
+  Tester,
+  type TestResult,
+} from '@quorate/shared/assignments';
 import { compileEngine, compileProgram, ProgramError } from '@quorate/shared/sdk';
 import type { Job, WorkerMessage } from './messages.js';
 
@@ -18,10 +25,22 @@ async function perform({ source, language, task }: Job): Promise<void> {
         ? await tester.runTest(test, {
             onProgress: (progress) => post({ kind: 'progress', test: test.id, ...progress }),
           })
-        : { test: test.id, runs: 1, scores: [], failure: (await tester.replay(task.replay)).failure };
+        : await replay(tester, task.replay);
     post({ kind: 'result', result });
     if (result.failure !== null) return;
   }
+}
+
+async function replay(tester: Tester, spec: RunSpec): Promise<TestResult> {
+  const { failure } = await tester.replay(spec);
+  return {
+    test: spec.test,
+    verdict: failure ? 'failed' : 'passed',
+    missed: null,
+    runs: 1,
+    scores: [],
+    failure,
+  };
 }
 
 addEventListener('message', ({ data: job }: MessageEvent<Job>) => {

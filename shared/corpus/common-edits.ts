@@ -1,4 +1,4 @@
-import type { Edits } from './assignment-suite.js';
+import type { Edits } from './corpus.js';
 
 /** Queues a reference solution's messages, and sends them from a timer in reverse order. */
 export const deferredSends: Edits = [
