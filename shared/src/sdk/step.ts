@@ -68,7 +68,10 @@ export function listNodeIds(count: number): string[] {
 /** Returns whether a JSON value has at most `depth` levels of objects and arrays. */
 export function isWithinDepthLimit(value: unknown, depth: number = programLimits.valueDepth): boolean {
   if (typeof value !== 'object' || value === null) return true;
-  return depth > 0 && Object.values(value).every((child) => isWithinDepthLimit(child, depth - 1));
+  if (depth <= 0) return false;
+  for (const child of Array.isArray(value) ? value : Object.values(value))
+    if (!isWithinDepthLimit(child, depth - 1)) return false;
+  return true;
 }
 
 /**
@@ -93,7 +96,7 @@ const boundedValue = v.custom<unknown>(
 /** Validates the size and the `type` of a message, request or output. */
 export const taggedSchema = v.pipe(boundedValue, v.looseObject({ type: name }));
 
-export const nodeActionSchema: v.GenericSchema<unknown, NodeAction> = v.variant('kind', [
+const anyAction = v.variant('kind', [
   v.object({ kind: v.literal('send'), line, to: name, message: taggedSchema }),
   v.object({
     kind: v.literal('setTimer'),
@@ -106,3 +109,11 @@ export const nodeActionSchema: v.GenericSchema<unknown, NodeAction> = v.variant(
   v.object({ kind: v.literal('output'), line, output: taggedSchema }),
   v.object({ kind: v.literal('log'), line, text: clippedText(programLimits.logLength) }),
 ]);
+const actionsByKind = new Map<unknown, v.GenericSchema<unknown, NodeAction>>(
+  anyAction.options.map((schema) => [schema.entries.kind.literal, schema]),
+);
+
+/** Looks the schema up by `kind`, because a variant builds an error message for each option that it skips. */
+export const nodeActionSchema: v.GenericSchema<unknown, NodeAction> = v.lazy(
+  (action) => actionsByKind.get(Object(action).kind) ?? anyAction,
+);

@@ -4,7 +4,7 @@ import { programLimits } from '../step.js';
 export const programFileName = 'protocol.js';
 
 /**
- * The implementation of `api.ts` that runs inside QuickJS. It evaluates to a function that takes a command and
+ * The implementation of `api.ts` that runs inside QuickJS. Its `dispatch` function takes a command and
  * returns a result, both as JSON. It is a string so that every build runs exactly the same code.
  *
  * A program can tamper with this code through shared prototypes. The checks here only improve error messages,
@@ -19,6 +19,8 @@ export const guestSource = String.raw`(() => {
   const functionNames = ['durable', 'volatile', 'onStart', 'onMessage', 'onTimer', 'onRequest', 'display'];
   const exported = {};
   let protocol, node, saved, nowMs, seed, recordsLines;
+  // Holds node.durable for the host's ChangeDetector.
+  const watched = [null];
   let actions = null;
   let isInspecting = false;
 
@@ -48,10 +50,10 @@ export const guestSource = String.raw`(() => {
   }
 
   function act(kind, fields) {
-    if (requireHandler('node.' + kind).length >= limits.actionsPerHandler)
+    if ((actions ?? requireHandler('node.' + kind)).length >= limits.actionsPerHandler)
       fail('One handler may send, output and set timers at most ' + limits.actionsPerHandler + ' times.');
     const line = recordsLines && /${programFileName}:(\d+)/.exec(new Error().stack)?.[1];
-    actions.push('{"kind":"' + kind + '",' + fields + (line ? ',"line":' + line : '') + '}');
+    actions.push('{"kind":"' + kind + '",' + fields + (line ? ',"line":' + line + '}' : '}'));
   }
 
   function encode(value, what) {
@@ -90,7 +92,7 @@ export const guestSource = String.raw`(() => {
       set: (_, name) => fail('node.' + String(name) + ' cannot be set. Keep state in node.durable or node.volatile.'),
     }),
     get id() { return id; },
-    get peers() { return [...peers]; },
+    get peers() { return peers.slice(); },
     durable: null,
     volatile: null,
     now,
@@ -165,14 +167,16 @@ export const guestSource = String.raw`(() => {
       actions = [];
       if (callHandler(input) instanceof Promise) fail('A handler cannot be async. Use node.setTimer to wait.');
       if (!isObject(node.durable)) fail('node.durable must be an object.');
-      const durable = stringify(node.durable);
-      // JSON writes NaN and Infinity as null. The search is slow, so a large state is searched only when it changes.
-      if ((durable !== saved || durable.length < 200) && durable.includes('null'))
-        stringify(node.durable, rejectNonFinite);
-      const result = '{"actions":[' + actions + '],"durable":' + stringify(durable === saved ? null : durable) + '}';
-      saved = durable;
+      watched[0] = node.durable;
+      const result = '[' + actions + ']';
       actions = null;
       return result;
+    },
+    save(mayContainNonFinite) {
+      const json = stringify(node.durable);
+      // JSON writes NaN and Infinity as null.
+      if (mayContainNonFinite && json.includes('null')) stringify(node.durable, rejectNonFinite);
+      return json;
     },
     display: () => inspect(protocol.display?.(node) ?? {}),
     inspect(name) {
@@ -198,8 +202,10 @@ export const guestSource = String.raw`(() => {
     setInterval: useSetTimer,
   });
 
-  return (json) => {
-    const [name, first, second, third] = parse(json);
-    return commands[name](first, second, third);
-  };
+  function dispatch(json) {
+    const command = parse(json);
+    return commands[command[0]](command[1], command[2], command[3]);
+  }
+
+  return { dispatch, watched };
 })()`;

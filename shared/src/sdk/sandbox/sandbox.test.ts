@@ -99,6 +99,34 @@ describe('a sandbox', () => {
     expect(() => sandbox.handle(tick, 1)).toThrow('cannot store NaN (in "term")');
   });
 
+  it.each([
+    ['a nested value', '({ a: [{ n: 0 }] })', 'node.durable.a[0].n = count'],
+    ['a replaced object', '({})', 'node.durable = { a: [{ n: count }] }'],
+    ['a getter', '({ get a() { return [{ n: count }]; } })', ''],
+    ['toJSON', '({ a: new (class { toJSON() { return [{ n: count }]; } })() })', ''],
+  ])('saves durable state only when it changes through %s', async (_, initial, change) => {
+    const sandbox = await load(
+      `let count = 0; ${define(`durable: () => ${initial}, onTimer(node) { count = node.now(); ${change}; }`)}`,
+    );
+    sandbox.start(options, 0);
+    const saved = [1, 1, 2].map((nowMs) => sandbox.handle(tick, nowMs).durable);
+    expect(saved).toEqual(['{"a":[{"n":1}]}', null, '{"a":[{"n":2}]}']);
+  });
+
+  it('uses much less fuel for a long log that has not changed', async () => {
+    const sandbox = await load(
+      define(`durable: () => ({ log: Array.from({ length: 200 }, () => ({ term: 1, command: null })) }),
+        onTimer(node) { node.durable.term = node.now(); }`),
+    );
+    const measure = () => {
+      const { fuel } = sandbox.usage;
+      sandbox.handle(tick, 1);
+      return sandbox.usage.fuel - fuel;
+    };
+    sandbox.start(options, 0);
+    expect(measure()).toBeGreaterThan(3 * measure());
+  });
+
   it('truncates a long log line between two emoji', async () => {
     const sandbox = await load(define("onStart(node) { node.log('a' + '🇰🇷'.repeat(200)); }"));
     expect(sandbox.start(options, 0).actions).toMatchObject([{ text: `a${'🇰🇷'.repeat(124)}` }]);

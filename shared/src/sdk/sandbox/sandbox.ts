@@ -14,6 +14,7 @@ import {
   type ProgramErrorKind,
   programLimits,
 } from '../step.js';
+import { ChangeDetector } from './change-detector.js';
 import { type EngineInstance, saveInstance } from './engine.js';
 import { guestSource, programFileName } from './guest.js';
 
@@ -50,10 +51,7 @@ const durableSchema = v.pipe(
     `node.durable must be an object with at most ${programLimits.valueDepth} levels.`,
   ),
 );
-const resultSchema = v.object({
-  actions: v.pipe(v.array(nodeActionSchema), v.maxLength(programLimits.actionsPerHandler)),
-  durable: v.nullable(durableSchema),
-});
+const actionsSchema = v.pipe(v.array(nodeActionSchema), v.maxLength(programLimits.actionsPerHandler));
 const displaySchema = v.fallback(
   v.object({
     role: v.fallback(v.optional(v.pipe(v.string(), v.maxLength(programLimits.nameLength))), undefined),
@@ -82,6 +80,9 @@ export class Sandbox {
   readonly #dispatch: QuickJSHandle;
   readonly #reset: () => void;
   readonly #timers = new Set<string>();
+  /** Null if the program defines `toJSON`, whose result can depend on more than the object's data. */
+  readonly #changes: ChangeDetector | null;
+  #durable: string | null = null;
   #nodes: readonly string[] = [];
 
   /** Takes ownership of an instance, and evaluates a script from `compileProgram` in it. */
@@ -93,7 +94,11 @@ export class Sandbox {
     context.runtime.setInterruptHandler(() => fuel.value < fuelPerCall / 2);
     const evaluate = (code: string, file: string) =>
       this.#meter(() => this.#unwrap(context.evalCode(code, file, { type: 'global', strict: true })));
-    this.#dispatch = evaluate(guestSource, 'quorate');
+    const guest = evaluate(guestSource, 'quorate');
+    this.#dispatch = context.getProp(guest, 'dispatch');
+    this.#changes = script.includes('toJSON')
+      ? null
+      : new ChangeDetector(context, context.getProp(guest, 'watched'));
     evaluate(script, programFileName);
     this.description = this.#call(descriptionSchema, 'describe');
     this.#reset = saveInstance(instance);
@@ -103,6 +108,8 @@ export class Sandbox {
   start(options: StartOptions, nowMs: number): HandlerResult {
     this.#reset();
     this.#timers.clear();
+    this.#changes?.reset();
+    this.#durable = options.durable;
     this.#nodes = [options.id, ...options.peers];
     return this.#callHandler({ kind: 'start' }, nowMs, options);
   }
@@ -136,9 +143,23 @@ export class Sandbox {
   }
 
   #callHandler(input: NodeInput, nowMs: number, start: StartOptions | null): HandlerResult {
-    const result = this.#call(resultSchema, 'handle', input, nowMs, start);
-    for (const action of result.actions) this.#checkAction(action);
-    return result;
+    return this.#meter(() => {
+      const actions = validate(actionsSchema, JSON.parse(this.#send(['handle', input, nowMs, start])));
+      for (const action of actions) this.#checkAction(action);
+      return { actions, durable: this.#readChangedDurable() };
+    });
+  }
+
+  #readChangedDurable(): string | null {
+    if (this.#changes?.mayHaveChanged() === false) return null;
+    const json = this.#send(['save', this.#changes?.mayContainNonFinite() ?? true]);
+    if (json !== this.#durable) {
+      this.#durable = validate(durableSchema, json);
+      return json;
+    }
+    // An unchanged state is not part of the handler's result.
+    this.usage.characters -= json.length;
+    return null;
   }
 
   #checkAction(action: NodeAction): void {
@@ -154,23 +175,23 @@ export class Sandbox {
   }
 
   #call<Result>(schema: v.GenericSchema<unknown, Result>, ...command: unknown[]): Result {
+    return this.#meter(() => validate(schema, JSON.parse(this.#send(command))));
+  }
+
+  /** Runs a command of the guest, and returns its result as unvalidated text. */
+  #send(command: readonly unknown[]): string {
     const { context } = this.#instance;
-    const input = JSON.stringify(command);
-    return this.#meter(() => {
-      const returned = context
-        .newString(input)
-        .consume((argument) => context.callFunction(this.#dispatch, context.undefined, argument));
-      const json = this.#unwrap(returned).consume((handle) => context.getString(handle));
-      this.usage.characters += json.length;
-      if (json.length > programLimits.resultLength)
-        throw new ProgramError(
-          'limit',
-          `A handler may produce at most ${programLimits.resultLength} characters of JSON.`,
-        );
-      const parsed = v.safeParse(schema, JSON.parse(json), { abortEarly: true });
-      if (!parsed.success) throw new ProgramError('limit', parsed.issues[0].message);
-      return parsed.output;
-    });
+    const returned = context
+      .newString(JSON.stringify(command))
+      .consume((argument) => context.callFunction(this.#dispatch, context.undefined, argument));
+    const json = this.#unwrap(returned).consume((handle) => context.getString(handle));
+    this.usage.characters += json.length;
+    if (json.length > programLimits.resultLength)
+      throw new ProgramError(
+        'limit',
+        `A handler may produce at most ${programLimits.resultLength} characters of JSON.`,
+      );
+    return json;
   }
 
   /** Runs code that enters the engine, with fresh fuel, and turns any trap into a `ProgramError`. */
@@ -195,6 +216,12 @@ export class Sandbox {
     if (result.error === undefined) return result.value;
     throw toProgramError(this.#instance.context.dump(result.error));
   }
+}
+
+function validate<Result>(schema: v.GenericSchema<unknown, Result>, value: unknown): Result {
+  const parsed = v.safeParse(schema, value, { abortEarly: true });
+  if (!parsed.success) throw new ProgramError('limit', parsed.issues[0].message);
+  return parsed.output;
 }
 
 const engineErrors = new Map<string, ProgramErrorKind>([
