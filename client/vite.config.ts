@@ -141,12 +141,39 @@ const withoutUnusedCode: Plugin = {
   },
 };
 
+/**
+ * Writes the reference solutions into the editor's page and the offline file, as `ui/platform/solutions.ts` expects.
+ * The lessons only link to them, so their page gets an empty list.
+ */
+function embedSolutions(): Plugin {
+  const folder = path.join(import.meta.dirname, '../shared/examples');
+  let isOfflineFile = false;
+  return {
+    name: 'embed-solutions',
+    configResolved: ({ mode }) => {
+      isOfflineFile = mode === 'file';
+    },
+    transformIndexHtml(_html, { path: page }) {
+      if (!/^\/(?:editor|playground|dev)\b/.test(page)) return [];
+      const names = isOfflineFile || page.startsWith('/editor') ? readdirSync(folder) : [];
+      const solutions = names
+        .filter((name) => name.endsWith('.ts'))
+        .map((name) => [path.basename(name, '.ts'), readFileSync(path.join(folder, name), 'utf8')]);
+      const children = JSON.stringify(solutions).replaceAll('<', '\\u003c');
+      return [
+        { tag: 'script', attrs: { type: 'application/json', id: 'solutions' }, children, injectTo: 'body' },
+      ];
+    },
+  };
+}
+
 export default defineConfig({
   // Relative URLs let a copy of the client work in any directory of any web server.
   base: './',
   plugins: [
     gzip,
     completeLicenses,
+    embedSolutions(),
     nodeWorkerPlugin('node-worker', 'main.ts'),
     nodeWorkerPlugin('node-program', 'program.ts'),
     singleWasmCopy,

@@ -1,21 +1,28 @@
 // npm start: installs and builds whatever is needed, then starts the server.
 import { spawn } from 'node:child_process';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { requireFreePort } from './port.mjs';
-import { logToStderr, repositoryRoot, runToolMain } from './process.mjs';
+import { logToStderr, repositoryRoot, runToolMain, ToolError } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 await runToolMain(async () => {
   requireSupportedNodeVersion();
   const args = process.argv.slice(2);
   const wantsHelp = args.includes('--help') || args.includes('-h');
+  if (args.some((arg) => /^--site\b/.test(arg)))
+    throw new ToolError('In a source checkout, use: npm run site');
   // The port may belong to a server that is running from this very folder.
   if (!wantsHelp) await requireFreePort(args);
   await ensureDependencies();
   await compileTypeScript('signaling-server');
-  if (!wantsHelp) await bundleClient();
+  const hidesSolutions = args.includes('--no-solutions');
+  if (!wantsHelp) await bundleClient({ keepPrevious: !hidesSolutions });
+  // Neither the scripts nor the documentation of an older build may be served, because they can contain solutions.
+  if (!wantsHelp && hidesSolutions)
+    rmSync(path.join(repositoryRoot, 'client/dist/docs/shared/examples'), { recursive: true, force: true });
   await runProgramInThisNodeProcess('signaling-server/dist/src/main.js', [
     '--static',
     path.join(repositoryRoot, 'client', 'dist'),

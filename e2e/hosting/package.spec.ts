@@ -9,6 +9,7 @@ import { expect, test } from '@playwright/test';
 import { readExample } from '../../shared/testing/programs.js';
 import { repositoryRoot } from '../support/root.js';
 import { openRoom } from '../support/tabs.js';
+import { searchForSolutions } from './solutions.js';
 
 const run = promisify(execFile);
 
@@ -96,8 +97,17 @@ test('the npm package serves, tests and grades with npx in an empty folder while
 
     await expectAssignmentCommandsToWork(folder, tarball);
 
-    await withNpx(folder, ['npx', tarball, '--port', '0'], async (printed) => {
+    await run('npx', [tarball, '--site', '../site', '--no-solutions'], cleanNpmOptions(folder));
+    const editor = await readFile(path.join(folder, 'site/editor/index.html'), 'utf8');
+    expect(editor).toContain('data-static-site');
+    expect(editor).not.toContain('defineProtocol');
+
+    await withNpx(folder, ['npx', tarball, '--port', '0', '--no-solutions'], async (printed) => {
       const [url = '', port = ''] = /http:\/\/localhost:(\d+)/.exec(printed) ?? [];
+      expect(await searchForSolutions(url, path.join(modules, 'quorate/client/dist'))).toEqual({
+        found: [],
+        missing: [],
+      });
       const missed: string[] = [];
       context.on('request', (request) => void (request.url().includes(url) || missed.push(request.url())));
       context.on('response', (response) => void (response.status() < 400 || missed.push(response.url())));

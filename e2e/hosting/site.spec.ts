@@ -6,11 +6,15 @@ import process from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { encodeCourseFragment, listAssignments } from '@quorate/shared/assignments';
+import { exampleAssignment, exampleSolution } from '../../shared/testing/course-assignments.js';
 import { readExample } from '../../shared/testing/programs.js';
 import { type HarnessServer, serveFolder } from '../support/harness.js';
 import { test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
 import { runCode } from '../support/screens/editor.js';
+import { startServer } from '../support/server.js';
+import { searchForSolutions } from './solutions.js';
 
 const dist = path.join(repositoryRoot, 'dist');
 let folder: string;
@@ -21,6 +25,8 @@ test.beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'quorate-site-'));
   web = await serveFolder(folder);
   site = `${web.url}classes/quorate/`;
+  execFileSync(process.execPath, ['scripts/site/main.mjs', '--no-solutions'], { cwd: repositoryRoot });
+  cpSync(dist, path.join(folder, 'exam'), { recursive: true });
   execFileSync(process.execPath, ['scripts/site/main.mjs'], { cwd: repositoryRoot });
   cpSync(dist, path.join(folder, 'classes/quorate'), { recursive: true });
 });
@@ -155,3 +161,42 @@ test('the server serves accessible documentation that can be searched in both la
   expect(problems).toEqual([]);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
+
+test('no file of a site or server without solutions contains one @full', async () => {
+  const pages = ['editor/index.html', 'file/playground/index.html'];
+  expect(
+    (await searchForSolutions(site, dist)).found.sort(),
+    'the search finds them in the ordinary site',
+  ).toEqual(pages.flatMap((page) => listAssignments('en').map(({ id }) => `${page}: ${id}`)).sort());
+  const nothing = { found: [], missing: [] };
+  expect(await searchForSolutions(`${web.url}exam/`, path.join(folder, 'exam'))).toEqual(nothing);
+  const server = await startServer(0, '--no-solutions');
+  try {
+    expect(await searchForSolutions(server.url, path.join(repositoryRoot, 'client/dist'))).toEqual(nothing);
+  } finally {
+    await server.stop();
+  }
+});
+
+for (const [lessons, editor] of [
+  ['playground/', 'editor/'],
+  ['file/playground/', 'file/playground/'],
+])
+  test(`${editor} without solutions links to none, and runs a course's assignment @full`, async ({
+    page,
+  }) => {
+    const links = page.locator('a[href*="view=reference"]');
+    await page.goto(`${web.url}exam/${lessons}?lesson=log-replication&step=99`);
+    await page.locator('a[href*="assignment=raft"]').waitFor();
+    await expect(links).toHaveCount(0);
+    await page.goto(`${web.url}exam/${editor}?assignment=ping&view=reference`);
+    for (const _ of listAssignments('en')[0]?.hints ?? [])
+      await page.getByRole('button', { name: 'Show hint' }).click();
+    await expect(links).toHaveCount(0);
+    await runCode(page, readExample('ping.ts'));
+    await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
+    await expect(links).toHaveCount(0);
+    await page.goto(`${web.url}exam/${editor}?assignment=${encodeCourseFragment(exampleAssignment)}`);
+    await runCode(page, exampleSolution);
+    await expect(page.getByRole('link', { name: 'Next: Survive faults' })).toBeVisible({ timeout: 60_000 });
+  });

@@ -55,7 +55,7 @@ test('importing a file that was exported from another assignment keeps the draft
   await pasteCode(page, '// mine');
   const importFile = (name: string) =>
     page
-      .locator('input[type=file]')
+      .getByLabel('Import a file…')
       .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(`// ${name}`) });
   await importFile('raft (1).ts');
   await expect(page.getByText('named after another assignment')).toBeVisible();
@@ -70,7 +70,7 @@ test('a draft survives a second tab, an import and a reset @full', async ({ page
   await pasteCode(other, '// mine');
   await expect(getCodeEditor(page)).toHaveText('// mine');
   await page
-    .locator('input[type=file]')
+    .getByLabel('Import a file…')
     .setInputFiles({ name: 'a.js', mimeType: 'text/plain', buffer: Buffer.from('// imported\r\n') });
   await expect(getCodeEditor(other)).toHaveText('// imported');
   await chooseFromFileMenu(page, 'Reset');

@@ -25,7 +25,11 @@ export const sidebar = [
     ko: '공부하기 (영어)',
     files: [...inDocs('learning', 'glossary'), ...protocolGuides, ...inDocs('costs', 'evidence')],
   },
-  { en: 'Write a protocol', ko: '프로토콜 작성 (영어)', files: inDocs('sdk', 'reference/sdk') },
+  {
+    en: 'Write a protocol',
+    ko: '프로토콜 작성 (영어)',
+    files: inDocs('sdk', 'course-assignments', 'reference/sdk'),
+  },
   {
     en: 'Host',
     ko: '운영하기 (영어)',

@@ -19,16 +19,33 @@ export function rewriteLinks(file, source) {
   const linkedFiles = [];
   const linked = protocolGuides.includes(file) ? linkFileNames(file, source) : source;
   // The first alternative skips code blocks.
-  const markdown = linked.replaceAll(/^(```|~~~~)[\s\S]*?^\1|\]\(([^)\s]+)\)/gm, (match, _fence, href) => {
-    if (href?.startsWith(appUrl)) return `](${root}../${href.slice(appUrl.length)})${leavesSite}`;
-    if (href === undefined || /^(?:https?:|#)/.test(href)) return match;
-    const [relative] = href.split('#');
-    const target = path.posix.join(file, '..', relative);
-    if (target.startsWith('..') || !fileExists(target)) throw new Error(`${file} has a broken link: ${href}`);
-    linkedFiles.push(target);
-    return `](${root}${getSitePath(target)}${href.slice(relative.length)})`;
-  });
+  const markdown = unlinkSolutions(file, linked).replaceAll(
+    /^(```|~~~~)[\s\S]*?^\1|\]\(([^)\s]+)\)/gm,
+    (match, _fence, href) => {
+      if (href?.startsWith(appUrl)) return `](${root}../${href.slice(appUrl.length)})${leavesSite}`;
+      if (href === undefined || /^(?:https?:|#)/.test(href)) return match;
+      const [relative] = href.split('#');
+      const target = path.posix.join(file, '..', relative);
+      if (target.startsWith('..') || !fileExists(target))
+        throw new Error(`${file} has a broken link: ${href}`);
+      linkedFiles.push(target);
+      return `](${root}${getSitePath(target)}${href.slice(relative.length)})`;
+    },
+  );
   return { markdown, linkedFiles };
+}
+
+/**
+ * Turns links to solutions of the assignments into plain text, so that the documentation suits a site without them.
+ * @param {string} file
+ * @param {string} source
+ */
+function unlinkSolutions(file, source) {
+  return source.replaceAll(/\[([^[\]]+)\]\(([^)\s]+)\)/g, (link, label, href) =>
+    /^shared\/(?:examples\/[\w-]+\.ts|.*\bcorpus\b(?!.*\.md))/.test(path.posix.join(file, '..', href))
+      ? label
+      : link,
+  );
 }
 
 /**

@@ -1,10 +1,12 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname } from 'node:path';
 import { type ServerConfig, signalingVersion } from '@quorate/shared/wire';
+import { serveFileWithoutSolutions } from './solutions.js';
 import { hasFile, serveFile } from './static-files.js';
 
 export type HttpHandlerOptions = {
   readonly staticDir: string | undefined;
+  readonly solutions: boolean;
   readonly relay: boolean;
   readonly lanAddresses: (request: IncomingMessage) => string[];
   /** Returns an error message if the request's origin may not use this server, and otherwise undefined. */
@@ -52,6 +54,7 @@ function sendJson(response: ServerResponse, value: unknown): void {
 
 async function serveClient(
   staticDir: string | undefined,
+  serve: typeof serveFile,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -59,7 +62,7 @@ async function serveClient(
   const page = staticDir === undefined ? undefined : await findDocumentationPage(staticDir, path);
   if (page !== undefined) return redirect(response, page + (request.url ?? '').slice(path.length));
   if (addTrailingSlash(request, response)) return;
-  if (staticDir !== undefined && (await serveFile(staticDir, path, request, response))) return;
+  if (staticDir !== undefined && (await serve(staticDir, path, request, response))) return;
   const hint =
     'The built client was not found. Pass its directory with --static. In a source checkout, npm start builds it.';
   if (path === '/') sendText(response, 404, hint);
@@ -117,6 +120,7 @@ function redirect(response: ServerResponse, location: string): void {
  */
 export function createHttpHandler({
   staticDir,
+  solutions,
   relay,
   lanAddresses,
   checkPageOrigin,
@@ -153,7 +157,7 @@ export function createHttpHandler({
       if (refusal === undefined) sendJson(response, config);
       else sendText(response, 403, refusal);
     } else {
-      await serveClient(staticDir, request, response);
+      await serveClient(staticDir, solutions ? serveFile : serveFileWithoutSolutions, request, response);
     }
   };
   return (request, response) => {

@@ -11,6 +11,7 @@ import { createTurnConfig, turnSecretEnvName } from './ice/turn.js';
 import { detectLaunchCommand } from './launch-command.js';
 import { type CliOptions, createCommandLineParser } from './options.js';
 import { createSignalingServer } from './server.js';
+import { writeStaticSite } from './static-site.js';
 
 const launchCommand = detectLaunchCommand(process.argv[1] ?? '', process.env, process.cwd());
 
@@ -35,10 +36,23 @@ function loadCertificate({ https, cert, key }: CliOptions): Certificate | undefi
   return cert === undefined && key === undefined ? undefined : readCertificate(cert, key);
 }
 
+function exportSite(outDir: string, options: CliOptions): void {
+  try {
+    writeStaticSite(options.static, outDir, options);
+    process.stdout.write(`The site is in ${path.resolve(outDir)}. Copy it to any web server.\n`);
+  } catch (error) {
+    process.stderr.write(
+      `The site could not be written: ${error instanceof Error ? error.message : String(error)}\n`,
+    );
+    process.exitCode = 1;
+  }
+}
+
 async function main(): Promise<void> {
   // The path is relative to dist/src/main.js.
   const staticDefault = fileURLToPath(new URL('../../../client/dist', import.meta.url));
   const options: CliOptions = createCommandLineParser(staticDefault).name(launchCommand).parse().opts();
+  if (options.site !== undefined) return exportSite(options.site, options);
   // Logs go to stderr so that scripts can read the addresses from stdout. They are pretty-printed on a
   // terminal.
   const stream = process.stderr.isTTY ? pretty({ destination: 2, sync: true }) : pino.destination(2);
@@ -58,6 +72,7 @@ async function main(): Promise<void> {
       origins: options.origin,
       certificate,
       staticDir: options.static,
+      solutions: options.solutions,
       limits: { maxMembers: options.members },
       logger,
       onAddressChange: () => printBanner(),

@@ -31,6 +31,8 @@ export type CliOptions = {
   readonly key: string | undefined;
   readonly logLevel: (typeof logLevels)[number];
   readonly static: string;
+  readonly solutions: boolean;
+  readonly site: string | undefined;
 };
 
 function parsePort(text: string): number {
@@ -239,6 +241,8 @@ export function createCommandLineParser(staticDefault: string): Command {
         'the bundled client',
       ),
     )
+    .option('--no-solutions', 'leave out the reference solutions of the programming assignments')
+    .option('--site <dir>', 'write the static site to this new directory, instead of starting the server')
     .addHelpText(
       'after',
       '\nEndpoints for operators: /healthz (liveness), /readyz (readiness), /metrics (Prometheus).',

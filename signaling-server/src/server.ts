@@ -55,6 +55,8 @@ export type SignalingServerOptions = {
   readonly certificate?: Certificate | undefined;
   /** Directory of the built client. */
   readonly staticDir?: string;
+  /** Whether to serve the assignments' reference solutions. The default is true. */
+  readonly solutions?: boolean;
   readonly limits?: Partial<ServerLimits>;
   /** Called when the first entry of `lanAddresses()` changes, for example after switching Wi-Fi networks. */
   readonly onAddressChange?: () => void;
@@ -196,6 +198,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
 
   const requestHandler = createHttpHandler({
     staticDir,
+    solutions: options.solutions ?? true,
     relay,
     lanAddresses: (request) => (identifyCaller(request).isProxied ? [] : addresses.visibleTo(request)),
     checkPageOrigin: (request) =>

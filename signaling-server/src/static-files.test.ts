@@ -172,3 +172,27 @@ it('lets a sandboxed frame, whose origin is opaque, load scripts', async () => {
   const { headers } = await fetch(`${url}/assets/app.js`, { headers: { origin: 'null' } });
   expect(headers.get('access-control-allow-origin')).toBe('*');
 });
+
+it('without solutions, serves none under any name of their page, even after a rebuild', async () => {
+  const { fileOf, write } = await serve();
+  const solutions = '<script type="application/json" id="solutions">"answer"</script>';
+  for (const name of ['index.html', 'index.html.gz']) write(`editor/${name}`, `editor${solutions}`);
+  const { url, port } = await startServer({ staticDir: fileOf(''), solutions: false });
+  const aliases = [
+    '',
+    'index.html.gz',
+    '%69ndex.html',
+    'index.htm%6c',
+    '/index.html',
+    './',
+    '../editor/',
+    'index.html?.js',
+  ];
+  for (const alias of aliases)
+    expect(await exchange(port, get(`/editor/${alias}`, 'Connection: close\r\n')), alias).not.toContain(
+      'answer',
+    );
+  expect(await (await fetch(`${url}/editor/`)).text()).toBe('editor');
+  write('editor/index.html', `rebuilt${solutions}`);
+  expect(await (await fetch(`${url}/editor/`)).text()).toBe('rebuilt');
+});

@@ -13,8 +13,15 @@ const precompressedTypes = new Map([
   ['.wasm', 'application/wasm'],
 ]);
 
-/** Matches an Accept-Encoding header that lists gzip without `q=0`. */
-const acceptsGzip = /\bgzip\b(?! ?; ?q=0(?:\.0*)?(?![.\d]))/i;
+/** Returns whether the Accept-Encoding header lists gzip without `q=0`. */
+export function acceptsGzip({ headers }: IncomingMessage): boolean {
+  return /\bgzip\b(?! ?; ?q=0(?:\.0*)?(?![.\d]))/i.test(headers['accept-encoding'] ?? '');
+}
+
+/** Appends `index.html` to the URL path of a folder. */
+export function toFilePath(path: string): string {
+  return extname(path) === '' ? path.replace(/\/?$/, '/index.html') : path;
+}
 
 /**
  * Responds with the file at the URL path `path` below `root`, precompressed if possible. The file is looked up on
@@ -30,7 +37,7 @@ export async function serveFile(
 ): Promise<boolean> {
   // A pipelined response that is still queued gets no event when its connection closes, so its file would stay open.
   if (response.socket === null) await once(response, 'socket');
-  const file = extname(path) === '' ? path.replace(/\/?$/, '/index.html') : path;
+  const file = toFilePath(path);
   const type = precompressedTypes.get(extname(file));
   const headers = {
     // The names below assets/ contain a content hash.
@@ -39,7 +46,7 @@ export async function serveFile(
     'Access-Control-Allow-Origin': '*',
     ...(type === undefined ? {} : { 'Content-Type': type, Vary: 'Accept-Encoding' }),
   };
-  if (type !== undefined && acceptsGzip.test(request.headers['accept-encoding'] ?? '')) {
+  if (type !== undefined && acceptsGzip(request)) {
     const gzipHeaders = { ...headers, 'Content-Encoding': 'gzip' };
     if (await streamFile(root, `${file}.gz`, gzipHeaders, request, response)) return true;
   }

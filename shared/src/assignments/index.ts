@@ -1,4 +1,7 @@
 export * from './catalogue.js';
+export { type CourseDefinition, describeCourseAssignment } from './course/definition.js';
+export { AssignmentError } from './course/error.js';
+export * from './course/load.js';
 export * from './harness/assignment.js';
 export * from './harness/describe.js';
 export * from './harness/faults.js';

@@ -1,14 +1,14 @@
-const folder = '../../../../shared/examples/';
-const files = import.meta.glob<string>('../../../../shared/examples/**/*.{js,ts}', {
+const folder = '../../../../shared/examples/starters/';
+const files = import.meta.glob<string>('../../../../shared/examples/starters/*.js', {
   query: '?raw',
   import: 'default',
   eager: true,
 });
 
-/** Returns the content of a starter or reference solution, given its path within `shared/examples`. */
-export function readExample(file: string): string {
-  const source = files[folder + file];
-  if (source === undefined) throw new RangeError(`there is no example ${file}`);
+/** Returns the starter code of a built-in assignment. */
+export function readStarter(assignment: string): string {
+  const source = files[`${folder}${assignment}.js`];
+  if (source === undefined) throw new RangeError(`${assignment} has no starter code`);
   return normaliseLineEndings(source);
 }
 

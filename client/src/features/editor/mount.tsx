@@ -1,16 +1,18 @@
 import { loadFonts, mountPage } from '../../ui/mount-page.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
-import { language } from '../../ui/text/language.js';
+import { language, restoreLanguage } from '../../ui/text/language.js';
+import { loadCourse } from './course.js';
 import { EditorPage } from './views/EditorPage.js';
 import { Workspace } from './workspace.js';
 
 /**
  * Renders the editor for the page's URL. Switching to another assignment, stage or replay reloads the page.
  */
-export function mountEditor(element: Element): void {
-  const workspace = new Workspace(new URL(location.href));
-  const { draft, testRun } = workspace;
+export async function mountEditor(element: Element): Promise<void> {
   addEventListener('hashchange', () => location.reload());
+  await restoreLanguage();
+  const workspace = new Workspace(new URL(location.href), await loadCourse(location.hash));
+  const { draft, testRun } = workspace;
   for (const event of ['storage', 'pageshow']) addEventListener(event, () => draft.reload());
   addEventListener('beforeunload', (event) => {
     if (!draft.isSaved.value) event.preventDefault();

@@ -1,7 +1,10 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import {
-  type Assignment,
+  type AssignmentDescription,
+  courseFragmentPrefix,
   decodeReplayFragment,
+  describeCourseAssignment,
+  encodeCourseFragment,
   encodeReplayFragment,
   listAssignments,
   listStages,
@@ -14,10 +17,12 @@ import {
 } from '@quorate/shared/assignments';
 import { programLimits } from '@quorate/shared/sdk';
 import { writePlaygroundScript } from '../../browser/drafts.js';
-import { formatEditorUrl, standalonePageUrl } from '../../ui/platform/page-urls.js';
+import { type EditorRoute, formatEditorUrl, standalonePageUrl } from '../../ui/platform/page-urls.js';
+import { readSolution } from '../../ui/platform/solutions.js';
 import { language } from '../../ui/text/language.js';
+import { type Course, findEarlierDraft, type LoadedCourse } from './course.js';
 import { DraftFile } from './draft-file.js';
-import { normaliseLineEndings, readExample } from './examples.js';
+import { normaliseLineEndings, readStarter } from './examples.js';
 import { hasPassed, markPassed } from './progress.js';
 import { runJob } from './runner/run-job.js';
 import { TestRun } from './runner/test-run.js';
@@ -30,9 +35,17 @@ export type Pane = 'statement' | 'code' | 'tests' | 'api';
 
 /** The state of the editor's page: one stage of one assignment, the displayed code and its test results. */
 export class Workspace {
-  readonly assignment: ReadonlySignal<Assignment>;
+  readonly assignment: ReadonlySignal<AssignmentDescription>;
   readonly stage: ReadonlySignal<Stage>;
   readonly draft: DraftFile;
+  /** Null for a built-in assignment. */
+  readonly course: Course | null;
+  /** Why the course's assignment in the URL could not be opened. */
+  readonly courseError: Violation | null;
+  /** The draft for another version of the course's assignment, which the user may copy. */
+  readonly earlierDraft: string | null;
+  /** The reference solution, if there is one. */
+  readonly solution: string | null;
   /** Where the displayed code comes from. Only the draft can be edited. */
   readonly origin = signal<'draft' | 'reference' | 'link'>('draft');
   readonly source: ReadonlySignal<string>;
@@ -44,35 +57,58 @@ export class Workspace {
   readonly requestedLine = signal<{ readonly line: number } | null>(null);
   readonly #link: Replay | null;
 
-  constructor({ searchParams, hash }: URL) {
+  constructor({ searchParams, hash }: URL, { course, error }: LoadedCourse) {
+    this.course = course;
+    this.courseError = error;
+    this.earlierDraft = course && findEarlierDraft(course);
     const hasLink = hash.startsWith(replayFragmentPrefix);
     const decoded = hasLink ? decodeReplayFragment(hash) : null;
-    const id = decoded?.assignment ?? searchParams.get('assignment');
-    this.assignment = computed(() => findOrFirst(assignments.value, id));
+    const id = course?.key ?? decoded?.assignment ?? searchParams.get('assignment');
+    this.assignment = computed(() =>
+      course === null
+        ? findOrFirst(assignments.value, id)
+        : { ...describeCourseAssignment(course.definition, language.value), id: course.key },
+    );
     const assignment = this.assignment.value;
     const stages = listStages(assignment);
+    this.solution = readSolution(assignment.id);
+    const showsSolution = searchParams.get('view') === 'reference' && this.solution !== null;
     // The last stage has every test that a link or the reference solution may need.
-    const isDraft = !hasLink && !searchParams.has('view');
-    const unfinished = stages.find((stage) => isDraft && !hasPassed(assignment.id, stage.id));
+    const unfinished = stages.find(
+      (stage) => !hasLink && !showsSolution && !hasPassed(assignment.id, stage.id),
+    );
     const stageId = searchParams.get('stage') ?? (unfinished ?? stages.at(-1))?.id ?? null;
     this.stage = computed(() => findOrFirst(listStages(this.assignment.value), stageId));
-    this.draft = new DraftFile(assignment.id, readExample(`starters/${assignment.id}.js`));
-    this.#link = decoded !== null && canReplay(assignment, decoded) ? decoded : null;
-    const readOnlySource = normaliseLineEndings(this.#link?.source ?? readExample(`${assignment.id}.ts`));
+    this.draft = new DraftFile(assignment.id, course?.definition.starter ?? readStarter(assignment.id));
+    this.#link =
+      decoded !== null && error === null && id === assignment.id && canReplay(assignment, decoded.spec)
+        ? decoded
+        : null;
+    const readOnlySource = normaliseLineEndings(this.#link?.source ?? this.solution ?? '');
     this.source = computed(() => (this.origin.value === 'draft' ? this.draft.source.value : readOnlySource));
+    if (error !== null) return;
     if (this.#link !== null) {
       this.origin.value = 'link';
       this.pane.value = 'tests';
     } else if (hasLink) this.notice.value = decoded === null ? 'damagedLink' : 'unknownTest';
+    else if (course === null && hash.startsWith(courseFragmentPrefix)) this.notice.value = 'damagedLink';
     else if (id && id !== assignment.id) this.notice.value = 'unknownAssignment';
-    else if (searchParams.get('view') === 'reference') {
+    else if (showsSolution) {
       this.origin.value = 'reference';
       this.pane.value = 'code';
     }
   }
 
-  get route(): { readonly assignment: string } {
-    return { assignment: this.assignment.value.id };
+  /** Returns a URL of the editor for this assignment. */
+  formatUrl(route: EditorRoute = {}): string {
+    return this.course === null
+      ? formatEditorUrl({ assignment: this.assignment.value.id, ...route })
+      : formatEditorUrl(route) + this.course.fragment;
+  }
+
+  /** The assignment's id as the user knows it, which names an exported file. */
+  get name(): string {
+    return this.course?.definition.id ?? this.assignment.value.id;
   }
 
   /** The tests of the current stage, which include those of the earlier stages. */
@@ -98,7 +134,7 @@ export class Workspace {
     );
     if (!isPassing || origin !== 'draft') return;
     for (const { id } of listStages(this.assignment.value)) {
-      markPassed(this.route.assignment, id);
+      markPassed(this.assignment.value.id, id);
       if (id === this.stage.value.id) break;
     }
   }
@@ -123,7 +159,7 @@ export class Workspace {
    * interrupt a compiler that hangs.
    */
   async play(): Promise<void> {
-    const { assignment } = this.route;
+    const assignment = this.assignment.value.id;
     const script = await this.compileDraft(new AbortController().signal);
     // Unedited starter code has not been stored.
     this.draft.edit(this.draft.source.value);
@@ -142,15 +178,18 @@ export class Workspace {
     }
     this.notice.value = versions.value === earlier ? null : 'replaced';
     this.origin.value = 'draft';
-    history.replaceState(null, '', formatEditorUrl(this.route));
+    history.replaceState(null, '', this.formatUrl({ stage: this.stage.value.id }));
   }
 
-  async importFile(file: File): Promise<void> {
+  /** Opens a course's assignment file, or replaces the draft with a program. */
+  async importFile(file: File, isAssignment = false): Promise<void> {
     try {
       // A character takes at most three bytes, so a file that is cut off here is still too long.
       const source = normaliseLineEndings(await file.slice(0, 4 * programLimits.sourceLength).text());
       if (source.length > programLimits.sourceLength || source.includes('\0'))
         this.notice.value = 'notSource';
+      else if (isAssignment || looksLikeAssignment(source))
+        location.assign(formatEditorUrl() + encodeCourseFragment(source));
       else if (this.#isNamedForOtherAssignment(file)) this.notice.value = 'otherAssignment';
       else this.replaceDraft(source);
     } catch (cause) {
@@ -160,20 +199,26 @@ export class Workspace {
   }
 
   formatReplayLink(spec: RunSpec): string {
-    const replay = { assignment: this.route.assignment, source: this.testRun.source.value, spec };
-    return new URL(formatEditorUrl(this.route) + encodeReplayFragment(replay), location.href).href;
+    const replay = {
+      assignment: this.name,
+      course: this.course?.source,
+      source: this.testRun.source.value,
+      spec,
+    };
+    return new URL(encodeReplayFragment(replay), new URL(this.formatUrl(), location.href)).href;
   }
 
   /** Recognises the names of exported files, including a browser's numbered copies such as `raft (1).ts`. */
   #isNamedForOtherAssignment({ name }: File): boolean {
     const stem = name.replace(/ ?(\(\d+\))?\.[jt]s$/, '');
-    return stem !== this.route.assignment && assignments.value.some(({ id }) => id === stem);
+    return stem !== this.name && assignments.value.some(({ id }) => id === stem);
   }
 
   #start(tests: readonly string[], replay: RunSpec | null): Promise<boolean> {
     this.pane.value = 'tests';
     this.notice.value = null;
-    return this.testRun.start(this.source.value, { assignment: this.route.assignment, tests, replay });
+    const assignment = this.course === null ? this.name : { source: this.course.source };
+    return this.testRun.start(this.source.value, { assignment, tests, replay });
   }
 }
 
@@ -183,9 +228,11 @@ function findOrFirst<Item extends { readonly id: string }>(items: readonly Item[
   return item;
 }
 
-function canReplay({ id, tests }: Assignment, { assignment, spec }: Replay): boolean {
-  return (
-    id === assignment &&
-    tests.some((test) => test.id === spec.test && test.nodeCounts.includes(spec.nodeCount))
-  );
+function canReplay({ tests }: AssignmentDescription, spec: RunSpec): boolean {
+  return tests.some((test) => test.id === spec.test && test.nodeCounts.includes(spec.nodeCount));
+}
+
+/** Keeps an assignment file that was dropped or imported from replacing a draft. */
+function looksLikeAssignment(source: string): boolean {
+  return /\bstatement\b/.test(source) && /\bnodeCounts\b/.test(source);
 }

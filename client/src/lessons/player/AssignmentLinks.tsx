@@ -1,4 +1,5 @@
 import { formatEditorUrl } from '../../ui/platform/page-urls.js';
+import { hasSolutions } from '../../ui/platform/solutions.js';
 import { type CourseEntry, units } from '../curriculum.js';
 import { playerText } from './text.js';
 import './lesson-page.css';
@@ -10,10 +11,14 @@ export function AssignmentLinks({ entry }: { readonly entry: CourseEntry }) {
   if (assignment === undefined) return null;
   return (
     <>
-      {' · '}
-      <a class="code-link" href={formatEditorUrl({ assignment, view: 'reference' })}>
-        {text.readReference(`${assignment}.ts`)}
-      </a>
+      {hasSolutions() && (
+        <>
+          {' · '}
+          <a class="code-link" href={formatEditorUrl({ assignment, view: 'reference' })}>
+            {text.readReference(`${assignment}.ts`)}
+          </a>
+        </>
+      )}
       {' · '}
       <a class="code-link" href={formatEditorUrl({ assignment })}>
         {text.writeIt}

@@ -60,6 +60,12 @@ export function defineAssignment<F extends Formats>(assignment: Assignment<F>): 
   return assignment as unknown as Assignment;
 }
 
+/** The parts of an assignment that are displayed. */
+export type AssignmentDescription = Outline &
+  Pick<Assignment, 'statement' | 'hints' | 'formats'> & {
+    readonly tests: readonly Omit<AssignmentTest, 'run'>[];
+  };
+
 type Outline = Pick<Assignment, 'id' | 'title' | 'summary' | 'stages'>;
 
 /** Returns an assignment's stages. An assignment that defines none is a single stage. */

@@ -1,16 +1,8 @@
-import {
-  describeStep,
-  formatValue,
-  type RunSpec,
-  type Stall,
-  type Violation,
-} from '@quorate/shared/assignments';
+import { describeStep, formatValue, type Stall, type Violation } from '@quorate/shared/assignments';
 import { clipText } from '@quorate/shared/core';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Button } from '../../../ui/Button.js';
-import { CopyField } from '../../../ui/CopyField.js';
-import { copyText } from '../../../ui/platform/copy-text.js';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { editorText, harnessText } from '../text/index.js';
+import { CopyLink } from '../views/CopyLink.js';
 import { TextWithCode } from '../views/TextWithCode.js';
 import type { Workspace } from '../workspace.js';
 import { ClusterPicture } from './ClusterPicture.js';
@@ -61,7 +53,11 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: FailureRep
           {harnessText.value.reduced(spec.nodeCount, faultCount)}{' '}
           {omittedEventCount > 0 && editorText.value.omittedEvents(omittedEventCount)}
         </p>
-        <CopyLink workspace={workspace} spec={spec} />
+        <CopyLink
+          label={editorText.value.replayLink}
+          note={editorText.value.linkHasCode}
+          formatLink={() => workspace.formatReplayLink(spec)}
+        />
       </div>
       {stall !== null && <StallReport stall={stall} />}
       {event !== undefined && (
@@ -74,30 +70,6 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: FailureRep
           <EventDetails {...{ workspace, replay, event }} />
           <NodeStates cluster={cluster} />
         </>
-      )}
-    </>
-  );
-}
-
-function CopyLink({ workspace, spec }: Props & { readonly spec: RunSpec }) {
-  const text = editorText.value;
-  const [copy, setCopy] = useState<{ readonly link: string; readonly isCopied: boolean } | null>(null);
-  const copyLink = async (): Promise<void> => {
-    const link = workspace.formatReplayLink(spec);
-    setCopy({ link, isCopied: await copyText(link) });
-  };
-  return (
-    <>
-      <Button kind="quiet" onClick={copyLink}>
-        {text.copyLink}
-      </Button>
-      {copy !== null && (
-        <div class="run-copied">
-          <CopyField label={text.replayLink} text={copy.link} hasFailed={!copy.isCopied} />
-          <p class="muted" role="status">
-            {copy.isCopied && text.copied} {text.linkHasCode}
-          </p>
-        </div>
       )}
     </>
   );

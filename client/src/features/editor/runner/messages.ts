@@ -1,5 +1,6 @@
 import type {
   AssignmentLanguage,
+  CourseDefinition,
   RunSpec,
   TestProgress,
   TestResult,
@@ -7,8 +8,9 @@ import type {
 } from '@quorate/shared/assignments';
 
 export type TestTask = {
-  readonly assignment: string;
-  /** The IDs of the tests to run. Testing stops at the first failure. */
+  /** The id of a built-in assignment, or a course's assignment file. */
+  readonly assignment: string | { readonly source: string };
+  /** The IDs of the tests to run. Testing stops at the first failure. Without any, only the assignment is loaded. */
   readonly tests: readonly string[];
   /** A specific run to replay instead of the runs that the test would generate, or null. */
   readonly replay: RunSpec | null;
@@ -23,6 +25,9 @@ export type Job = {
 
 export type WorkerMessage =
   | { readonly kind: 'compiling' }
+  | { readonly kind: 'course'; readonly definition: CourseDefinition }
+  /** A course's assignment file has a mistake, which ends the job. */
+  | { readonly kind: 'mistake'; readonly reason: string; readonly line: number | null }
   | { readonly kind: 'compiled'; readonly script: string }
   | ({ readonly kind: 'progress'; readonly test: string } & TestProgress)
   | { readonly kind: 'result'; readonly result: TestResult }

@@ -62,6 +62,8 @@ function superviseWorker(
       phase = data.kind === 'compiling' ? 'compiling' : 'running';
       if (data.kind === 'done') finish(data.error);
       else if (data.kind === 'crashed') finish(describeCrash(data.reason));
+      else if (data.kind === 'mistake')
+        finish({ ...editorText.value.course.mistake(data.reason, data.line), nodes: [] });
       else onMessage(data);
     };
     worker.postMessage(job);

@@ -1,13 +1,17 @@
 import {
+  type Assignment,
+  AssignmentError,
+  type AssignmentLanguage,
   assignmentsText,
   describeLoadError,
   findAssignment,
+  loadCourseAssignment,
   type RunSpec,
   Tester,
   type TestResult,
 } from '@quorate/shared/assignments';
-import { compileEngine, compileProgram, ProgramError } from '@quorate/shared/sdk';
-import type { Job, WorkerMessage } from './messages.js';
+import { compileEngine, compileProgram, type Engine, ProgramError } from '@quorate/shared/sdk';
+import type { Job, TestTask, WorkerMessage } from './messages.js';
 
 const post = (message: WorkerMessage): void => postMessage(message);
 
@@ -15,9 +19,9 @@ async function perform({ source, language, task }: Job): Promise<void> {
   post({ kind: 'compiling' });
   post({ kind: 'compiled', script: compileProgram(source) });
   if (task === null) return;
-  const assignment = findAssignment(task.assignment, language);
-  if (assignment === null) throw new RangeError(`there is no assignment ${task.assignment}`);
   const engine = await compileEngine(task.wasm);
+  const assignment = await loadAssignment(engine, task, language);
+  if (task.tests.length === 0) return;
   const tester = await Tester.create({ engine, assignment, source, text: assignmentsText[language].harness });
   for (const test of assignment.tests.filter(({ id }) => task.tests.includes(id))) {
     const result =
@@ -43,14 +47,35 @@ async function replay(tester: Tester, spec: RunSpec): Promise<TestResult> {
   };
 }
 
+async function loadAssignment(
+  engine: Engine,
+  { assignment }: TestTask,
+  language: AssignmentLanguage,
+): Promise<Assignment> {
+  if (typeof assignment === 'string') {
+    const builtIn = findAssignment(assignment, language);
+    if (builtIn === null) throw new RangeError(`there is no assignment ${assignment}`);
+    return builtIn;
+  }
+  const course = loadCourseAssignment(
+    await engine.instantiate(),
+    { name: 'assignment', ...assignment },
+    language,
+  );
+  post({ kind: 'course', definition: course.definition });
+  return course;
+}
+
+function describeError(error: unknown, language: AssignmentLanguage): WorkerMessage {
+  if (error instanceof AssignmentError) return { kind: 'mistake', reason: error.reason, line: error.line };
+  return error instanceof ProgramError
+    ? { kind: 'done', error: describeLoadError(error, assignmentsText[language].harness) }
+    : { kind: 'crashed', reason: String(error) };
+}
+
 addEventListener('message', ({ data: job }: MessageEvent<Job>) => {
   perform(job).then(
     () => post({ kind: 'done', error: null }),
-    (error: unknown) =>
-      post(
-        error instanceof ProgramError
-          ? { kind: 'done', error: describeLoadError(error, assignmentsText[job.language].harness) }
-          : { kind: 'crashed', reason: String(error) },
-      ),
+    (error: unknown) => post(describeError(error, job.language)),
   );
 });

@@ -21,6 +21,21 @@ export const en = {
   hints: 'Hints',
   showHint: (number: number, count: number) => `Show hint ${number} of ${count}`,
   showReference: 'Read the reference solution',
+  course: {
+    label: 'Course assignment',
+    open: 'Open an assignment…',
+    origin: 'This assignment is from a file or a link, and runs in a sandbox.',
+    link: 'Assignment link',
+    linkHasFile: 'The link contains the assignment and its tests, but not your draft.',
+    otherVersion: 'Another version',
+    hasEarlierDraft: 'You have a draft for another version of this assignment.',
+    copyDraft: 'Copy it here',
+    notOpened: 'The first built-in assignment is shown instead.',
+    mistake: (reason: string, line: number | null) => ({
+      title: 'The assignment has a mistake',
+      explanation: `Your code is not at fault. Send this to the assignment’s author. ${line === null ? '' : `Line ${line} of the assignment file: `}${reason}`,
+    }),
+  },
 
   codeLabel: 'Code. Press Escape and then Tab to leave the editor.',
   codeMirrorPhrases: {} as Record<string, string>,
@@ -47,7 +62,7 @@ export const en = {
     otherAssignment:
       'The file was not imported, because it is named after another assignment. Open that assignment, or rename the file.',
     unreadableFile: 'The file could not be read.',
-    damagedLink: 'This replay link is incomplete. Copy the whole link and open it again.',
+    damagedLink: 'This link is incomplete. Copy the whole link and open it again.',
     unknownTest: 'This replay link is for an assignment or test that this version of Quorate does not have.',
     unknownAssignment: 'The assignment in this link does not exist, so the first one is shown.',
   },

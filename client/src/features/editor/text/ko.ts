@@ -21,6 +21,21 @@ export const ko: EditorText = {
   hints: '힌트',
   showHint: (number, count) => `힌트 보기 (${number}/${count})`,
   showReference: '모범 답안 보기',
+  course: {
+    label: '수업 과제',
+    open: '과제 파일 열기…',
+    origin: '파일이나 링크로 받은 과제이며, 샌드박스에서 실행됩니다.',
+    link: '과제 링크',
+    linkHasFile: '링크에는 과제와 테스트만 담기고, 작성한 코드는 담기지 않습니다.',
+    otherVersion: '다른 버전',
+    hasEarlierDraft: '이 과제의 다른 버전에서 작성하던 코드가 있습니다.',
+    copyDraft: '가져오기',
+    notOpened: '대신 첫 번째 기본 과제를 열었습니다.',
+    mistake: (reason, line) => ({
+      title: '과제 파일에 오류가 있습니다',
+      explanation: `작성한 코드의 문제가 아니니 출제자에게 알려 주세요. ${line === null ? '' : `과제 파일 ${line}번 줄: `}${reason}`,
+    }),
+  },
 
   codeLabel: '코드. 편집기에서 나가려면 Esc를 누른 뒤 Tab을 누르세요.',
   codeMirrorPhrases: {
@@ -62,7 +77,7 @@ export const ko: EditorText = {
     otherAssignment:
       '다른 과제의 이름이 붙은 파일이라 가져오지 않았습니다. 해당 과제를 열거나 파일 이름을 바꾸세요.',
     unreadableFile: '파일을 읽지 못했습니다.',
-    damagedLink: '재현 링크가 잘렸습니다. 링크 전체를 복사해 다시 여세요.',
+    damagedLink: '링크가 잘렸습니다. 링크 전체를 복사해 다시 여세요.',
     unknownTest: '이 버전의 Quorate에는 링크가 가리키는 과제나 테스트가 없습니다.',
     unknownAssignment: '링크가 가리키는 과제가 없어 첫 번째 과제를 열었습니다.',
   },

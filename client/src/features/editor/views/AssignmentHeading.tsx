@@ -2,6 +2,7 @@ import { listStages, type Stage } from '@quorate/shared/assignments';
 import { readDraft } from '../../../browser/drafts.js';
 import { Menu } from '../../../ui/Menu.js';
 import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
+import { listRecentCourses } from '../course.js';
 import { hasPassed } from '../progress.js';
 import { editorText } from '../text/index.js';
 import { assignments, type Workspace } from '../workspace.js';
@@ -12,10 +13,13 @@ export function AssignmentHeading({ workspace }: { readonly workspace: Workspace
   const text = editorText.value;
   const all = assignments.value;
   const current = workspace.assignment.value;
+  const courses = listRecentCourses();
   return (
     <div class="buttons assignment-heading">
       <h1>{current.title}</h1>
-      <Menu title={`${text.place(all.indexOf(current) + 1, all.length)} ▾`}>
+      <Menu
+        title={`${workspace.course === null ? text.place(all.findIndex(({ id }) => id === current.id) + 1, all.length) : text.course.label} ▾`}
+      >
         {all.map((assignment, i) => (
           <a
             key={assignment.id}
@@ -27,6 +31,15 @@ export function AssignmentHeading({ workspace }: { readonly workspace: Workspace
             <Progress assignment={assignment.id} stages={listStages(assignment)} />
           </a>
         ))}
+        {courses.length > 0 && <hr />}
+        {courses.map(({ key, id, title, fragment }, i) => (
+          <a key={key} class="button" href={formatEditorUrl() + fragment} aria-current={key === current.id}>
+            {title}{' '}
+            {courses.findIndex((each) => each.id === id) < i && (
+              <span class="assignment-progress">{text.course.otherVersion}</span>
+            )}
+          </a>
+        ))}
       </Menu>
       {current.stages !== undefined && workspace.origin.value === 'draft' && (
         <Menu
@@ -36,7 +49,7 @@ export function AssignmentHeading({ workspace }: { readonly workspace: Workspace
             <a
               key={stage.id}
               class="button"
-              href={formatEditorUrl({ assignment: current.id, stage: stage.id })}
+              href={workspace.formatUrl({ stage: stage.id })}
               aria-current={stage === workspace.stage.value}
             >
               {text.stage(i + 1, stage.title)}{' '}

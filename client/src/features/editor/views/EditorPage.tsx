@@ -13,6 +13,7 @@ import type { Pane, Workspace } from '../workspace.js';
 import { AssignmentHeading } from './AssignmentHeading.js';
 import { ApiPane, ProblemStatementPane } from './ReadingPanes.js';
 import { TestsPane } from './TestsPane.js';
+import { TextWithCode } from './TextWithCode.js';
 import { Toolbar } from './Toolbar.js';
 import './editor-page.css';
 
@@ -76,11 +77,29 @@ export function EditorPage({ workspace }: Props) {
   );
 }
 
-function Notices({ workspace: { origin, notice, draft } }: Props) {
+function Notices({ workspace }: Props) {
+  const { origin, notice, draft, courseError, earlierDraft } = workspace;
   const text = editorText.value;
   return (
     <>
       {origin.value !== 'draft' && <p class="editor-notice">{text.origins[origin.value]}</p>}
+      {courseError !== null && (
+        <div class="editor-notice error">
+          <p role="alert">
+            <strong>{courseError.title}.</strong> {text.course.notOpened}{' '}
+            <TextWithCode text={courseError.explanation} />
+          </p>
+        </div>
+      )}
+      {earlierDraft !== null &&
+        earlierDraft !== draft.starterCode &&
+        origin.value === 'draft' &&
+        draft.source.value === draft.starterCode && (
+          <div class="editor-notice">
+            <p>{text.course.hasEarlierDraft}</p>
+            <Button onClick={() => workspace.replaceDraft(earlierDraft)}>{text.course.copyDraft}</Button>
+          </div>
+        )}
       {!draft.isSaved.value && (
         <p class="editor-notice error" role="alert">
           {text.notSaved}

@@ -3,11 +3,13 @@ import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { loadPreference, savePreference } from '../../../preferences.js';
 import { Button } from '../../../ui/Button.js';
-import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
+import { isOfflineFile } from '../../../ui/platform/page-urls.js';
 import { definitionMembers, describeMembers, nodeMembers } from '../code/api-reference.js';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
+import { CopyLink } from './CopyLink.js';
 import { TextWithCode } from './TextWithCode.js';
+import '../failure/failure.css';
 import './panes.css';
 
 type Props = { readonly workspace: Workspace };
@@ -17,6 +19,7 @@ export function ProblemStatementPane({ workspace }: Props) {
   const stage = workspace.stage.value;
   return (
     <div class="panel editor-prose">
+      {workspace.course !== null && <CourseOrigin workspace={workspace} />}
       <strong>
         <TextWithCode text={summary} />
       </strong>
@@ -29,6 +32,23 @@ export function ProblemStatementPane({ workspace }: Props) {
       <Paragraphs texts={statement} />
       <FormatList formats={formats} />
       <Hints workspace={workspace} />
+    </div>
+  );
+}
+
+/** Says that the assignment is not Quorate's own, whatever its title claims, and offers its link. */
+function CourseOrigin({ workspace }: Props) {
+  const text = editorText.value.course;
+  return (
+    <div class="run-summary">
+      <p class="muted">{text.origin}</p>
+      {!isOfflineFile && (
+        <CopyLink
+          label={text.link}
+          note={text.linkHasFile}
+          formatLink={() => new URL(workspace.formatUrl(), location.href).href}
+        />
+      )}
     </div>
   );
 }
@@ -82,6 +102,7 @@ function Hints({ workspace }: Props) {
     savePreference(storageKey, String(count + 1));
     setCount(count + 1);
   };
+  if (hints.length === 0) return null;
   return (
     <>
       <h2>{text.hints}</h2>
@@ -96,9 +117,11 @@ function Hints({ workspace }: Props) {
         {count < hints.length ? (
           <Button onClick={reveal}>{text.showHint(count + 1, hints.length)}</Button>
         ) : (
-          <a class="button quiet" href={formatEditorUrl({ ...workspace.route, view: 'reference' })}>
-            {text.showReference}
-          </a>
+          workspace.solution !== null && (
+            <a class="button quiet" href={workspace.formatUrl({ view: 'reference' })}>
+              {text.showReference}
+            </a>
+          )
         )}
       </div>
     </>

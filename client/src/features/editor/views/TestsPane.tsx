@@ -38,7 +38,7 @@ export function TestsPane({ workspace }: Props) {
   );
 }
 
-function TestRow({ workspace, test }: Props & { readonly test: AssignmentTest }) {
+function TestRow({ workspace, test }: Props & { readonly test: Omit<AssignmentTest, 'run'> }) {
   const text = editorText.value;
   const { status, results, progress } = workspace.testRun;
   const result = results.value.find((each) => each.test === test.id);
@@ -85,7 +85,7 @@ function NextSteps({ workspace }: Props) {
   if (stage !== undefined)
     return (
       <div class="buttons">
-        <a class="button" href={formatEditorUrl({ ...workspace.route, stage: stage.id })}>
+        <a class="button" href={workspace.formatUrl({ stage: stage.id })}>
           {text.nextTask(stage.title)}
         </a>
       </div>
@@ -98,9 +98,11 @@ function NextSteps({ workspace }: Props) {
           {text.nextTask(next.title)}
         </a>
       )}
-      <a class="button quiet" href={formatEditorUrl({ ...workspace.route, view: 'reference' })}>
-        {text.showReference}
-      </a>
+      {workspace.solution !== null && (
+        <a class="button quiet" href={workspace.formatUrl({ view: 'reference' })}>
+          {text.showReference}
+        </a>
+      )}
     </div>
   );
 }

@@ -1,11 +1,10 @@
-import { useRef } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { Menu } from '../../../ui/Menu.js';
-import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
 import { saveFile } from '../../../ui/platform/save.js';
 import { formatDateTime } from '../../../ui/text/format-time.js';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
+import { FileButton } from './FileButton.js';
 
 type Props = { readonly workspace: Workspace };
 
@@ -23,11 +22,13 @@ export function Toolbar({ workspace }: Props) {
         </Button>
       )}
       {origin === 'draft' ? (
-        <Button title={text.playTitle} onClick={() => workspace.play()}>
-          {text.play}
-        </Button>
+        workspace.course === null && (
+          <Button title={text.playTitle} onClick={() => workspace.play()}>
+            {text.play}
+          </Button>
+        )
       ) : (
-        <a class="button" href={formatEditorUrl(workspace.route)}>
+        <a class="button" href={workspace.formatUrl()}>
           {text.openDraft}
         </a>
       )}
@@ -39,51 +40,39 @@ export function Toolbar({ workspace }: Props) {
 
 function FileMenu({ workspace }: Props) {
   const text = editorText.value;
-  const picker = useRef<HTMLInputElement>(null);
   const { draft, source } = workspace;
   const isDraft = workspace.origin.value === 'draft';
   const versions = isDraft ? draft.versions.value : [];
   const extension = isDraft ? 'js' : 'ts';
   return (
-    <>
-      <Menu title={`${text.file} ▾`}>
-        <Button onClick={() => picker.current?.click()}>{text.importFile}</Button>
-        <Button
-          onClick={() =>
-            saveFile(
-              `${workspace.route.assignment}.${extension}`,
-              new Blob([source.value], { type: 'application/octet-stream' }),
-            )
-          }
-        >
-          {text.exportFile}
+    <Menu title={`${text.file} ▾`}>
+      <FileButton label={text.importFile} onFile={(file) => workspace.importFile(file)} />
+      <Button
+        onClick={() =>
+          saveFile(
+            `${workspace.name}.${extension}`,
+            new Blob([source.value], { type: 'application/octet-stream' }),
+          )
+        }
+      >
+        {text.exportFile}
+      </Button>
+      <Button onClick={() => workspace.replaceDraft(isDraft ? draft.starterCode : source.value)}>
+        {isDraft ? text.reset : text.copyToDraft}
+      </Button>
+      <hr />
+      <FileButton label={text.course.open} onFile={(file) => workspace.importFile(file, true)} />
+      {versions.length > 0 && (
+        <>
+          <hr />
+          <p class="hint">{text.versions}</p>
+        </>
+      )}
+      {versions.map((version, i) => (
+        <Button key={i} onClick={() => workspace.replaceDraft(version.source)}>
+          {text.restore(formatDateTime(version.savedAtMs), version.source.split('\n').length)}
         </Button>
-        <Button onClick={() => workspace.replaceDraft(isDraft ? draft.starterCode : source.value)}>
-          {isDraft ? text.reset : text.copyToDraft}
-        </Button>
-        {versions.length > 0 && (
-          <>
-            <hr />
-            <p class="hint">{text.versions}</p>
-          </>
-        )}
-        {versions.map((version, i) => (
-          <Button key={i} onClick={() => workspace.replaceDraft(version.source)}>
-            {text.restore(formatDateTime(version.savedAtMs), version.source.split('\n').length)}
-          </Button>
-        ))}
-      </Menu>
-      <input
-        ref={picker}
-        type="file"
-        hidden
-        onChange={async ({ currentTarget }) => {
-          const [file] = currentTarget.files ?? [];
-          // Otherwise, choosing the same file again would not cause an event.
-          currentTarget.value = '';
-          if (file !== undefined) await workspace.importFile(file);
-        }}
-      />
-    </>
+      ))}
+    </Menu>
   );
 }

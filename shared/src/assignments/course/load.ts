@@ -1,0 +1,104 @@
+import * as v from 'valibot';
+import type { EngineInstance } from '../../sdk/index.js';
+import {
+  type Assignment,
+  type AssignmentDescription,
+  type AssignmentTest,
+  listTests,
+} from '../harness/assignment.js';
+import type { Checker } from '../harness/types.js';
+import type { AssignmentLanguage } from '../languages.js';
+import { ClusterApi, createViolationSchema, methodNames, toVisibleStep } from './cluster-api.js';
+import {
+  type Callback,
+  type CourseDefinition,
+  callbackSchema,
+  describeCourseAssignment,
+  getBase,
+} from './definition.js';
+import { findLine, type Landmark } from './issues.js';
+import { type AssignmentFile, AssignmentSandbox } from './sandbox.js';
+
+export type CourseAssignment = Assignment & {
+  readonly source: string;
+  readonly definition: CourseDefinition;
+};
+
+/**
+ * Evaluates a course's assignment file in `instance`, and returns an assignment whose tests and checker call into it.
+ * This function and those calls throw an `AssignmentError` at a mistake in the file.
+ */
+export function loadCourseAssignment(
+  instance: EngineInstance,
+  file: AssignmentFile,
+  language: AssignmentLanguage,
+): CourseAssignment {
+  const sandbox = new AssignmentSandbox(instance, file, methodNames);
+  const { definition } = sandbox;
+  const description = describeCourseAssignment(definition, language);
+  checkIds(description, (reason, ...landmarks) => sandbox.fail(reason, findLine(file.source, landmarks)));
+  const base: Pick<Assignment, 'createChecker' | 'tests' | 'sampleRequests'> =
+    'extends' in definition
+      ? getBase(definition, language)
+      : {
+          createChecker: (nodes) => createChecker(sandbox, definition.createChecker, nodes),
+          tests: [],
+          sampleRequests: [],
+        };
+  const tests = definition.tests.map(
+    (test): AssignmentTest => ({
+      ...test,
+      run(cluster) {
+        const api = new ClusterApi(cluster, description.formats, sandbox);
+        sandbox.host = api.handle;
+        sandbox.call('test', test.run, v.null());
+        if (!api.hasStarted) sandbox.fail('The test starts no node. Call cluster.start().', test.run.line);
+      },
+    }),
+  );
+  return {
+    ...base,
+    ...description,
+    source: file.source,
+    definition,
+    tests: [...base.tests, ...tests],
+    // Every run begins by creating its checker.
+    createChecker(nodes, ...rest) {
+      sandbox.reset(nodes.length);
+      return base.createChecker(nodes, ...rest);
+    },
+  };
+}
+
+function checkIds(
+  description: AssignmentDescription,
+  fail: (reason: string, ...landmarks: Landmark[]) => never,
+): void {
+  const { tests, stages = [] } = description;
+  for (const [key, items] of Object.entries({ tests, stages })) {
+    const id = items.map((item) => item.id).find((each, i, all) => all.indexOf(each) < i);
+    if (id !== undefined) fail(`Two ${key} have the id "${id}".`, { key }, { id });
+  }
+  for (const { id, stage } of tests)
+    if (stage !== undefined && !stages.some((each) => each.id === stage))
+      fail(`There is no stage "${stage}".`, { key: 'tests' }, { id }, { key: 'stage' });
+  for (const { id } of stages)
+    if (listTests(description, id).length === 0)
+      fail(`The stage "${id}" has no tests.`, { key: 'stages' }, { id });
+}
+
+const checkerSchema = v.object({
+  afterStep: callbackSchema,
+  findPending: callbackSchema,
+  afterRun: v.optional(callbackSchema),
+});
+
+function createChecker(sandbox: AssignmentSandbox, create: Callback, nodes: readonly string[]): Checker {
+  const { afterStep, findPending, afterRun } = sandbox.call('checker', create, checkerSchema, nodes);
+  const violation = createViolationSchema(nodes);
+  return {
+    afterStep: (step) => sandbox.call('value', afterStep, violation, toVisibleStep(step)),
+    findPending: (running) => sandbox.call('value', findPending, violation, running),
+    afterRun: () => (afterRun === undefined ? null : sandbox.call('value', afterRun, violation)),
+  };
+}

@@ -1,0 +1,43 @@
+import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { securityHeaders } from './http.js';
+import { pagesWithSolutions, removeSolutions } from './solutions.js';
+
+/**
+ * Copies a built client as a site for any static web server. Throws if `outDir` is not empty. `files` selects paths
+ * within `clientDir`, by default all.
+ */
+export function writeStaticSite(
+  clientDir: string,
+  outDir: string,
+  {
+    solutions,
+    files = listFiles(clientDir),
+  }: { readonly solutions: boolean; readonly files?: readonly string[] },
+): void {
+  if (existsSync(outDir) && readdirSync(outDir).length > 0) throw new Error(`${outDir} is not empty.`);
+  // The network check needs a server.
+  for (const file of files.filter((name) => !/^check[/\\]|\.(?:gz|map)$/.test(name)))
+    cpSync(path.join(clientDir, file), path.join(outDir, file));
+
+  const edit = (page: string, change: (html: string) => string): void => {
+    const file = path.join(outDir, page);
+    writeFileSync(file, change(readFileSync(file, 'utf8')));
+  };
+  if (!solutions) for (const page of pagesWithSolutions) edit(page, removeSolutions);
+
+  // A static host does not send the server's headers, so the pages declare the same policies themselves.
+  const tags = `
+    <meta http-equiv="Content-Security-Policy" content="${securityHeaders['Content-Security-Policy']}" />
+    <meta name="referrer" content="${securityHeaders['Referrer-Policy']}" />`;
+  for (const folder of ['.', 'playground', 'editor'])
+    edit(`${folder}/index.html`, (html) =>
+      html.replace('<html', '$& data-static-site').replace(/<meta charset[^>]*>/, `$&${tags}`),
+    );
+}
+
+function listFiles(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    statSync(path.join(folder, name)).isFile(),
+  );
+}
