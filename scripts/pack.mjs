@@ -1,5 +1,5 @@
 // The prepack step: builds the client and the documentation, and bundles the `quorate` command so that it needs only Node.
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { buildDocumentation, bundleClient } from './build.mjs';
@@ -44,10 +44,19 @@ async function bundleCommand() {
   cpSync(createRequire(import.meta.url).resolve(engine), path.join(outDir, 'engine.wasm'));
 }
 
+/** Copies the compiled module that a protocol imports as `quorate`, and its declarations. */
+function copySdk() {
+  for (const extension of ['js', 'd.ts']) {
+    const code = readFileSync(path.join(repositoryRoot, `shared/dist/src/sdk/api.${extension}`), 'utf8');
+    writeFileSync(path.join(outDir, `sdk.${extension}`), code.replace(/^\/\/# sourceMappingURL=.*/m, ''));
+  }
+}
+
 await runToolMain(async () => {
   requireSupportedNodeVersion();
   await ensureDependencies();
   await bundleClient({ keepPrevious: false });
   await buildDocumentation();
   await bundleCommand();
+  copySdk();
 });

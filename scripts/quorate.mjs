@@ -1,16 +1,23 @@
 #!/usr/bin/env node
 // The package's `quorate` command, which pack.mjs bundles. Without a subcommand, it starts the server.
 import process from 'node:process';
+import { readVersion } from '../shared/cli/version.js';
 import { detectLaunchCommand } from '../signaling-server/src/launch-command.js';
 
 const [, script = '', first = ''] = process.argv;
 const name = detectLaunchCommand(script, process.env, process.cwd());
 
-if (['new', 'test', 'grade'].includes(first)) {
+const isServerOption = first.startsWith('-') && !['--help', '-h', '--version', '-V'].includes(first);
+
+if (first === '' || isServerOption) await import('../signaling-server/src/main.js');
+else {
   const { createAssignmentProgram } = await import('../shared/cli/assignment-program.js');
-  await createAssignmentProgram(name).parseAsync();
-} else {
-  if (first === '--help' || first === '-h')
-    process.stdout.write(`For programming assignments, see: ${name} <new|test|grade> --help\n\n`);
-  await import('../signaling-server/src/main.js');
+  const { createCommandLineParser } = await import('../signaling-server/src/options.js');
+  await createAssignmentProgram(name)
+    .description(
+      'The commands are for programming assignments. Without a command, Quorate starts its server.',
+    )
+    .version(readVersion())
+    .addHelpText('before', () => createCommandLineParser('').name(name).helpInformation())
+    .parseAsync();
 }

@@ -66,10 +66,28 @@ async function expectAssignmentCommandsToWork(folder: string, tarball: string): 
   const quorate = async (...args: string[]) => (await run('npx', [tarball, ...args], options)).stdout;
   expect(await quorate('new', 'ping', 'starter.js')).toContain(`npx ${tarball} test ping starter.js`);
   await writeFile(path.join(options.cwd, 'solved.ts'), readExample('ping.ts'));
-  expect(await quorate('test', 'ping', 'solved.ts', '--runs', '1')).toContain('All tests passed.');
-  await quorate('grade', 'ping', '.', '--runs', '1');
+  expect(await quorate('test', 'ping', 'solved.ts')).toContain('All tests passed.');
+  await quorate('grade', 'ping', '.');
   const grades = await readFile(path.join(options.cwd, 'grades.csv'), 'utf8');
-  expect(grades).toMatch(/solved\.ts.*pass.*\s+.*starter\.js.*fail/);
+  expect(grades).toMatch(/"solved\.ts",100,.*\s+"starter\.js",0,/);
+}
+
+async function expectInstalledPackageToWork(folder: string, tarball: string): Promise<void> {
+  const options = { ...cleanNpmOptions(folder), cwd: path.join(folder, '분산 수업 #2') };
+  await mkdir(path.join(options.cwd, 'lab1'), { recursive: true });
+  await writeFile(path.join(options.cwd, 'lab1/ping.ts'), readExample('ping.ts'));
+  const scripts = { test: 'cd lab1 && quorate test ping ping.ts' };
+  await writeFile(path.join(options.cwd, 'package.json'), JSON.stringify({ type: 'module', scripts }));
+  await run('npm', ['install', tarball], options);
+  expect((await run('npm', ['test'], options)).stdout).toContain('All tests passed.');
+  const tsc = path.join(repositoryRoot, 'node_modules/.bin/tsc');
+  expect((await run(tsc, ['--strict', '--noEmit', 'lab1/ping.ts'], options)).stdout).toBe('');
+
+  const quorate = async (...args: string[]) => (await run('node_modules/.bin/quorate', args, options)).stdout;
+  expect(`../quorate-${(await quorate('--version')).trim()}.tgz`).toBe(tarball);
+  expect(await quorate('help')).toMatch(/--port.*Commands:.*grade/s);
+  expect(await quorate('help', 'grade')).toContain('--force');
+  await expect(quorate('grdae')).rejects.toThrow('Did you mean grade?');
 }
 
 test('the npm package serves, tests and grades with npx in an empty folder while offline @full', async ({
@@ -96,6 +114,7 @@ test('the npm package serves, tests and grades with npx in an empty folder while
     expect(await read('client/dist/docs/reference/notices.html')).toContain('Fabrice Bellard');
 
     await expectAssignmentCommandsToWork(folder, tarball);
+    await expectInstalledPackageToWork(folder, tarball);
 
     await run('npx', [tarball, '--site', '../site', '--no-solutions'], cleanNpmOptions(folder));
     const editor = await readFile(path.join(folder, 'site/editor/index.html'), 'utf8');

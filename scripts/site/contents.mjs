@@ -28,7 +28,7 @@ export const sidebar = [
   {
     en: 'Write a protocol',
     ko: '프로토콜 작성 (영어)',
-    files: inDocs('sdk', 'course-assignments', 'reference/sdk'),
+    files: inDocs('sdk', 'grading', 'course-assignments', 'reference/sdk'),
   },
   {
     en: 'Host',

@@ -1,3 +1,4 @@
 import { program } from './program.js';
+import { readVersion } from './version.js';
 
-await program.parseAsync();
+await program.version(readVersion()).parseAsync();

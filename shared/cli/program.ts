@@ -6,8 +6,13 @@ import { mutantsCommand } from './commands/mutants.js';
 import { roomsCommand } from './commands/rooms.js';
 import { simCommand } from './commands/sim.js';
 
+const assignmentProgram = createAssignmentProgram('npm run cli --');
+// `npm run` changes to the repository's root, but the user's paths are relative to where the command was typed.
+for (const command of assignmentProgram.commands)
+  command.hook('preAction', () => process.chdir(process.env['INIT_CWD'] ?? '.'));
+
 /** The command line. Its reference in the documentation is generated from this definition. */
-export const program = createAssignmentProgram('npm run cli --')
+export const program = assignmentProgram
   .description("Tests and grades protocols, and runs Quorate's simulators, fuzzers and benchmarks.")
   .addCommand(simCommand)
   .addCommand(roomsCommand)

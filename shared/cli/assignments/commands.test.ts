@@ -1,5 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -20,10 +21,57 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const getOptions = () => ({ env: { ...process.env, INIT_CWD: folder }, encoding: 'utf8' }) as const;
 const cli = (line: string) => spawnSync(process.execPath, [main, ...line.split(' ')], getOptions());
-const write = (file: string, text: string) => writeFileSync(path.join(folder, file), text);
+const write = (file: string, text: string | Buffer) => writeFileSync(path.join(folder, file), text);
 const readGrades = () => readFileSync(path.join(folder, 'grades.csv'), 'utf8').trim().split('\r\n').slice(1);
+/** Returns each row's name, mark and status. */
+const readMarks = () =>
+  readGrades().map((row) => row.replaceAll('"', '').split(',', 4).toSpliced(2, 1).join());
+
+const hangingProgram = `${'<T>(a = '.repeat(60)}1${')'.repeat(60)}`;
+const createProgram = (type: string) =>
+  `export default { onStart(node) { node.output({ type: '${type}' }); } };`;
+
+/** An empty program passes its first stage. Its checker throws on line 4 if a program outputs `typo`. */
+const ownAssignment = `export default ({ defineFormat }) => ({
+  title: 'Own', stages: ['one', 'two'].map((id) => ({ id, title: id, goal: id })),
+  createChecker() { let isDone = false; return {
+    afterStep({ actions: [action] }) { isDone ||= !!action; return action?.output.type === 'typo' ? nul : null; },
+    findPending: () => (isDone ? null : { title: 'Not done', explanation: 'No output.', nodes: [] }),
+  }; },
+  formats: { messages: [], requests: [], outputs: [defineFormat('done', {}), defineFormat('typo', {})], timers: null },
+  tests: [
+    { id: 'safe', stage: 'one', title: 'Safe', runs: 3, nodeCounts: [1], run(cluster) { cluster.start(); } },
+    { id: 'live', title: 'Live', runs: 1, nodeCounts: [1], run(cluster) { cluster.start(); cluster.expectProgress(10); } },
+  ],
+});`;
 
 describe('the test command', () => {
+  if (isFull) {
+    it('prints the logs of a passing program in UTF-16', () => {
+      const source = readExample('ping.ts').replace('onRequest(', "onStart() { console.log('안녕'); }, $&");
+      write('mine.ts', Buffer.from(`\uFEFF${source}`, 'utf16le'));
+      expect(cli('test ping mine.ts --logs').stdout).toMatch(/0 ms {2}n1: 안녕.*All tests passed/s);
+    });
+
+    it('multiplies the runs of one stage', () => {
+      write('own.mjs', ownAssignment);
+      write('mine.js', 'export default {}');
+      expect(cli('test own.mjs mine.js --stage one --runs 2')).toMatchObject({
+        status: 0,
+        stdout: expect.stringContaining('6 runs'),
+      });
+      expect(cli('test own.mjs mine.js --runs 0').status).toBe(2);
+    });
+
+    it('does not report an inconclusive test as passed', () => {
+      write('own.mjs', ownAssignment.replace('cluster.start();', "cluster.assume(false, 'No leader.');"));
+      write('mine.js', createProgram('done'));
+      const { status, stdout } = cli('test own.mjs mine.js');
+      expect(stdout).toMatch(/inconclusive.*No leader.*✓ Live \(live\): 1 run\n$/s);
+      expect(status).toBe(1);
+    });
+  }
+
   it('explains a failure, and prints a link that replays it', async () => {
     expect(cli('new ping mine.js').stdout).toContain("{ type: 'Pong', id: string }");
     expect(cli('new ping mine.js').stderr).toContain('already exists');
@@ -59,35 +107,68 @@ describe('the grade command', () => {
     for (const [name, { source }] of hostile) write(`class/${name}.js`, source);
     write('class/=1;=1.js', String.raw`throw new Error('"\r\n"forged.js",2,2')`);
     write('class/지수.ts', readExample('ping.ts'));
-    symlinkSync('지수.ts', path.join(folder, 'class/link.ts'));
     expect(cli('grade ping class').status).toBe(0);
     const rows = readGrades();
-    expect(rows.pop()).toBe('"지수.ts",2,2,"pass","pass","",""');
+    expect(rows.pop()).toMatch(/^"지수.ts",100,100,"graded"/);
     expect(rows[0]).toMatch(/^"'=1;'=1.js"/);
-    expect(rows.map((row) => row.split(',')[1])).toEqual(Array(hostile.length + 2).fill('0'));
-    expect(rows.join()).not.toContain('The tests stopped');
+    expect(rows.map((row) => row.split(',')[1])).toEqual(Array(hostile.length + 1).fill('0'));
   });
 
-  if (isFull)
-    it('grades the other submissions if a subfolder cannot be listed', () => {
-      // Archives made on Korean Windows have names in CP949. Only Linux accepts names that are not UTF-8.
-      const name = process.platform === 'linux' ? Buffer.from([0xb1, 0xe8]) : Buffer.from('김');
-      const subfolder = Buffer.concat([Buffer.from(path.join(folder, 'class/')), name]);
-      mkdirSync(subfolder);
-      writeFileSync(Buffer.concat([subfolder, Buffer.from('/empty.js')]), '');
-      write('class/right.ts', readExample('ping.ts'));
-      expect(cli('grade ping class').status).toBe(0);
-      expect(readGrades().map((row) => row.split(',')[1])).toEqual(['2', '0']);
-    });
-
-  if (isFull)
-    it('stops a submission that makes the compiler hang', () => {
-      write('class/slow.ts', `${'<T>(a = '.repeat(60)}1${')'.repeat(60)}`);
-      cli('grade ping class --time-limit 2');
-      expect(readGrades()).toEqual([expect.stringContaining('Stopped after 2 s')]);
-    });
-
   if (!isFull) return;
+  it('replaces the output only with --force, and reports an output that cannot be written', () => {
+    write('class/ada.js', '');
+    write('grades.csv', 'header\r\ncorrected by hand');
+    expect(cli('grade ping class')).toMatchObject({ status: 2, stderr: expect.stringContaining('--force') });
+    expect(readGrades()).toEqual(['corrected by hand']);
+    expect(cli('grade ping class --output no/grades.csv').stderr).toContain('cannot write');
+    cli('grade ping class --force');
+    expect(readMarks()).toEqual(['ada.js,0,graded']);
+  });
+
+  it('gives a row without a mark to a submission that hangs or has no program', () => {
+    write('class/slow.ts', hangingProgram);
+    mkdirSync(path.join(folder, 'class/empty'));
+    const { status, stdout } = cli('grade ping class --time-limit 1');
+    expect(stdout).toMatch(/Stopped after 1 s.*2 submissions: 1 skipped, 1 timed out/s);
+    expect(readMarks()).toEqual(['empty,,skipped', 'slow.ts,,timed out']);
+    expect(status).toBe(1);
+  });
+
+  it("names the line at which the assignment throws, and gives no credit for an empty program's passes", () => {
+    write('own.mjs', ownAssignment);
+    write('class/ada.js', createProgram('typo'));
+    write('class/bob.js', createProgram('done'));
+    write('class/cy.js', 'export default {}');
+    expect(cli('grade own.mjs class --stage one').stderr).toContain('passes every test');
+    expect(cli('grade own.mjs class')).toMatchObject({
+      status: 2,
+      stdout: expect.stringContaining('own.mjs:4'),
+    });
+    expect(readMarks()).toEqual(['ada.js,,grader fault', 'bob.js,100,graded', 'cy.js,0,graded']);
+  });
+
+  if (process.platform !== 'win32')
+    it('grades in parallel, and keeps every row after Ctrl+C', async () => {
+      write('class/ada.ts', hangingProgram);
+      write('class/bob.ts', readExample('ping.ts'));
+      const child = spawn(process.execPath, [main, 'grade', 'ping', 'class', '--workers', '2'], getOptions());
+      onTestFinished(() => void child.kill());
+      child.stdout.on('data', (chunk) => String(chunk).includes('bob.ts') && child.kill('SIGINT'));
+      expect(await once(child, 'exit')).toEqual([130, null]);
+      expect(readMarks()).toEqual(['ada.ts,,interrupted', 'bob.ts,100,graded']);
+    });
+
+  it('treats the folder as one submission for Gradescope, even if it is empty', () => {
+    const grade = () => {
+      cli('grade ping class --format gradescope --points 20 --force');
+      return JSON.parse(readFileSync(path.join(folder, 'results.json'), 'utf8'));
+    };
+    expect(grade()).toMatchObject({ score: 0, output: expect.stringContaining('The submission is empty.') });
+    write('class/notes.txt', 'Sorry for the delay.');
+    write('class/ping.ts', readExample('ping.ts'));
+    expect(grade()).toMatchObject({ score: 20, extra_data: { status: 'graded' } });
+  });
+
   it("grades the guide's example assignment with private seeds", () => {
     const guide = readFileSync(path.join(import.meta.dirname, '../../../docs/sdk.md'), 'utf8');
     write('maximum.mjs', /```js\s(export default \(.*?)```/s.exec(guide)?.[1] ?? '');
@@ -99,10 +180,13 @@ describe('the grade command', () => {
       export default { durable: () => ({ value: 0 }), onStart: tick, onTimer: tick, onRequest: learn, onMessage: (node, _, m) => learn(node, m) };`,
     );
     const [first, second] = ['pizza', 'bulgogi'].map((seed) => {
-      expect(cli(`grade maximum.mjs class --runs 2 --seed ${seed}`).stderr).toBe('');
+      expect(cli(`grade maximum.mjs class --force --seed ${seed}`).stderr).toBe('');
       return readGrades();
     });
-    expect(first).toEqual([expect.stringContaining('No convergence'), '"right.js",1,1,"pass","",""']);
+    expect(first).toEqual([
+      expect.stringContaining('No convergence'),
+      expect.stringContaining('"right.js",100,'),
+    ]);
     expect(second).not.toEqual(first);
   });
 });

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { findAssignment } from '../../src/assignments/index.js';
 import { readExample } from '../../testing/programs.js';
 import type { JobEvent } from './job.js';
 
@@ -9,11 +10,13 @@ const { runJob }: typeof import('./job.js') = await import(compiled);
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }));
 afterEach(() => void vi.useRealTimers());
 
+const tests = findAssignment('ping', 'en')?.tests.map(({ id }) => id) ?? [];
+
 function start(source: string, onEvent: (event: JobEvent) => void): Promise<void> {
   const controller = new AbortController();
   onTestFinished(() => controller.abort());
   return runJob(
-    { assignment: 'ping', language: 'en', source, isGrading: false, runs: 1 },
+    { assignment: 'ping', language: 'en', source, isGrading: false, runs: 1, tests },
     onEvent,
     controller.signal,
   );
@@ -33,5 +36,5 @@ it('does not limit the duration of the tests', async () => {
     kinds.push(kind);
     vi.advanceTimersByTime(30_000);
   });
-  expect(kinds).toEqual(['progress', 'result', 'progress', 'result']);
+  expect(kinds.filter((kind) => kind !== 'progress')).toEqual(tests.map(() => 'result'));
 });

@@ -12,19 +12,23 @@ export type Job = {
    * example.
    */
   readonly isGrading: boolean;
-  /** The id of the only test to run. */
-  readonly only?: string | undefined;
-  /** Replaces each test's number of runs. */
-  readonly runs?: number | undefined;
+  /** The ids of the tests to run. */
+  readonly tests: readonly string[];
+  /** Multiplies each test's number of runs. */
+  readonly runs: number;
+  /** If true, each result includes the program's logs from one run. */
+  readonly logs?: boolean;
   /** A phrase from which the seeds are derived. Without it, they are the same as in the editor. */
   readonly seed?: string | undefined;
 };
 
 export type JobEvent =
   | ({ readonly kind: 'progress'; readonly title: string } & TestProgress)
-  | ({ readonly kind: 'result'; readonly title: string } & TestResult)
-  /** The program could not be loaded, or the job ended early. */
-  | { readonly kind: 'error'; readonly violation: Violation };
+  | ({ readonly kind: 'result'; readonly title: string; readonly logs: readonly string[] } & TestResult)
+  /** The program could not be loaded. */
+  | { readonly kind: 'error'; readonly violation: Violation }
+  /** The assignment or the harness failed, which says nothing about the program. */
+  | { readonly kind: 'fault'; readonly reason: string };
 
 /**
  * The heap limit of a job's thread. It bounds the data that a student's program can make the test harness
@@ -38,24 +42,28 @@ const resourceLimits = { maxOldGenerationSizeMb: 1_024 };
  */
 const loadTimeoutSeconds = 30;
 
+function describeFault(error: unknown): string {
+  const frame = error instanceof Error ? /^ +(at .*:\d+.*)$/m.exec(error.stack ?? '')?.[1] : undefined;
+  return `The assignment or the grader failed: ${getErrorMessage(error)}${frame === undefined ? '' : `, ${frame}`}`;
+}
+
 /** Runs a job on its own thread, and resolves when the thread has ended. Aborting `signal` terminates it. */
 export function runJob(job: Job, onEvent: (event: JobEvent) => void, signal: AbortSignal): Promise<void> {
   const worker = new Worker(new URL('./worker.js', import.meta.url), { workerData: job, resourceLimits });
   const terminate = () => void worker.terminate();
   signal.addEventListener('abort', terminate);
-  const fail = (title: string, explanation: string): void => {
+  const timeOut = (): void => {
     terminate();
-    onEvent({ kind: 'error', violation: { title, explanation, nodes: [] } });
+    const explanation = `The file did not compile within ${loadTimeoutSeconds} s.`;
+    onEvent({ kind: 'error', violation: { title: 'Compilation timed out', explanation, nodes: [] } });
   };
-  const timeOut = () =>
-    fail('Compilation timed out', `The file did not compile within ${loadTimeoutSeconds} s.`);
   // Grading has a time limit for the whole job, which the teacher chooses.
   const loadTimer = job.isGrading ? undefined : setTimeout(timeOut, loadTimeoutSeconds * 1_000);
   worker.on('message', (event: JobEvent) => {
     clearTimeout(loadTimer);
     if (!signal.aborted) onEvent(event);
   });
-  worker.on('error', (error) => fail('The tests stopped', getErrorMessage(error)));
+  worker.on('error', (error) => onEvent({ kind: 'fault', reason: describeFault(error) }));
   return new Promise((resolve) => {
     worker.on('exit', () => {
       clearTimeout(loadTimer);

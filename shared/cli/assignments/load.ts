@@ -1,5 +1,3 @@
-import { readFileSync, statSync } from 'node:fs';
-import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Argument, type Command, Option } from 'commander';
 import * as v from 'valibot';
@@ -13,7 +11,6 @@ import {
   runWithFaults,
 } from '../../src/assignments/index.js';
 import { nextInt, pickRandom } from '../../src/core/index.js';
-import { programLimits } from '../../src/sdk/index.js';
 
 export const builtInIds = listAssignments('en').map(({ id }) => id);
 export const assignmentArgument = new Argument(
@@ -54,14 +51,6 @@ const assignmentSchema = v.object({
   ),
 });
 
-/**
- * Resolves a path against the directory in which the user typed the command. Under `npm run`, that can differ
- * from the working directory.
- */
-export function resolveUserPath(file: string): string {
-  return path.resolve(process.env['INIT_CWD'] ?? '', file);
-}
-
 /** Returns a built-in assignment, or imports a teacher's assignment file, which is trusted code. */
 export async function loadAssignment(name: string, language: AssignmentLanguage): Promise<Assignment> {
   const builtIn = findAssignment(name, language);
@@ -70,7 +59,7 @@ export async function loadAssignment(name: string, language: AssignmentLanguage)
     throw new Error(
       `there is no assignment "${name}". Use one of ${builtInIds.join(', ')}, or an .mjs file.`,
     );
-  const { default: create }: { default?: unknown } = await import(pathToFileURL(resolveUserPath(name)).href);
+  const { default: create }: { default?: unknown } = await import(pathToFileURL(name).href);
   if (typeof create !== 'function')
     throw new Error(`the default export of ${name} must be a function that returns an assignment.`);
   const getBuiltIn = (id: string) => findAssignment(id, language);
@@ -78,16 +67,6 @@ export async function loadAssignment(name: string, language: AssignmentLanguage)
   const { issues } = v.safeParse(assignmentSchema, assignment);
   if (issues !== undefined) throw new Error(`${name} is not a valid assignment.\n${v.summarize(issues)}`);
   return assignment as Assignment;
-}
-
-/** Reads a program. Throws if the file is missing or far too large. */
-export function readProgram(file: string): string {
-  const stats = statSync(file, { throwIfNoEntry: false });
-  if (!stats?.isFile()) throw new Error(`there is no file ${file}`);
-  const maxBytesPerCharacter = 3;
-  if (stats.size > maxBytesPerCharacter * programLimits.sourceLength)
-    throw new Error(`the file may have at most ${programLimits.sourceLength} characters`);
-  return readFileSync(file, 'utf8');
 }
 
 export function getErrorMessage(error: unknown): string {

@@ -12,10 +12,34 @@ import {
   type Violation,
 } from '../../src/assignments/index.js';
 import { clipText } from '../../src/core/index.js';
+import { showProgress } from '../output.js';
 
 /** Replaces control characters, with which a program's text could take over a terminal or forge a line. */
 export function sanitise(text: string): string {
   return text.replace(/\p{Cc}/gu, ' ');
+}
+
+export function print(lines: readonly string[]): void {
+  showProgress('');
+  console.log(lines.map(sanitise).join('\n'));
+}
+
+/** Returns what a program logged in a recorded run. */
+export function formatLogs({
+  events,
+  omittedEventCount,
+}: Pick<Failure, 'events' | 'omittedEventCount'>): string[] {
+  const lines = events
+    .filter((event) => event.kind === 'step')
+    .flatMap(({ timeMs, node, actions }) =>
+      actions.flatMap((action) =>
+        action.kind === 'log' ? `${String(timeMs).padStart(6)} ms  ${node}: ${action.text}` : [],
+      ),
+    );
+  return [
+    ...(omittedEventCount > 0 ? [`  … the logs of ${omittedEventCount} earlier events were not kept`] : []),
+    ...(lines.length > 0 ? lines : ['    No logs.']),
+  ];
 }
 
 export function formatScore({ label, value, builtIn }: Score): string {

@@ -4,6 +4,7 @@ import { ProgramError } from '../../src/sdk/index.js';
 import { loadEngine } from '../../testing/programs.js';
 import type { Job, JobEvent } from './job.js';
 import { loadAssignment } from './load.js';
+import { formatLogs } from './report.js';
 
 const job: Job = workerData;
 const { language, source, isGrading } = job;
@@ -13,14 +14,16 @@ const emit = (event: JobEvent) => parentPort?.postMessage(event);
 
 try {
   const tester = await Tester.create({ engine: await loadEngine(), assignment, source, text, isGrading });
-  for (const test of assignment.tests.filter(({ id }) => id === (job.only ?? id))) {
+  for (const test of assignment.tests.filter(({ id }) => job.tests.includes(id))) {
     const { title } = test;
     const result = await tester.runTest(test, {
-      multiplier: Math.max(1, (job.runs ?? 0) / test.runs),
+      multiplier: job.runs,
       seed: job.seed,
       onProgress: (progress) => emit({ kind: 'progress', title, ...progress }),
     });
-    emit({ kind: 'result', title, ...result });
+    const spec = { test: test.id, seed: 1, nodeCount: test.nodeCounts[0], only: null };
+    const logs = job.logs ? formatLogs(result.failure ?? (await tester.replay(spec))) : [];
+    emit({ kind: 'result', title, logs, ...result });
     if (result.failure !== null && !isGrading) break;
   }
 } catch (error) {

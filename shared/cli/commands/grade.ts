@@ -1,137 +1,168 @@
-import { appendFileSync, lstatSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import path from 'node:path';
 import { Command, Option } from 'commander';
-import type { TestResult } from '../../src/assignments/index.js';
-import { quoteCsvField } from '../../src/core/index.js';
+import { readExample } from '../../testing/programs.js';
 import { createIntegerOptionParser } from '../arguments.js';
-import { type Job, type JobEvent, runJob } from '../assignments/job.js';
 import {
   assignmentArgument,
+  builtInIds,
   getErrorMessage,
   languageOption,
   loadAssignment,
-  readProgram,
-  resolveUserPath,
   withErrorReporting,
 } from '../assignments/load.js';
-import { formatScore, sanitise } from '../assignments/report.js';
-import { runInOrder } from '../seed-pool.js';
+import { print } from '../assignments/report.js';
+import { runsOption, seedOption, selectTests, stageOption } from '../assignments/test-options.js';
+import { formatCsv, formatGrade, formatGradescope, formatSummary } from '../grading/formats.js';
+import { computeGrade, type Grade, markingRule, type Rubric } from '../grading/mark.js';
+import { defaultTimeLimit, findFreeTests, type GradingOptions, testProgram } from '../grading/run.js';
+import { findSubmissions, type Submission } from '../grading/submissions.js';
+import { showProgress } from '../output.js';
 
-type Options = Pick<Job, 'language' | 'runs' | 'seed'> & {
-  readonly output: string;
-  readonly timeLimit: number;
+type Options = Omit<GradingOptions, 'assignment' | 'tests'> & {
+  readonly output?: string;
+  readonly force?: true;
+  readonly format: 'csv' | 'gradescope';
+  readonly file?: string;
+  readonly stage?: string;
+  readonly points: number;
   readonly workers: number;
 };
 
-/**
- * A student's program file to grade. If `error` is set, `file` is instead a subfolder that could not be
- * listed.
- */
-type Submission = { readonly file: string; readonly error?: unknown };
-
-/**
- * The test results of one submission. `problem` describes the first failure, and is empty if there was none.
- */
-type Grade = { readonly file: string; readonly results: TestResult[]; problem: string };
+const exitCodes: Record<Grade['status'], number> = {
+  graded: 0,
+  'to review': 1,
+  skipped: 1,
+  'timed out': 1,
+  'grader fault': 2,
+  interrupted: 130,
+};
 
 export const gradeCommand = new Command('grade')
-  .summary('grade a folder of submissions into a CSV file')
+  .summary('grade a folder of submissions')
   .description(
-    'Runs every test on each .js, .mjs and .ts file in the folder and its subfolders. A submission that hangs or ' +
-      'crashes affects only its own row. The reference solutions are public. See docs/sdk.md.',
+    `Writes one row for each file, ZIP archive or subfolder in the folder. ${markingRule} ` +
+      'Exits with 1 if a submission needs your attention, and with 2 if the grader failed. See docs/grading.md.',
   )
   .addArgument(assignmentArgument)
-  .argument('<folder>', 'the submissions')
-  .option('-o, --output <file>', 'the CSV file to write', 'grades.csv')
-  .option('--seed <phrase>', 'derive private seeds from this phrase')
-  .option('--runs <count>', 'the number of runs per test', createIntegerOptionParser(1, 100_000))
+  .argument('<folder>', 'the submissions, or one submitted file')
+  .option('-o, --output <file>', 'the file to write (default: grades.csv, or results.json for Gradescope)')
+  .option('--force', 'replace the output file if it exists')
+  .addOption(
+    new Option('--format <name>', 'the output format; for Gradescope, the whole folder is one submission')
+      .choices(['csv', 'gradescope'])
+      .default('csv'),
+  )
+  .option('--file <name>', 'grade only the file with this name in each submission')
+  .option('--points <number>', 'the full mark', createIntegerOptionParser(1, 10_000), 100)
+  .addOption(stageOption)
+  .addOption(seedOption)
+  .addOption(runsOption)
   .option(
     '--time-limit <seconds>',
-    'the time limit per submission',
+    `the time limit per submission (default: ${defaultTimeLimit}, multiplied by --runs)`,
     createIntegerOptionParser(1, 86_400),
-    180,
   )
   .addOption(
     new Option('--workers <count>', 'how many submissions to test at once')
-      .argParser(createIntegerOptionParser(1, 64))
-      .default(Math.min(4, availableParallelism()), 'one per core, at most 4'),
+      .argParser(createIntegerOptionParser(1, 256))
+      .default(availableParallelism(), 'one per core'),
   )
   .addOption(languageOption)
   .action(withErrorReporting(gradeFolder));
 
-async function gradeFolder(assignment: string, folder: string, options: Options): Promise<void> {
-  const ids = (await loadAssignment(assignment, options.language)).tests.map(({ id }) => id);
-  const root = resolveUserPath(folder);
-  if (!statSync(root, { throwIfNoEntry: false })?.isDirectory())
-    throw new Error(`there is no folder ${root}`);
-  const files = listSubmissions(root, '').sort((a, b) => (a.file < b.file ? -1 : 1));
-  if (files.length === 0) throw new Error(`${folder} contains no .js, .mjs or .ts files.`);
-  const output = resolveUserPath(options.output);
-  // Excel needs the byte order mark to read UTF-8.
-  writeFileSync(
-    output,
-    `\uFEFF${formatCsvRow(['submission', 'passed', 'total', ...ids, 'scores', 'first failure'])}`,
-  );
-  const runners = Array.from(
-    { length: options.workers },
-    () => (submission: Submission) => gradeFile(assignment, root, submission, options),
-  );
-  for await (const { file, results, problem } of runInOrder(files, runners)) {
-    const verdicts = ids.map((_, i) =>
-      results[i] === undefined ? 'not run' : results[i].failure ? 'fail' : 'pass',
-    );
-    const passed = verdicts.filter((verdict) => verdict === 'pass').length;
-    const scores = results.flatMap((result) => result.scores.map(formatScore)).join('; ');
-    appendFileSync(output, formatCsvRow([file, passed, ids.length, ...verdicts, scores, problem]));
-    console.log(sanitise(`${passed}/${ids.length}  ${file}`));
-  }
-  console.log(`Wrote ${options.output}.`);
-}
-
-/** Lists the programs below `root`, without following links to folders. */
-function listSubmissions(root: string, folder: string): Submission[] {
-  return readdirSync(path.join(root, folder), { withFileTypes: true }).flatMap((entry) => {
-    if (entry.name.startsWith('.') || entry.name === 'node_modules') return [];
-    const file = path.posix.join(folder, entry.name);
-    if (!entry.isDirectory()) return /\.(m?js|ts)$/i.test(file) ? [{ file }] : [];
-    try {
-      return listSubmissions(root, file);
-    } catch (error) {
-      return [{ file, error }];
-    }
+async function gradeFolder(name: string, folder: string, options: Options): Promise<void> {
+  const assignment = await loadAssignment(name, options.language);
+  const tests = selectTests(assignment, options);
+  const isGradescope = options.format === 'gradescope';
+  const output = options.output ?? (isGradescope ? 'results.json' : 'grades.csv');
+  const { submissions, ignored } = findSubmissions(folder, {
+    assignmentId: assignment.id ?? '',
+    file: options.file,
+    isSingle: isGradescope,
+    excluded: builtInIds.includes(name) ? [output] : [output, name],
   });
-}
-
-async function gradeFile(
-  assignment: string,
-  root: string,
-  submission: Submission,
-  options: Options,
-): Promise<Grade> {
-  const { file } = submission;
-  const grade: Grade = { file, results: [], problem: '' };
-  const onEvent = (event: JobEvent): void => {
-    if (event.kind === 'progress') return;
-    if (event.kind === 'result') grade.results.push(event);
-    const violation = event.kind === 'error' ? event.violation : event.failure?.violation;
-    if (violation !== undefined) grade.problem ||= `${violation.title}: ${violation.explanation}`;
+  const grading = { ...options, assignment: name, tests: tests.map(({ id }) => id) };
+  const freeTests = await findFreeTests(
+    builtInIds.includes(name) ? readExample(`starters/${name}.js`) : '',
+    grading,
+  );
+  const rubric = { tests, points: options.points, freeTests };
+  const descriptor = openOutput(output, options.force === true);
+  const save = (grades: readonly Grade[]): void => {
+    const [first] = grades;
+    const bytes = Buffer.from(
+      isGradescope && first ? formatGradescope(first, rubric) : formatCsv(grades, rubric),
+    );
+    if (writeSync(descriptor, bytes, 0, bytes.length, 0) < bytes.length)
+      throw new Error(`${output} is incomplete. The disk may be full.`);
+    ftruncateSync(descriptor, bytes.length);
   };
-  try {
-    if ('error' in submission) throw submission.error;
-    // A link could point at a classmate's submission.
-    if (lstatSync(path.join(root, file)).isSymbolicLink()) throw new Error('the file is a symbolic link');
-    const source = readProgram(path.join(root, file));
-    const signal = AbortSignal.timeout(options.timeLimit * 1_000);
-    await runJob({ ...options, assignment, source, isGrading: true }, onEvent, signal);
-    if (signal.aborted)
-      grade.problem = `Stopped after ${options.timeLimit} s (--time-limit). ${grade.problem}`.trim();
-  } catch (error) {
-    grade.problem = `Not tested: ${getErrorMessage(error)}.`;
-  }
-  return grade;
+  print([
+    `${assignment.title}: marks out of ${options.points}, with ${options.seed === undefined ? 'the public' : 'private'} seeds.`,
+    '',
+  ]);
+  const grades = await gradeAll(submissions, rubric, grading, save);
+  closeSync(descriptor);
+  print([
+    '',
+    ...(ignored.length > 0 ? [`Ignored: ${ignored.join(', ')}`] : []),
+    formatSummary(grades),
+    `Wrote ${output}.`,
+  ]);
+  process.exitCode = Math.max(...grades.map(({ status }) => exitCodes[status]));
 }
 
-function formatCsvRow(cells: readonly (string | number)[]): string {
-  return `${cells.map((cell) => (typeof cell === 'number' ? cell : quoteCsvField(cell))).join(',')}\r\n`;
+function openOutput(file: string, mayReplace: boolean): number {
+  try {
+    return openSync(file, mayReplace ? 'w' : 'wx');
+  } catch (error) {
+    const exists = error instanceof Error && 'code' in error && error.code === 'EEXIST';
+    throw new Error(
+      exists
+        ? `${file} already exists. Choose another name with --output, or replace it with --force.`
+        : `cannot write ${file} (${getErrorMessage(error)}). Choose another file with --output.`,
+    );
+  }
+}
+
+/**
+ * Grades the submissions in parallel, until all are done or the user presses Ctrl+C. Saves all rows after each result,
+ * so that the output lists every student even if the process is killed.
+ */
+async function gradeAll(
+  submissions: readonly Submission[],
+  rubric: Rubric,
+  options: Options & GradingOptions,
+  save: (grades: readonly Grade[]) => void,
+): Promise<Grade[]> {
+  const controller = new AbortController();
+  const { signal } = controller;
+  // npx forwards Ctrl+C, so the signal can arrive twice.
+  process.on('SIGINT', () => controller.abort());
+  const grades = submissions.map((submission) =>
+    computeGrade(
+      submission,
+      { kind: submission.program === null ? 'skipped' : 'interrupted', results: [] },
+      rubric,
+    ),
+  );
+  save(grades);
+  const queue = submissions.entries();
+  let doneCount = 0;
+  const work = async (): Promise<void> => {
+    for (const [i, submission] of queue) {
+      if (signal.aborted) return;
+      showProgress(`${doneCount} of ${submissions.length} done`);
+      const { program } = submission;
+      const outcome = program && (await testProgram(program.source, options, signal));
+      const grade = computeGrade(submission, outcome ?? { kind: 'skipped', results: [] }, rubric);
+      grades[i] = grade;
+      doneCount += 1;
+      save(grades);
+      print(formatGrade(grade, rubric));
+    }
+  };
+  await Promise.all(Array.from({ length: options.workers }, work));
+  return grades;
 }

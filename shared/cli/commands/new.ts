@@ -3,13 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { Argument, Command } from 'commander';
 import { type AssignmentLanguage, describeFormat } from '../../src/assignments/index.js';
 import { readExample } from '../../testing/programs.js';
-import {
-  builtInIds,
-  languageOption,
-  loadAssignment,
-  resolveUserPath,
-  withErrorReporting,
-} from '../assignments/load.js';
+import { builtInIds, languageOption, loadAssignment, withErrorReporting } from '../assignments/load.js';
 
 type Options = { readonly language: AssignmentLanguage };
 
@@ -28,9 +22,8 @@ async function createStarter(
 ): Promise<void> {
   const { title, summary, statement, formats, stages = [] } = await loadAssignment(id, options.language);
   if (file !== undefined) {
-    const target = resolveUserPath(file);
-    if (existsSync(target)) throw new Error(`${file} already exists. Choose another name.`);
-    await writeFile(target, readExample(`starters/${id}.js`), { flag: 'wx' });
+    if (existsSync(file)) throw new Error(`${file} already exists. Choose another name.`);
+    await writeFile(file, readExample(`starters/${id}.js`), { flag: 'wx' });
   }
   console.log([`${title}: ${summary}`, ...statement].join('\n\n'));
   const lists = { Messages: formats.messages, Requests: formats.requests, Outputs: formats.outputs };

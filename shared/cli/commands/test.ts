@@ -1,6 +1,11 @@
 import { watchFile } from 'node:fs';
 import { Command } from 'commander';
-import { assignmentsText, encodeReplayFragment, type Failure } from '../../src/assignments/index.js';
+import {
+  assignmentsText,
+  encodeReplayFragment,
+  type Failure,
+  type TestResult,
+} from '../../src/assignments/index.js';
 import { createIntegerOptionParser } from '../arguments.js';
 import { type Job, type JobEvent, runJob } from '../assignments/job.js';
 import {
@@ -9,14 +14,16 @@ import {
   getErrorMessage,
   languageOption,
   loadAssignment,
-  readProgram,
-  resolveUserPath,
   withErrorReporting,
 } from '../assignments/load.js';
-import { formatFailedRun, formatScore, formatViolation, sanitise } from '../assignments/report.js';
+import { readProgram } from '../assignments/program-file.js';
+import { formatFailedRun, formatScore, formatViolation, print } from '../assignments/report.js';
+import { runsOption, seedOption, selectTests, stageOption } from '../assignments/test-options.js';
 import { showProgress } from '../output.js';
 
-type Options = Pick<Job, 'language' | 'only' | 'runs' | 'seed'> & {
+type Options = Pick<Job, 'language' | 'logs' | 'runs' | 'seed'> & {
+  readonly only?: string;
+  readonly stage?: string;
   readonly watch?: true;
   readonly events: number;
   readonly url: string;
@@ -25,14 +32,16 @@ type Options = Pick<Job, 'language' | 'only' | 'runs' | 'seed'> & {
 export const testCommand = new Command('test')
   .summary('test your own protocol against an assignment')
   .description(
-    'Runs the tests in order, and explains the first failure. Exits with 1 if a test fails. See docs/sdk.md.',
+    'Runs the tests in order, and explains the first failure. Exits with 1 if a test fails or is inconclusive, and with 2 if the tests could not run. See docs/sdk.md.',
   )
   .addArgument(assignmentArgument)
   .argument('<file>', 'your protocol, in JavaScript or TypeScript')
   .option('-w, --watch', 'test again whenever the file changes')
   .option('--only <test>', 'run only the test with this id')
-  .option('--runs <count>', 'the number of runs per test', createIntegerOptionParser(1, 100_000))
-  .option('--seed <phrase>', 'derive other seeds from this phrase')
+  .addOption(stageOption)
+  .addOption(runsOption)
+  .addOption(seedOption)
+  .option('--logs', 'print what your program logs in one run of each test, even if it passes')
   .option(
     '--events <count>',
     'how many events of a failed run to print',
@@ -43,14 +52,13 @@ export const testCommand = new Command('test')
   .addOption(languageOption)
   .action(withErrorReporting(testOrWatch));
 
-async function testOrWatch(assignment: string, file: string, options: Options): Promise<void> {
-  const ids = (await loadAssignment(assignment, options.language)).tests.map(({ id }) => id);
-  if (options.only !== undefined && !ids.includes(options.only))
-    throw new Error(`--only must be one of ${ids.join(', ')}.`);
+async function testOrWatch(assignment: string, file: string, given: Options): Promise<void> {
+  const tests = selectTests(await loadAssignment(assignment, given.language), given).map(({ id }) => id);
+  const options = { ...given, tests };
   let controller = new AbortController();
   // Polling also notices an editor that saves by replacing the file.
   if (options.watch)
-    watchFile(resolveUserPath(file), { interval: 200 }, () => {
+    watchFile(file, { interval: 200 }, () => {
       controller.abort();
       controller = new AbortController();
       print(['', `${file} changed.`]);
@@ -64,10 +72,10 @@ async function testOrWatch(assignment: string, file: string, options: Options): 
 async function testFile(
   assignment: string,
   file: string,
-  options: Options,
+  options: Options & Pick<Job, 'tests'>,
   signal: AbortSignal,
 ): Promise<void> {
-  const source = readProgram(resolveUserPath(file));
+  const source = readProgram(file);
   const formatFailure = (failure: Failure): string[] => {
     const link = `${options.url.replace(/\/$/, '')}/editor/${encodeReplayFragment({ assignment, source, spec: failure.spec })}`;
     return [
@@ -81,30 +89,47 @@ async function testFile(
       ...formatViolation(failure.violation, file, source),
     ];
   };
-  let hasFailed = false;
+  let exitCode = 0;
   const onEvent = (event: JobEvent): void => {
     if (event.kind === 'progress')
       return showProgress(
         `  ${event.title}: ${event.isShrinking ? 'shrinking a failure' : `run ${event.run} of ${event.runs}`}`,
       );
-    hasFailed ||= event.kind === 'error' || event.failure !== null;
+    if (event.kind === 'fault') {
+      exitCode = 2;
+      return print([event.reason]);
+    }
+    if (event.kind === 'error' || event.verdict !== 'passed') exitCode = 1;
     if (event.kind === 'error') return print(formatViolation(event.violation, file, source));
-    const { title, test, runs, scores, failure } = event;
-    if (failure !== null)
-      return print([`✗ ${title} (${test}): failed on run ${runs}`, ...formatFailure(failure)]);
     print([
-      `✓ ${title}: ${runs} ${runs === 1 ? 'run' : 'runs'}`,
-      ...scores.map((score) => `    ${formatScore(score)}`),
+      ...formatResult(event.title, event),
+      ...event.logs,
+      ...(event.failure ? formatFailure(event.failure) : []),
     ]);
   };
   await runJob({ ...options, assignment, source, isGrading: false }, onEvent, signal);
   if (signal.aborted) return;
-  if (!hasFailed && options.only === undefined) print(['All tests passed.']);
+  if (exitCode === 0 && options.only === undefined)
+    print([
+      options.stage === undefined
+        ? 'All tests passed.'
+        : `All tests up to the stage ${options.stage} passed.`,
+    ]);
   if (options.watch) print([`Waiting for changes to ${file}. Press Ctrl+C to stop.`]);
-  process.exitCode = hasFailed ? 1 : 0;
+  process.exitCode = exitCode;
 }
 
-function print(lines: readonly string[]): void {
-  showProgress('');
-  console.log(lines.map(sanitise).join('\n'));
+function formatResult(title: string, result: TestResult): string[] {
+  const { test, runs, scores } = result;
+  switch (result.verdict) {
+    case 'passed':
+      return [
+        `✓ ${title} (${test}): ${runs} ${runs === 1 ? 'run' : 'runs'}`,
+        ...scores.map((score) => `    ${formatScore(score)}`),
+      ];
+    case 'failed':
+      return [`✗ ${title} (${test}): failed on run ${runs}`];
+    case 'inconclusive':
+      return [`? ${title} (${test}): inconclusive, so it neither passed nor failed`, `    ${result.missed}`];
+  }
 }

@@ -54,7 +54,11 @@ type Run = {
   readonly failed: RunFailed | null;
   readonly missed: string | null;
 };
-type Recording = { readonly events: readonly RunEvent[]; readonly failure: Failure | null };
+type Recording = {
+  readonly events: readonly RunEvent[];
+  readonly omittedEventCount: number;
+  readonly failure: Failure | null;
+};
 type FailedRun = { readonly cluster: TestCluster; readonly failed: RunFailed };
 
 /** Tests one program against an assignment. Its methods block, so a page must use it in a worker. */
@@ -140,7 +144,12 @@ export class Tester {
 
   private record(test: AssignmentTest, spec: RunSpec): Recording {
     const { cluster, failed } = this.run(test, spec, true);
-    return { events: cluster.recorder.events, failure: failed && toFailure({ cluster, failed }) };
+    const { events, eventCount } = cluster.recorder;
+    return {
+      events,
+      omittedEventCount: eventCount - events.length,
+      failure: failed && toFailure({ cluster, failed }),
+    };
   }
 
   private run(test: AssignmentTest, spec: RunSpec, recordsEvents: boolean): Run {

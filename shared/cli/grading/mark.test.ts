@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import type { Failure, TestResult } from '../../src/assignments/index.js';
+import { formatCsv, formatGradescope } from './formats.js';
+import { computeGrade } from './mark.js';
+
+type Kind = 'passed' | 'inconclusive' | Failure['kind'];
+
+const submission = { name: 'ada', program: { name: 'ada/raft.js', source: '' }, warnings: [] };
+const tests = ['t0', 't1', 't2', 't3'].map((id) => ({ id, title: 'Test' }));
+const rubric = { tests, points: 100, freeTests: new Set(['t0']) };
+
+function createResult(kind: Kind, i: number): TestResult {
+  const common = {
+    test: `t${i}`,
+    runs: 1,
+    scores: [],
+    missed: kind === 'inconclusive' ? 'No leader.' : null,
+  };
+  if (kind === 'passed' || kind === 'inconclusive') return { ...common, verdict: kind, failure: null };
+  const failure = { kind, violation: { title: `No ${kind}`, explanation: 'Why.' } } as Failure;
+  return { ...common, verdict: 'failed', failure };
+}
+
+const grade = (kinds: Kind[]) =>
+  computeGrade(submission, { kind: 'completed', results: kinds.map(createResult) }, rubric);
+
+it.each<[Kind[], number | null, string]>([
+  [['passed', 'passed', 'passed', 'passed'], 100, 'graded'],
+  [['passed', 'passed', 'liveness', 'error'], 50, 'graded'],
+  [['passed', 'passed', 'passed', 'safety'], 37.5, 'graded'],
+  [['passed', 'liveness', 'liveness', 'liveness'], 0, 'graded'],
+  [['passed', 'passed', 'inconclusive', 'liveness'], 66.67, 'to review'],
+  [['passed', 'inconclusive', 'inconclusive', 'inconclusive'], null, 'to review'],
+  [['inconclusive', 'inconclusive', 'inconclusive', 'inconclusive'], null, 'to review'],
+])('gives %j the mark %s and the status "%s"', (kinds, mark, status) => {
+  expect(grade(kinds)).toMatchObject({ mark, status });
+});
+
+it.each(['timed out', 'grader fault'] as const)('gives no mark for partial results: %s', (kind) => {
+  const outcome = { kind, reason: 'Why.', results: [createResult('passed', 1)] };
+  expect(computeGrade(submission, outcome, rubric)).toMatchObject({
+    mark: null,
+    status: kind,
+    notes: ['Why.'],
+  });
+});
+
+it('names a safety violation beside the mark, even if another failure came first', () => {
+  expect(formatCsv([grade(['liveness', 'passed', 'passed', 'safety'])], rubric)).toContain(
+    '"ada",25,100,"graded","No safety",2,2,0,',
+  );
+});
+
+it('reports an inconclusive test to Gradescope as neither passed nor failed', () => {
+  const report = JSON.parse(formatGradescope(grade(['passed', 'passed', 'inconclusive', 'safety']), rubric));
+  expect(report).toMatchObject({
+    score: 33.33,
+    output: expect.stringContaining('Halved'),
+    test_output_format: 'text',
+  });
+  expect(report.tests.slice(1)).toEqual([
+    { name: 'Test (t1)', status: 'passed', output: 'passed' },
+    { name: 'Test (t2)', output: 'inconclusive\nNo leader.' },
+    { name: 'Test (t3)', status: 'failed', output: 'failed (safety)\nNo safety: Why.' },
+  ]);
+});
+
+it('hides the details of a grader fault from students', () => {
+  const report = formatGradescope(
+    computeGrade(submission, { kind: 'grader fault', reason: 'secret', results: [] }, rubric),
+    rubric,
+  );
+  expect(report).toContain('placeholder');
+  expect(report).not.toContain('secret');
+});

@@ -1,0 +1,86 @@
+import type { TestResult, Violation } from '../../src/assignments/index.js';
+import type { Submission } from './submissions.js';
+
+/** What happened when a program was tested. */
+export type Outcome = { readonly results: readonly TestResult[] } & (
+  | { readonly kind: 'completed' | 'skipped' | 'interrupted' }
+  | { readonly kind: 'invalid'; readonly violation: Violation }
+  | { readonly kind: 'timed out' | 'grader fault'; readonly reason: string }
+);
+
+export type Rubric = {
+  readonly tests: readonly { readonly id: string; readonly title: string }[];
+  /** The full mark. */
+  readonly points: number;
+  /** The ids of the tests that an empty program or the starter code passes. */
+  readonly freeTests: ReadonlySet<string>;
+};
+
+export const statuses = [
+  'graded',
+  'to review',
+  'skipped',
+  'timed out',
+  'grader fault',
+  'interrupted',
+] as const;
+
+export type Grade = {
+  readonly submission: Submission;
+  readonly status: (typeof statuses)[number];
+  /** Null if the tests do not justify any mark. */
+  readonly mark: number | null;
+  readonly results: readonly TestResult[];
+  /** Sentences that explain the status and the mark. */
+  readonly notes: readonly string[];
+};
+
+export const markingRule =
+  'The mark is the share of tests passed, not counting inconclusive ones, and it is halved if any test finds a safety violation. ' +
+  'A program that passes only what the starter code or an empty program passes gets zero.';
+
+export function listTestIds(results: readonly TestResult[], verdict: TestResult['verdict']): string[] {
+  return results.filter((result) => result.verdict === verdict).map(({ test }) => test);
+}
+
+/** Returns the titles of the violated safety properties. */
+export function listSafetyViolations(results: readonly TestResult[]): string[] {
+  return [
+    ...new Set(results.flatMap(({ failure }) => (failure?.kind === 'safety' ? failure.violation.title : []))),
+  ];
+}
+
+export function describeViolation({ title, explanation, line }: Violation): string {
+  return `${title}${line === undefined ? '' : ` (line ${line})`}: ${explanation}`;
+}
+
+/** Applies `markingRule`. */
+export function computeGrade(submission: Submission, outcome: Outcome, rubric: Rubric): Grade {
+  const { results } = outcome;
+  const create = (status: Grade['status'], mark: number | null, notes: readonly string[]): Grade => ({
+    submission,
+    status: status === 'graded' && submission.warnings.length > 0 ? 'to review' : status,
+    mark,
+    results,
+    notes: [...submission.warnings, ...notes],
+  });
+  if (outcome.kind === 'invalid') return create('graded', 0, [describeViolation(outcome.violation)]);
+  // A mark from partial results would reward a program that stops the grader before the hard tests.
+  if (outcome.kind !== 'completed')
+    return create(outcome.kind, null, 'reason' in outcome ? [outcome.reason] : []);
+
+  const passed = listTestIds(results, 'passed');
+  const inconclusive = results.filter(({ verdict }) => verdict === 'inconclusive');
+  const counted = results.length - inconclusive.length;
+  const status = inconclusive.length > 0 ? 'to review' : 'graded';
+  const notes = inconclusive.map(({ test, missed }) => `The test ${test} was inconclusive: ${missed}`);
+  if (passed.every((id) => rubric.freeTests.has(id))) {
+    if (passed.length === counted) return create('to review', null, notes);
+    if (passed.length > 0) notes.push('Passes only tests that the starter code or an empty program passes.');
+    return create(status, 0, notes);
+  }
+  const violations = listSafetyViolations(results);
+  if (violations.length > 0) notes.push(`Halved for a safety violation: ${violations.join('; ')}.`);
+  const share = passed.length / counted / (violations.length > 0 ? 2 : 1);
+  return create(status, Math.round(share * rubric.points * 100) / 100, notes);
+}
