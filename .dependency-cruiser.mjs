@@ -7,7 +7,7 @@
  */
 const layers = {
   '': [['shared'], ['client', 'signaling-server'], ['e2e']],
-  'shared/': [['src'], ['testing', 'examples'], ['fuzz', 'mutants'], ['cli']],
+  'shared/': [['src'], ['testing', 'examples'], ['corpus', 'fuzz', 'mutants'], ['cli']],
   'shared/src/': [
     ['core'],
     ['trace'],

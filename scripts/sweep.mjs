@@ -21,7 +21,7 @@ ${Object.entries(searchDescriptions)
   --workers  number of concurrent processes (default: one per core)
 
 Prints a command that reproduces each failure, and exits with 1 if there is any.
-With --only mutants or byzantine, it also exits with 1 if the time ends before that search is complete.
+With --only mutants, byzantine or corpus, it also exits with 1 if the time ends before that search is complete.
 `;
 
 await runToolMain(async () => {

@@ -22,6 +22,7 @@ import { createSweepEnvironment, escapeTestName, formatTestCommand } from './com
 export const searchDescriptions = {
   mutants: 'deliberate bugs in the protocols, the failure detector and the room, each once',
   byzantine: 'every combination of choices of one PBFT replica that is played by hand, each once',
+  corpus: "each assignment's tests on correct and wrong solutions, with the detection rate",
   simulator: 'every protocol and the failure detector, under random faults',
   checkpoints: 'every protocol, rewound to checkpoints',
   rooms: 'the room fuzzer',
@@ -31,7 +32,7 @@ export const searchDescriptions = {
   browser: 'the browser tests tagged @sweep',
 };
 
-const finiteSearches = ['mutants', 'byzantine'];
+const finiteSearches = ['mutants', 'byzantine', 'corpus'];
 const byzantineTest = 'client/src/lessons/pbft/contested-slot.sweep.test.ts';
 const lessonsTest = 'client/testing/lesson-fuzzer/lesson-fuzzer.sweep.test.ts';
 

@@ -1,6 +1,7 @@
 // The searches of `npm run test:sweep` that this command line performs.
 import { fuzzTargetNames } from '../fuzz/index.js';
 import { listMutants } from '../mutants/index.js';
+import { listAssignments } from '../src/assignments/index.js';
 import { listProtocolNames } from '../src/manifest.js';
 import { listSimulatedProtocolNames } from '../src/simulator/index.js';
 
@@ -26,6 +27,10 @@ const mutantsPerTarget = 10;
 /** The targets of each search. */
 export const cliSearches = {
   mutants: listMutantTargets(),
+  corpus: listAssignments('en').map(({ id }) => ({
+    name: id,
+    formatCommand: (seed) => `corpus ${id} --seed ${seed} --workers 1`,
+  })),
   simulator: listSimulatedProtocolNames().map((name) => ({
     name,
     formatCommand: (seed) => {

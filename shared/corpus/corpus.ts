@@ -28,6 +28,11 @@ export type Corpus = {
 
 const { resolve } = createRequire(import.meta.url);
 
+export async function loadCorpus(id: string): Promise<Corpus> {
+  const module: { corpus: Corpus } = await import(new URL(`./${id}/corpus.js`, import.meta.url).href);
+  return module.corpus;
+}
+
 /** Returns the edited source. Throws if an edit does not match. */
 export function applyEdits(original: string, edits: Edits): string {
   return edits.reduce((source, [from, to]) => {

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { programLimits } from '../sdk/index.js';
 import { decodeValue, deflate, encodeValue, inflate } from '../wire/index.js';
 import { naturalNumber } from './harness/formats.js';
+import { maxBranches } from './harness/search.js';
 import type { RunSpec } from './harness/types.js';
 
 /** Everything that is needed to repeat a failure in the editor. */
@@ -14,7 +15,6 @@ export type Replay = {
   readonly course?: string | undefined;
 };
 
-const maxBranches = 100;
 const maxDecodedBytes = 1_000_000;
 const sourceSchema = v.pipe(v.string(), v.maxLength(programLimits.sourceLength));
 const replaySchema = v.object({

@@ -1,4 +1,11 @@
-import { nextFloat, nextInt, type RandomState, type Scheduler, seedRandom } from '../../core/index.js';
+import {
+  nextFloat,
+  nextInt,
+  pickRandom,
+  type RandomState,
+  type Scheduler,
+  seedRandom,
+} from '../../core/index.js';
 import type { RunRecorder } from './recorder.js';
 import type { Envelope } from './types.js';
 
@@ -10,7 +17,16 @@ const noFaults: MessageFaultRates = { drop: 0, duplicate: 0, delay: 0 };
 /** The longest extra time that a delayed message or a duplicate takes. */
 export const maxExtraDelayMs = 400;
 
-type Link = { readonly random: RandomState; sentCount: number; lastArrivalMs: number };
+type Link = { seed: number; random: RandomState; sentCount: number; lastArrivalMs: number };
+
+type Delivery<Message> = { readonly envelope: Envelope<Message>; readonly deliver: () => void };
+
+/** Drops the matching messages that are sent before `untilMs`, or delays them until then. */
+export type Blockage<Message> = {
+  readonly kind: 'drop' | 'delay';
+  readonly untilMs: number;
+  matches(envelope: Envelope<Message>): boolean;
+};
 
 /** The network of a `TestCluster`. Without faults, each link delivers its messages once and in order. */
 export class TestNetwork<Message extends { readonly type: string }> {
@@ -19,7 +35,9 @@ export class TestNetwork<Message extends { readonly type: string }> {
   /** Decides the fate of each message between two nodes when it is sent. Scripted tests replace it. */
   route: (envelope: Envelope<Message>) => 'deliver' | 'drop' | 'hold' = () => 'deliver';
   private side: readonly string[] = [];
-  private held: { readonly envelope: Envelope<Message>; readonly deliver: () => void }[] = [];
+  private held: Delivery<Message>[] = [];
+  private blockages: Blockage<Message>[] = [];
+  private readonly transmitted: Delivery<Message>[] = [];
   private readonly links = new Map<string, Link>();
 
   constructor(
@@ -54,6 +72,27 @@ export class TestNetwork<Message extends { readonly type: string }> {
     this.recorder.addFault({ kind: 'partition', side });
   }
 
+  /** Adds a blockage. Each message that it affects is a separate fault, which shrinking may remove. */
+  block(blockage: Blockage<Message>): void {
+    this.blockages = [...this.blockages.filter(({ untilMs }) => untilMs > this.scheduler.nowMs), blockage];
+  }
+
+  /**
+   * Delivers late duplicates of consecutive messages of one type that were sent to a node at any time in the
+   * run. Every type is equally likely, so that heartbeats are not chosen more often than votes.
+   */
+  redeliver(to: string, count: number, random: RandomState): void {
+    const received = this.transmitted.filter(({ envelope }) => envelope.to === to);
+    if (received.length === 0) return;
+    const type = pickRandom(random, [...new Set(received.map(({ envelope }) => envelope.message.type))]);
+    const candidates = received.filter(({ envelope }) => envelope.message.type === type);
+    const first = nextInt(random, 0, Math.max(0, candidates.length - count));
+    for (const { envelope, deliver } of candidates.slice(first, first + count)) {
+      this.recorder.addFault({ kind: 'duplicate', ...envelope });
+      this.scheduler.schedule(1, deliver);
+    }
+  }
+
   heal(): void {
     if (this.side.length > 0) this.recorder.add({ kind: 'heal', timeMs: this.scheduler.nowMs });
     this.side = [];
@@ -63,32 +102,43 @@ export class TestNetwork<Message extends { readonly type: string }> {
   clearFaults(): void {
     this.heal();
     this.faultRates = noFaults;
+    this.blockages = [];
     this.route = () => 'deliver';
     this.release();
   }
 
   private transmit(envelope: Envelope<Message>, deliver: () => void): void {
     const { scheduler, recorder } = this;
-    // Each link has its own generator, so that removing a fault disturbs the rest of the run little.
     const name = `${envelope.from}>${envelope.to}`;
-    const link = this.links.get(name) ?? {
-      random: seedRandom(recorder.spec.seed, name),
-      sentCount: 0,
-      lastArrivalMs: 0,
-    };
-    this.links.set(name, link);
+    const link = this.getLink(name);
     link.sentCount += 1;
     const arrivalMs = scheduler.nowMs + nextInt(link.random, this.latencyMs.min, this.latencyMs.max);
     link.lastArrivalMs = Math.max(link.lastArrivalMs, arrivalMs);
     const latencyMs = link.lastArrivalMs - scheduler.nowMs;
     const extraMs = nextInt(link.random, 10, maxExtraDelayMs);
-    const sampled = this.sampleFault(nextFloat(link.random));
+    const fraction = nextFloat(link.random);
+    const blockage = this.blockages.find(
+      ({ untilMs, matches }) => untilMs > scheduler.nowMs && matches(envelope),
+    );
+    const sampled = blockage?.kind ?? this.sampleFault(fraction);
     const kind = sampled !== null && recorder.allows(`${name}#${link.sentCount}`) ? sampled : null;
     if (kind !== null) recorder.addFault({ kind, ...envelope });
+    if (kind !== 'drop') this.transmitted.push({ envelope, deliver });
     if (kind === null || kind === 'duplicate') scheduler.schedule(latencyMs, deliver);
-    if (kind === 'delay') scheduler.schedule(latencyMs + extraMs, deliver);
+    if (kind === 'delay')
+      scheduler.schedule(latencyMs + (blockage ? blockage.untilMs - scheduler.nowMs : extraMs), deliver);
     // Half of the duplicates follow the original at once, while the receiver may still be counting replies.
     if (kind === 'duplicate') scheduler.schedule(latencyMs + (extraMs % 2) * extraMs, deliver);
+  }
+
+  /** Each link has its own generator, so that removing a fault disturbs the rest of the run little. */
+  private getLink(name: string): Link {
+    const { seed } = this.recorder;
+    const old = this.links.get(name);
+    if (old?.seed === seed) return old;
+    const link = { sentCount: 0, lastArrivalMs: 0, ...old, seed, random: seedRandom(seed, name) };
+    this.links.set(name, link);
+    return link;
   }
 
   private sampleFault(fraction: number): keyof MessageFaultRates | null {

@@ -16,6 +16,10 @@ export class RunRecorder {
   readonly choices: string[] = [];
   /** The most recent events. It stays empty unless `recordsEvents` is set. */
   readonly events: RunEvent[] = [];
+  /** The time at which the run first reached each abstract state. Only a guided test records them. */
+  readonly states = new Map<string, number>();
+  /** The time of the latest optional fault or request. */
+  lastChoiceMs = 0;
   eventCount = 0;
   faultCount = 0;
   private recordedLength = 0;
@@ -49,6 +53,7 @@ export class RunRecorder {
   allows(choice: string): boolean {
     if (this.only?.has(choice) === false) return false;
     this.choices.push(choice);
+    this.lastChoiceMs = this.scheduler.nowMs;
     return true;
   }
 
@@ -59,6 +64,10 @@ export class RunRecorder {
     this.recordedLength += JSON.stringify(event).length;
     while (this.events.length > maxRecordedEvents || this.recordedLength > maxRecordedLength)
       this.recordedLength -= JSON.stringify(this.events.shift()).length;
+  }
+
+  addState(state: string): void {
+    if (!this.states.has(state)) this.states.set(state, this.scheduler.nowMs);
   }
 
   addFault(fault: Fault): void {

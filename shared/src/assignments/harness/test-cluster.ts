@@ -116,6 +116,7 @@ export class TestCluster<F extends Formats = Formats> {
   private readonly byId = new Map<string, TestNode>();
   private readonly rules = new Map<string, NodeRules<StepOf<F>>[]>();
   private readonly listeners: ((step: StepOf<F>) => void)[] = [];
+  private readonly sendListeners: ((step: StepOf<F>) => void)[] = [];
   private isHeld: TimerFilter = () => false;
   private isAdvancing = false;
   private skippedMs = 0;
@@ -143,6 +144,10 @@ export class TestCluster<F extends Formats = Formats> {
 
   get nowMs(): number {
     return this.scheduler.nowMs;
+  }
+
+  get messageTypes(): readonly string[] {
+    return this.options.specification.formats.messages.map(({ entries }) => entries.type.literal);
   }
 
   /** Whether this run replaces one that missed the test's situation. See `assume`. */
@@ -257,6 +262,11 @@ export class TestCluster<F extends Formats = Formats> {
     this.listeners.push(listener);
   }
 
+  /** Calls a listener after each step, before the step's messages are sent. It may change only the network. */
+  beforeSend(listener: (step: StepOf<F>) => void): void {
+    this.sendListeners.push(listener);
+  }
+
   schedule(afterMs: number, action: () => void): void {
     this.scheduler.schedule(afterMs, action);
   }
@@ -357,6 +367,7 @@ export class TestCluster<F extends Formats = Formats> {
     const validated = step as Step as StepOf<F>;
     for (const rules of this.rules.get(node.id) ?? []) this.check(rules.afterStep(validated));
     this.check(this.checker.afterStep(validated));
+    for (const listener of this.sendListeners) listener(validated);
     for (const action of validated.actions) this.perform(node, action);
     for (const listener of this.listeners) listener(validated);
   }

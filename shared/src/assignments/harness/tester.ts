@@ -111,6 +111,7 @@ export class Tester {
         };
       }
       if (missedBySize.get(spec.nodeCount) !== null) missedBySize.set(spec.nodeCount, missed);
+      search.observe(cluster.recorder);
       scores.push(...cluster.scores);
     }
     const missed = [...missedBySize.values()].find((reason) => reason !== null) ?? null;
@@ -203,6 +204,8 @@ export class Tester {
 
 /** Drives one run. Returns why it missed the test's situation, or null if it did not. */
 function drive(test: AssignmentTest, cluster: TestCluster): string | null {
+  const { recorder, checker } = cluster;
+  if (test.isGuided) cluster.onStep(() => recorder.addState(checker.describeState?.() ?? ''));
   try {
     test.run(cluster);
     return null;
