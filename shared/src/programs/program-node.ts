@@ -120,8 +120,8 @@ export class ProgramNode {
     this.nowMs = event.now;
     const effects = this.guard(() => this.handleEvent(event));
     if (this.error === null) return [...(effects ?? []), ...this.expireRequests()];
-    const { kind, message, line } = this.error;
-    return this.stop((text) => text.programErrors[kind](this.id, message), line ?? undefined);
+    const { kind, message, line, logs } = this.error;
+    return [...noteLogs(logs), ...this.stop((text) => text.programErrors[kind](this.id, message), line ?? undefined)];
   }
 
   observe(): Observation {
@@ -262,7 +262,7 @@ export class ProgramNode {
     const wrongFormat = describeProblem((language) =>
       checkFormats(this.assignment.formats, step, assignmentsText[language].harness),
     );
-    if (wrongFormat !== null) return [note('rule-violated', wrongFormat), ...crash(wrongFormat)];
+    if (wrongFormat !== null) return [...noteLogs(actions), note('rule-violated', wrongFormat), ...crash(wrongFormat)];
     const ops: DiskOp[] = durable === null ? [] : this.durable.write(durable);
     if (input.kind === 'start') ops.push({ kind: 'set', key: 'incarnation', value: this.incarnation });
     const effects = this.checkRules(step);
@@ -300,7 +300,7 @@ export class ProgramNode {
       case 'clearTimer':
         return [{ type: 'cancelTimer', timer: action.name }];
       case 'log':
-        return [note('log', { value: action.text })];
+        return noteLogs([action]);
       case 'output': {
         this.outputs = [...this.outputs, summariseOutput(action.output)].slice(-maxShownOutputs);
         // Without its extra fields, every output fits in a trace event, where it is checked.
@@ -342,6 +342,10 @@ export class ProgramNode {
 
 function note(code: string, data: Note['data']): Note {
   return { type: 'note', code, data };
+}
+
+function noteLogs(actions: readonly NodeAction[]): Note[] {
+  return actions.flatMap((action) => (action.kind === 'log' ? [note('log', { value: action.text })] : []));
 }
 
 function crash(problem: Note['data'] | null): CustomEffect[] {

@@ -16,6 +16,8 @@ export const programLimits = {
   /** A timer's name or a message's type. */
   nameLength: 64,
   logLength: 500,
+  /** The number of most recent log lines that are kept from a failed handler, or from the top level of a file. */
+  keptLogs: 50,
 } as const;
 
 /** The event that a handler is called for. */
@@ -35,6 +37,8 @@ export type NodeAction<Message = Tagged, Output = Tagged> = { readonly line?: nu
   | { readonly kind: 'log'; readonly text: string }
 );
 
+export type LogAction = Extract<NodeAction, { kind: 'log' }>;
+
 export type HandlerResult = {
   readonly actions: readonly NodeAction[];
   /** The durable state as JSON, or null if it is unchanged. It must be saved before the actions take effect. */
@@ -49,6 +53,8 @@ export type ProgramErrorKind = 'syntax' | 'exception' | 'time' | 'memory' | 'rec
 /** Thrown when a user's program cannot be loaded or a handler fails. The message is untrusted text. */
 export class ProgramError extends Error {
   override readonly name = 'ProgramError';
+  /** What the program logged just before it failed. */
+  logs: readonly LogAction[] = [];
 
   constructor(
     readonly kind: ProgramErrorKind,

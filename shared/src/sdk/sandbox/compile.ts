@@ -1,5 +1,6 @@
 import { transform } from 'sucrase';
 import { ProgramError, programLimits } from '../step.js';
+import { asyncAdvice } from './advice.js';
 
 /**
  * Maximum length of a compiled script. Limiting the source is not enough: compiling repeats an enum's name
@@ -20,7 +21,27 @@ export function compileProgram(source: string): string {
   const script = transpile(source);
   if (script.length > maxScriptLength)
     throw new ProgramError('limit', `The compiled file may have at most ${maxScriptLength} characters.`);
+  rejectAsyncCode(script);
   return script;
+}
+
+/** `async` or `await` where it could be a keyword, after the character that precedes it. */
+const asyncKeyword = /([^\p{ID_Continue}$.#])(?:async|await)(?= +(?!in |of )[\p{ID_Continue}$#['"]| *[(*])/gu;
+
+/**
+ * Throws at the first `async` or `await`. An async function turns its exceptions into rejected promises, which
+ * the engine does not report, so its mistakes would be invisible.
+ */
+function rejectAsyncCode(script: string): void {
+  // The parser accepts a control character only in a comment or a literal, where the words are harmless.
+  const marked = script.replace(asyncKeyword, '$1\u0001');
+  if (marked === script) return;
+  try {
+    transpile(marked);
+  } catch (error) {
+    if (!(error instanceof ProgramError)) throw error;
+    throw new ProgramError('syntax', `async and await are not supported. ${asyncAdvice}`, error.line);
+  }
 }
 
 function transpile(source: string): string {

@@ -1,4 +1,6 @@
 import { programLimits } from '../step.js';
+import { asyncAdvice } from './advice.js';
+import { createConsoleSource, formatLogSource, structuredCloneSource } from './guest-globals.js';
 
 /** The name of the user's file in stack traces. */
 export const programFileName = 'protocol.js';
@@ -14,13 +16,17 @@ export const guestSource = String.raw`(() => {
   'use strict';
   const limits = ${JSON.stringify(programLimits)};
   const { parse, stringify } = JSON;
-  // A Paxos program may well declare a Promise of its own.
-  const { Promise } = globalThis;
+  const formatLog = ${formatLogSource};
   const functionNames = ['durable', 'volatile', 'onStart', 'onMessage', 'onTimer', 'onRequest', 'display'];
   const exported = {};
-  let protocol, node, saved, nowMs, seed, recordsLines;
+  let protocol, node, saved, seed;
   // Holds node.durable for the host's ChangeDetector.
   const watched = [null];
+  let nowMs = 0;
+  let recordsLines = true;
+  // The most recent log actions of the current handler, or of the file's top level.
+  let logs = [];
+  let skippedLogs = 0;
   let actions = null;
   let isInspecting = false;
 
@@ -38,22 +44,50 @@ export const guestSource = String.raw`(() => {
       },
     });
 
-  function inspect(value) {
+  function stringifyCollections(value, replacer, space) {
+    const wasInspecting = isInspecting;
     isInspecting = true;
     try {
-      return stringify(value) ?? 'null';
-    } catch (error) {
-      return stringify(String(error));
+      return stringify(value, replacer, space);
     } finally {
-      isInspecting = false;
+      isInspecting = wasInspecting;
     }
   }
 
-  function act(kind, fields) {
-    if ((actions ?? requireHandler('node.' + kind)).length >= limits.actionsPerHandler)
-      fail('One handler may send, output and set timers at most ' + limits.actionsPerHandler + ' times.');
+  // Returns a replacer for what JSON cannot represent, such as an object that refers back to its node.
+  function createLenientReplacer() {
+    const parents = [];
+    return function (key, value) {
+      if (typeof value === 'bigint') return value + 'n';
+      if (typeof value !== 'object' || value === null) return value;
+      if (value === node) return '[node]';
+      while (parents.length > 0 && parents.at(-1).value !== this) parents.pop();
+      const original = this[key];
+      if (parents.some((parent) => parent.original === original)) return '[Circular]';
+      parents.push({ value, original });
+      return value;
+    };
+  }
+
+  function inspect(value, replacer) {
+    try {
+      return stringifyCollections(value, replacer) ?? 'null';
+    } catch (error) {
+      return replacer ? stringify(String(error)) : inspect(value, createLenientReplacer());
+    }
+  }
+
+  const listCallers = () => Array.from(new Error().stack.matchAll(/${programFileName}:(\d+)/g), (match) => match[1]);
+
+  function encodeAction(kind, fields) {
     const line = recordsLines && /${programFileName}:(\d+)/.exec(new Error().stack)?.[1];
-    actions.push('{"kind":"' + kind + '",' + fields + (line ? ',"line":' + line + '}' : '}'));
+    return '{"kind":"' + kind + '",' + fields + (line ? ',"line":' + line + '}' : '}');
+  }
+
+  function act(kind, fields) {
+    if ((actions ?? requireHandler('node.' + kind)).length + skippedLogs >= limits.actionsPerHandler)
+      fail('One handler may send, output and set timers at most ' + limits.actionsPerHandler + ' times.');
+    actions.push(encodeAction(kind, fields));
   }
 
   function encode(value, what) {
@@ -80,11 +114,21 @@ export const guestSource = String.raw`(() => {
     return nowMs;
   }
 
-  function log(...values) {
-    if (actions === null) return;
-    const text = values.map((value) => (typeof value === 'object' ? inspect(value) : String(value))).join(' ');
-    act('log', '"text":' + stringify(text.slice(0, limits.logLength + 2)));
+  function addLog(prefix, values) {
+    if (actions !== null && actions.length + skippedLogs >= limits.actionsPerHandler)
+      fail('One handler may log and send at most ' + limits.actionsPerHandler + ' times. Look for an endless loop.');
+    if (!recordsLines) {
+      skippedLogs += 1;
+      return;
+    }
+    const text = (prefix + formatLog(values)).slice(0, limits.logLength + 2);
+    const action = encodeAction('log', '"text":' + stringify(text));
+    if (logs.push(action) > limits.keptLogs) logs.shift();
+    actions?.push(action);
   }
+
+  const console = (${createConsoleSource})(addLog, () => nowMs, listCallers);
+  const { log } = console;
 
   const createNode = (id, peers) => Object.seal({
     // Only an assignment to an unknown property reaches the prototype. QuickJS would report "object is not extensible".
@@ -164,8 +208,11 @@ export const guestSource = String.raw`(() => {
         node = createNode(start.id, start.peers);
       }
       nowMs = timeMs;
-      actions = [];
-      if (callHandler(input) instanceof Promise) fail('A handler cannot be async. Use node.setTimer to wait.');
+      // Each start stands for a new process, which would run the file's top level again.
+      if (logs.length > 0 && !(start && recordsLines)) logs = [];
+      actions = start ? logs.slice() : [];
+      skippedLogs = 0;
+      callHandler(input);
       if (!isObject(node.durable)) fail('node.durable must be an object.');
       watched[0] = node.durable;
       const result = '[' + actions + ']';
@@ -178,6 +225,7 @@ export const guestSource = String.raw`(() => {
       if (mayContainNonFinite && json.includes('null')) stringify(node.durable, rejectNonFinite);
       return json;
     },
+    readLogs: () => '[' + logs.join() + ']',
     display: () => inspect(protocol.display?.(node) ?? {}),
     inspect(name) {
       const json = inspect(node[name]);
@@ -188,18 +236,31 @@ export const guestSource = String.raw`(() => {
   };
 
   const defineProtocol = (definition) => definition;
-  const useSetTimer = () => fail('Use node.setTimer(name, delayMs) and onTimer instead of JavaScript timers.');
+  const refuse = (name, advice) => function () { fail(name + ' is not available in the sandbox. ' + advice); };
+  // Gives each unknown method of an object an error that names it.
+  const refuseOthers = (name, advice, object) => Object.setPrototypeOf(object, new Proxy(Object.getPrototypeOf(object), {
+    get: (inherited, key) =>
+      typeof key === 'symbol' || key in inherited || key === '__esModule' ? inherited[key] : refuse(name + '.' + key, advice),
+  }));
+  const refuseClass = (name, advice, statics) => refuseOthers(name, advice, Object.assign(refuse('new ' + name, advice), statics));
+  const quorate = refuseOthers('quorate', 'Import only defineProtocol, and use the methods of node.', { defineProtocol });
+  const randomUUID = () => 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => Math.floor(16 * nextFraction()).toString(16));
+  JSON.stringify = stringifyCollections;
   Math.random = nextFraction;
   // QuickJS grows this buffer without allocating, which lets a program read and write the rest of the memory.
   delete globalThis.SharedArrayBuffer;
   Object.assign(globalThis, {
     defineProtocol,
     exports: exported,
-    require: (name) => (name === 'quorate' ? { defineProtocol } : fail("A protocol can import only 'quorate'.")),
-    console: { log, info: log, warn: log, error: log, debug: log },
-    Date: Object.assign(function () { fail('Use node.now() instead of Date.'); }, { now }),
-    setTimeout: useSetTimer,
-    setInterval: useSetTimer,
+    require: (name) =>
+      name === 'quorate' ? quorate : fail("'" + name + "' cannot be imported. A protocol is one file, and can import only 'quorate'."),
+    console,
+    structuredClone: ${structuredCloneSource},
+    performance: refuseOthers('performance', 'Use node.now().', { now, timeOrigin: 0 }),
+    crypto: refuseOthers('crypto', 'Use node.random(min, max).', { randomUUID }),
+    // The engine's own Date depends on the computer's time zone.
+    Date: refuseClass('Date', 'Use node.now().', { now }),
+    Promise: refuseClass('Promise', ${JSON.stringify(asyncAdvice)}),
   });
 
   function dispatch(json) {
@@ -207,5 +268,6 @@ export const guestSource = String.raw`(() => {
     return commands[command[0]](command[1], command[2], command[3]);
   }
 
-  return { dispatch, watched };
+  // The host frees the reserve after a failure, so that it can read the logs even if the memory is full.
+  return { reserve: new ArrayBuffer(32 * 1024), dispatch, watched };
 })()`;

@@ -155,7 +155,7 @@ describe('a sandbox', () => {
     ['durable: () => ({ promised: -Infinity })', /cannot store -Infinity/, null],
     ['volatile: () => { role: 1 }', /must return an object/, null],
     ['onStart(node) { node.durable = undefined; }', /durable must be an object/, null],
-    ['async onStart() {}', /cannot be async/, null],
+    ['async onStart() {}', /cannot be async/, 1],
     ['onMesage() {}', /not a handler/, null],
   ])('explains the mistake in %j', async (fields, message, line) => {
     expect(await getError(define(fields))).toMatchObject({ message: expect.stringMatching(message), line });
@@ -164,5 +164,99 @@ describe('a sandbox', () => {
   it.each(Object.entries(hostilePrograms))('stops the hostile program %s', async (_, { source, error }) => {
     const { kind, message } = await getError(source);
     expect(`${kind}: ${message}`).toMatch(error);
+  });
+});
+
+const onStart = (body: string) => define(`onStart(node) { ${body} }`);
+
+async function getLogs(source: string): Promise<string[]> {
+  const { actions } = (await load(source)).start(options, 7);
+  return actions.flatMap((action) => (action.kind === 'log' ? [action.text] : []));
+}
+
+describe('debugging in a sandbox', () => {
+  it.each([
+    ['exception', 'null.x;'],
+    ['time', 'for (;;) {}'],
+    ['time', '[].indexOf.call({ length: 2 ** 52 }, 1);'],
+    ['memory', 'for (;;) node.volatile = { next: node.volatile };'],
+    ['recursion', "JSON.parse('['.repeat(1e6));"],
+    ['limit', "node.durable.x = 'x'.repeat(3e5);"],
+  ])('keeps only the logs of a handler that fails with %s: %s', async (kind, code) => {
+    const error = await getError(onStart(`node.setTimer('a', 1);\n console.log('before'); ${code}`));
+    expect(error).toMatchObject({ kind, logs: [{ text: 'before', line: 2 }] });
+  });
+
+  it('keeps the last lines that an endless loop logs', async () => {
+    const { logs } = await getError(onStart('for (let i = 1; ; i++) console.log(i);'));
+    expect([logs.length, logs.at(-1)?.text]).toEqual([50, '1000']);
+  });
+
+  it('reports the logs of the top level at each start, or with the error in loading', async () => {
+    const sandbox = await load(`console.log('top'); ${define('onTimer() { null.x; }')}`);
+    for (const nowMs of [0, 1]) {
+      expect(sandbox.start(options, nowMs).actions).toMatchObject([{ text: 'top' }]);
+      expect(() => sandbox.handle(tick, nowMs)).toThrow(expect.objectContaining({ logs: [] }));
+    }
+    expect((await getError("console.log('top'); null.x;")).logs).toMatchObject([{ text: 'top' }]);
+  });
+
+  it.each([
+    ["console.log(new Map([['a', new Set([1])]]), [NaN, undefined, 1n])", ['Map { "a" => Set { 1 } } [NaN, undefined, 1n]']],
+    ['const a = new (class Peer {})(); a.self = a; console.log(a)', ['Peer { self: [Circular] }']],
+    ["console.error('%s is %d', 'n1', 2, new Error('no'))", ['[error] n1 is 2 Error: no']],
+    ['console.log(Array(1e4).fill(1))', [expect.stringMatching(/1, … \d+ more]$/)]],
+    ['console.log(JSON.stringify({ votes: new Set([1]) }))', ['{"votes":[1]}']],
+    ["console.assert(true, 'a'); console.assert(false, 'b')", ['Assertion failed: b']],
+    ['console.table([{ term: 1 }, { term: 2 }])', ['0: { term: 1 }', '1: { term: 2 }']],
+    ["console.group('a'); console.count(); console.groupEnd(); console.count()", ['a', '  default: 1', 'default: 2']],
+    ["console.time(); console.timeEnd(); console.trace('a')", ['default: 0 ms', 'Trace (line 1) a']],
+    ['console.log(performance.now(), crypto.randomUUID().length, typeof process, 1 instanceof Promise)', ['7 36 undefined false']],
+    ["/* async function */ const a = { async: 'await it' }; console.log(a.async, `async ()`, /await x/)", ['await it async () /await x/']],
+  ])('runs %s', async (code, lines) => {
+    expect(await getLogs(onStart(code))).toEqual(lines);
+  });
+
+  it('clones collections, cycles and a key named __proto__', async () => {
+    const code = `const a = { ['__proto__']: [0], map: new Map([[1, new Set([2])]]) };
+      a.self = a;
+      const copy = structuredClone(a);
+      a.map.get(1).clear();
+      a.__proto__.pop();
+      console.log(copy);`;
+    expect(await getLogs(onStart(code))).toEqual(['{ __proto__: [0], map: Map { 1 => Set { 2 } }, self: [Circular] }']);
+  });
+
+  it('displays volatile state that refers to itself and to its node', async () => {
+    const sandbox = await load(onStart('node.volatile.raft = { node, term: 1n, all: new Set([node.volatile]) };'));
+    sandbox.start(options, 0);
+    expect(sandbox.inspect().volatile).toEqual({ raft: { node: '[node]', term: '1n', all: ['[Circular]'] } });
+  });
+
+  it.each([
+    ['Promise.resolve().then(() => {});', /Promise.resolve is not available.*cannot be async/],
+    ['new Promise(() => misspelt);', /new Promise is not available/],
+    ['async function answer() { await 1; } answer();', /cannot be async/],
+    ['const answer = async () => misspelt; answer();', /cannot be async/],
+    ['class A { async #answer() {} }', /cannot be async/],
+    ['await node.now();', /cannot be async/],
+    ['clearTimeout(1);', /'clearTimeout'.*node.clearTimer/],
+    ['localStorage.term = 1;', /'localStorage'.*node.durable/],
+    ['new Date();', /new Date.*node.now/],
+    ["performance.mark('a');", /performance.mark is not available/],
+    ["require('lodash');", /'lodash' cannot be imported/],
+    ["require('quorate').sleep(1);", /quorate.sleep is not available/],
+    ['structuredClone({ f() {} });', /cannot copy a function/],
+    ["'한😀'; if (node)node.peers[0].push(node.now());", /: node.peers\[0].push is not a function/],
+    ['node.log(node.now().foo());', /: node.now\(\).foo is not a function/],
+    ['node.peers.map(node.nothing);', /the argument of node.peers.map is not a function/],
+    ['for (const x of node.volatile);', /Object.keys/],
+  ])('names the mistake in %s', async (code, message) => {
+    expect(await getError(onStart(`\n${code}`))).toMatchObject({ message: expect.stringMatching(message), line: 2 });
+  });
+
+  it('fails a handler that leaves a promise job pending', async () => {
+    const { message } = await getError(onStart("eval('(async () => { await 1; })()');"));
+    expect(message).toContain('cannot be async');
   });
 });

@@ -6,6 +6,7 @@ import {
   clippedText,
   type HandlerResult,
   isWithinDepthLimit,
+  type LogAction,
   type NodeAction,
   type NodeInput,
   type NodeState,
@@ -14,6 +15,7 @@ import {
   type ProgramErrorKind,
   programLimits,
 } from '../step.js';
+import { asyncAdvice, explainError } from './advice.js';
 import { ChangeDetector } from './change-detector.js';
 import { type EngineInstance, saveInstance } from './engine.js';
 import { guestSource, programFileName } from './guest.js';
@@ -32,7 +34,7 @@ export type StartOptions = {
   readonly durable: string | null;
   /** A 32-bit seed for `node.random`. */
   readonly seed: number;
-  /** Whether to record each action's source line, which is slow. */
+  /** Whether to record logs and each action's source line, which is slow. */
   readonly recordsLines: boolean;
 };
 
@@ -78,6 +80,8 @@ export class Sandbox {
   readonly usage = { fuel: 0, characters: 0 };
   readonly #instance: EngineInstance;
   readonly #dispatch: QuickJSHandle;
+  readonly #script: string;
+  readonly #freeReserve: () => void;
   readonly #reset: () => void;
   readonly #timers = new Set<string>();
   /** Null if the program defines `toJSON`, whose result can depend on more than the object's data. */
@@ -89,6 +93,7 @@ export class Sandbox {
   constructor(instance: EngineInstance, script: string) {
     const { context, fuel } = instance;
     this.#instance = instance;
+    this.#script = script;
     context.runtime.setMaxStackSize(maxStackBytes);
     // An interrupt reports the line of an endless loop, so it gets its chance before the fuel runs out.
     context.runtime.setInterruptHandler(() => fuel.value < fuelPerCall / 2);
@@ -96,6 +101,9 @@ export class Sandbox {
       this.#meter(() => this.#unwrap(context.evalCode(code, file, { type: 'global', strict: true })));
     const guest = evaluate(guestSource, 'quorate');
     this.#dispatch = context.getProp(guest, 'dispatch');
+    const reserve = context.newString('reserve');
+    const nothing = context.undefined;
+    this.#freeReserve = () => context.setProp(guest, reserve, nothing);
     this.#changes = script.includes('toJSON')
       ? null
       : new ChangeDetector(context, context.getProp(guest, 'watched'));
@@ -145,6 +153,8 @@ export class Sandbox {
   #callHandler(input: NodeInput, nowMs: number, start: StartOptions | null): HandlerResult {
     return this.#meter(() => {
       const actions = validate(actionsSchema, JSON.parse(this.#send(['handle', input, nowMs, start])));
+      // The compiler cannot see async code inside `eval`.
+      if (this.#instance.context.runtime.hasPendingJob()) throw new ProgramError('exception', `TypeError: ${asyncAdvice}`);
       for (const action of actions) this.#checkAction(action);
       return { actions, durable: this.#readChangedDurable() };
     });
@@ -201,20 +211,30 @@ export class Sandbox {
     try {
       return enter();
     } catch (error) {
-      if (error instanceof ProgramError) throw error;
-      if (fuel.value < 0) throw new ProgramError('time', 'InternalError: interrupted');
-      // The host's stack can overflow before QuickJS's does. Browsers word this error differently.
-      if (/call stack|recursion/.test(String(error)))
-        throw new ProgramError('recursion', 'InternalError: stack overflow');
-      throw new ProgramError('exception', String(error));
+      const failure = error instanceof ProgramError ? error : describeTrap(error, fuel.value);
+      this.usage.fuel += fuelPerCall - fuel.value;
+      fuel.value = fuelPerCall;
+      failure.logs = this.#recoverLogs();
+      throw failure;
     } finally {
       this.usage.fuel += fuelPerCall - fuel.value;
     }
   }
 
+  #recoverLogs(): LogAction[] {
+    try {
+      this.#freeReserve();
+      const actions = validate(actionsSchema, JSON.parse(this.#send(['readLogs'])));
+      return actions.filter((action) => action.kind === 'log').slice(-programLimits.keptLogs);
+    } catch {
+      // A trap can leave the engine unusable until its next start. The caller reports the original failure.
+      return [{ kind: 'log', text: '(The log could not be read.)' }];
+    }
+  }
+
   #unwrap(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
     if (result.error === undefined) return result.value;
-    throw toProgramError(this.#instance.context.dump(result.error));
+    throw toProgramError(this.#instance.context.dump(result.error), this.#script);
   }
 }
 
@@ -224,6 +244,14 @@ function validate<Result>(schema: v.GenericSchema<unknown, Result>, value: unkno
   return parsed.output;
 }
 
+function describeTrap(error: unknown, remainingFuel: number): ProgramError {
+  if (remainingFuel < 0) return new ProgramError('time', 'InternalError: interrupted');
+  // The host's stack can overflow before QuickJS's does. Browsers word this error differently.
+  if (/call stack|recursion/.test(String(error)))
+    return new ProgramError('recursion', 'InternalError: stack overflow');
+  return new ProgramError('exception', String(error));
+}
+
 const engineErrors = new Map<string, ProgramErrorKind>([
   ['interrupted', 'time'],
   ['out of memory', 'memory'],
@@ -231,7 +259,7 @@ const engineErrors = new Map<string, ProgramErrorKind>([
   ['stack overflow', 'recursion'],
 ]);
 
-function toProgramError(thrown: unknown): ProgramError {
+function toProgramError(thrown: unknown, script = ''): ProgramError {
   // QuickJS throws null if it cannot allocate the error, and returns no text if it cannot format it.
   if (thrown === null || thrown === '') return new ProgramError('memory', 'InternalError: out of memory');
   const error = v.safeParse(thrownSchema, thrown);
@@ -240,10 +268,13 @@ function toProgramError(thrown: unknown): ProgramError {
     return new ProgramError(text.endsWith('out of memory') ? 'memory' : 'exception', text);
   }
   const { name, message, stack } = error.output;
-  const line = Number(new RegExp(`${programFileName}:(\\d{1,6})`).exec(stack)?.[1]);
+  const position = new RegExp(`${programFileName}:(\\d{1,6})(?::(\\d{1,6}))?`).exec(stack);
+  const [line, column] = [Number(position?.[1]), Number(position?.[2])];
+  // Columns count code points, from 1.
+  const codeBefore = [...(script.split('\n')[line - 1] ?? '')].slice(0, column - 1).join('');
   return new ProgramError(
     engineErrors.get(message) ?? 'exception',
-    `${name}: ${message}`,
+    `${name}: ${explainError(message, codeBefore, stack)}`,
     line > 0 ? line : null,
   );
 }
