@@ -26,7 +26,10 @@ export const hostilePrograms: Readonly<Record<string, HostileProgram>> = {
   'buffer-bomb': onStart('const all = []; for (;;) all.push(new ArrayBuffer(1e6));', /^memory/),
   'string-bomb': onStart("const all = []; for (;;) all.push('x'.repeat(1e6));", /^memory/),
   'object-bomb': onStart('for (;;) node.volatile = { next: node.volatile };', /^memory/),
-  'promise-bomb': onStart("const promise = eval('(async () => {})()'); for (;;) promise.then(() => {});", /^(memory|time)/),
+  'promise-bomb': onStart(
+    "const promise = eval('(async () => {})()'); for (;;) promise.then(() => {});",
+    /^(memory|time)/,
+  ),
   'enum-bomb': { source: `enum ${'A'.repeat(2_000)} { ${'a,'.repeat(200)} }`, error: /^limit.*compiled/ },
   'out-of-bounds-write': onStart(
     'const buffer = new SharedArrayBuffer(1, { maxByteLength: 5e6 }); buffer.grow(5e6); new Uint8Array(buffer)[4e6] = 1;',

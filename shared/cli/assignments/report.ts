@@ -47,12 +47,13 @@ export function formatScore({ label, value, builtIn }: Score): string {
 }
 
 export function formatViolation(
-  { title, explanation, line }: Violation,
+  { title, explanation, line, logs = [] }: Violation,
   file: string,
   source: string,
 ): string[] {
   const code = line === undefined ? undefined : source.split('\n')[line - 1]?.trim();
   return [
+    ...logs.map((log) => formatAction(log)),
     `${title}: ${explanation}`,
     ...(code === undefined ? [] : [`  ${file}:${line}  ${clipText(code, 160)}`]),
   ];

@@ -21,8 +21,8 @@ try {
       seed: job.seed,
       onProgress: (progress) => emit({ kind: 'progress', title, ...progress }),
     });
-    const spec = { test: test.id, seed: 1, nodeCount: test.nodeCounts[0], only: null };
-    const logs = job.logs ? formatLogs(result.failure ?? (await tester.replay(spec))) : [];
+    const { failure, spec } = result;
+    const logs = job.logs && spec !== null ? formatLogs(failure ?? (await tester.replay(spec))) : [];
     emit({ kind: 'result', title, logs, ...result });
     if (result.failure !== null && !isGrading) break;
   }

@@ -114,10 +114,16 @@ it('does not blame a peer for an exception if no message has been received', asy
   expect(dataOf('program-failed')[0]?.['explanation.en']).toMatch(/^n1 threw(?!.*peer)/);
 });
 
-it.each(['missing', "node.output({ type: 'unknown' })"])('keeps the log of a handler that fails at %s', async (code) => {
-  const { dataOf } = await startNode('ping', `export default { onStart(node) { console.log('before'); ${code}; } };`);
-  expect(dataOf('log')).toEqual([{ value: 'before' }]);
-});
+it.each(['missing', "node.output({ type: 'unknown' })"])(
+  'keeps the log of a handler that fails at %s',
+  async (code) => {
+    const { dataOf } = await startNode(
+      'ping',
+      `export default { onStart(node) { console.log('before'); ${code}; } };`,
+    );
+    expect(dataOf('log')).toEqual([{ value: 'before' }]);
+  },
+);
 
 it('refuses a request to ping an unknown node', async () => {
   const { request, effects } = await startNode('ping');

@@ -121,7 +121,10 @@ export class ProgramNode {
     const effects = this.guard(() => this.handleEvent(event));
     if (this.error === null) return [...(effects ?? []), ...this.expireRequests()];
     const { kind, message, line, logs } = this.error;
-    return [...noteLogs(logs), ...this.stop((text) => text.programErrors[kind](this.id, message), line ?? undefined)];
+    return [
+      ...noteLogs(logs),
+      ...this.stop((text) => text.programErrors[kind](this.id, message), line ?? undefined),
+    ];
   }
 
   observe(): Observation {
@@ -262,7 +265,8 @@ export class ProgramNode {
     const wrongFormat = describeProblem((language) =>
       checkFormats(this.assignment.formats, step, assignmentsText[language].harness),
     );
-    if (wrongFormat !== null) return [...noteLogs(actions), note('rule-violated', wrongFormat), ...crash(wrongFormat)];
+    if (wrongFormat !== null)
+      return [...noteLogs(actions), note('rule-violated', wrongFormat), ...crash(wrongFormat)];
     const ops: DiskOp[] = durable === null ? [] : this.durable.write(durable);
     if (input.kind === 'start') ops.push({ kind: 'set', key: 'incarnation', value: this.incarnation });
     const effects = this.checkRules(step);

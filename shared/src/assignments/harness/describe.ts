@@ -38,8 +38,8 @@ export function describeStep({ node, input }: Step, { events }: HarnessText): st
 }
 
 /** Describes an error that occurred while a program was being loaded. */
-export function describeLoadError({ kind, message, line }: ProgramError, text: HarnessText): Violation {
-  return { ...text.programErrors[kind](text.program, message), nodes: [], line: line ?? undefined };
+export function describeLoadError({ kind, message, line, logs }: ProgramError, text: HarnessText): Violation {
+  return { ...text.programErrors[kind](text.program, message), nodes: [], line: line ?? undefined, logs };
 }
 
 /** Writes a JSON value as a JavaScript literal on one line, shortened to `maxLength` characters. */
@@ -54,7 +54,9 @@ export function formatValue(value: unknown, maxLength = 200): string {
 }
 
 /** Writes an action as the call that caused it, such as `setTimer("election", 150)`. */
-export function formatAction({ kind, line: _line, ...args }: NodeAction, maxLength?: number): string {
+export function formatAction(action: NodeAction, maxLength?: number): string {
+  if (action.kind === 'log') return `log: ${action.text}`;
+  const { kind, line: _line, ...args } = action;
   return `${kind}(${Object.values(args)
     .map((value) => formatValue(value, maxLength))
     .join(', ')})`;

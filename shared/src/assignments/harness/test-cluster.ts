@@ -353,6 +353,7 @@ export class TestCluster<F extends Formats = Formats> {
       this.checkOwnInvariants(node.id);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
+      if (step.after === null) step = { ...step, actions: error.logs };
       this.checkError({
         ...text.programErrors[error.kind](node.id, error.message),
         nodes: [node.id],
@@ -384,7 +385,10 @@ export class TestCluster<F extends Formats = Formats> {
       return sandbox.start({ id, peers, durable, seed: nextUint32(random), recordsLines }, clockMs);
     };
     const result = input.kind === 'start' ? start() : sandbox.handle(input, clockMs);
-    this.usage.actions += result.actions.length;
+    const effectCount = result.actions.filter(({ kind }) => kind !== 'log').length;
+    this.usage.actions += effectCount;
+    // Only a replay formats logs. That work must not end it earlier than the run that it repeats.
+    if (this.options.recordsEvents && effectCount < result.actions.length) return result;
     this.usage.fuel += sandbox.usage.fuel - fuel;
     this.usage.characters += sandbox.usage.characters - characters;
     return result;

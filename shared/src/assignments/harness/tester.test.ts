@@ -50,3 +50,11 @@ it('loads only the sandboxes that a test needs, and reuses them', async () => {
   expect(instantiate).toHaveBeenCalledTimes(5);
   instantiate.mockRestore();
 });
+
+it('keeps the log of a handler that throws, and discards its messages', async () => {
+  const source = `export default { onStart(node) {
+    node.broadcast({ type: 'Ping', id: '' }); console.log('before'); null.x;
+  } };`;
+  const failure = await (await createTester('ping', source, false)).findFailure();
+  expect(failure?.events.at(-1)).toMatchObject({ after: null, actions: [{ kind: 'log', text: 'before' }] });
+});

@@ -4,7 +4,7 @@ import type { Assignment, AssignmentTest } from './assignment.js';
 import { ScheduleSearch } from './search.js';
 import { RunFailed, SituationMissed, TestCluster } from './test-cluster.js';
 import type { HarnessText } from './text.js';
-import type { Failure, RunEvent, RunSpec, Score } from './types.js';
+import type { Failure, Recording, RunSpec, Score } from './types.js';
 
 export type TesterOptions = {
   readonly engine: Engine;
@@ -21,6 +21,8 @@ export type TestResult = {
   readonly verdict: 'passed' | 'failed' | 'inconclusive';
   /** Why the test is inconclusive, or null if it is not. */
   readonly missed: string | null;
+  /** A run that illustrates the verdict, for `replay`. It is null if the test has no runs. */
+  readonly spec: RunSpec | null;
   /** The number of runs, including the one that failed. */
   readonly runs: number;
   readonly failure: Failure | null;
@@ -54,11 +56,6 @@ type Run = {
   readonly failed: RunFailed | null;
   readonly missed: string | null;
 };
-type Recording = {
-  readonly events: readonly RunEvent[];
-  readonly omittedEventCount: number;
-  readonly failure: Failure | null;
-};
 type FailedRun = { readonly cluster: TestCluster; readonly failed: RunFailed };
 
 /** Tests one program against an assignment. Its methods block, so a page must use it in a worker. */
@@ -88,12 +85,12 @@ export class Tester {
     const runs = (test.kept?.length ?? 0) + Math.ceil(test.runs * multiplier);
     const search = new ScheduleSearch(test, seed);
     const scores: Score[] = [];
-    const missedBySize = new Map<number, string | null>();
+    const bySize = new Map<number, { readonly missed: string | null; readonly spec: RunSpec }>();
     for (let run = 1; run <= runs; run++) {
       onProgress?.({ run, runs, isShrinking: false });
       const spec = search.next();
       // Once all retries have missed, further retries would only make the test slow.
-      const retries = missedBySize.get(spec.nodeCount) ? 0 : maxRetries;
+      const retries = bySize.get(spec.nodeCount)?.missed ? 0 : maxRetries;
       let outcome = this.run(test, spec, false);
       for (let i = 0; i < retries && outcome.missed !== null; i++)
         outcome = this.run(test, search.retry(spec), false);
@@ -105,18 +102,21 @@ export class Tester {
           test: test.id,
           verdict: 'failed',
           missed: null,
+          spec: failure.spec,
           runs: run,
           failure,
           scores: average(scores),
         };
       }
-      if (missedBySize.get(spec.nodeCount) !== null) missedBySize.set(spec.nodeCount, missed);
+      if (bySize.get(spec.nodeCount)?.missed !== null)
+        bySize.set(spec.nodeCount, { missed, spec: cluster.recorder.spec });
       search.observe(cluster.recorder);
       scores.push(...cluster.scores);
     }
-    const missed = [...missedBySize.values()].find((reason) => reason !== null) ?? null;
+    const examples = [...bySize.values()];
+    const { missed = null, spec = null } = examples.find((each) => each.missed !== null) ?? examples[0] ?? {};
     const verdict = missed === null ? 'passed' : 'inconclusive';
-    return { test: test.id, verdict, missed, runs, failure: null, scores: average(scores) };
+    return { test: test.id, verdict, missed, spec, runs, failure: null, scores: average(scores) };
   }
 
   /** Repeats one run and records it. Rejects with a `RangeError` if the assignment has no such test or cluster size. */
@@ -144,13 +144,8 @@ export class Tester {
   }
 
   private record(test: AssignmentTest, spec: RunSpec): Recording {
-    const { cluster, failed } = this.run(test, spec, true);
-    const { events, eventCount } = cluster.recorder;
-    return {
-      events,
-      omittedEventCount: eventCount - events.length,
-      failure: failed && toFailure({ cluster, failed }),
-    };
+    const { cluster, failed, missed } = this.run(test, spec, true);
+    return { ...describeRun(cluster), failure: failed && toFailure({ cluster, failed }), missed };
   }
 
   private run(test: AssignmentTest, spec: RunSpec, recordsEvents: boolean): Run {
@@ -215,19 +210,15 @@ function drive(test: AssignmentTest, cluster: TestCluster): string | null {
   }
 }
 
+function describeRun({ recorder, scripted }: TestCluster) {
+  const { spec, events, eventCount, faultCount } = recorder;
+  const omittedEventCount = eventCount - events.length;
+  return { spec, scriptedNodes: [...scripted.keys()], events, omittedEventCount, faultCount };
+}
+
 function toFailure({ cluster, failed: { violation, stall } }: FailedRun): Failure {
-  const { spec, events, eventCount, faultCount } = cluster.recorder;
-  const scriptedNodes = [...cluster.scripted.keys()];
-  return {
-    kind: violation.kind ?? (stall === null ? 'safety' : 'liveness'),
-    spec,
-    violation,
-    stall,
-    scriptedNodes,
-    events,
-    omittedEventCount: eventCount - events.length,
-    faultCount,
-  };
+  const kind = violation.kind ?? (stall === null ? 'safety' : 'liveness');
+  return { ...describeRun(cluster), kind, violation, stall };
 }
 
 function average(scores: readonly Score[]): Score[] {

@@ -1,4 +1,4 @@
-import type { NodeAction, NodeInput, NodeState, Tagged } from '../../sdk/index.js';
+import type { LogAction, NodeAction, NodeInput, NodeState, Tagged } from '../../sdk/index.js';
 
 /** One call of a handler, as seen from outside the node. Checkers see nothing else. */
 export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged> = {
@@ -25,6 +25,8 @@ export type Violation = {
   readonly nodes: readonly string[];
   /** The source line of the offending call, if it is known. */
   readonly line?: number | undefined;
+  /** What the program logged, if it failed while it was being loaded. */
+  readonly logs?: readonly LogAction[];
 };
 
 /** A measurement of one run, such as messages per broadcast. */
@@ -80,7 +82,7 @@ export type StepEvent = Step & {
   readonly sent: { readonly timeMs: number; readonly line: number | undefined } | null;
   /** The state after the node's previous step, even if it has crashed since. Null at the first start. */
   readonly before: NodeState | null;
-  /** Null if the handler failed. */
+  /** Null if the handler failed. Its logs are then its only actions. */
   readonly after: NodeState | null;
 };
 
@@ -135,4 +137,11 @@ export type Failure = {
   readonly events: readonly RunEvent[];
   readonly omittedEventCount: number;
   readonly faultCount: number;
+};
+
+/** The replay of a run, whatever its verdict. */
+export type Recording = Omit<Failure, 'kind' | 'violation' | 'stall'> & {
+  readonly failure: Failure | null;
+  /** Why the run missed its test's situation, or null if it did not. */
+  readonly missed: string | null;
 };

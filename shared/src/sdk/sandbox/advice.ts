@@ -15,7 +15,10 @@ const missingGlobals = [
   ],
   ['localStorage sessionStorage indexedDB', 'Keep what must survive a crash in node.durable.'],
   ['window global', 'Use globalThis, or keep state in node.volatile.'],
-  ['document alert prompt print process navigator Deno Bun', 'Use console.log to print, and node for everything else.'],
+  [
+    'document alert prompt print process navigator Deno Bun',
+    'Use console.log to print, and node for everything else.',
+  ],
   ['module', 'Write: export default defineProtocol({ ... }).'],
   ['assert', 'Use console.assert, or throw an Error.'],
   ['Buffer TextEncoder TextDecoder atob btoa Blob URL URLSearchParams', 'Use strings and JSON.stringify.'],

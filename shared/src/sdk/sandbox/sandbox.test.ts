@@ -202,17 +202,29 @@ describe('debugging in a sandbox', () => {
   });
 
   it.each([
-    ["console.log(new Map([['a', new Set([1])]]), [NaN, undefined, 1n])", ['Map { "a" => Set { 1 } } [NaN, undefined, 1n]']],
+    [
+      "console.log(new Map([['a', new Set([1])]]), [NaN, undefined, 1n])",
+      ['Map { "a" => Set { 1 } } [NaN, undefined, 1n]'],
+    ],
     ['const a = new (class Peer {})(); a.self = a; console.log(a)', ['Peer { self: [Circular] }']],
     ["console.error('%s is %d', 'n1', 2, new Error('no'))", ['[error] n1 is 2 Error: no']],
     ['console.log(Array(1e4).fill(1))', [expect.stringMatching(/1, … \d+ more]$/)]],
     ['console.log(JSON.stringify({ votes: new Set([1]) }))', ['{"votes":[1]}']],
     ["console.assert(true, 'a'); console.assert(false, 'b')", ['Assertion failed: b']],
     ['console.table([{ term: 1 }, { term: 2 }])', ['0: { term: 1 }', '1: { term: 2 }']],
-    ["console.group('a'); console.count(); console.groupEnd(); console.count()", ['a', '  default: 1', 'default: 2']],
+    [
+      "console.group('a'); console.count(); console.groupEnd(); console.count()",
+      ['a', '  default: 1', 'default: 2'],
+    ],
     ["console.time(); console.timeEnd(); console.trace('a')", ['default: 0 ms', 'Trace (line 1) a']],
-    ['console.log(performance.now(), crypto.randomUUID().length, typeof process, 1 instanceof Promise)', ['7 36 undefined false']],
-    ["/* async function */ const a = { async: 'await it' }; console.log(a.async, `async ()`, /await x/)", ['await it async () /await x/']],
+    [
+      'console.log(performance.now(), crypto.randomUUID().length, typeof process, 1 instanceof Promise)',
+      ['7 36 undefined false'],
+    ],
+    [
+      "/* async function */ const a = { async: 'await it' }; console.log(a.async, `async ()`, /await x/)",
+      ['await it async () /await x/'],
+    ],
   ])('runs %s', async (code, lines) => {
     expect(await getLogs(onStart(code))).toEqual(lines);
   });
@@ -224,11 +236,15 @@ describe('debugging in a sandbox', () => {
       a.map.get(1).clear();
       a.__proto__.pop();
       console.log(copy);`;
-    expect(await getLogs(onStart(code))).toEqual(['{ __proto__: [0], map: Map { 1 => Set { 2 } }, self: [Circular] }']);
+    expect(await getLogs(onStart(code))).toEqual([
+      '{ __proto__: [0], map: Map { 1 => Set { 2 } }, self: [Circular] }',
+    ]);
   });
 
   it('displays volatile state that refers to itself and to its node', async () => {
-    const sandbox = await load(onStart('node.volatile.raft = { node, term: 1n, all: new Set([node.volatile]) };'));
+    const sandbox = await load(
+      onStart('node.volatile.raft = { node, term: 1n, all: new Set([node.volatile]) };'),
+    );
     sandbox.start(options, 0);
     expect(sandbox.inspect().volatile).toEqual({ raft: { node: '[node]', term: '1n', all: ['[Circular]'] } });
   });
@@ -252,7 +268,10 @@ describe('debugging in a sandbox', () => {
     ['node.peers.map(node.nothing);', /the argument of node.peers.map is not a function/],
     ['for (const x of node.volatile);', /Object.keys/],
   ])('names the mistake in %s', async (code, message) => {
-    expect(await getError(onStart(`\n${code}`))).toMatchObject({ message: expect.stringMatching(message), line: 2 });
+    expect(await getError(onStart(`\n${code}`))).toMatchObject({
+      message: expect.stringMatching(message),
+      line: 2,
+    });
   });
 
   it('fails a handler that leaves a promise job pending', async () => {

@@ -154,7 +154,8 @@ export class Sandbox {
     return this.#meter(() => {
       const actions = validate(actionsSchema, JSON.parse(this.#send(['handle', input, nowMs, start])));
       // The compiler cannot see async code inside `eval`.
-      if (this.#instance.context.runtime.hasPendingJob()) throw new ProgramError('exception', `TypeError: ${asyncAdvice}`);
+      if (this.#instance.context.runtime.hasPendingJob())
+        throw new ProgramError('exception', `TypeError: ${asyncAdvice}`);
       for (const action of actions) this.#checkAction(action);
       return { actions, durable: this.#readChangedDurable() };
     });

@@ -41,6 +41,7 @@ async function replay(tester: Tester, spec: RunSpec): Promise<TestResult> {
     test: spec.test,
     verdict: failure ? 'failed' : 'passed',
     missed: null,
+    spec,
     runs: 1,
     scores: [],
     failure,
