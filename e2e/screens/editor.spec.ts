@@ -47,6 +47,37 @@ test('a student steps through a failure, fixes it, and reopens its link without 
   await expect(page.getByRole('link', { name: '1. Ping' })).toContainText('Passed');
 });
 
+test('a student reads the logs of a failed handler and of a run that passed, and saves with Ctrl+S', async ({
+  page,
+  server,
+}) => {
+  await page.goto(`${server.url}/editor/`);
+  const selected = page.getByRole('region', { name: 'Selected event' });
+  await runCode(page, 'export default { onStart(node) { console.log(new Set([node.id])); null.x; } };');
+  await expect(selected).toContainText('Set { "n1" }', { timeout: 60_000 });
+  await expect(page.getByText('program error on run 1')).toBeVisible();
+
+  await runCode(page, `console.log('loaded'); ${solution}`);
+  await expect(page.getByText('All tests passed.')).toBeVisible();
+  await page
+    .getByRole('button', { name: /^Replay: / })
+    .first()
+    .click();
+  await page.locator('.lane-target').first().click({ force: true });
+  await expect(selected).toContainText('receives Ping');
+  await page.getByRole('button', { name: 'Console' }).click();
+  await page.getByRole('button', { name: 'n2 loaded' }).click();
+  await expect(selected).toContainText('n2 starts');
+
+  const isLeftToBrowser = await getCodeEditor(page).evaluate((code) =>
+    code.dispatchEvent(
+      new KeyboardEvent('keydown', { key: 's', ctrlKey: true, bubbles: true, cancelable: true }),
+    ),
+  );
+  expect(isLeftToBrowser).toBe(false);
+  await expect(page.getByText('✓ Saved in this browser')).toBeVisible();
+});
+
 test('importing a file that was exported from another assignment keeps the draft @full', async ({
   page,
   server,
@@ -156,7 +187,7 @@ for (const [width, colorScheme, locale] of [
       await page.goto(`${server.url}/editor/`);
       await page.locator('.button.main').click();
       await page.getByRole('listbox').waitFor();
-      for (const tab of await page.locator('.views button').all()) {
+      for (const tab of await page.locator('.editor-side > .views button').all()) {
         await tab.click();
         expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations).toEqual([]);
         expect(await findSmallText(page, false)).toEqual([]);

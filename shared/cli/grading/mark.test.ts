@@ -13,6 +13,7 @@ function createResult(kind: Kind, i: number): TestResult {
   const common = {
     test: `t${i}`,
     runs: 1,
+    spec: null,
     scores: [],
     missed: kind === 'inconclusive' ? 'No leader.' : null,
   };

@@ -2,7 +2,7 @@
 import { programLimits } from '../step.js';
 
 /** Evaluates to a function that writes the arguments of `console.log` on one line, much as Node.js does. */
-export const formatLogSource = String.raw`(() => {
+export const formatLogSource = `(() => {
   const { Map, Set, Error } = globalThis;
   const { stringify } = JSON;
   const maxDepth = 6;

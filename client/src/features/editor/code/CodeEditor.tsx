@@ -10,7 +10,7 @@ import './code-editor.css';
 const compileDelayMs = 700;
 const maxMarks = 60;
 
-/** The code editor. It marks errors and, while a failed test is replayed, the lines of the current step. */
+/** The code editor. It marks errors and, while a run is replayed, the lines of the current step. */
 export function CodeEditor({
   workspace,
   isHidden,
@@ -24,7 +24,7 @@ export function CodeEditor({
   const { parent, view } = useCodeView(workspace);
   const syntaxError = useSyntaxError(workspace);
   const replay = testRun.replay.value;
-  const violation = testRun.error.value ?? replay?.failure.violation;
+  const violation = testRun.violation.value;
   const locate = (line: number | undefined) =>
     line === undefined ? null : mapLine(testRun.source.value, source, line);
   const marks = (replay?.marks.value ?? []).slice(-maxMarks).flatMap((mark) => {
@@ -41,7 +41,7 @@ export function CodeEditor({
     [annotations, marks.length + errors.length > 0 && source],
   );
   useLayoutEffect(() => {
-    const isAtEnd = replay === null || replay.event.value === replay.failure.events.at(-1);
+    const isAtEnd = replay === null || replay.event.value === replay.recording.events.at(-1);
     const line = (isAtEnd ? locate(violation?.line) : null) ?? marks[0]?.line;
     if (line !== undefined) view.current?.scrollToLine(line);
   }, [violation, replay?.event.value]);

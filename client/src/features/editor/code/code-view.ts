@@ -20,7 +20,7 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import type { Formats } from '@quorate/shared/assignments';
-import type { LineMark } from '../failure/failure-replay.js';
+import type { LineMark } from '../replay/run-replay.js';
 import type { EditorText } from '../text/en.js';
 import { getProtocolCompletions } from './completion.js';
 import { readOnly } from './read-only.js';

@@ -1,6 +1,7 @@
 import type {
   AssignmentLanguage,
   CourseDefinition,
+  Recording,
   RunSpec,
   TestProgress,
   TestResult,
@@ -31,6 +32,8 @@ export type WorkerMessage =
   | { readonly kind: 'compiled'; readonly script: string }
   | ({ readonly kind: 'progress'; readonly test: string } & TestProgress)
   | { readonly kind: 'result'; readonly result: TestResult }
+  /** The replay of a run that did not fail. A failure is its own replay. */
+  | { readonly kind: 'recording'; readonly recording: Recording }
   /** `error` says why the program could not be loaded. */
   | { readonly kind: 'done'; readonly error: Violation | null }
   /** The worker itself failed, for example because the browser has too little memory. */

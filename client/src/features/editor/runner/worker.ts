@@ -36,11 +36,13 @@ async function perform({ source, language, task }: Job): Promise<void> {
 }
 
 async function replay(tester: Tester, spec: RunSpec): Promise<TestResult> {
-  const { failure } = await tester.replay(spec);
+  const recording = await tester.replay(spec);
+  const { failure, missed } = recording;
+  if (failure === null) post({ kind: 'recording', recording });
   return {
     test: spec.test,
-    verdict: failure ? 'failed' : 'passed',
-    missed: null,
+    verdict: failure ? 'failed' : missed === null ? 'passed' : 'inconclusive',
+    missed,
     spec,
     runs: 1,
     scores: [],

@@ -52,6 +52,7 @@ export const en = {
     reference: 'This is the reference solution, which is read-only. Your draft is unchanged.',
     link: 'This code is from a link and is read-only. Press “Run replay” to run it in a sandbox. Your draft is unchanged.',
   },
+  saved: 'Saved in this browser',
   notSaved:
     'The draft could not be saved, because this browser’s storage is blocked or full. Export the file before you leave.',
   notices: {
@@ -79,13 +80,16 @@ export const en = {
     running: 'Running…',
     cancelled: 'Cancelled.',
     passed: 'Passed. The other tests have not run.',
+    inconclusive: 'No test failed, but some were inconclusive.',
     failed: 'Stopped at the first failure.',
   },
   allPassed: 'All tests passed.',
   stale: 'The code has changed since this run.',
   runs: (count: number) => formatCount(count, 'run'),
   passedRuns: (count: number) => `${formatCount(count, 'run')} passed`,
-  failedOnRun: (run: number) => `failed on run ${run}`,
+  failedOnRun: (kind: string, run: number) => `${kind} on run ${run}`,
+  failureKinds: { safety: 'safety violation', liveness: 'liveness violation', error: 'program error' },
+  inconclusive: 'inconclusive',
   shrinking: 'shrinking a failure…',
   builtIn: (score: string) => `(built-in protocol: ${score})`,
   nextTask: (title: string) => `Next: ${title}`,
@@ -105,6 +109,23 @@ export const en = {
   }),
 
   failure: 'Failure',
+  replay: 'Replay',
+  passedRun: { title: 'This run passed', explanation: 'Select an event to see what its handler did.' },
+  missedRun: (reason: string) => ({
+    title: 'This run was inconclusive',
+    explanation: `${reason} The test could not set up the situation that it checks, so this is neither a pass nor a failure.`,
+  }),
+  replayViews: { spaceTime: 'Space-time', cluster: 'Cluster', console: 'Console' },
+  legend: {
+    leader: 'leader',
+    lost: 'lost',
+    delayed: 'delayed',
+    duplicated: 'duplicate',
+    crashed: 'crash',
+    partitioned: 'partitioned',
+  },
+  noLogs: 'These events printed nothing. Call `console.log` in a handler, and run the tests again.',
+  omittedLogs: (count: number) => `… ${formatCount(count, 'earlier line')}`,
   inTest: (test: string) => `Test: ${test}.`,
   omittedEvents: (count: number) =>
     `The replay omits the first ${formatCount(count, 'event')}, including any faults among them.`,
@@ -127,7 +148,7 @@ export const en = {
   nodeStatus: { crashed: 'crashed', scripted: 'run by test', unknown: 'no events yet' },
   selectedEvent: 'Selected event',
   sentAt: (node: string, time: string) => `Sent by ${node} at ${time}`,
-  handlerFailed: 'The handler failed, so none of its calls took effect.',
+  handlerFailed: 'The handler failed, so its messages, timers and changes of state were discarded.',
   noCalls: 'The handler sent nothing and set no timer.',
   stateOf: (node: string) => `State of ${node}`,
   before: 'Before',
@@ -186,7 +207,7 @@ export const en = {
   keysTitle: 'Keyboard',
   keys: [
     '`Ctrl+Enter` runs the tests and `Ctrl+F` searches (`⌘` on a Mac). `Ctrl+Space` lists completions. `Tab` indents; press `Esc` first to leave the code.',
-    'Outside the code, `←` and `→` step through a failure.',
+    'Outside the code, `←` and `→` step through a replay.',
   ],
 };
 

@@ -3,7 +3,7 @@ import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
 import { copyText } from '../../../ui/platform/copy-text.js';
 import { editorText } from '../text/index.js';
-import '../failure/failure.css';
+import '../replay/replay.css';
 
 type Props = { readonly label: string; readonly note: string; readonly formatLink: () => string };
 

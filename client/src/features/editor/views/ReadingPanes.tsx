@@ -9,7 +9,7 @@ import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import { CopyLink } from './CopyLink.js';
 import { TextWithCode } from './TextWithCode.js';
-import '../failure/failure.css';
+import '../replay/replay.css';
 import './panes.css';
 
 type Props = { readonly workspace: Workspace };

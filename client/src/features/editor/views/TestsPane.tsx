@@ -1,9 +1,10 @@
 import type { AssignmentTest } from '@quorate/shared/assignments';
 import { PlayIcon } from '../../../ui/icons.js';
 import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
-import { FailureView } from '../failure/FailureView.js';
+import { RunView } from '../replay/RunView.js';
 import { editorText } from '../text/index.js';
 import { assignments, type Workspace } from '../workspace.js';
+import { TextWithCode } from './TextWithCode.js';
 import './panes.css';
 
 type Props = { readonly workspace: Workspace };
@@ -16,7 +17,7 @@ export function TestsPane({ workspace }: Props) {
   const status = testRun.status.value;
   const isComplete = status === 'passed' && testRun.results.value.length === tests.length;
   const isStale = workspace.isResultStale;
-  const violation = testRun.error.value ?? testRun.replay.value?.failure.violation;
+  const violation = testRun.violation.value;
   return (
     <>
       <div class="panel test-results">
@@ -33,32 +34,46 @@ export function TestsPane({ workspace }: Props) {
         </ul>
         {isComplete && workspace.origin.value === 'draft' && <NextSteps workspace={workspace} />}
       </div>
-      {violation !== undefined && <FailureView workspace={workspace} violation={violation} />}
+      <RunView workspace={workspace} />
     </>
   );
 }
 
 function TestRow({ workspace, test }: Props & { readonly test: Omit<AssignmentTest, 'run'> }) {
   const text = editorText.value;
-  const { status, results, progress } = workspace.testRun;
+  const { status, results, progress, loading } = workspace.testRun;
   const result = results.value.find((each) => each.test === test.id);
   const running =
     status.value === 'running' && result === undefined && progress.value?.test === test.id
       ? progress.value
       : null;
-  const outcome = result === undefined ? 'untested' : result.failure === null ? 'passed' : 'failed';
+  const outcome = result?.verdict ?? 'untested';
   const describe = (): string => {
     if (running !== null) return running.isShrinking ? text.shrinking : `${running.run} / ${running.runs}`;
     if (result === undefined) return text.runs(test.runs);
-    return result.failure === null ? text.passedRuns(result.runs) : text.failedOnRun(result.runs);
+    if (loading.value?.test === test.id) return text.statuses.running;
+    if (result.failure !== null) return text.failedOnRun(text.failureKinds[result.failure.kind], result.runs);
+    return outcome === 'passed' ? text.passedRuns(result.runs) : text.inconclusive;
   };
   return (
     <li class="test-row">
       <span class={`test-mark ${outcome}`} aria-hidden="true">
-        {{ untested: '○', passed: '✓', failed: '✗' }[outcome]}
+        {{ untested: '○', passed: '✓', failed: '✗', inconclusive: '?' }[outcome]}
       </span>
       <span>{test.title}</span>
       <small>{describe()}</small>
+      {result?.spec ? (
+        <button
+          type="button"
+          class="test-replay"
+          aria-label={`${text.replay}: ${test.title}`}
+          onClick={() => workspace.testRun.showRun(result)}
+        >
+          {text.replay}
+        </button>
+      ) : (
+        <span />
+      )}
       <button
         type="button"
         title={text.runOnly(test.title)}
@@ -68,6 +83,11 @@ function TestRow({ workspace, test }: Props & { readonly test: Omit<AssignmentTe
         <PlayIcon />
       </button>
       {running !== null && <progress aria-label={test.title} max={running.runs} value={running.run - 1} />}
+      {result?.missed && (
+        <p class="muted">
+          <TextWithCode text={result.missed} />
+        </p>
+      )}
       {result?.scores.map(({ label, value, builtIn }) => (
         <p key={label}>
           {label}: <strong>{formatScore(value)}</strong>{' '}

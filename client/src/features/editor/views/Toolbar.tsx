@@ -1,4 +1,7 @@
+import { useLayoutEffect } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
+import { useTransientText } from '../../../ui/hooks/useTransientText.js';
+import './editor-page.css';
 import { Menu } from '../../../ui/Menu.js';
 import { saveFile } from '../../../ui/platform/save.js';
 import { formatDateTime } from '../../../ui/text/format-time.js';
@@ -32,9 +35,32 @@ export function Toolbar({ workspace }: Props) {
           {text.openDraft}
         </a>
       )}
-      <span class="space" />
+      <SaveStatus workspace={workspace} />
       <FileMenu workspace={workspace} />
     </>
+  );
+}
+
+/** Says that the draft is saved. It also handles Ctrl+S, with which a browser would save the page's HTML. */
+function SaveStatus({ workspace: { draft, origin } }: Props) {
+  const [confirmation, setConfirmation] = useTransientText();
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      // With a layout such as Korean, `key` is not a Latin letter.
+      const isS = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === 's' : event.code === 'KeyS';
+      if (!isS || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey) return;
+      event.preventDefault();
+      if (origin.value !== 'draft') return;
+      draft.edit(draft.source.value);
+      setConfirmation(`✓ ${editorText.value.saved}`);
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [draft]);
+  return (
+    <span class={`editor-saved ${confirmation === null ? '' : 'confirmed'}`} aria-live="polite">
+      {origin.value === 'draft' && draft.isSaved.value && (confirmation ?? editorText.value.saved)}
+    </span>
   );
 }
 

@@ -1,13 +1,14 @@
 import { describeEvent, type RunEvent } from '@quorate/shared/assignments';
 import { listNodeIds } from '@quorate/shared/sdk';
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { editorText, harnessText } from '../text/index.js';
-import type { FailureReplay } from './failure-replay.js';
+import type { RunReplay } from './run-replay.js';
 import '../../../ui/styles/select.css';
-import './failure.css';
+import './replay.css';
 
-type Props = { readonly replay: FailureReplay };
+type Props = { readonly replay: RunReplay };
 
 const listKeys: Readonly<Record<string, number>> = {
   ArrowUp: -1,
@@ -19,7 +20,7 @@ const listKeys: Readonly<Record<string, number>> = {
 };
 const pageKeys: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-function moveByKey(replay: FailureReplay, distances: typeof listKeys, event: KeyboardEvent): void {
+function moveByKey(replay: RunReplay, distances: typeof listKeys, event: KeyboardEvent): void {
   const distance = distances[event.key];
   if (distance === undefined || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
@@ -30,47 +31,59 @@ export function formatMs(timeMs: number): string {
   return `${Math.round(timeMs)} ms`;
 }
 
-export function EventList({ replay }: Props) {
+/** Scrolls a list to a row and its neighbours. `scrollIntoView` would also scroll the page, away from the details. */
+export function revealRow(box: HTMLElement | null, row: HTMLElement | null | undefined): void {
+  if (!box || !row) return;
+  const margin = box.clientHeight / 4;
+  box.scrollTop = Math.min(
+    row.offsetTop - margin,
+    Math.max(box.scrollTop, row.offsetTop + row.offsetHeight + margin - box.clientHeight),
+  );
+}
+
+export function EventFilter({ replay }: Props) {
   const text = editorText.value;
+  return (
+    <select
+      class="button dropdown"
+      aria-label={text.filter}
+      value={replay.filter.value}
+      onChange={({ currentTarget }) => {
+        replay.filter.value = currentTarget.value;
+      }}
+    >
+      <option value="all">{text.allEvents(replay.recording.events.length)}</option>
+      <option value="key">{text.keyEvents}</option>
+      {listNodeIds(replay.recording.spec.nodeCount).map((id) => (
+        <option key={id} value={id}>
+          {text.eventsAt(id)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** Lists the events of a replay. `children` is a diagram that scrolls with the rows, to their left. */
+export function EventList({ replay, children }: Props & { readonly children?: ComponentChildren }) {
   const list = useRef<HTMLDivElement>(null);
   const current = replay.index.value;
-  useLayoutEffect(() => {
-    const box = list.current;
-    const row = box?.querySelector<HTMLElement>('[aria-selected="true"]');
-    if (!box || !row) return;
-    // `scrollIntoView` would also scroll the page, away from the state that the user is reading.
-    box.scrollTop = Math.min(
-      row.offsetTop,
-      Math.max(box.scrollTop, row.offsetTop + row.offsetHeight - box.clientHeight),
-    );
-  }, [replay.listed.value]);
+  const { failure } = replay.recording;
+  useLayoutEffect(
+    () => revealRow(list.current, list.current?.querySelector<HTMLElement>('[aria-selected="true"]')),
+    [replay.listed.value, current],
+  );
   return (
-    <div class="run-events">
-      <select
-        class="button dropdown"
-        aria-label={text.filter}
-        value={replay.filter.value}
-        onChange={({ currentTarget }) => {
-          replay.filter.value = currentTarget.value;
-        }}
-      >
-        <option value="all">{text.allEvents(replay.failure.events.length)}</option>
-        <option value="key">{text.keyEvents}</option>
-        {listNodeIds(replay.failure.spec.nodeCount).map((id) => (
-          <option key={id} value={id}>
-            {text.eventsAt(id)}
-          </option>
-        ))}
-      </select>
-      <div
-        ref={list}
-        class="run-event-list"
-        role="listbox"
-        tabIndex={0}
-        aria-label={text.events}
-        aria-activedescendant={`event-${current}`}
-        onKeyDown={(event) => moveByKey(replay, listKeys, event)}
-      >
+    <div
+      ref={list}
+      class="run-event-list"
+      role="listbox"
+      tabIndex={0}
+      aria-label={editorText.value.events}
+      aria-activedescendant={`event-${current}`}
+      onKeyDown={(event) => moveByKey(replay, listKeys, event)}
+    >
+      <div class="run-events">
+        {children}
         {replay.listed.value.map(({ event, index }) => (
           // biome-ignore lint/a11y/useFocusableInteractive lint/a11y/useKeyWithClickEvents: the list has the focus and handles the keys
           <div
@@ -81,12 +94,17 @@ export function EventList({ replay }: Props) {
             aria-selected={index === current}
             onClick={() => replay.select(index)}
           >
-            <span class="muted">{formatMs(event.timeMs)}</span>
-            <span>
-              {describeEvent(event, harnessText.value)} <strong>{describeOutcome(event)}</strong>
-            </span>
+            <p>
+              <span class="muted">{formatMs(event.timeMs)}</span> {describeEvent(event, harnessText.value)}{' '}
+              <strong>{describeOutcome(event)}</strong>
+            </p>
           </div>
         ))}
+        {failure !== null && (
+          <div class="run-event violated" aria-hidden="true">
+            <p>{failure.violation.title}</p>
+          </div>
+        )}
       </div>
     </div>
   );

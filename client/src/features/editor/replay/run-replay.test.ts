@@ -1,7 +1,9 @@
-import type { Failure, StepEvent } from '@quorate/shared/assignments';
+import type { Recording, StepEvent } from '@quorate/shared/assignments';
 import { expect, it } from 'vitest';
 import { getClusterState, listChangedElements } from './cluster-state.js';
-import { FailureReplay } from './failure-replay.js';
+import { compareEntries } from './entry-rows.js';
+import { RunReplay } from './run-replay.js';
+import { createRowScale, listNodeSpans, traceMessages } from './space-time.js';
 
 const state = (term: number) => ({ durable: { term }, volatile: { votes: 1 }, display: {} });
 const step = (fields: Partial<StepEvent>): StepEvent => ({
@@ -23,12 +25,11 @@ const receipt = step({
   input: { kind: 'message', from: 'n1', message },
   sent: { timeMs: 5, line: 7 },
 });
-const failure: Failure = {
+const recording: Recording = {
   spec: { test: 'crashes', seed: 1, nodeCount: 2, only: null },
-  violation: { title: '', explanation: '', nodes: [] },
-  stall: null,
+  failure: null,
+  missed: null,
   scriptedNodes: [],
-  kind: 'safety',
   omittedEventCount: 0,
   faultCount: 1,
   events: [
@@ -45,13 +46,13 @@ const failure: Failure = {
 };
 
 it('traces a message to the line and the step that sent it, and not to an identical earlier message', () => {
-  const replay = new FailureReplay(failure);
+  const replay = new RunReplay(recording);
   expect(replay.marks.value).toEqual([{ line: 7, kind: 'cause' }]);
   expect(replay.findSender(receipt)).toBe(2);
 });
 
 it('steps over filtered events, but can always reach the last event', () => {
-  const replay = new FailureReplay(failure);
+  const replay = new RunReplay(recording);
   replay.filter.value = 'key';
   replay.move(-2);
   expect(replay.index.value).toBe(1);
@@ -60,14 +61,14 @@ it('steps over filtered events, but can always reach the last event', () => {
 });
 
 it('finds the previous change of a field', () => {
-  const replay = new FailureReplay(failure);
+  const replay = new RunReplay(recording);
   replay.selectPreviousChange('n1', 'durable.term');
   expect(replay.index.value).toBe(1);
 });
 
 it('discards the timers and the volatile state of a crashed node', () => {
-  expect(getClusterState(failure, 2).nodes[0]?.timers.get('election')?.dueMs).toBe(51);
-  expect(getClusterState(failure, 3).nodes[0]).toEqual({
+  expect(getClusterState(recording, 2).nodes[0]?.timers.get('election')?.dueMs).toBe(51);
+  expect(getClusterState(recording, 3).nodes[0]).toEqual({
     id: 'n1',
     status: 'crashed',
     state: { ...state(1), volatile: {} },
@@ -80,4 +81,49 @@ it('shows only the entry that was removed from a long log', () => {
   expect(listChangedElements({ name: 'log', before: log, after: log.slice(0, 8), hasChanged: true })).toEqual(
     [{ name: 'log[8]', before: { term: 8 }, after: undefined, hasChanged: true }],
   );
+});
+
+it('distinguishes lost, delayed and duplicated copies of identical messages', () => {
+  const fault = (kind: 'drop' | 'delay' | 'duplicate', timeMs: number) =>
+    [step({ timeMs, actions: [send] }), { kind, timeMs, from: 'n1', to: 'n2', message }] as const;
+  const receive = (timeMs: number) => ({ ...receipt, sent: { timeMs, line: 7 } });
+  const paths = traceMessages([
+    ...fault('drop', 1),
+    ...fault('delay', 2),
+    ...fault('duplicate', 3),
+    ...[3, 2, 3, 0].map(receive),
+    { kind: 'partition', side: ['n2'], timeMs: 10 },
+    step({ timeMs: 11, actions: [send] }),
+  ]);
+  expect(paths.map(({ sentAt, receivedAt, fate }) => [sentAt, receivedAt, fate])).toEqual([
+    [0, null, 'lost'],
+    [2, 7, 'delayed'],
+    [4, 6, 'normal'],
+    [4, 8, 'duplicated'],
+    [-1, 9, 'normal'],
+    [11, null, 'lost'],
+  ]);
+});
+
+it("interrupts a node's line at its crash", () => {
+  expect(listNodeSpans(recording, 'n1')).toMatchObject([
+    { start: 0, end: 3 },
+    { start: 3, end: 5, value: null },
+  ]);
+});
+
+it('places filtered events between the rows of their neighbours', () => {
+  expect([-1, 0, 1, 2, 3].map(createRowScale([0, 2]))).toEqual([-1, 0, 0.5, 1, 2]);
+});
+
+it('tabulates a log, with an overwritten entry above its replacement', () => {
+  const log = (...terms: number[]) => terms.map((term) => ({ term, command: { key: 'x' } }));
+  const table = compareEntries(log(1, 1, 1), log(1, 2));
+  expect(table?.columns).toEqual(['term', 'command.key']);
+  expect(table?.rows.map(({ index, change }) => `${index} ${change}`)).toEqual([
+    '0 kept',
+    '1 removed',
+    '1 added',
+    '2 removed',
+  ]);
 });

@@ -1,29 +1,42 @@
 import { computed, signal } from '@preact/signals';
-import { compareStates, type Failure, type RunEvent, type StepEvent } from '@quorate/shared/assignments';
+import { compareStates, type Recording, type RunEvent, type StepEvent } from '@quorate/shared/assignments';
+import { type MessagePath, traceMessages } from './space-time.js';
 
 /** A source line that made a call in the current step, or that sent the message which the step handles. */
 export type LineMark = { readonly line: number; readonly kind: 'call' | 'cause' };
 
-/** A position within the recorded events of a failure. It starts at the last event. */
-export class FailureReplay {
+/** A position within the recorded events of a run. It starts at the last event. */
+export class RunReplay {
   readonly index = signal(0);
   /**
    * Which events to list and step through: `all`, `key` (omits routine steps such as heartbeats), or a node
    * ID.
    */
   readonly filter = signal('all');
-  readonly event = computed(() => this.failure.events[this.index.value]);
+  readonly event = computed(() => this.recording.events[this.index.value]);
   readonly #matches = computed(() =>
-    this.failure.events.map((event) => matchesFilter(event, this.filter.value)),
+    this.recording.events.map((event) => matchesFilter(event, this.filter.value)),
   );
+  /** The current event's index if the filter excludes it. `listed` stays the same while this is null. */
+  readonly #extra = computed(() => (this.#matches.value[this.index.value] ? null : this.index.value));
   /** The events that match the filter, and always the current and the last one. */
   readonly listed = computed(() =>
-    this.failure.events
+    this.recording.events
       .map((event, index) => ({ event, index }))
       .filter(
         ({ index }, _, all) =>
-          this.#matches.value[index] || index === this.index.value || index === all.length - 1,
+          this.#matches.value[index] || index === this.#extra.value || index === all.length - 1,
       ),
+  );
+  /** The lines that the listed events logged. */
+  readonly logs = computed(() =>
+    this.listed.value.flatMap(({ event, index }) =>
+      event.kind === 'step'
+        ? event.actions
+            .filter((action) => action.kind === 'log')
+            .map(({ text }) => ({ index, timeMs: event.timeMs, node: event.node, text }))
+        : [],
+    ),
   );
   /** The place of the current event in `listed`. */
   readonly position = computed(() => this.listed.value.findIndex(({ index }) => index === this.index.value));
@@ -37,9 +50,11 @@ export class FailureReplay {
     );
     return event.sent?.line === undefined ? marks : [...marks, { line: event.sent.line, kind: 'cause' }];
   });
+  readonly messages: readonly MessagePath[];
 
-  constructor(readonly failure: Failure) {
-    this.index.value = failure.events.length - 1;
+  constructor(readonly recording: Recording) {
+    this.index.value = recording.events.length - 1;
+    this.messages = traceMessages(recording.events);
   }
 
   select(index: number): void {
@@ -54,25 +69,14 @@ export class FailureReplay {
   }
 
   /** Returns the index of the event that sent the message which a step handles, or -1 if it was not recorded. */
-  findSender({ node, input, sent }: StepEvent): number {
-    if (input.kind !== 'message') return -1;
-    const json = JSON.stringify(input.message);
-    const isSame = (send: { to: string; message: unknown }) =>
-      send.to === node && JSON.stringify(send.message) === json;
-    return this.failure.events.findIndex((event) => {
-      if (event.timeMs !== sent?.timeMs) return false;
-      if (event.kind === 'scripted') return event.from === input.from && isSame(event);
-      return (
-        event.kind === 'step' &&
-        event.node === input.from &&
-        event.actions.some((action) => action.kind === 'send' && action.line === sent.line && isSame(action))
-      );
-    });
+  findSender(step: StepEvent): number {
+    const index = this.recording.events.indexOf(step);
+    return this.messages.find(({ receivedAt }) => receivedAt === index)?.sentAt ?? -1;
   }
 
   /** Moves to the last earlier step that set a field of a node's state, or else to the node's first recorded step. */
   selectPreviousChange(node: string, field: string): void {
-    const earlier = this.failure.events.slice(0, this.index.value);
+    const earlier = this.recording.events.slice(0, this.index.value);
     const isOwn = (event: RunEvent): event is StepEvent => event.kind === 'step' && event.node === node;
     const change = earlier.findLastIndex(
       (event) =>

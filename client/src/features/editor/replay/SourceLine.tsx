@@ -3,7 +3,7 @@ import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { mapLine } from '../code/lines.js';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
-import './failure.css';
+import './replay.css';
 
 const maxQuotedLength = 160;
 

@@ -4,6 +4,7 @@ import {
   formatAction,
   formatValue,
   type RunEvent,
+  type StateField,
   type StepEvent,
 } from '@quorate/shared/assignments';
 import { clipText } from '@quorate/shared/core';
@@ -13,17 +14,21 @@ import { editorText, harnessText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import { describeNode } from './ClusterPicture.js';
 import { type ClusterState, listChangedElements } from './cluster-state.js';
+import { EntryTable } from './EntryTable.js';
 import { formatMs } from './EventList.js';
-import type { FailureReplay } from './failure-replay.js';
+import { compareEntries } from './entry-rows.js';
+import type { RunReplay } from './run-replay.js';
 import { SourceLine } from './SourceLine.js';
-import './failure.css';
+import './replay.css';
 
 /** Maximum number of rows displayed, because a user's program can have any amount of state and of calls. */
 const maxRows = 60;
 const maxValueLength = 4_000;
 const previewLength = 160;
+/** A longer value gets the table's whole width instead of one cell. */
+const maxCellLength = 28;
 
-type Props<Event> = { readonly workspace: Workspace; readonly replay: FailureReplay; readonly event: Event };
+type Props<Event> = { readonly workspace: Workspace; readonly replay: RunReplay; readonly event: Event };
 
 /** Shows an event's input, the calls that its handler made, and the node's state before and after. */
 export function EventDetails({ workspace, replay, event }: Props<RunEvent>) {
@@ -36,6 +41,7 @@ export function EventDetails({ workspace, replay, event }: Props<RunEvent>) {
       {event.kind === 'step' && (
         <>
           <StepInput {...{ workspace, replay, event }} />
+          <LogLines actions={event.actions} />
           <StateTable replay={replay} event={event} />
           <StepCalls workspace={workspace} event={event} />
         </>
@@ -62,9 +68,18 @@ function StepInput({ workspace, replay, event }: Props<StepEvent>) {
   );
 }
 
-function StepCalls({ workspace, event: { actions, after } }: Omit<Props<StepEvent>, 'replay'>) {
+/** Shows the last lines that a handler logged. */
+export function LogLines({ actions }: Pick<StepEvent, 'actions'>) {
+  const lines = actions.filter((action) => action.kind === 'log').map(({ text }) => text);
+  if (lines.length === 0) return null;
+  const omitted = lines.length > maxRows ? [editorText.value.omittedLogs(lines.length - maxRows)] : [];
+  return <pre class="run-printed mono">{[...omitted, ...lines.slice(-maxRows)].join('\n')}</pre>;
+}
+
+function StepCalls({ workspace, event }: Omit<Props<StepEvent>, 'replay'>) {
   const text = editorText.value;
-  if (after === null) return <p class="error">{text.handlerFailed}</p>;
+  if (event.after === null) return <p class="error">{text.handlerFailed}</p>;
+  const actions = event.actions.filter(({ kind }) => kind !== 'log');
   if (actions.length === 0) return <p class="muted">{text.noCalls}</p>;
   return (
     <div class="run-calls">
@@ -79,10 +94,16 @@ function StepCalls({ workspace, event: { actions, after } }: Omit<Props<StepEven
   );
 }
 
-function StateTable({ replay, event: { node, before, after } }: Omit<Props<StepEvent>, 'workspace'>) {
+function StateTable({ replay, event }: Omit<Props<StepEvent>, 'workspace'>) {
+  const { node, before, after } = event;
   const text = editorText.value;
   const rows = compareStates(before, after)
-    .flatMap((field) => listChangedElements(field).map((row) => ({ ...row, field: field.name })))
+    .flatMap((field) =>
+      (compareEntries(field.before, field.after) ? [field] : listChangedElements(field)).map((row) => ({
+        ...row,
+        field: field.name,
+      })),
+    )
     .sort((a, b) => Number(b.hasChanged) - Number(a.hasChanged));
   if (rows.length === 0) return null;
   return (
@@ -98,35 +119,72 @@ function StateTable({ replay, event: { node, before, after } }: Omit<Props<StepE
           </tr>
         </thead>
         <tbody>
-          {rows.slice(0, maxRows).map((row, i) => (
-            <tr key={i} class={`run-field ${row.hasChanged ? 'modified' : ''}`}>
-              <th scope="row">
-                <button
-                  type="button"
-                  class="run-jump mono"
-                  title={text.previousChange}
-                  onClick={() => replay.selectPreviousChange(node, row.field)}
-                >
-                  {clipText(row.name, previewLength)
-                    .split(/(?=\.)/)
-                    .flatMap((part, i) => [<wbr key={i} />, part])}
-                </button>
-              </th>
-              <td>{before === null ? '–' : <Value value={row.before} />}</td>
-              <td>
-                {row.hasChanged || before === null ? (
-                  <Value value={row.after} />
-                ) : after === null ? (
-                  '–'
-                ) : (
-                  text.unchanged
-                )}
-              </td>
-            </tr>
+          {rows.slice(0, maxRows).map((row) => (
+            <StateRow key={row.name} {...{ replay, event, row }} />
           ))}
         </tbody>
       </table>
       <OmittedRows count={rows.length} />
+    </>
+  );
+}
+
+function StateRow({
+  replay,
+  event,
+  row,
+}: Omit<Props<StepEvent>, 'workspace'> & { readonly row: StateField & { readonly field: string } }) {
+  const text = editorText.value;
+  const { name, before, after, hasChanged } = row;
+  const isFirst = event.before === null;
+  const isWide = [before, after].some((value) => formatValue(value).length > maxCellLength);
+  const summary = event.after === null ? '–' : text.unchanged;
+  const modifier = hasChanged ? 'modified' : '';
+  return (
+    <>
+      <tr class={`run-field ${modifier} ${isWide ? 'continued' : ''}`}>
+        <th scope="row" colSpan={isWide ? 2 : 1}>
+          <button
+            type="button"
+            class="run-jump mono"
+            title={text.previousChange}
+            onClick={() => replay.selectPreviousChange(event.node, row.field)}
+          >
+            {clipText(name, previewLength)
+              .split(/(?=\.)/)
+              .flatMap((part, i) => [<wbr key={i} />, part])}
+          </button>
+        </th>
+        {!isWide && <td>{isFirst ? '–' : <Value value={before} />}</td>}
+        <td>{hasChanged || isFirst ? !isWide && <Value value={after} /> : summary}</td>
+      </tr>
+      {isWide && (
+        <tr class={`run-field ${modifier}`}>
+          <td colSpan={3}>
+            <WideValue {...row} />
+          </td>
+        </tr>
+      )}
+    </>
+  );
+}
+
+function WideValue({ name, before, after, hasChanged }: StateField) {
+  const entries = compareEntries(before, after);
+  if (entries !== null) return <EntryTable name={name} {...entries} />;
+  if (!hasChanged) return <Value value={after} />;
+  return (
+    <>
+      {before !== undefined && (
+        <p class="run-entry removed">
+          − <Value value={before} />
+        </p>
+      )}
+      {after !== undefined && (
+        <p class="run-entry added">
+          + <Value value={after} />
+        </p>
+      )}
     </>
   );
 }
@@ -143,10 +201,10 @@ export function NodeStates({ cluster }: { readonly cluster: ClusterState }) {
           return (
             <div key={node.id}>
               <strong>{node.id}</strong> <span class="muted">{describeNode(node)}</span>
-              {fields.slice(0, maxRows).map(({ name, after }) => (
-                <p key={name}>
-                  <code class="muted">{clipText(name, previewLength)}:</code> <Value value={after} />
-                </p>
+              {fields.slice(0, maxRows).map((field) => (
+                <div key={field.name}>
+                  <code class="muted">{clipText(field.name, previewLength)}:</code> <WideValue {...field} />
+                </div>
               ))}
               <OmittedRows count={fields.length} />
             </div>

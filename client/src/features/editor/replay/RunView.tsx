@@ -1,56 +1,71 @@
-import { describeStep, formatValue, type Stall, type Violation } from '@quorate/shared/assignments';
+import { describeStep, formatValue, type Stall } from '@quorate/shared/assignments';
 import { clipText } from '@quorate/shared/core';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Tabs } from '../../../ui/Tabs.js';
 import { editorText, harnessText } from '../text/index.js';
 import { CopyLink } from '../views/CopyLink.js';
 import { TextWithCode } from '../views/TextWithCode.js';
 import type { Workspace } from '../workspace.js';
 import { ClusterPicture } from './ClusterPicture.js';
+import { ConsoleOutput } from './ConsoleOutput.js';
 import { getClusterState } from './cluster-state.js';
-import { EventDetails, NodeStates } from './EventDetails.js';
-import { EventList, formatMs, StepControls } from './EventList.js';
-import type { FailureReplay } from './failure-replay.js';
+import { EventDetails, LogLines, NodeStates } from './EventDetails.js';
+import { EventFilter, EventList, formatMs, StepControls } from './EventList.js';
+import type { RunReplay } from './run-replay.js';
 import { SourceLine } from './SourceLine.js';
-import './failure.css';
+import { SpaceTimeDiagram } from './SpaceTimeDiagram.js';
+import './replay.css';
 
 const maxExplanationLength = 2_000;
 const maxListed = 5;
+const views = ['spaceTime', 'cluster', 'console'] as const;
 
 type Props = { readonly workspace: Workspace };
 
-/** Explains why the tests failed, and replays the run if there was one. */
-export function FailureView({ workspace, violation }: Props & { readonly violation: Violation }) {
+/** Explains the verdict of the displayed run and replays it, or explains why the tests could not run. */
+export function RunView({ workspace }: Props) {
+  const text = editorText.value;
   const section = useRef<HTMLElement>(null);
+  const replay = workspace.testRun.replay.value;
+  const violation = workspace.testRun.violation.value;
   useLayoutEffect(() => {
     section.current?.scrollIntoView({ block: 'nearest' });
-  }, [violation]);
-  const replay = workspace.testRun.replay.value;
+  }, [violation, replay]);
+  if (replay === null && violation === undefined) return null;
+  const missed = replay?.recording.missed ?? null;
+  const { title, explanation } = violation ?? (missed === null ? text.passedRun : text.missedRun(missed));
   return (
-    <section ref={section} class="panel run-failure" aria-label={editorText.value.failure}>
+    <section
+      ref={section}
+      class={`panel run-view ${violation ? 'failed' : ''}`}
+      aria-label={violation ? text.failure : text.replay}
+    >
       <div role="alert">
-        <h2>{violation.title}</h2>
+        <h2>{title}</h2>
         <p>
-          <TextWithCode text={clipText(violation.explanation, maxExplanationLength)} />
+          <TextWithCode text={clipText(explanation, maxExplanationLength)} />
         </p>
       </div>
-      <SourceLine workspace={workspace} line={violation.line} />
+      <SourceLine workspace={workspace} line={violation?.line} />
+      <LogLines actions={violation?.logs ?? []} />
       {workspace.isResultStale && <p class="hint">{editorText.value.stale}</p>}
-      {replay !== null && <ReplayView workspace={workspace} replay={replay} />}
+      {replay !== null && <ReplayView key={replay} workspace={workspace} replay={replay} />}
     </section>
   );
 }
 
-function ReplayView({ workspace, replay }: Props & { readonly replay: FailureReplay }) {
-  const { spec, faultCount, omittedEventCount, stall } = replay.failure;
+function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay }) {
+  const { spec, faultCount, omittedEventCount, failure } = replay.recording;
+  const [view, setView] = useState<(typeof views)[number]>('spaceTime');
   const event = replay.event.value;
   const test = workspace.assignment.value.tests.find(({ id }) => id === spec.test);
-  const cluster = getClusterState(replay.failure, replay.index.value);
+  const cluster = getClusterState(replay.recording, replay.index.value);
   return (
     <>
       <div class="run-summary">
         <p class="muted">
           {test !== undefined && editorText.value.inTest(test.title)}{' '}
-          {harnessText.value.reduced(spec.nodeCount, faultCount)}{' '}
+          {failure !== null && harnessText.value.reduced(spec.nodeCount, faultCount)}{' '}
           {omittedEventCount > 0 && editorText.value.omittedEvents(omittedEventCount)}
         </p>
         <CopyLink
@@ -59,13 +74,26 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: FailureRep
           formatLink={() => workspace.formatReplayLink(spec)}
         />
       </div>
-      {stall !== null && <StallReport stall={stall} />}
+      {failure?.stall && <StallReport stall={failure.stall} />}
       {event !== undefined && (
         <>
-          <div class="run-overview">
-            <ClusterPicture cluster={cluster} event={event} />
-            <EventList replay={replay} />
+          <div class="run-toolbar">
+            <Tabs
+              label={editorText.value.replay}
+              of={views.map((id) => [id, editorText.value.replayViews[id]])}
+              shown={view}
+              show={setView}
+            />
+            <EventFilter replay={replay} />
           </div>
+          {view === 'spaceTime' && <SpaceTimeDiagram replay={replay} />}
+          {view === 'cluster' && (
+            <div class="run-overview">
+              <ClusterPicture cluster={cluster} event={event} />
+              <EventList replay={replay} />
+            </div>
+          )}
+          {view === 'console' && <ConsoleOutput replay={replay} />}
           <StepControls replay={replay} />
           <EventDetails {...{ workspace, replay, event }} />
           <NodeStates cluster={cluster} />

@@ -1,4 +1,4 @@
-import { type Failure, formatValue, type StateField, type StepEvent } from '@quorate/shared/assignments';
+import { formatValue, type Recording, type StateField, type StepEvent } from '@quorate/shared/assignments';
 import { listNodeIds, type NodeState } from '@quorate/shared/sdk';
 
 export type ReplayedNode = {
@@ -15,7 +15,7 @@ export type ClusterState = {
 };
 
 /** Returns the state of the cluster after the event at `index`, as far as the recorded events show it. */
-export function getClusterState({ spec, events, scriptedNodes }: Failure, index: number): ClusterState {
+export function getClusterState({ spec, events, scriptedNodes }: Recording, index: number): ClusterState {
   const nodes = listNodeIds(spec.nodeCount).map(
     (id): ReplayedNode => ({
       id,
@@ -56,7 +56,7 @@ function crash(node: ReplayedNode): void {
 
 const shortValueLength = 60;
 
-/** Reduces a change in a long array or object, such as a log, to the elements that changed. */
+/** Reduces a change in a long array or object, such as a store, to the elements that changed. */
 export function listChangedElements(field: StateField): StateField[] {
   const { name, before, after, hasChanged } = field;
   if (!hasChanged || !(before instanceof Object && after instanceof Object)) return [field];
