@@ -9,7 +9,7 @@ await runToolMain(async () => {
   await ensureDependencies();
   const args = process.argv.slice(2);
   // These need no browser, and are subcommands of the command line in `shared/cli`.
-  if (['hall', 'groups'].includes(args[0] ?? '')) {
+  if (['hall', 'groups', 'grader'].includes(args[0] ?? '')) {
     await compileTypeScript('shared');
     return runProgramInThisNodeProcess('shared/dist/cli/main.js', ['bench', ...args]);
   }

@@ -19,7 +19,7 @@ function runBenchmark(options: BenchOptions): Promise<BenchReport> {
 
 const program = new Command('npm run bench --')
   .description('Runs a benchmark. docs/benchmarks.md has definitions and results.')
-  .addHelpText('after', '\nThe commands hall and groups need no browser, and have their own --help.');
+  .addHelpText('after', '\nThe commands hall, groups and grader need no browser, and have their own --help.');
 
 try {
   await addBenchCommands(program, async (options) => {

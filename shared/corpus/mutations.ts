@@ -36,7 +36,7 @@ export function listMutations(source: string): Mutation[] {
   if (errors[0] !== undefined) throw new SyntaxError(errors[0].message);
   const read = ({ start, end }: Span) => source.slice(start, end);
   const mutations = new Map<string, Mutation>();
-  // Grading does not call these parts of a protocol.
+  // The end of the latest type or function that grading does not run.
   let ungradedEnd = 0;
   const replace = (span: Span, ...replacements: readonly string[]): void => {
     if (span.start < ungradedEnd) return;
@@ -58,6 +58,9 @@ export function listMutations(source: string): Mutation[] {
   new Visitor({
     Property(node) {
       if (['display', 'invariants'].includes(read(node.key))) ungradedEnd = node.end;
+    },
+    TSLiteralType(node) {
+      ungradedEnd = Math.max(ungradedEnd, node.end);
     },
     BinaryExpression(node) {
       if (!isTag(node.right)) swapOperator(node);

@@ -9,6 +9,7 @@ import {
   type Sandbox,
   type Tagged,
 } from '../../sdk/index.js';
+import { RunBudget } from './budget.js';
 import { checkFormats, type Formats, type MessageOf, type RequestOf, type StepOf } from './formats.js';
 import { TestNetwork } from './network.js';
 import { RunRecorder } from './recorder.js';
@@ -60,20 +61,6 @@ export class SituationMissed extends Error {
   override readonly name = 'SituationMissed';
 }
 
-/**
- * Limits on the handlers' actions, computation (fuel) and JSON output in one run, per node. They are many
- * times what any reference solution needs.
- */
-const runLimits = { actions: 6_000, fuel: 40_000_000, characters: 3_000_000 };
-
-/**
- * Limit on computation (fuel) per node and run, counting `display` and invariant checks as well as handlers.
- */
-const totalFuelLimit = 3 * runLimits.fuel;
-
-/** The limits of a run grow by their initial amount in this much virtual time. */
-const limitGrowthMs = 4_000;
-
 type TimerFilter = (node: string, name: string) => boolean;
 
 type TestNode = {
@@ -111,7 +98,7 @@ export class TestCluster<F extends Formats = Formats> {
    * entries before calling `start`.
    */
   readonly scripted = new Map<string, (envelope: Envelope<MessageOf<F>>) => void>();
-  readonly usage = { actions: 0, fuel: 0, characters: 0 };
+  readonly budget: RunBudget;
   private readonly scheduler = new Scheduler();
   private readonly byId = new Map<string, TestNode>();
   private readonly rules = new Map<string, NodeRules<StepOf<F>>[]>();
@@ -119,15 +106,13 @@ export class TestCluster<F extends Formats = Formats> {
   private readonly sendListeners: ((step: StepOf<F>) => void)[] = [];
   private isHeld: TimerFilter = () => false;
   private isAdvancing = false;
-  private skippedMs = 0;
-  private readonly startFuel: number;
   private requestCount = 0;
   private optionalCount = 0;
 
   constructor(private readonly options: TestClusterOptions<F>) {
     const { specification, spec, sandboxes, recordsEvents } = options;
     this.nodes = listNodeIds(spec.nodeCount);
-    this.startFuel = this.sumFuel();
+    this.budget = new RunBudget([...sandboxes, options.invariantSandbox], spec.nodeCount);
     this.random = seedRandom(spec.seed, spec.test);
     this.recorder = new RunRecorder(spec, recordsEvents, this.scheduler);
     this.network = new TestNetwork(this.scheduler, this.recorder);
@@ -232,7 +217,7 @@ export class TestCluster<F extends Formats = Formats> {
       if (elapsedMs > maxMs) return false;
       if (isFirst) this.recorder.addFault({ kind: 'earlyTimeout', node: id, name });
       node.clockOffsetMs += jumpMs;
-      this.skippedMs += jumpMs;
+      this.budget.skippedMs += jumpMs;
       for (const [other, timer] of timers)
         this.setTimer(node, other, Math.max(0, timer.dueMs - this.nowMs - jumpMs));
       this.fireTimer(id, name);
@@ -333,27 +318,28 @@ export class TestCluster<F extends Formats = Formats> {
   private step(node: TestNode, input: NodeInput, sent: StepEvent['sent'] = null): void {
     if (!node.isRunning) return;
     const { specification, text } = this.options;
-    const call = {
+    const step: { -readonly [Key in keyof StepEvent]: StepEvent[Key] } = {
       kind: 'step',
       node: node.id,
       timeMs: this.nowMs,
       input,
       sent,
       before: node.state,
-    } as const;
-    let step: StepEvent = { ...call, actions: [], after: null };
+      actions: [],
+      after: null,
+    };
     try {
       const { actions, durable } = this.callHandler(node, input);
       node.durable = durable ?? node.durable;
       // Only the first reply to a waiting request reaches a client.
-      const effective = actions.filter(
+      step.actions = actions.filter(
         (action) => action.kind !== 'reply' || node.requests.delete(action.requestId),
       );
-      step = { ...call, actions: effective, after: this.inspect(node) };
+      step.after = this.inspect(node);
       this.checkOwnInvariants(node.id);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
-      if (step.after === null) step = { ...step, actions: error.logs };
+      if (step.after === null) step.actions = error.logs;
       this.checkError({
         ...text.programErrors[error.kind](node.id, error.message),
         nodes: [node.id],
@@ -363,7 +349,8 @@ export class TestCluster<F extends Formats = Formats> {
       this.recorder.add(step);
     }
     node.lastStep = step;
-    this.checkUsage(node.id);
+    const excess = this.budget.findExcess(this.nowMs);
+    if (excess !== null) this.checkError({ ...text[excess](this.nowMs), nodes: [node.id] });
     this.checkError(checkFormats(specification.formats, step, text));
     const validated = step as Step as StepOf<F>;
     for (const rules of this.rules.get(node.id) ?? []) this.check(rules.afterStep(validated));
@@ -386,11 +373,11 @@ export class TestCluster<F extends Formats = Formats> {
     };
     const result = input.kind === 'start' ? start() : sandbox.handle(input, clockMs);
     const effectCount = result.actions.filter(({ kind }) => kind !== 'log').length;
-    this.usage.actions += effectCount;
+    this.budget.usage.actions += effectCount;
     // Only a replay formats logs. That work must not end it earlier than the run that it repeats.
     if (this.options.recordsEvents && effectCount < result.actions.length) return result;
-    this.usage.fuel += sandbox.usage.fuel - fuel;
-    this.usage.characters += sandbox.usage.characters - characters;
+    this.budget.usage.fuel += sandbox.usage.fuel - fuel;
+    this.budget.usage.characters += sandbox.usage.characters - characters;
     return result;
   }
 
@@ -408,21 +395,6 @@ export class TestCluster<F extends Formats = Formats> {
     );
     const name = invariantSandbox.findViolatedInvariant(states);
     if (name !== null) this.check({ ...text.ownInvariant(name, node), nodes: [node] });
-  }
-
-  private checkUsage(node: string): void {
-    const scale = this.nodes.length + (this.nodes.length * this.nowMs + this.skippedMs) / limitGrowthMs;
-    const exceeds = (name: keyof typeof runLimits) => this.usage[name] > runLimits[name] * scale;
-    const { text } = this.options;
-    if (exceeds('actions') || exceeds('characters'))
-      this.checkError({ ...text.flood(this.nowMs), nodes: [node] });
-    if (exceeds('fuel') || this.sumFuel() - this.startFuel > totalFuelLimit * scale)
-      this.checkError({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
-  }
-
-  private sumFuel(): number {
-    const { sandboxes, invariantSandbox } = this.options;
-    return sandboxes.reduce((sum, { usage }) => sum + usage.fuel, invariantSandbox?.usage.fuel ?? 0);
   }
 
   private perform(node: TestNode, action: NodeAction<MessageOf<F>>): void {

@@ -178,7 +178,7 @@ export class Tester {
   /** Looks for a run that violates the same property with fewer nodes, and then with fewer faults and requests. */
   private shrink(test: AssignmentTest, original: FailedRun): RunSpec {
     const getFuel = () => this.sandboxes.reduce((sum, { usage }) => sum + usage.fuel, 0);
-    const startFuel = getFuel() - original.cluster.usage.fuel;
+    const startFuel = getFuel() - original.cluster.budget.usage.fuel;
     const attempt = (spec: RunSpec, maxFuel: number) => {
       if (getFuel() - startFuel > maxFuel) return null;
       const { cluster, failed } = this.run(test, spec, false);

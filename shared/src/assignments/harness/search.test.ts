@@ -1,0 +1,179 @@
+import { describe, expect, it } from 'vitest';
+import { loadEngine } from '../../../testing/programs.js';
+import {
+  type AssignmentTest,
+  assignmentsText,
+  decodeReplayFragment,
+  defineFormat,
+  encodeReplayFragment,
+  type RunSpec,
+  runWithFaults,
+  Tester,
+  type TestOptions,
+} from '../index.js';
+import { createTester } from '../test/assignment-suite.js';
+import { ScheduleSearch } from './search.js';
+import type { TestCluster } from './test-cluster.js';
+
+const violation = { title: 'Violated', explanation: '', nodes: [] };
+const heartbeats = `const beat = (node) => { node.broadcast({ type: 'Beat' }); node.setTimer('beat', 100); };
+  export default { onStart: beat, onTimer: beat, onMessage() {} };`;
+const emptyTest: AssignmentTest = { id: 'test', title: '', runs: 1, nodeCounts: [3], run: () => undefined };
+
+/** Runs a test of an assignment that requires nothing, and whose abstract state is the time in tenths of a second. */
+async function runTest(parts: Partial<AssignmentTest>, options: TestOptions = {}, source = heartbeats) {
+  const specs: RunSpec[] = [];
+  const run = (cluster: TestCluster) => {
+    specs.push(cluster.recorder.spec);
+    parts.run?.(cluster);
+  };
+  const test = { ...emptyTest, ...parts, run };
+  let state = '';
+  const tester = await Tester.create({
+    engine: await loadEngine(),
+    source,
+    text: assignmentsText.en.harness,
+    assignment: {
+      id: 'beats',
+      title: '',
+      summary: '',
+      statement: [],
+      hints: [],
+      sampleRequests: [],
+      formats: { messages: [defineFormat('Beat', {})], requests: [], outputs: [], timers: null },
+      tests: [test],
+      createChecker: () => ({
+        afterStep({ timeMs }) {
+          state = String(Math.floor(timeMs / 100));
+          return null;
+        },
+        findPending: () => violation,
+        describeState: () => state,
+      }),
+    },
+  });
+  return { result: await tester.runTest(test, options), specs, tester };
+}
+
+describe('a run that misses its situation', () => {
+  it('is retried with another seed', async () => {
+    const { result, specs } = await runTest({ run: (cluster) => cluster.assume(cluster.isRetry, 'Missed.') });
+    expect(result.verdict).toBe('passed');
+    expect(new Set(specs.map(({ seed }) => seed)).size).toBe(2);
+  });
+
+  it('makes the test inconclusive if every run of its cluster size misses', async () => {
+    const { result } = await runTest({
+      runs: 4,
+      nodeCounts: [1, 2],
+      run: (cluster) => cluster.assume(cluster.nodes.length === 2, 'Missed.'),
+    });
+    expect(result).toMatchObject({ verdict: 'inconclusive', missed: 'Missed.', failure: null });
+  });
+
+  it('does not hide the failure of a later run', async () => {
+    const { result } = await runTest({
+      runs: 3,
+      run(cluster) {
+        cluster.assume(cluster.recorder.spec.seed === 3, 'Missed.');
+        cluster.expectProgress(0);
+      },
+    });
+    expect(result).toMatchObject({ verdict: 'failed', runs: 3, failure: { kind: 'liveness' } });
+  });
+});
+
+it.each([
+  ['a timer', 200, 'true'],
+  ['a polled deadline', 10, 'node.now() >= 200'],
+  ['a count of ticks', 10, '++ticks === 20'],
+])('expires %s, at once in a first run and in real time in a retry', async (_, intervalMs, isDue) => {
+  const source = `let ticks = 0;
+    const wait = (node) => node.setTimer('tick', ${intervalMs});
+    export default { onStart: wait, onTimer(node) { if (${isDue}) node.broadcast({ type: 'Beat' }); else wait(node); } };`;
+  const timeouts: string[] = [];
+  const run = (cluster: TestCluster) => {
+    const count = timeouts.length;
+    cluster.onStep(({ node, timeMs, actions }) => {
+      if (actions[0]?.kind === 'send') timeouts.push(`${node} at ${timeMs}`);
+    });
+    cluster.holdTimers(['tick']);
+    cluster.start();
+    expect(cluster.timeOut('n2', 100, () => timeouts.length > count)).toBe(false);
+    expect(cluster.timeOut('n2', 200, () => timeouts.length > count)).toBe(true);
+    cluster.assume(cluster.isRetry, 'Missed.');
+  };
+  await runTest({ run }, {}, source);
+  expect(timeouts).toEqual(['n2 at 0', 'n2 at 200']);
+});
+
+it('runs the kept schedules with private seeds too, and never reduces the number of runs', async () => {
+  const kept = [{ seed: 267, nodeCount: 3 }];
+  const listSeeds = async (options: TestOptions) =>
+    (await runTest({ kept }, options)).specs.map(({ seed }) => seed);
+  expect(await listSeeds({ multiplier: 2 })).toEqual([267, 1, 2]);
+  const secret = await listSeeds({ seed: 'pizza' });
+  expect(secret[0]).toBe(267);
+  expect(await listSeeds({ seed: 'pizza' })).toEqual(secret);
+  expect(await listSeeds({ seed: 'bulgogi' })).not.toEqual(secret);
+  await expect(listSeeds({ multiplier: 0.5 })).rejects.toThrow('at least 1');
+});
+
+it('leaves every node running and every link working after the random faults', async () => {
+  const run = (cluster: TestCluster) => {
+    runWithFaults(cluster, ['messages', 'partitions', 'crashes'], 300);
+    const { faultCount } = cluster.recorder;
+    const links = new Set<string>();
+    cluster.runFor(450);
+    cluster.onStep(({ node, input }) => links.add(`${input.kind === 'message' ? input.from : node}>${node}`));
+    cluster.runFor(120);
+    expect([links.size, cluster.recorder.faultCount]).toEqual([cluster.nodes.length ** 2, faultCount]);
+  };
+  expect((await runTest({ runs: 30, nodeCounts: [1, 2, 4], run })).result.verdict).toBe('passed');
+});
+
+describe('a guided test', () => {
+  it('branches at rare states that were reached before the last fault', () => {
+    const search = new ScheduleSearch(emptyTest, undefined);
+    for (let i = 1; i <= 100; i++) {
+      const states = new Map([
+        ['common', 10],
+        [`late ${i}`, 2_000],
+      ]);
+      if (i === 3) states.set('rare', 500);
+      search.observe({ spec: search.next(), states, lastChoiceMs: 1_000 });
+    }
+    expect([search.next(), search.next()].filter(({ branches }) => branches)).toMatchObject([
+      { seed: 3, branches: [{ timeMs: 501 }] },
+    ]);
+  });
+
+  it('repeats a run exactly up to a branch, and shrinks and replays a failure after it', async () => {
+    const run = (cluster: TestCluster) => {
+      runWithFaults(cluster, ['messages', 'partitions', 'crashes'], 800);
+      const { spec, faultCount } = cluster.recorder;
+      if ((spec.branches?.[0]?.timeMs ?? 0) > 200 && faultCount > 0) cluster.check(violation);
+    };
+    const {
+      result: { failure },
+      tester,
+    } = await runTest({ runs: 40, isGuided: true, run });
+    if (failure === null) throw new Error('the test passed');
+    expect(failure).toMatchObject({ kind: 'safety', spec: { only: [expect.any(String)] } });
+    const link = decodeReplayFragment(
+      encodeReplayFragment({ assignment: 'beats', source: '', spec: failure.spec }),
+    );
+    expect(link && (await tester.replay(link.spec)).failure).toEqual(failure);
+
+    const child = await tester.replay({ ...failure.spec, only: null });
+    const parent = await tester.replay({ ...failure.spec, only: null, branches: [] });
+    const isEarly = ({ timeMs }: { timeMs: number }) => timeMs < (failure.spec.branches?.[0]?.timeMs ?? 0);
+    expect(child.events.filter(isEarly)).toEqual(parent.events.filter(isEarly));
+    expect(child.events).not.toEqual(parent.events);
+  });
+});
+
+it('reports an exception as an error rather than a safety violation', async () => {
+  const { findFailure } = await createTester('ping', 'export default { onStart() { throw 1; } };');
+  expect((await findFailure())?.kind).toBe('error');
+});
