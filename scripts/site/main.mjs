@@ -21,7 +21,8 @@ await runToolMain(async () => {
   });
   requireSupportedNodeVersion();
   await ensureDependencies();
-  const appFiles = await bundleClient();
+  // As in start.mjs, no script of an older build may remain, because it can contain solutions.
+  const appFiles = await bundleClient({ keepPrevious: !options['no-solutions'] });
   const docsFiles = await buildDocumentation();
   if (options['docs-only']) return;
   const outDir = path.join(repositoryRoot, 'dist');

@@ -4,8 +4,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { decodeReplayFragment } from '../../src/assignments/index.js';
+import { decodeCourseFragment, decodeReplayFragment } from '../../src/assignments/index.js';
 import { createTester } from '../../src/assignments/test/assignment-suite.js';
+import { exampleAssignment, exampleSolution } from '../../testing/course-assignments.js';
 import { hostilePrograms } from '../../testing/hostile-programs.js';
 import { readExample } from '../../testing/programs.js';
 import { isFull } from '../../testing/suite.js';
@@ -32,18 +33,18 @@ const createProgram = (type: string) =>
   `export default { onStart(node) { node.output({ type: '${type}' }); } };`;
 
 /** An empty program passes its first stage. Its checker throws on line 4 if a program outputs `typo`. */
-const ownAssignment = `export default ({ defineFormat }) => ({
-  title: 'Own', stages: ['one', 'two'].map((id) => ({ id, title: id, goal: id })),
+const ownAssignment = `export default {
+  id: 'own', summary: '', statement: [], starter: 'export default {}', title: 'Own', stages: ['one', 'two'].map((id) => ({ id, title: id, goal: id })),
   createChecker() { let isDone = false; return {
     afterStep({ actions: [action] }) { isDone ||= !!action; return action?.output.type === 'typo' ? nul : null; },
     findPending: () => (isDone ? null : { title: 'Not done', explanation: 'No output.', nodes: [] }),
   }; },
-  formats: { messages: [], requests: [], outputs: [defineFormat('done', {}), defineFormat('typo', {})], timers: null },
+  outputs: { done: {}, typo: {} },
   tests: [
     { id: 'safe', stage: 'one', title: 'Safe', runs: 3, nodeCounts: [1], run(cluster) { cluster.start(); } },
     { id: 'live', title: 'Live', runs: 1, nodeCounts: [1], run(cluster) { cluster.start(); cluster.expectProgress(10); } },
   ],
-});`;
+};`;
 
 describe('the test command', () => {
   if (isFull) {
@@ -51,6 +52,24 @@ describe('the test command', () => {
       const source = readExample('ping.ts').replace('onRequest(', "onStart() { console.log('안녕'); }, $&");
       write('mine.ts', Buffer.from(`\uFEFF${source}`, 'utf16le'));
       expect(cli('test ping mine.ts --logs').stdout).toMatch(/0 ms {2}n1: 안녕.*All tests passed/s);
+    });
+
+    it("prints links that contain a course's assignment", () => {
+      write('own.mjs', ownAssignment);
+      write('mine.js', 'export default {}');
+      for (const command of ['link own.mjs', 'test own.mjs mine.js']) {
+        const { stdout } = cli(`${command} --url https://school.example/q/`);
+        const [, fragment = ''] = /^https:\/\/school\.example\/q\/editor\/(#.*)/m.exec(stdout) ?? [];
+        expect(decodeCourseFragment(fragment)).toBe(ownAssignment);
+      }
+    });
+
+    it('gives an assignment file no access to Node', () => {
+      write('own.mjs', `process.exit(0);${ownAssignment}`);
+      expect(cli('test own.mjs mine.js')).toMatchObject({
+        status: 2,
+        stderr: expect.stringContaining('own.mjs:1: ReferenceError'),
+      });
     });
 
     it('multiplies the runs of one stage', () => {
@@ -170,15 +189,11 @@ describe('the grade command', () => {
   });
 
   it("grades the guide's example assignment with private seeds", () => {
-    const guide = readFileSync(path.join(import.meta.dirname, '../../../docs/sdk.md'), 'utf8');
-    write('maximum.mjs', /```js\s(export default \(.*?)```/s.exec(guide)?.[1] ?? '');
-    write('class/idle.js', 'export default {}');
-    write(
-      'class/right.js',
-      `const learn = (node, { value }) => node.output({ type: 'max', value: (node.durable.value = Math.max(value, node.durable.value)) });
-      const tick = (node) => { node.broadcast({ type: 'Max', ...node.durable }); node.setTimer('tick', 300); };
-      export default { durable: () => ({ value: 0 }), onStart: tick, onTimer: tick, onRequest: learn, onMessage: (node, _, m) => learn(node, m) };`,
-    );
+    const guide = readFileSync(path.join(import.meta.dirname, '../../../docs/course-assignments.md'), 'utf8');
+    expect(guide).toContain(exampleAssignment);
+    write('maximum.mjs', exampleAssignment);
+    expect(cli('new maximum.mjs class/idle.js').stdout).toContain("{ type: 'Max', value: integer }");
+    write('class/right.js', exampleSolution);
     const [first, second] = ['pizza', 'bulgogi'].map((seed) => {
       expect(cli(`grade maximum.mjs class --force --seed ${seed}`).stderr).toBe('');
       return readGrades();

@@ -1,16 +1,15 @@
-import { pathToFileURL } from 'node:url';
 import { Argument, type Command, Option } from 'commander';
-import * as v from 'valibot';
 import {
   type Assignment,
   type AssignmentLanguage,
   assignmentsText,
-  defineFormat,
+  type CourseAssignment,
   findAssignment,
   listAssignments,
-  runWithFaults,
+  loadCourseAssignment,
 } from '../../src/assignments/index.js';
-import { nextInt, pickRandom } from '../../src/core/index.js';
+import { loadEngine, readExample } from '../../testing/programs.js';
+import { readProgram } from './program-file.js';
 
 export const builtInIds = listAssignments('en').map(({ id }) => id);
 export const assignmentArgument = new Argument(
@@ -21,52 +20,35 @@ export const languageOption = new Option('--language <code>', 'the language of s
   .choices(Object.keys(assignmentsText))
   .default('en');
 
-const count = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));
-const formats = v.array(v.object({ entries: v.object({ type: v.object({ literal: v.string() }) }) }));
-const testSchema = v.object({
-  id: v.string(),
-  title: v.string(),
-  runs: count(100_000),
-  nodeCounts: v.pipe(v.array(count(40)), v.nonEmpty()),
-  run: v.function(),
-});
+export const urlOption = new Option(
+  '--url <url>',
+  'the Quorate server or static site that links lead to',
+).default('http://localhost:3000');
 
-/** The parts of an assignment that testing and grading use. */
-const assignmentSchema = v.object({
-  title: v.string(),
-  formats: v.object({
-    messages: formats,
-    requests: formats,
-    outputs: formats,
-    timers: v.nullable(v.array(v.string())),
-  }),
-  createChecker: v.function(),
-  tests: v.pipe(
-    v.array(testSchema),
-    v.nonEmpty(),
-    v.check(
-      (tests) => new Set(tests.map(({ id }) => id)).size === tests.length,
-      'Each test needs its own id',
-    ),
-  ),
-});
+/** Returns a link to the editor, given the address of the home page or of the editor itself. */
+export function formatEditorLink(url: string, fragment: string): string {
+  return `${url.replace(/(?:\/editor)?\/?(?:index\.html)?$/, '')}/editor/${fragment}`;
+}
 
-/** Returns a built-in assignment, or imports a teacher's assignment file, which is trusted code. */
-export async function loadAssignment(name: string, language: AssignmentLanguage): Promise<Assignment> {
+/** Returns a built-in assignment, or loads a course's assignment file in a sandbox. */
+export async function loadAssignment(
+  name: string,
+  language: AssignmentLanguage,
+): Promise<Assignment | CourseAssignment> {
   const builtIn = findAssignment(name, language);
   if (builtIn !== null) return builtIn;
   if (!/\.m?js$/.test(name))
     throw new Error(
       `there is no assignment "${name}". Use one of ${builtInIds.join(', ')}, or an .mjs file.`,
     );
-  const { default: create }: { default?: unknown } = await import(pathToFileURL(name).href);
-  if (typeof create !== 'function')
-    throw new Error(`the default export of ${name} must be a function that returns an assignment.`);
-  const getBuiltIn = (id: string) => findAssignment(id, language);
-  const assignment: unknown = create({ v, defineFormat, runWithFaults, nextInt, pickRandom, getBuiltIn });
-  const { issues } = v.safeParse(assignmentSchema, assignment);
-  if (issues !== undefined) throw new Error(`${name} is not a valid assignment.\n${v.summarize(issues)}`);
-  return assignment as Assignment;
+  const engine = await loadEngine();
+  return loadCourseAssignment(await engine.instantiate(), { name, source: readProgram(name) }, language);
+}
+
+export function readStarter(assignment: Assignment | CourseAssignment): string {
+  return 'definition' in assignment
+    ? assignment.definition.starter
+    : readExample(`starters/${assignment.id}.js`);
 }
 
 export function getErrorMessage(error: unknown): string {

@@ -1,5 +1,5 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { assignmentsText, describeLoadError, Tester } from '../../src/assignments/index.js';
+import { AssignmentError, assignmentsText, describeLoadError, Tester } from '../../src/assignments/index.js';
 import { ProgramError } from '../../src/sdk/index.js';
 import { loadEngine } from '../../testing/programs.js';
 import type { Job, JobEvent } from './job.js';
@@ -27,6 +27,7 @@ try {
     if (result.failure !== null && !isGrading) break;
   }
 } catch (error) {
-  if (!(error instanceof ProgramError)) throw error;
-  emit({ kind: 'error', violation: describeLoadError(error, text) });
+  if (error instanceof AssignmentError) emit({ kind: 'fault', reason: error.message });
+  else if (error instanceof ProgramError) emit({ kind: 'error', violation: describeLoadError(error, text) });
+  else throw error;
 }

@@ -1,7 +1,6 @@
 import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Command, Option } from 'commander';
-import { readExample } from '../../testing/programs.js';
 import { createIntegerOptionParser } from '../arguments.js';
 import {
   assignmentArgument,
@@ -9,6 +8,7 @@ import {
   getErrorMessage,
   languageOption,
   loadAssignment,
+  readStarter,
   withErrorReporting,
 } from '../assignments/load.js';
 import { print } from '../assignments/report.js';
@@ -77,16 +77,13 @@ async function gradeFolder(name: string, folder: string, options: Options): Prom
   const isGradescope = options.format === 'gradescope';
   const output = options.output ?? (isGradescope ? 'results.json' : 'grades.csv');
   const { submissions, ignored } = findSubmissions(folder, {
-    assignmentId: assignment.id ?? '',
+    assignmentId: assignment.id,
     file: options.file,
     isSingle: isGradescope,
     excluded: builtInIds.includes(name) ? [output] : [output, name],
   });
   const grading = { ...options, assignment: name, tests: tests.map(({ id }) => id) };
-  const freeTests = await findFreeTests(
-    builtInIds.includes(name) ? readExample(`starters/${name}.js`) : '',
-    grading,
-  );
+  const freeTests = await findFreeTests(readStarter(assignment), grading);
   const rubric = { tests, points: options.points, freeTests };
   const descriptor = openOutput(output, options.force === true);
   const save = (grades: readonly Grade[]): void => {

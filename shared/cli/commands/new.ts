@@ -1,15 +1,20 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { Argument, Command } from 'commander';
+import { Command } from 'commander';
 import { type AssignmentLanguage, describeFormat } from '../../src/assignments/index.js';
-import { readExample } from '../../testing/programs.js';
-import { builtInIds, languageOption, loadAssignment, withErrorReporting } from '../assignments/load.js';
+import {
+  assignmentArgument,
+  languageOption,
+  loadAssignment,
+  readStarter,
+  withErrorReporting,
+} from '../assignments/load.js';
 
 type Options = { readonly language: AssignmentLanguage };
 
 export const newCommand = new Command('new')
   .description("print an assignment's statement, and write its starter code to a file")
-  .addArgument(new Argument('<assignment>', 'the assignment').choices(builtInIds))
+  .addArgument(assignmentArgument)
   .argument('[file]', 'the file to create')
   .addOption(languageOption)
   .action(withErrorReporting(createStarter));
@@ -20,15 +25,17 @@ async function createStarter(
   options: Options,
   { parent }: Command,
 ): Promise<void> {
-  const { title, summary, statement, formats, stages = [] } = await loadAssignment(id, options.language);
+  const assignment = await loadAssignment(id, options.language);
+  const { title, summary, statement, formats, stages = [] } = assignment;
   if (file !== undefined) {
     if (existsSync(file)) throw new Error(`${file} already exists. Choose another name.`);
-    await writeFile(file, readExample(`starters/${id}.js`), { flag: 'wx' });
+    await writeFile(file, readStarter(assignment), { flag: 'wx' });
   }
   console.log([`${title}: ${summary}`, ...statement].join('\n\n'));
   const lists = { Messages: formats.messages, Requests: formats.requests, Outputs: formats.outputs };
   for (const [heading, list] of Object.entries(lists))
     if (list.length > 0) console.log([`\n${heading}:`, ...list.map(describeFormat)].join('\n  '));
+  if (formats.timers?.length) console.log(`\nTimers: ${formats.timers.join(', ')}`);
   for (const stage of stages) console.log(`\n${stage.title} (--stage ${stage.id}): ${stage.goal}`);
   if (file !== undefined)
     console.log(`\nCreated ${file}. Test it with: ${parent?.name()} test ${id} ${file} --watch`);

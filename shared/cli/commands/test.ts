@@ -10,10 +10,11 @@ import { createIntegerOptionParser } from '../arguments.js';
 import { type Job, type JobEvent, runJob } from '../assignments/job.js';
 import {
   assignmentArgument,
-  builtInIds,
+  formatEditorLink,
   getErrorMessage,
   languageOption,
   loadAssignment,
+  urlOption,
   withErrorReporting,
 } from '../assignments/load.js';
 import { readProgram } from '../assignments/program-file.js';
@@ -48,7 +49,7 @@ export const testCommand = new Command('test')
     createIntegerOptionParser(1, 100_000),
     12,
   )
-  .option('--url <url>', 'the Quorate server for replay links', 'http://localhost:3000')
+  .addOption(urlOption)
   .addOption(languageOption)
   .action(withErrorReporting(testOrWatch));
 
@@ -76,13 +77,16 @@ async function testFile(
   signal: AbortSignal,
 ): Promise<void> {
   const source = readProgram(file);
+  const loaded = await loadAssignment(assignment, options.language);
+  if (signal.aborted) return;
+  const replay = { assignment: loaded.id, course: 'source' in loaded ? loaded.source : undefined, source };
   const formatFailure = (failure: Failure): string[] => {
-    const link = `${options.url.replace(/\/$/, '')}/editor/${encodeReplayFragment({ assignment, source, spec: failure.spec })}`;
+    const link = formatEditorLink(options.url, encodeReplayFragment({ ...replay, spec: failure.spec }));
     return [
-      // The editor has only the built-in assignments. The link is long, so it comes before the explanation.
-      ...(builtInIds.includes(assignment)
-        ? ['', 'Step through this run in the browser, while the server is running:', link]
-        : []),
+      // The link is long, so it comes before the explanation.
+      '',
+      'Step through this run in the browser, while the server is running:',
+      link,
       '',
       ...formatFailedRun(failure, options.events, assignmentsText[options.language].harness),
       '',

@@ -55,6 +55,7 @@ export function createViolationSchema(nodes: readonly string[]) {
   return v.nullable(
     v.object(
       {
+        kind: v.exactOptional(v.picklist(['safety', 'liveness'])),
         title: clipped(100),
         explanation: clipped(2_000),
         nodes: v.optional(

@@ -13,7 +13,7 @@ export class AssignmentError extends Error {
     readonly line: number | null,
   ) {
     const clipped = removeControlCharacters(clipText(reason, 500));
-    super(`the assignment has a mistake at ${fileName}${line === null ? '' : `:${line}`}: ${clipped}`);
+    super(`The assignment has a mistake at ${fileName}${line === null ? '' : `:${line}`}: ${clipped}`);
     this.reason = clipped;
   }
 }

@@ -25,9 +25,10 @@ async function run(file: string, source = exampleSolution, stage?: string) {
   return null;
 }
 
-it('accepts a correct solution of the example', async () => {
-  expect(await run(exampleAssignment)).toBeNull();
-});
+if (isFull)
+  it('accepts a correct solution of the example', async () => {
+    expect(await run(exampleAssignment)).toBeNull();
+  });
 
 it('shrinks and replays a failure that only the second stage finds', async () => {
   const forgetful = exampleSolution.replaceAll('durable', 'volatile');
@@ -116,10 +117,7 @@ it('adds a test to a built-in assignment, under that assignment’s checker', as
   });
 });
 
-// Using up the fuel takes about a second.
-const attacks = Object.entries(hostileAssignments).filter(
-  ([, { error }]) => isFull || !/too (long|much)/.test(error.source),
-);
+const attacks = Object.entries(hostileAssignments).slice(0, isFull ? undefined : 4);
 
 it.each(attacks)('stops an assignment that %s', async (_, { source, error }) => {
   await expect(run(source, 'export default {}')).rejects.toMatchObject({
