@@ -4,6 +4,7 @@ import { createGossipAssignment } from './gossip/assignment.js';
 import type { Assignment } from './harness/assignment.js';
 import { type AssignmentLanguage, assignmentsText } from './languages.js';
 import { createPaxosAssignment } from './paxos/assignment.js';
+import { createPbftAssignment } from './pbft/assignment.js';
 import { createPingAssignment } from './ping/assignment.js';
 import { createRaftAssignment } from './raft/assignment.js';
 import { createReliableBroadcastAssignment } from './reliable-broadcast/assignment.js';
@@ -18,6 +19,7 @@ export function listAssignments(language: AssignmentLanguage): readonly Assignme
     createPaxosAssignment,
     createRaftAssignment,
     createBrachaAssignment,
+    createPbftAssignment,
   ].map((create) => create(assignmentsText[language]));
 }
 

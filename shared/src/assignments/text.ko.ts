@@ -4,6 +4,7 @@ export { election } from './election/text.ko.js';
 export { gossip } from './gossip/text.ko.js';
 export { harness } from './harness/text.ko.js';
 export { paxos } from './paxos/text.ko.js';
+export { pbft } from './pbft/text.ko.js';
 export { ping } from './ping/text.ko.js';
 export { raft } from './raft/text.ko.js';
 export { reliableBroadcast } from './reliable-broadcast/text.ko.js';

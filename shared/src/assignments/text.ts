@@ -4,6 +4,7 @@ export { election } from './election/text.js';
 export { gossip } from './gossip/text.js';
 export { harness } from './harness/text.js';
 export { paxos } from './paxos/text.js';
+export { pbft } from './pbft/text.js';
 export { ping } from './ping/text.js';
 export { raft } from './raft/text.js';
 export { reliableBroadcast } from './reliable-broadcast/text.js';

@@ -112,7 +112,7 @@ export class ProgramNode {
     for (const language of languages) {
       const { createRules, canResumeRules = false } = requireAssignment(assignment, language);
       if (this.incarnation === 1 || canResumeRules)
-        this.rules.set(language, createRules?.(this.id, this.ids));
+        this.rules.set(language, createRules?.(this.id, this.ids, init.run));
     }
   }
 
@@ -251,7 +251,14 @@ export class ProgramNode {
     const { actions, durable } =
       input.kind === 'start'
         ? sandbox.start(
-            { id, peers, durable: this.durable.read(), seed: init.seed, recordsLines: true },
+            {
+              id,
+              peers,
+              durable: this.durable.read(),
+              seed: init.seed,
+              recordsLines: true,
+              secret: init.run,
+            },
             nowMs,
           )
         : sandbox.handle(input, nowMs);

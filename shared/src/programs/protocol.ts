@@ -118,7 +118,7 @@ function listKnownFields(formats: readonly Format[], { type, ...fields }: Record
 
 function describeMessage(formats: readonly Format[], { json }: CustomMessage): MessageDisplayInfo {
   const { type, ...fields }: Record<string, unknown> = JSON.parse(json);
-  const epoch = fields['term'] ?? fields['ballot'];
+  const epoch = fields['term'] ?? fields['ballot'] ?? fields['view'];
   // Only the assignment's fields are listed, because a peer's own could make this node's trace invalid.
   const shown = listKnownFields(formats, { type, ...fields });
   const answer = shown.find(([, value]) => typeof value === 'boolean')?.[1];

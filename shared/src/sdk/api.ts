@@ -6,6 +6,9 @@ export type Tagged = { readonly type: string };
 /** A client's request. Its `id` is unique in the cluster. */
 export type Request<Body extends Tagged = Tagged> = Body & { readonly id: string };
 
+/** A message with the id and the signature of the node that signed it. */
+export type Signed<Body> = Body & { readonly signer: string; readonly signature: string };
+
 /** One node of the cluster. Every handler receives it as its first argument. */
 export interface Node<Durable = object, Volatile = object, Message extends Tagged = Tagged> {
   /** This node's id: `n1`, `n2` and so on. */
@@ -32,6 +35,12 @@ export interface Node<Durable = object, Volatile = object, Message extends Tagge
   reply(requestId: string, result?: unknown): void;
   /** Reports something that the assignment checks, such as a delivery or a decision. */
   output<Output extends Tagged>(output: Output): void;
+  /** Returns a copy of a message with this node's id as `signer`, and a `signature` that covers every field. */
+  sign<const Body extends Tagged>(message: Body): Signed<Body>;
+  /** Returns whether `message.signer` signed exactly this message. It does not verify messages nested in it. */
+  verify(message: unknown): boolean;
+  /** Returns a short hash of a JSON value. The order of an object's fields does not matter. */
+  digest(value: unknown): string;
   /** Adds a line to the replay of a run. */
   log(...values: unknown[]): void;
 }

@@ -11,6 +11,12 @@ export const pbftUnit: Unit = {
     'why-3f-plus-1': whyThreeFPlusOne,
     'cost-of-byzantine-tolerance': costOfByzantineTolerance,
   },
+  assignments: {
+    'three-phases': 'pbft',
+    'byzantine-primary': 'pbft',
+    'why-3f-plus-1': 'pbft',
+    'cost-of-byzantine-tolerance': 'pbft',
+  },
   challenges: ['primaryRotation', 'pbftDivergence'],
   quizzes: ['pbft'],
 };

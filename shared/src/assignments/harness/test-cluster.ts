@@ -30,7 +30,8 @@ import type {
 export type Specification<F extends Formats> = {
   readonly formats: F;
   createChecker(nodes: readonly string[]): Checker<StepOf<F>>;
-  createRules?(node: string, nodes: readonly string[]): NodeRules<StepOf<F>>;
+  /** A live cluster passes the `secret` of its `Signatures`. */
+  createRules?(node: string, nodes: readonly string[], secret?: string): NodeRules<StepOf<F>>;
 };
 
 export type TestClusterOptions<F extends Formats> = {

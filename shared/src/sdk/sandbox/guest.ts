@@ -18,6 +18,8 @@ export const guestSource = String.raw`(() => {
   const { parse, stringify } = JSON;
   const formatLog = ${formatLogSource};
   const functionNames = ['durable', 'volatile', 'onStart', 'onMessage', 'onTimer', 'onRequest', 'display'];
+  const { callSignatures } = globalThis;
+  delete globalThis.callSignatures;
   const exported = {};
   let protocol, node, saved, seed;
   // Holds node.durable for the host's ChangeDetector.
@@ -164,6 +166,9 @@ export const guestSource = String.raw`(() => {
       if (!isName(requestId)) fail('node.reply(requestId, result) needs the id of a request: request.id.');
       act('reply', '"requestId":' + stringify(requestId) + ',"result":' + (stringify(result) ?? 'null'));
     },
+    sign: (message) => parse(callSignatures('sign', encode(message, 'A message'))),
+    verify: (message) => parse(callSignatures('verify', stringify(message) ?? 'null')),
+    digest: (value) => parse(callSignatures('digest', stringify(value) ?? fail('node.digest(value) needs a JSON value.'))),
     output: (output) => act('output', '"output":' + encode(output, 'An output')),
   });
 

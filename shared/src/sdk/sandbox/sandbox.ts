@@ -2,6 +2,7 @@ import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
 import * as v from 'valibot';
 import { clipText } from '../../core/index.js';
 import type { Display } from '../api.js';
+import { Signatures } from '../signatures.js';
 import {
   clippedText,
   type HandlerResult,
@@ -25,6 +26,8 @@ import { guestSource, programFileName } from './guest.js';
  * handler uses a few thousand units.
  */
 const fuelPerCall = 40_000_000;
+/** The fuel that is charged for hashing a value outside the sandbox. */
+const hashingFuel = { perCall: 1_000, perCharacter: 5 };
 const maxStackBytes = 96 * 1024;
 
 export type StartOptions = {
@@ -36,6 +39,8 @@ export type StartOptions = {
   readonly seed: number;
   /** Whether to record logs and each action's source line, which is slow. */
   readonly recordsLines: boolean;
+  /** The secret of the cluster's `Signatures`. It never enters the sandbox. */
+  readonly secret?: string;
 };
 
 const descriptionSchema = v.object({
@@ -68,8 +73,8 @@ const stateSchema = v.fallback(
 const thrownSchema = v.object({ name: v.string(), message: v.string(), stack: v.optional(v.string(), '') });
 
 /**
- * Runs an untrusted program as one node. Only JSON text enters and leaves it, and the program has no host
- * functions to call. Every method is synchronous and deterministic, and uses bounded time and memory.
+ * Runs an untrusted program as one node. Only JSON text enters and leaves it, and its only host function
+ * computes hashes. Every method is synchronous and deterministic, and uses bounded time and memory.
  *
  * Methods throw a `ProgramError` if the program fails. The node has then crashed, and only `start` may follow.
  */
@@ -88,6 +93,7 @@ export class Sandbox {
   readonly #changes: ChangeDetector | null;
   #durable: string | null = null;
   #nodes: readonly string[] = [];
+  #signatures = new Signatures();
 
   /** Takes ownership of an instance, and evaluates a script from `compileProgram` in it. */
   constructor(instance: EngineInstance, script: string) {
@@ -99,6 +105,13 @@ export class Sandbox {
     context.runtime.setInterruptHandler(() => fuel.value < fuelPerCall / 2);
     const evaluate = (code: string, file: string) =>
       this.#meter(() => this.#unwrap(context.evalCode(code, file, { type: 'global', strict: true })));
+    this.#meter(() => {
+      const callSignatures = context.newFunction('callSignatures', (method, json) => {
+        const result = this.#callSignatures(context.getString(method), context.getString(json));
+        return context.newString(JSON.stringify(result));
+      });
+      context.setProp(context.global, 'callSignatures', callSignatures);
+    });
     const guest = evaluate(guestSource, 'quorate');
     this.#dispatch = context.getProp(guest, 'dispatch');
     const reserve = context.newString('reserve');
@@ -113,11 +126,12 @@ export class Sandbox {
   }
 
   /** Starts a new incarnation and calls `onStart`. Nothing remains of the last one, not even global variables. */
-  start(options: StartOptions, nowMs: number): HandlerResult {
+  start({ secret, ...options }: StartOptions, nowMs: number): HandlerResult {
     this.#reset();
     this.#timers.clear();
     this.#changes?.reset();
     this.#durable = options.durable;
+    this.#signatures = new Signatures(secret);
     this.#nodes = [options.id, ...options.peers];
     return this.#callHandler({ kind: 'start' }, nowMs, options);
   }
@@ -171,6 +185,22 @@ export class Sandbox {
     // An unchanged state is not part of the handler's result.
     this.usage.characters -= json.length;
     return null;
+  }
+
+  /** Runs `node.sign`, `node.verify` or `node.digest`. An error is thrown inside the program. */
+  #callSignatures(method: string, json: string): unknown {
+    const { fuel } = this.#instance;
+    const { valueLength, valueDepth } = programLimits;
+    if (fuel.value < fuelPerCall / 2) throw new Error('interrupted');
+    fuel.value -= hashingFuel.perCall + hashingFuel.perCharacter * Math.min(json.length, valueLength);
+    const value: unknown = json.length > valueLength ? undefined : JSON.parse(json);
+    if (value === undefined || !isWithinDepthLimit(value))
+      throw new RangeError(
+        `node.${method} takes at most ${valueLength} characters of JSON and ${valueDepth} levels.`,
+      );
+    const [self = ''] = this.#nodes;
+    if (method === 'sign') return this.#signatures.sign(self, Object(value));
+    return method === 'verify' ? this.#signatures.verify(value) : this.#signatures.digest(value);
   }
 
   #checkAction(action: NodeAction): void {

@@ -27,6 +27,9 @@ export const nodeMembers: Record<keyof Node, string> = {
   random: '(min, max)',
   reply: '(requestId, result)',
   output: '(output)',
+  sign: '(message)',
+  verify: '(message)',
+  digest: '(value)',
   log: '(...values)',
 };
 

@@ -202,6 +202,10 @@ export const en = {
       'Returns a random integer from `min` to `max` inclusive, or a fraction in [0, 1) without arguments.',
     reply: 'Answers a client’s request. Does nothing unless that request is waiting at this node.',
     output: 'Reports something that the assignment checks, such as a delivery or a decision.',
+    sign: 'Returns a copy of a message with this node’s id as `signer`, and a `signature` that covers every field.',
+    verify:
+      'Returns whether `message.signer` signed exactly this message. It does not verify messages nested in it.',
+    digest: 'Returns a short hash of a JSON value. The order of an object’s fields does not matter.',
     log: 'Adds a line to the replay of a run.',
   },
   keysTitle: 'Keyboard',

@@ -1,0 +1,53 @@
+import { deferredSends } from '../common-edits.js';
+import type { Corpus, Style } from '../corpus.js';
+import { normalCaseMistakes } from './normal-case.js';
+import { timerMistakes } from './timers.js';
+import { viewChangeMistakes } from './view-change.js';
+
+/** Solutions that end after a stage. */
+export const partialSolutions: Record<string, Style> = {
+  'normal-case': { file: 'normal-case.js' },
+  equivocation: {
+    file: 'normal-case.js',
+    edits: [
+      [
+        'slot.proposal = m;',
+        `if (slot.proposal || m.seq < 1 || m.seq > 50 || m.digest !== node.digest(m.request)) return;
+        if (m.request && !node.verify(m.request)) return; $&`,
+      ],
+      ['} else slot', "} else if (m.type === 'Commit' || m.signer !== 'n1') slot"],
+      ['let lastExecuted', 'const done = new Set(); $&'],
+      [
+        'request.operation });',
+        'request && !done.has(digest) ? request.operation : null }); done.add(digest);',
+      ],
+    ],
+  },
+};
+
+export const corpus: Corpus = {
+  correct: {
+    'a polled message log': { file: 'message-log.js' },
+    'a slow ticker': { file: 'message-log.js', edits: [["'tick', 20", "'tick', 50"]] },
+    'the longest timeout': [['initialTimeoutMs = 1000', 'initialTimeoutMs = 2000']],
+    'queued messages and the shortest timeout': [
+      ['initialTimeoutMs = 1000', 'initialTimeoutMs = 500'],
+      ...deferredSends,
+    ],
+    'handling a message before sending it': [
+      [/(node.broadcast\(message\);)\s+(handle\(node, message\);)/, '$2 $1'],
+    ],
+    'a timer that keeps running in the new view': [
+      [
+        /(state.log.clear\(\);\s+)stopTimer/,
+        '$1if (state.waiting.size === 0 || isPrimary(node) || !hasMoved) stopTimer',
+      ],
+      ['state.view = newView.view;', 'const hasMoved = state.view === newView.view; $&'],
+    ],
+    'relaying requests to everyone': [
+      ['node.send(primaryOf(node, node.volatile.view), request)', 'node.broadcast(request)'],
+    ],
+  },
+  mistakes: { ...normalCaseMistakes, ...viewChangeMistakes, ...timerMistakes },
+  quick: ['no signature check', 'the lowest prepared view wins'],
+};

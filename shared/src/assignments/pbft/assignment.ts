@@ -1,0 +1,66 @@
+import { type Assignment, defineAssignment } from '../harness/assignment.js';
+import type { AssignmentsText } from '../languages.js';
+import { PbftChecker } from './checker.js';
+import {
+  runByzantineBackups,
+  runByzantinePrimaries,
+  runEquivocation,
+  runSilentPrimaries,
+  runWithoutFaults,
+} from './cluster-scripts.js';
+import { formats } from './formats.js';
+import {
+  runExactlyOnce,
+  runPrePrepares,
+  runReordering,
+  runRequests,
+  runVotes,
+} from './normal-case-scripts.js';
+import { ReplicaLog } from './replica-log.js';
+import { PbftRules } from './rules.js';
+import { runJoining, runRequestTimer, runViewTimer } from './timer-scripts.js';
+import { ReplicaGroup } from './validator.js';
+import { runManyViews, runNewPrimary, runNewView, runOvertakenViews } from './view-change-scripts.js';
+
+const tests = [
+  { stage: 'normal-case', id: 'no-faults', runs: 3, run: runWithoutFaults },
+  { stage: 'normal-case', id: 'requests', runs: 2, run: runRequests },
+  { stage: 'normal-case', id: 'votes', runs: 24, run: runVotes },
+  { stage: 'normal-case', id: 'reordering', runs: 6, run: runReordering },
+  { stage: 'normal-case', id: 'byzantine-backups', runs: 3, run: runByzantineBackups },
+  { stage: 'equivocation', id: 'pre-prepares', runs: 15, run: runPrePrepares },
+  { stage: 'equivocation', id: 'exactly-once', runs: 6, run: runExactlyOnce },
+  { stage: 'equivocation', id: 'equivocation', runs: 6, run: runEquivocation },
+  { stage: 'view-change', id: 'silent-primaries', runs: 3, run: runSilentPrimaries },
+  { stage: 'view-change', id: 'request-timer', runs: 18, run: runRequestTimer },
+  { stage: 'view-change', id: 'joining', runs: 30, run: runJoining },
+  { stage: 'view-change', id: 'view-timer', runs: 9, run: runViewTimer },
+  { stage: 'view-change', id: 'new-primary', runs: 15, run: runNewPrimary },
+  { stage: 'view-change', id: 'new-view', runs: 8, run: runNewView },
+  { stage: 'view-change', id: 'overtaken-views', runs: 3, run: runOvertakenViews },
+  { stage: 'view-change', id: 'many-views', runs: 20, run: runManyViews },
+  { stage: 'view-change', id: 'byzantine-primaries', runs: 5, run: runByzantinePrimaries },
+] as const;
+
+export function createPbftAssignment({ pbft: text }: AssignmentsText): Assignment {
+  const { title, summary, statement, hints, stages } = text;
+  return defineAssignment<typeof formats>({
+    id: 'pbft',
+    title,
+    summary,
+    statement,
+    hints,
+    formats,
+    stages: Object.entries(stages).map(([id, stage]) => ({ id, ...stage })),
+    sampleRequests: [{ type: 'submit', operation: 'pizza' }],
+    createChecker: (nodes) => new PbftChecker(new ReplicaGroup(nodes), text),
+    createRules: (node, nodes, secret) =>
+      new PbftRules(new ReplicaLog(node, new ReplicaGroup(nodes, secret), text), text),
+    tests: tests.map((test) => ({
+      ...test,
+      title: text.tests[test.id],
+      nodeCounts: [4, 5, 7],
+      run: (cluster) => test.run(cluster, text),
+    })),
+  });
+}

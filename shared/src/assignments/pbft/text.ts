@@ -1,0 +1,223 @@
+export const pbft = {
+  title: 'PBFT',
+  summary: 'Execute requests in the same order on all correct replicas, even if the primary is Byzantine.',
+  statement: [
+    'Implement §4.2 and §4.4 of “Practical Byzantine Fault Tolerance” (Castro and Liskov, 1999), without checkpoints. Of n replicas, up to `f = Math.floor((n - 1) / 3)` are Byzantine. A quorum is `q = Math.floor((n + f) / 2) + 1` replicas, which is the paper’s 2f + 1 if n = 3f + 1. The tests use 4, 5 and 7. Replicas start in view 0. The primary of view v is `"n" + (v % n + 1)`, and the others are backups.',
+    'Signatures: `node.sign(message)` returns a copy with `signer` and `signature`. `node.verify(message)` checks that signature, but not those of nested messages. Sign each of your messages, without extra fields, and send it to all other replicas. Byzantine replicas can send any well-formed message and relay those of others, so count distinct signers, including yourself, and not `from`. An invalid message must have no effect at all, even on later messages from its sender.',
+    'Messages can be delayed, reordered and duplicated, but are never lost. Keep those that arrive early, and take each step below within 50 ms of its becoming possible. Keep your state in `node.volatile`: the tests never restart a replica.',
+    'Stage 1, requests: a replica that receives `submit` acts as the client. It sends a `Request` with that `id` and `operation`, and also handles it itself. A request is identified by `node.digest(request)` of the signed `Request`, because a Byzantine client can reuse any id. Backups may relay requests to the primary. `node.reply` is not checked.',
+    'Stage 1, ordering: the primary gives each new request the next sequence number `seq`, from 1 up to the high watermark of 50, and sends `PrePrepare` without waiting for earlier requests. A backup accepts a `PrePrepare` for its current view that the view’s primary has signed, and sends `Prepare`. The primary sends no `Prepare`. A replica is prepared when it has that `PrePrepare` and matching `Prepare` messages (same `view`, `seq` and `digest`) from q − 1 backups. It then sends `Commit`.',
+    "Stage 1, execution: a number is committed at a prepared replica that has q matching `Commit` messages. Execute committed numbers in order, each once and without gaps, with `node.output({ type: 'executed', seq, operation })`.",
+    'Stage 2: a `PrePrepare` is valid only if its view’s primary has signed it, `seq` is from 1 to 50, `request` is correctly signed or `null`, and `digest` is `node.digest(request)`. Accept at most one per view and number. Never count a `Prepare` of the view’s primary. If a committed request is `null` or was executed under an earlier number, output `operation: null` for this number.',
+    'Stage 3, leaving a view: a replica moves to view v by sending `ViewChange` for v, and then sends nothing new for lower views. For every number that it has ever prepared, executed or not, `prepared` holds the certificate from the highest such view. A certificate is a valid `PrePrepare` of a view below v, with at least q − 1 `Prepare` messages that all match it and are all correctly signed by different backups of that view. One invalid certificate makes the whole `ViewChange` invalid.',
+    'Stage 3, the new primary: when the primary of v has moved to v and has valid `ViewChange` messages for v from q replicas, it sends them in one `NewView` and enters v. `prePrepares` lists, in order, a signed `PrePrepare` of view v for each number from 1 to the highest in those certificates. Each has the request of that number’s certificate with the highest view, or `null` if there is none. The primary then continues from the next number, starting with the unexecuted requests that are not in that list.',
+    'Stage 3, entering a view: a `NewView` is valid if the primary of v has signed it, it has at least q `ViewChange` messages that are all valid, for v and from different signers, and `prePrepares` is valid and exactly as above. A backup then enters v, even without having sent `ViewChange`, unless it has already entered v or moved beyond it. All replicas prepare and commit `prePrepares` as usual, including executed numbers. Any other `PrePrepare`, `Prepare` or `Commit` of v waits until the replica has entered v and accepted that list.',
+    'Stage 3, timers: leave a view only in these three cases. (1) A backup has entered its view and has waited T for the oldest unexecuted `Request` that it has received: move to the next view. Restart this timer only on executing that request or entering a view, and stop it if no request is waiting. The primary may do the same. (2) A replica has moved to v, and has not entered it T after first having `ViewChange` messages for v or higher from q replicas: move to v + 1. (3) f + 1 other replicas have sent `ViewChange` for views above its own: move to the lowest of those views at once, or to the highest that f + 1 have reached.',
+    'Choose an initial T between 500 and 2,000 ms. Double it whenever the replica moves to a view by sending `ViewChange`, and reset it only when the replica executes a new request. Timers may have any name.',
+    'In a live cluster, a replica that restarts or misses messages counts towards f. Without checkpoints, a `NewView` outgrows the size limit for messages after about 17 requests with 4 replicas, or 8 with 7. The tests stay below that limit.',
+  ],
+  stages: {
+    'normal-case': {
+      title: 'The normal case',
+      goal: 'Order and execute requests in view 0, with `PrePrepare`, `Prepare` and `Commit`. The primary is correct, but backups may be Byzantine. You need no timers, and can skip the paragraphs for stages 2 and 3.',
+    },
+    equivocation: {
+      title: 'A Byzantine primary',
+      goal: 'Stay safe when the primary equivocates, forges requests or orders a request twice. The cluster may stop making progress, because it cannot replace the primary yet.',
+    },
+    'view-change': {
+      title: 'The view change',
+      goal: 'Replace a faulty primary with `ViewChange` and `NewView`, so that every committed request keeps its sequence number. The new primary may be Byzantine too.',
+    },
+  },
+  hints: [
+    'Keep a slot for each view and sequence number, with the accepted `PrePrepare` and the votes by signer. Create it on the first message of any type.',
+    'After every change to a slot, check whether it is prepared and then whether it is committed. Compare digests when you count, because votes can arrive before the `PrePrepare`.',
+    'Keep whole signed messages, unchanged. When a slot becomes prepared, save its certificate in a map that survives view changes.',
+    'Write one validation function each for `PrePrepare`, `ViewChange` and `NewView`, and let each call the previous ones. The primary and the backups can share the function that selects a new view’s requests.',
+  ],
+  tests: {
+    'no-faults': 'No faults',
+    requests: 'Forged and repeated requests',
+    votes: 'Votes that must not count',
+    reordering: 'Messages in any order',
+    'byzantine-backups': 'Byzantine backups',
+    'pre-prepares': 'Invalid and conflicting proposals',
+    'exactly-once': 'A request is ordered twice',
+    equivocation: 'The primary equivocates',
+    'silent-primaries': 'Primaries stop responding',
+    'request-timer': 'When to suspect the primary',
+    'view-timer': 'View changes that fail',
+    joining: 'Joining a view change',
+    'new-primary': 'The new primary checks certificates',
+    'new-view': 'A backup checks the new primary',
+    'overtaken-views': 'Messages of past and future views',
+    'many-views': 'Requests survive many views',
+    'byzantine-primaries': 'Byzantine primaries and a slow network',
+  },
+  /** Sentences that say why a message is invalid. */
+  flaws: {
+    signature: (message: string, signer: string) =>
+      `${message} names ${signer} as its signer, but fails \`node.verify\`.`,
+    notPrimary: (message: string, signer: string, primary: string) =>
+      `${message} is signed by ${signer}, but that view’s primary is ${primary}.`,
+    digest: (message: string) => `The \`digest\` of ${message} is not \`node.digest(request)\`.`,
+    watermark: (message: string, max: number) =>
+      `The sequence number of ${message} is not between 1 and ${max}.`,
+    primaryPrepare: (message: string, signer: string) =>
+      `${message} is signed by the primary, ${signer}, whose vote is its \`PrePrepare\`.`,
+    mismatch: (message: string, signer: string, field: string, other: string) =>
+      `${signer}’s ${message} has a different \`${field}\` from ${other}.`,
+    repeated: (message: string, signer: string) => `It contains ${signer}’s ${message} twice.`,
+    tooFew: (type: string, count: number, needed: number) =>
+      `It has ${count} \`${type}\` and needs ${needed}.`,
+    certificate: (signer: string, seq: number, flaw: string) =>
+      `${signer}’s certificate for number ${seq} is invalid. ${flaw}`,
+    certificateView: (view: number, newView: number) => `Its view, ${view}, is not below ${newView}.`,
+    length: (length: number, max: number) =>
+      `\`prePrepares\` has length ${length}, but needs one entry for each number up to the highest in the certificates, ${max}.`,
+    position: (message: string, expected: string) =>
+      `\`prePrepares\` has ${message} in place of ${expected}.`,
+    notNull: (seq: number) =>
+      `Number ${seq} has no certificate in \`viewChanges\`, so its request must be \`null\`.`,
+    notHighest: (seq: number, view: number) =>
+      `Number ${seq} must have the request of its certificate with the highest view, ${view}.`,
+  },
+  /** Sentences that add the likely cause to a violation. */
+  causes: {
+    invalid: (type: string, flaw: string) => `It received a \`${type}\` that it must not use. ${flaw}`,
+    counting: 'Count each signer once, separately for each view, number and digest.',
+    idle: 'It is not waiting for any request, so its timer must be stopped.',
+    shortWait: (ms: number) =>
+      `Its timer can have run for at most ${ms} ms. Restart the timer when the oldest request is executed and when the view changes.`,
+    noQuorum: (view: number, quorum: number) =>
+      `Its timer may start only when ${quorum} replicas have sent \`ViewChange\` for view ${view} or higher.`,
+    skipped: (view: number) => `A timeout leads only to the next view, ${view}.`,
+  },
+  invalid: (node: string, message: string, flaw: string) => ({
+    title: 'Invalid message',
+    explanation: `${node} sent an invalid ${message}. ${flaw}`,
+  }),
+  forgery: (node: string, message: string, signer: string) => ({
+    title: 'Forged message',
+    explanation: `${node} sent ${message} in the name of ${signer}, but never received it. Sign your own messages, and keep those of others unchanged.`,
+  }),
+  inventedRequest: (node: string) => ({
+    title: 'Invented request',
+    explanation: `${node} signed a \`Request\` whose \`id\` and \`operation\` it did not receive in a \`submit\`. Do not sign another client’s request again.`,
+  }),
+  equivocation: (node: string, message: string) => ({
+    title: 'Equivocation',
+    explanation: `${node} signed two different versions of ${message}. A correct replica keeps to the first, whatever it receives later.`,
+  }),
+  oldView: (node: string, message: string, view: number) => ({
+    title: 'Message for an old view',
+    explanation: `${node} sent ${message} after moving to view ${view}. A replica never takes part in a view that it has left.`,
+  }),
+  notEntered: (node: string, message: string, cause: string) => ({
+    title: 'View entered without a valid NewView',
+    explanation: `${node} sent ${message}, but has no valid \`NewView\` for that view. ${cause}`,
+  }),
+  contradictsNewView: (node: string, message: string) => ({
+    title: 'NewView contradicted',
+    explanation: `${node} sent ${message}, but the \`NewView\` gives that number to another request. Accept \`prePrepares\` before any other message of the view, and continue after its last number.`,
+  }),
+  wrongNumber: (node: string, message: string, next: number) => ({
+    title: 'Sequence number skipped',
+    explanation: `${node} sent ${message}, but the next number in that view is ${next}. Nothing after a gap can be executed.`,
+  }),
+  orderedTwice: (node: string, first: number, second: number) => ({
+    title: 'Request ordered twice',
+    explanation: `${node} gave one request the numbers ${first} and ${second} in the same view. A \`Request\` can arrive again, even after its execution.`,
+  }),
+  noPrePrepare: (node: string, message: string, cause: string) => ({
+    title: 'Vote without a valid PrePrepare',
+    explanation: `${node} sent ${message}, but has no valid \`PrePrepare\` with that view, number and digest. ${cause}`,
+  }),
+  earlyCommit: (node: string, message: string, count: number, needed: number, cause: string) => ({
+    title: 'Commit before being prepared',
+    explanation: `${node} sent ${message} with ${count} of the ${needed} matching \`Prepare\` that it needs from backups. ${cause}`,
+  }),
+  earlyExecution: (node: string, seq: number, count: number, needed: number, cause: string) => ({
+    title: 'Execution before commitment',
+    explanation: `${node} executed number ${seq} with ${count} of the ${needed} \`Commit\` that must match a valid \`PrePrepare\`. ${cause}`,
+  }),
+  outOfOrder: (node: string, seq: number, next: number) => ({
+    title: 'Execution out of order',
+    explanation: `${node} executed number ${seq} when ${next} was next. Output every number once and in order, across views, even if its operation is \`null\`.`,
+  }),
+  executedTwice: (node: string, first: number, second: number) => ({
+    title: 'Request executed twice',
+    explanation: `${node} executed the same request as numbers ${first} and ${second}. Remember the executed digests, and output \`operation: null\` for a repeat.`,
+  }),
+  wrongOperation: (node: string, seq: number, actual: string, expected: string) => ({
+    title: 'Wrong operation executed',
+    explanation: `${node} output ${actual} for number ${seq}, but the committed operation is ${expected}. Execute the request with the committed digest. It is a repeat only if that digest was executed before.`,
+  }),
+  missingCertificate: (node: string, seq: number, view: number) => ({
+    title: 'Certificate left out',
+    explanation: `${node} prepared number ${seq} in view ${view}, but its \`ViewChange\` lacks that certificate. Keep each number’s latest certificate, even after execution and across views.`,
+  }),
+  earlyViewChange: (node: string, view: number, count: number, needed: number, cause: string) => ({
+    title: 'View change without a reason',
+    explanation: `${node} moved to view ${view} without a proper timeout, when ${count} of the required f + 1 = ${needed} other replicas had reached it. ${cause}`,
+  }),
+  disagreement: (seq: number, first: string, firstValue: string, second: string, secondValue: string) => ({
+    title: 'Agreement violated',
+    explanation: `For number ${seq}, ${first} executed ${firstValue}, but ${second} executed ${secondValue}.`,
+  }),
+  noRequest: (node: string) => ({
+    title: 'Request not sent',
+    explanation: `${node} received \`submit\`, but did not send a signed \`Request\` with its \`id\` and \`operation\`.`,
+  }),
+  notMulticast: (node: string, message: string, peer: string) => ({
+    title: 'Message not sent to all',
+    explanation: `${node} did not send its ${message} to ${peer}. Every other replica needs it.`,
+  }),
+  notOrdered: (node: string, view: number, operation: string) => ({
+    title: 'Request not ordered',
+    explanation: `${node} is the primary of view ${view}, but sent no \`PrePrepare\` in it for the request ${operation}. Order every unexecuted request with a new digest, including your own and those from before this view.`,
+  }),
+  noPrepare: (node: string, message: string) => ({
+    title: 'Prepare not sent',
+    explanation: `${node} received a valid ${message}, but sent no \`Prepare\`. It must do so even if the message arrived early, follows an invalid one or repeats a request.`,
+  }),
+  newViewIgnored: (node: string, view: number, seq: number) => ({
+    title: 'NewView not followed',
+    explanation: `${node} received a valid \`NewView\` for view ${view}, but sent no \`Prepare\` for its number ${seq}. Check that it accepts the message, and prepares null requests and executed numbers too.`,
+  }),
+  noCommit: (node: string, message: string, count: number) => ({
+    title: 'Commit not sent',
+    explanation: `${node} has ${message} and the ${count} matching \`Prepare\` that it needs, but sent no \`Commit\`. Count a backup’s own vote and votes that arrived early, and vote again in each view.`,
+  }),
+  noExecution: (node: string, seq: number, count: number) => ({
+    title: 'Committed request not executed',
+    explanation: `${node} is prepared for number ${seq} and has the ${count} matching \`Commit\` that it needs, but did not output it. Count its own vote and early ones, continue after a gap is filled, and output \`null\` operations too.`,
+  }),
+  notJoined: (node: string, view: number, count: number) => ({
+    title: 'View change not joined',
+    explanation: `${node} stayed in view ${view}, although f + 1 = ${count} replicas sent a valid \`ViewChange\` for higher views. Those views need not be the same.`,
+  }),
+  noNewView: (node: string, view: number, count: number) => ({
+    title: 'NewView not sent',
+    explanation: `${node} is the primary of view ${view} and has the ${count} valid \`ViewChange\` that it needs, including its own, but sent no \`NewView\`.`,
+  }),
+  noRequestTimeout: (node: string, view: number, ms: number) => ({
+    title: 'Primary not suspected',
+    explanation: `${node} waited ${ms} ms for a request in view ${view} without sending \`ViewChange\`. The timer runs whenever a request is waiting, and other requests and messages must not restart it. An execution resets T.`,
+  }),
+  noViewTimeout: (node: string, view: number, ms: number) => ({
+    title: 'Failed view change not abandoned',
+    explanation: `${node} has had a quorum of \`ViewChange\` for view ${view} or higher for ${ms} ms without a valid \`NewView\`, but did not move on. Start the timer once, when the quorum is complete.`,
+  }),
+  noBackoff: (node: string, waits: string) => ({
+    title: 'Timeout not doubled',
+    explanation: `${node} waited ${waits} ms in successive views that executed nothing. On a slow network, no view would last long enough. Double T each time, and reset it only on executing a new request.`,
+  }),
+  noProgress: (node: string, operation: string) => ({
+    title: 'Request never executed',
+    explanation: `No replica executed ${node}’s request ${operation}. Check that the backups time out and replace a primary that makes no progress, and the next one too if necessary.`,
+  }),
+};
+
+export type PbftText = typeof pbft;
