@@ -1,12 +1,15 @@
 import * as v from 'valibot';
+import { nextInt } from '../../core/index.js';
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
 import { faultStages, runWithFaults } from '../harness/faults.js';
-import { defineFormat, naturalNumber } from '../harness/formats.js';
+import { defineFormat, type MessageOf, naturalNumber } from '../harness/formats.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import type { AssignmentsText } from '../languages.js';
 import { ElectionChecker } from './checker.js';
-import { ElectionRules, getMajority } from './rules.js';
-import { recoveryMs, runTwoCandidates, scheduleElections } from './schedules.js';
+import { ElectionDriver } from './driver.js';
+import { ElectionRules } from './rules.js';
+import type { PeerMessages } from './scripted-peers.js';
+import { createElectionTests, scheduleElections } from './tests.js';
 
 const term = naturalNumber;
 const formats = {
@@ -22,32 +25,32 @@ const formats = {
 type Cluster = TestCluster<typeof formats>;
 type Test = AssignmentTest<typeof formats>;
 
-const faultPhaseMs = 1_500;
+type Message = MessageOf<typeof formats>;
+
+const peerMessages: PeerMessages<Message> = {
+  requestVote: (term) => ({ type: 'RequestVote', term }),
+  vote: (term, voteGranted) => ({ type: 'RequestVoteReply', term, voteGranted }),
+  heartbeat: (term) => ({ type: 'Heartbeat', term }),
+  refusals: [(term) => ({ type: 'RequestVoteReply', term, voteGranted: false })],
+};
 
 export function createElectionAssignment({ election: text, harness }: AssignmentsText): Assignment {
   const { title, summary, statement, hints } = text;
-  /**
-   * Creates a test's `run` function, which calls `schedule` and then requires the cluster to have a stable
-   * leader.
-   */
-  const endingStable =
-    (schedule: (cluster: Cluster, elections: ElectionChecker) => void) => (cluster: Cluster) => {
-      const elections = new ElectionChecker(cluster.nodes, text);
-      cluster.onStep((step) => elections.afterStep(step));
-      schedule(cluster, elections);
-      cluster.expectProgress(recoveryMs, () => elections.findInstability(cluster.running, cluster.nowMs));
-    };
-  const nodeCounts = [3, 4, 5] as const;
+  const createDriver = (cluster: Cluster) => new ElectionDriver<Message>(cluster, text);
   const randomTests = faultStages.slice(1).map(
     ({ id, faults }): Test => ({
       id,
       title: harness.stages[id],
-      runs: 50,
-      nodeCounts,
-      run: endingStable((cluster) => {
-        scheduleElections(cluster, faultPhaseMs);
-        runWithFaults(cluster, faults, faultPhaseMs);
-      }),
+      runs: 36,
+      nodeCounts: [3, 4, 5],
+      isGuided: true,
+      run(cluster) {
+        const driver = createDriver(cluster);
+        const durationMs = nextInt(cluster.random, 600, 2_400);
+        scheduleElections(driver, durationMs);
+        runWithFaults(cluster, faults, durationMs);
+        driver.expectStableLeader();
+      },
     }),
   );
   return defineAssignment({
@@ -61,40 +64,6 @@ export function createElectionAssignment({ election: text, harness }: Assignment
     createChecker: (nodes) => new ElectionChecker(nodes, text),
     createRules: (_node, nodes) => new ElectionRules(nodes, text),
     canResumeRules: true,
-    tests: [
-      {
-        id: 'no-faults',
-        title: harness.stages['no-faults'],
-        runs: 12,
-        nodeCounts,
-        run: endingStable((cluster) => cluster.start()),
-      },
-      { id: 'failover', title: text.failover, runs: 12, nodeCounts, run: endingStable(crashLeaders) },
-      {
-        id: 'two-candidates',
-        title: text.twoCandidates,
-        runs: 3,
-        nodeCounts: [3],
-        run: endingStable(runTwoCandidates),
-      },
-      ...randomTests,
-    ],
+    tests: [...createElectionTests(text, peerMessages, createDriver), ...randomTests],
   });
-}
-
-/**
- * Crashes one leader after another until a bare majority of the nodes is left. Then partitions those nodes
- * briefly, so that their first elections fail.
- */
-function crashLeaders(cluster: Cluster, elections: ElectionChecker): void {
-  cluster.start();
-  while (cluster.running.length > getMajority(cluster.nodes)) {
-    cluster.expectProgress(recoveryMs, () => elections.findPending(cluster.running, cluster.nowMs));
-    const leader = elections.findLeader(cluster.running);
-    cluster.runFor(100);
-    if (leader !== undefined) cluster.crash(leader);
-  }
-  cluster.scheduleOptional(0, () => cluster.network.partition(cluster.running.slice(0, 1)));
-  cluster.runFor(700);
-  cluster.network.heal();
 }

@@ -6,7 +6,7 @@ const maxTerms = 1_000;
 /** A node that has not requested votes for this long is no longer counted as a candidate. */
 const candidacyMs = 1_500;
 /** A leader is stable once no node has started an election for this long. */
-const stableMs = 700;
+export const stableMs = 700;
 /** A correct node never starts an election this soon after a heartbeat. */
 const recentHeartbeatMs = 100;
 
@@ -29,6 +29,7 @@ export class ElectionChecker implements Checker<ElectionStep> {
   /** The last time that a message from an outdated leader reset an election timer. */
   private lastStaleReset: { node: string; leader: string; timeMs: number } | null = null;
   private lastElectionMs = 0;
+  private lastLeaderTerm = 0;
   private nowMs = 0;
 
   constructor(
@@ -51,10 +52,26 @@ export class ElectionChecker implements Checker<ElectionStep> {
       this.leaders.set(term, node);
       const [oldest = term] = this.leaders.keys();
       if (this.leaders.size > maxTerms) this.leaders.delete(oldest);
+      this.lastLeaderTerm = Math.max(this.lastLeaderTerm, term);
       record.term = term;
       record.isLeader = true;
     }
     return null;
+  }
+
+  /** Returns the highest term that a node has sent. */
+  getTerm(node: string): number {
+    return this.recordOf(node).term;
+  }
+
+  /** Returns the last term in which a node requested votes, or -1. */
+  getCandidacyTerm(node: string): number {
+    return this.recordOf(node).candidacy?.term ?? -1;
+  }
+
+  /** Returns whether a node won the highest term that has had a leader. */
+  leadsLatestTerm(node: string): boolean {
+    return this.leaders.get(this.lastLeaderTerm) === node;
   }
 
   /** Returns the given nodes that have become leader and have not stepped down, including stale leaders. */
@@ -93,6 +110,20 @@ export class ElectionChecker implements Checker<ElectionStep> {
     return { title: text.unstable, explanation: explain(node, term), nodes: [node] };
   }
 
+  describeState(): string {
+    return this.nodes
+      .map((node) => this.describeNode(node))
+      .sort()
+      .join();
+  }
+
+  /** Describes a node's role, and how far its term is behind. */
+  describeNode(node: string): string {
+    const { term, isLeader, candidacy } = this.recordOf(node);
+    const role = isLeader ? 'L' : candidacy?.term === term ? 'C' : 'F';
+    return `${role}${Math.min(2, this.getHighestTerm(this.nodes) - term)}`;
+  }
+
   private explainNoLeader(nodes: readonly string[], nowMs: number): string {
     const { lastVictory, lastStaleReset, text } = this;
     const isRecent = ({ timeMs }: { timeMs: number }) => nowMs - timeMs < candidacyMs;
@@ -119,7 +150,8 @@ export class ElectionChecker implements Checker<ElectionStep> {
       actions.some((action) => action.kind === 'setTimer' && action.name === 'election')
     )
       this.lastStaleReset = { node, leader: from, timeMs };
-    if (message.term > record.term) record.isLeader = false;
+    // A leader may disregard a vote request (§6). Its reply shows whether it did.
+    if (message.term > record.term && message.type !== 'RequestVote') record.isLeader = false;
     const { candidacy } = record;
     if (
       message.voteGranted &&
@@ -135,8 +167,8 @@ export class ElectionChecker implements Checker<ElectionStep> {
     message: { type: string; term: number },
   ): void {
     const { type, term } = message;
-    if (term > record.term) record.term = term;
-    record.isLeader = isFromLeader(message) || (record.isLeader && type !== 'RequestVote');
+    record.isLeader = isFromLeader(message) || (record.isLeader && term <= record.term);
+    record.term = Math.max(record.term, term);
     if (isFromLeader(message)) record.lastHeartbeatMs = timeMs;
     if (type !== 'RequestVote' || record.candidacy?.term === term) return;
     const hadHeartbeat = timeMs - record.lastHeartbeatMs < recentHeartbeatMs;

@@ -5,10 +5,11 @@ import type { election } from './text.js';
 export type ElectionText = typeof election;
 
 /** The message fields that the election rules read. The election and Raft assignments both use them. */
-type TermMessage = Tagged & {
+export type TermMessage = Tagged & {
   readonly term: number;
   readonly voteGranted?: boolean;
-  readonly success?: boolean;
+  readonly lastLogIndex?: number;
+  readonly lastLogTerm?: number;
 };
 export type ElectionStep = Step<TermMessage, Tagged, Tagged & { readonly term: number }>;
 
@@ -25,7 +26,7 @@ export function getMajority(nodes: readonly string[]): number {
 /** Checks that a node votes once per term, never returns to an earlier term, and leads only with a majority. */
 export class ElectionRules implements NodeRules<ElectionStep> {
   private incarnation = 0;
-  /** The highest term that the node has sent, or has received from a leader. */
+  /** The highest term that the node has sent, or has received in anything but a vote request. */
   private highest = { term: 0, incarnation: 0 };
   private vote = { term: -1, candidate: '', incarnation: 0 };
   private candidacy = { term: -1, voters: new Set<string>(), hasDuplicate: false };
@@ -64,7 +65,7 @@ export class ElectionRules implements NodeRules<ElectionStep> {
 
   private receive(from: string, message: TermMessage): void {
     // A higher term in a RequestVote does not count, because a node that has a leader may ignore it (§6).
-    if (isFromLeader(message)) this.observeTerm(message.term);
+    if (message.type !== 'RequestVote') this.observeTerm(message.term);
     if (message.type !== 'RequestVoteReply' || !message.voteGranted || message.term !== this.candidacy.term)
       return;
     this.candidacy.hasDuplicate ||= this.candidacy.voters.has(from);
@@ -79,11 +80,6 @@ export class ElectionRules implements NodeRules<ElectionStep> {
     const { node, input } = step;
     const { type, term } = message;
     const { highest, text } = this;
-    // A refusal promises nothing, so it is harmless in any term.
-    if (
-      type === 'RequestVoteReply' ? !message.voteGranted : type === 'AppendEntriesReply' && !message.success
-    )
-      return null;
     if (term < highest.term)
       return highest.incarnation < this.incarnation
         ? text.forgottenTerm(node, highest.term, term)
@@ -96,7 +92,7 @@ export class ElectionRules implements NodeRules<ElectionStep> {
         this.candidacy = { term, voters: new Set([node]), hasDuplicate: false };
       return this.checkVote(node, node, term);
     }
-    if (type !== 'RequestVoteReply') return null;
+    if (type !== 'RequestVoteReply' || !message.voteGranted) return null;
     if (input.kind === 'message' && input.from === to && input.message.term !== term)
       return text.staleVote(node, to, input.message.term, term);
     return this.checkVote(node, to, term);
@@ -114,6 +110,7 @@ export class ElectionRules implements NodeRules<ElectionStep> {
     if (term <= this.lastUnobservedTerm || this.nodes.length === 1) return null;
     const votes = candidacy.term === term ? candidacy.voters.size : 0;
     const needed = getMajority(this.nodes);
+    if (term < this.highest.term) return text.staleTerm(node, this.highest.term, term, 'leader');
     if (votes >= needed) return this.announcedTerm === term ? null : text.missingOutput(node, term);
     return text.noMajority(node, term, votes, needed, text.noMajorityCauses[this.findMiscount(input, term)]);
   }

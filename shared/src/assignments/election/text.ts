@@ -5,10 +5,11 @@ export const election = {
   title: 'Leader election',
   summary: 'Elect at most one leader per term, and elect one whenever a majority can communicate.',
   statement: [
-    'Implement Raft’s leader election (§5.2 of the Raft paper), without a log. Every node starts as a follower in term 0. Every message carries its sender’s current term. A node that receives a higher term adopts it and becomes a follower.',
-    'When its `election` timer fires, a node becomes a candidate: it increments its term, votes for itself and sends `RequestVote` to its peers. They answer with `RequestVoteReply`. A node votes for at most one candidate per term, and never for a candidate of an earlier term.',
-    "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`. It sends `Heartbeat` at once, and again whenever its `heartbeat` timer fires. A node that receives a heartbeat of the current term becomes a follower and resets its `election` timer. Granting a vote also resets that timer.",
-    'A message normally takes up to 15 ms. Use election timeouts of 150 to 300 ms and a heartbeat every 50 ms. Later tests lose, duplicate and delay messages, fire election timers early, partition the network and restart nodes. Once the faults stop, there must be a stable leader within 5 s.',
+    'Implement Raft’s leader election (§5.2 of the Raft paper), without a log. A cluster has 2 to 9 nodes. Every node starts in term 0, and is a follower whenever it starts or restarts. Every message carries its sender’s current term. A node that receives a higher term, even in a reply, adopts it and becomes a follower.',
+    'When its `election` timer fires, a node becomes a candidate: it increments its term, votes for itself and sends `RequestVote` to its peers. They answer with `RequestVoteReply` in the same handler. A node votes for the first candidate that asks in a term, never for a second, and never for a candidate of an earlier term. It may disregard `RequestVote` while it has a live leader (§6).',
+    "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`. It sends `Heartbeat` at once, and again whenever its `heartbeat` timer fires. A node that receives a heartbeat of the current term becomes a follower and resets its `election` timer. Granting a vote also resets that timer, and a leader that steps down starts it again. A refused request or an outdated message must not reset it.",
+    'A message normally takes up to 15 ms. Send a heartbeat every 50 ms, and choose each election timeout at random from 150 to 300 ms. Timeouts of up to 800 ms also pass, and so does polling a deadline every 5 ms or more.',
+    'The tests lose and duplicate messages or delay them for any time, delay timers, make a node’s clock jump forward, cut links in one or both directions, and restart some or all nodes. Some tests play a node’s peers, and send only the listed fields. Once a majority is running without faults, there must be a leader within 5 s, and it must stay the leader.',
   ],
   hints: [
     'Start `onMessage` by comparing terms. If the message’s term is higher, adopt it, clear your vote and become a follower. Then handle the message.',
@@ -16,8 +17,16 @@ export const election = {
     'Collect voters in a `Set`, and ignore replies from other terms. The cluster has `node.peers.length + 1` nodes.',
     'A restarted node must remember its term and its vote, but not its role.',
   ],
-  failover: 'The leader crashes',
-  twoCandidates: 'Two candidates and a restarting voter',
+  tests: {
+    'no-faults': 'No faults',
+    failover: 'The leader crashes',
+    'two-candidates': 'Two candidates in one term',
+    'timer-resets': 'What resets the election timer',
+    'stepping-down': 'Stepping down',
+    'long-outage': 'A long partition',
+    'vote-counting': 'Late, duplicated and refused votes',
+    'random-votes': 'Election messages in random order',
+  },
   twoLeaders: (first: string, second: string, term: number) => ({
     title: 'Election safety violated',
     explanation: `${first} and ${second} are both leaders of term ${term}.`,
@@ -55,6 +64,46 @@ export const election = {
     title: 'Missing output',
     explanation: `${node} won term ${term} and sent heartbeats, but did not call \`node.output({ type: 'leader', term })\`.`,
   }),
+  refusedVote: (node: string, candidate: string, term: number, cause: string) => ({
+    title: 'Vote refused without a reason',
+    explanation: `${node} had no leader and had not voted in term ${term}, but did not vote for ${candidate}. ${cause}`,
+  }),
+  refusalCauses: {
+    silent: 'Answer `RequestVote` in the handler that receives it, also after adopting its term.',
+    vote: 'Check that a node clears its vote whenever its term increases.',
+    log: 'The candidate’s log was up to date: an equal log is enough, and so is a shorter log with a later last term (§5.4.1). If your comparison allows both, check that `votedFor` is cleared in each new term and set only by a granted vote.',
+  },
+  noElection: 'No election started',
+  missingTimeouts: {
+    start: (node: string) =>
+      `${node} started and had no leader for 5 s, but sent no \`RequestVote\`. Start as a follower, and set the \`election\` timer in \`onStart\`.`,
+    silence: (node: string) =>
+      `${node} had no leader for 5 s, but did not request votes in a new term. A follower or candidate must always have a pending \`election\` timer, however many elections have failed.`,
+    deposed: (node: string) =>
+      `${node} was the leader, received a higher term, and never started another election. Set the \`election\` timer when a leader steps down, whichever message causes that.`,
+    staleHeartbeat: (node: string) =>
+      `${node} started no election while an outdated leader was sending heartbeats. A heartbeat with a lower term must not reset the timer.`,
+    refusedVote: (node: string) =>
+      `${node} started no election while it was refusing vote requests. Reset the \`election\` timer only if you grant the vote.`,
+    reply: (node: string) =>
+      `${node} started no election while outdated replies were arriving. They must not reset the \`election\` timer.`,
+    laggingCandidate: (node: string) =>
+      `${node} started no election while a candidate whose log is behind kept raising the term. Neither a higher term nor a refused vote may reset a follower’s \`election\` timer, or a node that cannot win blocks those that can.`,
+  },
+  earlyElection: 'Election timer not reset',
+  missingResets: {
+    heartbeat: (node: string) =>
+      `${node} started an election just after a heartbeat of its current term. Such a heartbeat resets the \`election\` timer, and makes a candidate a follower.`,
+    vote: (node: string) =>
+      `${node} started an election just after it had granted a vote. Reset the \`election\` timer when you grant one.`,
+    appendEntries: (node: string) =>
+      `${node} started an election just after \`AppendEntries\` from the current leader. Each one resets the \`election\` timer, even if it has entries or fails the consistency check.`,
+  },
+  constantTimeout: 'Election timeout chosen only once',
+  sampledOnce: (node: string) =>
+    `${node} keeps one election timeout until it restarts. Nodes that happen to choose the same one can split the vote forever. Choose a new random timeout each time.`,
+  silentLeader: (node: string) =>
+    `${node} was elected, but sends no heartbeats. Set the \`heartbeat\` timer after every victory, and again each time that it fires. A leader that steps down by itself needs its \`election\` timer again.`,
   noLeader: 'No leader elected',
   noCandidate: (nodes: string) =>
     `${nodes} can communicate and have no leader, but none of them is sending \`RequestVote\`. A follower or candidate must always have a pending \`election\` timer: after starting, after the timer fires, and after stepping down.`,

@@ -1,23 +1,26 @@
+import { nextInt } from '../../core/index.js';
 import { ElectionRules } from '../election/rules.js';
-import { runTwoCandidates, scheduleElections } from '../election/schedules.js';
+import { createElectionTests, scheduleElections } from '../election/tests.js';
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
 import { faultStages, runWithFaults } from '../harness/faults.js';
+import type { TestCluster } from '../harness/test-cluster.js';
 import type { AssignmentsText } from '../languages.js';
 import { RaftChecker } from './checker.js';
+import { runBareMajority, runKeysAndValues, runLongLog, runRequests } from './clients.js';
 import { RaftDriver } from './driver.js';
 import { formats } from './formats.js';
+import { runLeaderChanges } from './leader-changes.js';
+import { peerMessages, runLogComparison, runLogTimers, ScriptedLeaders } from './one-node.js';
 import {
   runFigure8,
   runLaggingCandidate,
-  runPartialAppend,
-  runStaleAppend,
+  runRetransmission,
+  runSecondTerm,
   runStaleLeader,
-  runStaleReply,
+  runStaleReads,
 } from './schedules.js';
 
 type Test = AssignmentTest<typeof formats>;
-
-const faultPhaseMs = 2_000;
 
 export function createRaftAssignment(text: AssignmentsText): Assignment {
   const { title, summary, statement, hints, stages } = text.raft;
@@ -41,11 +44,8 @@ export function createRaftAssignment(text: AssignmentsText): Assignment {
 }
 
 function createTests(text: AssignmentsText): Test[] {
-  const titles = {
-    ...text.harness.stages,
-    ...text.raft.tests,
-    'two-candidates': text.election.twoCandidates,
-  };
+  const titles = { ...text.harness.stages, ...text.raft.tests };
+  const createDriver = (cluster: TestCluster<typeof formats>) => new RaftDriver(cluster, text);
   const define = (
     id: keyof typeof titles,
     runs: number,
@@ -54,51 +54,46 @@ function createTests(text: AssignmentsText): Test[] {
   ): Test => ({
     id,
     title: titles[id],
+    stage: 'safety',
     runs,
     nodeCounts,
     run(cluster) {
-      const driver = new RaftDriver(cluster, text);
+      const driver = createDriver(cluster);
       schedule(driver);
       // Scripted nodes do not answer, so the others could not make progress.
       if (cluster.scripted.size === 0) driver.expectRecovery();
     },
   });
+  const randomTests = faultStages.slice(1).map(({ id, faults }) =>
+    define(id, 15, [3, 4, 5], (driver) => {
+      const { cluster } = driver;
+      const durationMs = nextInt(cluster.random, 1_000, 3_000);
+      driver.scheduleRequests(nextInt(cluster.random, 4, 24), durationMs);
+      scheduleElections(driver, durationMs);
+      runWithFaults(cluster, faults, durationMs);
+    }),
+  );
   return [
-    {
-      id: 'elections',
-      title: titles.elections,
+    ...createElectionTests(text.election, peerMessages, createDriver).map((test) => ({
+      ...test,
       stage: 'election',
-      runs: 6,
-      nodeCounts: [3, 4, 5],
-      run(cluster) {
-        const driver = new RaftDriver(cluster, text);
-        scheduleElections(cluster, faultPhaseMs);
-        runWithFaults(cluster, ['messages', 'partitions', 'crashes'], faultPhaseMs);
-        driver.expectStableLeader();
-      },
-    },
-    {
-      stage: 'replication',
-      ...define('no-faults', 4, [3, 5], (driver) => {
-        driver.scheduleRequests(8, 800);
-        runWithFaults(driver.cluster, [], 800);
-        driver.expectStableLeader();
-        driver.expectWrites();
-      }),
-    },
-    define('two-candidates', 2, [3], ({ cluster }) => runTwoCandidates(cluster)),
+    })),
+    { ...define('requests', 4, [2, 3, 4, 5], runRequests), stage: 'replication' },
+    { ...define('keys-and-values', 1, [3], runKeysAndValues), stage: 'replication' },
+    define('log-comparison', 2, [5], runLogComparison),
+    define('log-timers', 1, [5], runLogTimers),
+    define('follower', 40, [5], (driver) => new ScriptedLeaders(driver).run()),
+    define('retransmission', 1, [3], runRetransmission),
+    define('bare-majority', 7, [3, 4, 5, 6, 7, 8, 9], runBareMajority),
     define('lagging-candidate', 2, [3], runLaggingCandidate),
-    define('stale-append', 2, [3], runStaleAppend),
     define('stale-leader', 2, [3, 5], runStaleLeader),
-    define('partial-append', 1, [5], runPartialAppend),
+    define('stale-reads', 4, [3, 5], runStaleReads),
     define('figure-8', 2, [5], runFigure8),
-    define('stale-reply', 2, [5], runStaleReply),
-    ...faultStages.slice(1).map(({ id, faults }) =>
-      define(id, 36, [3, 4, 5], (driver) => {
-        driver.scheduleRequests(14, faultPhaseMs);
-        scheduleElections(driver.cluster, faultPhaseMs);
-        runWithFaults(driver.cluster, faults, faultPhaseMs);
-      }),
-    ),
+    define('second-term', 2, [5], runSecondTerm),
+    define('long-log', 1, [3], runLongLog),
+    ...[define('leader-changes', 30, [3, 4, 5], runLeaderChanges), ...randomTests].map((test) => ({
+      ...test,
+      isGuided: true,
+    })),
   ];
 }

@@ -1,72 +1,147 @@
 import * as v from 'valibot';
-import { checkLinearizability, type HistoryLine } from '../../check/index.js';
-import { clipText, minimiseFailingInput } from '../../core/index.js';
+import { clipText } from '../../core/index.js';
+import { listSends, type ViolationText } from '../common/rules.js';
 import { ElectionChecker } from '../election/checker.js';
 import { formatValue } from '../harness/describe.js';
 import type { Checker, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
-import { type Command, type RaftStep, replySchema } from './formats.js';
+import { type Command, isSameCommand, type RaftStep, replySchema, type Value } from './formats.js';
 import type { RaftText } from './text.js';
 
 /** Maximum number of log indexes and of requests that are checked. No node's disk can hold more entries. */
 const maxRecords = 10_000;
 
+/** The history of one key. A version is a position in `values`. */
+type Register = {
+  /** Null, followed by the committed values in log order. */
+  readonly values: (Value | null)[];
+  /** The latest version that a completed request has written or read. */
+  observedVersion: number;
+};
+
 type Operation = {
   readonly node: string;
   readonly request: NonNullable<Command>;
-  readonly invokedMs: number;
-  isCommitted: boolean;
-  reply:
-    | (v.InferOutput<typeof replySchema> & { readonly timeMs: number; readonly line: number | undefined })
-    | null;
+  /** The term that the node led when the request arrived, or null if it was not a leader. */
+  readonly leaderTerm: number | null;
+  readonly register: Register;
+  /** The version that a committed `put` wrote, or the oldest version that a `get` may return. */
+  version: number;
+  /** The nodes that have answered the leader in `leaderTerm` since the request arrived, and the leader itself. */
+  readonly confirmations: Set<string>;
+  isInLog: boolean;
+  committedIndex: number | null;
+  status: 'waiting' | 'succeeded' | 'refused' | 'lost';
 };
 
-/** Checks Election Safety, State Machine Safety, and that the clients' history is linearizable. */
+/**
+ * Checks Election Safety, State Machine Safety, and that the clients' history is linearizable. The log orders the
+ * writes, so each read is checked as soon as it returns, without a search.
+ */
 export class RaftChecker implements Checker<RaftStep> {
-  readonly elections: ElectionChecker;
   readonly operations = new Map<string, Operation>();
+  private readonly elections: ElectionChecker;
+  private readonly registers = new Map<string, Register>();
   private readonly committed = new Map<number, { readonly node: string; readonly entry: string }>();
   private readonly applied = new Map<string, number>();
+  /** The nodes that have applied entries, restarted, and not applied those entries again. */
+  private readonly resumed = new Set<string>();
   private readonly text: RaftText;
 
-  constructor(nodes: readonly string[], text: AssignmentsText) {
+  constructor(
+    private readonly nodes: readonly string[],
+    text: AssignmentsText,
+  ) {
     this.elections = new ElectionChecker(nodes, text.election);
     this.text = text.raft;
   }
 
   afterStep(step: RaftStep): Violation | null {
-    const { node, timeMs, input } = step;
-    if (input.kind === 'request' && this.operations.size < maxRecords) {
-      const { request } = input;
-      this.operations.set(request.id, { node, request, invokedMs: timeMs, isCommitted: false, reply: null });
-    }
+    const { node, input } = step;
+    if (input.kind === 'start') this.recordStart(node);
+    if (input.kind === 'request' && this.operations.size < maxRecords)
+      this.recordRequest(node, input.request);
+    this.recordSends(step);
     const violations = [this.elections.afterStep(step), this.checkCommits(step), this.checkReplies(step)];
     return violations.find((violation) => violation !== null) ?? null;
   }
 
   findPending(nodes: readonly string[]): Violation | null {
     const highest = Math.max(0, ...this.applied.values());
-    const node = nodes.find((id) => (this.applied.get(id) ?? 0) < highest);
-    if (node === undefined) return this.elections.findPending(nodes);
-    return { ...this.text.behind(node, this.applied.get(node) ?? 0, highest), nodes: [node] };
+    const node = nodes.find((id) => this.getLastApplied(id) < highest);
+    if (node === undefined) return this.elections.findPending(nodes) ?? this.findUnanswered(nodes);
+    return { ...this.text.behind(node, this.getLastApplied(node), highest), nodes: [node] };
   }
 
-  afterRun(): Violation | null {
-    const operations = [...this.operations.values()];
-    // Only committed writes can be read, and leaving the others out keeps the search short.
-    const writes = operations.filter(({ request, isCommitted }) => request.type === 'put' && isCommitted);
-    const reads = operations.filter(({ request, reply }) => request.type === 'get' && reply?.ok);
-    const fails = (some: readonly Operation[]) =>
-      checkLinearizability(toHistory([...writes, ...some])).verdict === 'violated';
-    const culprit = fails(reads) ? minimiseFailingInput(reads, fails).at(-1) : undefined;
-    if (culprit === undefined) return null;
-    const { node, request, reply } = culprit;
-    const value = formatValue(reply?.value ?? null);
-    return {
-      ...this.text.notLinearizable(node, request.id, request.key, value),
-      nodes: [node],
-      line: reply?.line,
-    };
+  describeState(): string {
+    const describe = (node: string) =>
+      `${this.elections.describeNode(node)}${this.getLastApplied(node) < this.committed.size ? '-' : ''}`;
+    return this.nodes.map(describe).sort().join();
+  }
+
+  getLastApplied(node: string): number {
+    return this.applied.get(node) ?? 0;
+  }
+
+  /** Explains why a request has not succeeded at a leader. */
+  explainIncomplete({ node, request, isInLog, committedIndex, status }: Operation): Violation {
+    const { text } = this;
+    const isUncommitted =
+      (request.type === 'put' || isInLog) && committedIndex === null && status !== 'refused';
+    const explanation = isUncommitted ? text.notCommitted(node) : text.notAnswered(node, request.type);
+    return { title: text.noProgress, explanation, nodes: [node] };
+  }
+
+  private findUnanswered(nodes: readonly string[]): Violation | null {
+    for (const operation of this.operations.values()) {
+      const { node, request, leaderTerm, status } = operation;
+      if (status !== 'waiting' || !nodes.includes(node)) continue;
+      if (leaderTerm === null)
+        return {
+          title: this.text.noProgress,
+          explanation: this.text.notRefused(node, request.id),
+          nodes: [node],
+        };
+      if (leaderTerm === this.getLeaderTerm(node)) return this.explainIncomplete(operation);
+    }
+    return null;
+  }
+
+  private getLeaderTerm(node: string): number | null {
+    return this.elections.listLeaders([node]).length > 0 ? this.elections.getTerm(node) : null;
+  }
+
+  private recordStart(node: string): void {
+    if (this.applied.has(node)) this.resumed.add(node);
+    for (const operation of this.operations.values())
+      if (operation.node === node && operation.status === 'waiting') operation.status = 'lost';
+  }
+
+  private recordRequest(node: string, request: NonNullable<Command>): void {
+    const register = this.registers.get(request.key) ?? { values: [null], observedVersion: 0 };
+    this.registers.set(request.key, register);
+    this.operations.set(request.id, {
+      node,
+      request,
+      leaderTerm: this.getLeaderTerm(node),
+      register,
+      version: register.observedVersion,
+      confirmations: new Set([node]),
+      isInLog: false,
+      committedIndex: null,
+      status: 'waiting',
+    });
+  }
+
+  private recordSends({ node, actions }: RaftStep): void {
+    for (const { to, message } of listSends(actions)) {
+      for (const { command } of message.type === 'AppendEntries' ? message.entries : []) {
+        const operation = command && this.operations.get(command.id);
+        if (operation) operation.isInLog = true;
+      }
+      for (const operation of this.operations.values())
+        if (operation.node === to && operation.leaderTerm === message.term) operation.confirmations.add(node);
+    }
   }
 
   private checkCommits({ node, actions }: RaftStep): Violation | null {
@@ -74,8 +149,7 @@ export class RaftChecker implements Checker<RaftStep> {
       if (output.type !== 'committed' || output.index > maxRecords) continue;
       const { index, term, command } = output;
       this.applied.set(node, index);
-      const operation = command && this.operations.get(command.id);
-      if (operation) operation.isCommitted = true;
+      if (index === 1) this.resumed.delete(node);
       const entry = `${formatCommand(command)}, term ${term}`;
       const first = this.committed.get(index) ?? { node, entry };
       this.committed.set(index, first);
@@ -85,45 +159,85 @@ export class RaftChecker implements Checker<RaftStep> {
           nodes: [first.node, node],
           line,
         };
+      const finding = this.checkCommand(node, index, command);
+      if (finding !== null) return { ...finding, nodes: [node], line };
     }
     return null;
   }
 
-  private checkReplies({ node, timeMs, actions }: RaftStep): Violation | null {
+  private checkCommand(node: string, index: number, command: Command): ViolationText | null {
+    const operation = command && this.operations.get(command.id);
+    if (!operation || operation.committedIndex === index) return null;
+    const { request, register, committedIndex } = operation;
+    if (committedIndex !== null) return this.text.committedTwice(node, request.id, committedIndex, index);
+    if (!isSameCommand(request, command))
+      return this.text.alteredCommand(node, formatCommand(request), formatCommand(command));
+    operation.committedIndex = index;
+    if (request.type === 'put') operation.version = register.values.push(request.value) - 1;
+    return null;
+  }
+
+  private checkReplies({ node, actions }: RaftStep): Violation | null {
     for (const { requestId, result, line } of actions.filter((action) => action.kind === 'reply')) {
       const operation = this.operations.get(requestId);
-      if (operation?.node !== node || operation.reply !== null) continue;
+      if (operation?.node !== node || operation.status !== 'waiting') continue;
       if (!v.is(replySchema, result))
-        return { ...this.text.wrongReply(node, formatValue(result)), nodes: [node], line };
-      operation.reply = { ok: result.ok, value: result.value, timeMs, line };
-      if (result.ok && operation.request.type === 'put' && !operation.isCommitted)
-        return { ...this.text.earlyReply(node, requestId), nodes: [node], line };
+        return { ...this.text.wrongReply(node, formatValue(result)), kind: 'error', nodes: [node], line };
+      operation.status = result.ok ? 'succeeded' : 'refused';
+      const finding = result.ok ? this.checkSuccess(operation, result.value) : null;
+      if (finding !== null) return { ...finding, nodes: [node], line };
     }
     return null;
   }
+
+  private checkSuccess(operation: Operation, value: unknown): Omit<Violation, 'nodes'> | null {
+    const { node, request, register } = operation;
+    const { text } = this;
+    if (request.type === 'put' && operation.committedIndex === null) return text.earlyReply(node, request.id);
+    const version =
+      request.type === 'put'
+        ? operation.version
+        : register.values.findIndex((written, i) => i >= operation.version && written === value);
+    register.observedVersion = Math.max(register.observedVersion, version);
+    if (version >= 0) return this.checkConfirmation(operation);
+    const cause = this.findReadMistake(operation, value);
+    const [key, latest] = [formatValue(request.key, 40), formatValue(register.values.at(-1), 40)];
+    return {
+      ...text.notLinearizable(node, request.id, key, formatValue(value, 40), latest, text.readCauses[cause]),
+      kind: cause === 'missing' || cause === 'inherited' ? 'error' : 'safety',
+    };
+  }
+
+  /** Reports a read that was correct only by luck, because a majority could have elected another leader before it. */
+  private checkConfirmation({
+    node,
+    request,
+    leaderTerm,
+    confirmations,
+    committedIndex,
+  }: Operation): ViolationText | null {
+    if (committedIndex !== null || leaderTerm === null || leaderTerm !== this.getLeaderTerm(node))
+      return null;
+    return 2 * confirmations.size < this.nodes.length ? this.text.unconfirmedRead(node, request.id) : null;
+  }
+
+  private findReadMistake(operation: Operation, value: unknown): keyof RaftText['readCauses'] {
+    const { node, request, register, isInLog, committedIndex } = operation;
+    if (request.key in Object.prototype) return 'inherited';
+    if (value === undefined) return 'missing';
+    const isDeposed = operation.leaderTerm !== this.getLeaderTerm(node);
+    if (isInLog && committedIndex === null && isDeposed) return 'deposed';
+    const isOverwritten = value !== null && register.values.some((written) => written === value);
+    if (committedIndex === null && (isOverwritten || this.getLastApplied(node) < this.committed.size))
+      return 'stale';
+    if (value === null && this.resumed.has(node)) return 'restart';
+    return value === null && register.values.slice(operation.version).some((written) => !written)
+      ? 'falsy'
+      : 'store';
+  }
 }
 
-function toHistory(operations: readonly Operation[]): HistoryLine[] {
-  const keys = [...new Set(operations.map(({ request }) => request.key))];
-  const lines = operations.flatMap(({ request, invokedMs, reply }, op): HistoryLine[] => {
-    const line = { op, process: request.id, f: request.type, key: `/${keys.indexOf(request.key)}` };
-    const written = request.type === 'put' ? request.value : null;
-    const invoke = { ...line, type: 'invoke', value: written, timeMs: invokedMs } as const;
-    if (!reply?.ok) return [invoke];
-    return [
-      invoke,
-      {
-        ...line,
-        type: 'ok',
-        value: written ?? reply.value ?? null,
-        timeMs: Math.max(invokedMs, reply.timeMs),
-      },
-    ];
-  });
-  return lines.sort((a, b) => a.timeMs - b.timeMs);
-}
-
-function formatCommand(command: Command): string {
+export function formatCommand(command: Command): string {
   if (command === null) return 'no-op';
   const value = command.type === 'put' ? ` = ${formatValue(command.value)}` : '';
   return `${clipText(command.id, 64)}: ${command.type} ${formatValue(command.key)}${value}`;

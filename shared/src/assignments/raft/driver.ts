@@ -1,55 +1,118 @@
-import { nextBoolean, nextInt, pickRandom } from '../../core/index.js';
-import { recoveryMs } from '../election/schedules.js';
+import { nextBoolean, nextInt, pickRandom, type RandomState, shuffled } from '../../core/index.js';
+import { ElectionDriver, recoveryMs, roundTripMs } from '../election/driver.js';
+import { compareLogs } from '../election/voter-rules.js';
 import type { TestCluster } from '../harness/test-cluster.js';
-import type { Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { RaftChecker } from './checker.js';
-import type { formats } from './formats.js';
+import type { formats, RaftMessage } from './formats.js';
 import { LogRules } from './log-rules.js';
+import type { RaftText } from './text.js';
+import { Workload } from './workload.js';
 
-/** Long enough for a heartbeat and a few round trips. */
-export const replicationMs = 200;
-const keys = ['x', 'y'];
+/** Long enough for a heartbeat and a round trip, and shorter than an election timeout. */
+export const replicationMs = 120;
+/** The extra recovery time for each entry. It allows one heartbeat to back up over it, and one to send it. */
+const perEntryMs = 200;
 
-/**
- * Drives one test run of the Raft assignment: sends client requests, forces elections and checks recovery.
- */
-export class RaftDriver {
-  private readonly checker: RaftChecker;
-  private writeCount = 0;
+/** The nodes of a schedule. `s1` is the leader at its start. */
+export type Roles = {
+  readonly s1: string;
+  readonly s2: string;
+  readonly s3: string;
+  readonly others: string[];
+};
+
+/** Drives one test run of the Raft assignment: sends client requests, forces elections and checks recovery. */
+export class RaftDriver extends ElectionDriver<RaftMessage> {
+  readonly checker: RaftChecker;
+  readonly workload: Workload;
+  readonly text: RaftText;
+  private readonly logs = new Map<string, LogRules>();
+  private readonly readsFirst: boolean;
+  /** The term of the leader that completed the last request of `expectSuccess`. */
+  private servedTerm = 0;
 
   constructor(
-    readonly cluster: TestCluster<typeof formats>,
-    private readonly text: AssignmentsText,
+    override readonly cluster: TestCluster<typeof formats>,
+    text: AssignmentsText,
   ) {
-    const { checker, nodes } = cluster;
+    super(cluster, text.election);
+    const { checker, nodes, random } = cluster;
     if (!(checker instanceof RaftChecker)) throw new TypeError('expected a cluster for the Raft assignment');
     this.checker = checker;
+    this.text = text.raft;
+    this.workload = new Workload(random);
+    this.readsFirst = nextBoolean(random, 0.5);
     // These rules need complete histories and correct peers, so they apply in tests but not on live tabs.
-    for (const node of nodes) cluster.addRules(node, new LogRules(node, nodes, text.raft));
+    for (const node of nodes) cluster.addRules(node, this.logOf(node));
+  }
+
+  logOf(node: string): LogRules {
+    const log = this.logs.get(node) ?? new LogRules(node, this.cluster.nodes, this.text);
+    this.logs.set(node, log);
+    return log;
   }
 
   /** Sends a request and returns its id. Every `put` writes a different value. */
-  request(node: string, type: 'put' | 'get', key = 'x'): string {
-    return this.cluster.request(
-      node,
-      type === 'put' ? { type, key, value: ++this.writeCount } : { type, key },
-    );
+  request(node: string, type: 'put' | 'get', key = this.workload.key): string {
+    const body = type === 'put' ? { type, key, value: this.workload.nextValue() } : { type, key };
+    return this.cluster.request(node, body);
   }
 
-  /** Sends a `put`, and allows time for its replication. */
-  write(node: string): void {
-    this.request(node, 'put');
-    this.cluster.runFor(replicationMs);
+  hasSucceeded(id: string): boolean {
+    return this.checker.operations.get(id)?.status === 'succeeded';
   }
 
-  /** Fires a node's election timer until it wins, at most three times. A schedule continues even if it loses. */
+  /** Sends a `put` to a leader that can reach a majority, and waits for the reply. */
+  write(leader: string): void {
+    const id = this.request(leader, 'put');
+    const hasSucceeded = this.cluster.runUntil(this.getDeadlineMs(), () => this.hasSucceeded(id));
+    this.assume(hasSucceeded, this.text.missed.write(leader));
+  }
+
+  /** Sends `count` writes, and waits up to `maxMs` for the follower to store them. It must store at least one. */
+  replicate(leader: string, follower: string, count: number, maxMs = this.getDeadlineMs()): void {
+    const ids = Array.from({ length: count }, () => this.request(leader, 'put'));
+    const isStored = (id: string) => this.logOf(follower).hasRequest(id);
+    this.cluster.runUntil(maxMs, () => ids.every(isStored) || !this.isLeader(leader));
+    this.assume(ids.some(isStored), this.text.missed.replication(leader, follower));
+  }
+
+  /** Waits until every node has stored all the entries that the leader has sent, and the leader knows it. */
+  synchronize(leader: string): void {
+    const { cluster } = this;
+    const isUpToDate = (node: string) =>
+      compareLogs(this.logOf(node).getEnd(), this.logOf(leader).getEnd()) === 0;
+    cluster.runUntil(this.getDeadlineMs(), () => cluster.running.every(isUpToDate));
+    cluster.runFor(roundTripMs);
+  }
+
+  /** Elects a node for which a reachable majority may vote. */
   elect(node: string): void {
-    const hasWon = () => this.checker.elections.listLeaders([node]).length > 0;
-    for (let attempt = 0; attempt < 3 && !hasWon(); attempt++) {
-      this.cluster.fireTimer(node, 'election');
-      this.cluster.runUntil(40, hasWon);
-    }
+    this.assume(this.tryToElect(node, 10), this.text.missed.election(node));
+  }
+
+  /** Brings all nodes up to date under one leader, and then prevents elections. Returns the leader. */
+  establishLeader(): string {
+    this.cluster.start();
+    this.clearFaults();
+    this.expectSuccess('put');
+    this.expectCatchUp();
+    const leader = this.expectLeader();
+    this.controlElections();
+    // Messages that were sent before the network sped up must not delay the schedule.
+    this.cluster.runFor(30);
+    return leader;
+  }
+
+  /** Runs a schedule that starts from an established leader and at least two followers. */
+  runSchedule(schedule: (roles: Roles, random: RandomState) => void): void {
+    this.runOptional((random) => {
+      const s1 = this.establishLeader();
+      const [s2, s3, ...others] = shuffled(random, this.cluster.nodes).filter((node) => node !== s1);
+      if (s2 === undefined || s3 === undefined) throw new RangeError('the schedule needs three nodes');
+      schedule({ s1, s2, s3, others }, random);
+    });
   }
 
   /** Schedules random requests. Most go to the nodes that consider themselves leader at that time. */
@@ -58,12 +121,12 @@ export class RaftDriver {
     const { random, nodes } = cluster;
     for (let i = 0, timeMs = 300; i < count; i++) {
       const type = nextBoolean(random, 0.65) ? 'put' : 'get';
-      const key = pickRandom(random, keys);
+      const key = pickRandom(random, this.workload.keys);
       const anyNode = nextBoolean(random, 0.15) ? [pickRandom(random, nodes)] : null;
       // Some requests follow the previous one closely, so that several entries are in flight.
       timeMs = nextBoolean(random, 0.3) ? timeMs + 3 : nextInt(random, 200, durationMs - 50);
       cluster.scheduleOptional(timeMs, () => {
-        for (const node of anyNode ?? this.checker.elections.listLeaders(cluster.running))
+        for (const node of anyNode ?? this.elections.listLeaders(cluster.running))
           this.request(node, type, key);
       });
     }
@@ -71,50 +134,71 @@ export class RaftDriver {
 
   /** Stops the network faults, and requires the running nodes to serve requests and to catch up. */
   expectRecovery(): void {
-    const { cluster } = this;
-    cluster.check(this.checker.afterRun());
-    cluster.network.clearFaults();
-    cluster.holdTimers([]);
-    this.expectSuccess('put', 'z');
-    for (const key of [...keys, 'z']) this.expectSuccess('get', key);
-    cluster.expectProgress(recoveryMs);
+    this.clearFaults();
+    // A read must not depend on an earlier write in the same term.
+    if (this.readsFirst) this.expectSuccess('get');
+    this.expectSuccess('put', 'last');
+    for (const key of this.workload.keys) this.expectSuccess('get', key);
+    this.expectCatchUp();
   }
 
-  /** Requires a write to each key to succeed. A program that refused them all would trivially be linearizable. */
-  expectWrites(): void {
-    for (const key of keys) this.expectSuccess('put', key);
+  /** Requires the running nodes to apply all committed entries and to answer their clients, without new requests. */
+  expectCatchUp(): void {
+    const { cluster, checker, elections } = this;
+    const hasNewTerm = () => cluster.running.some((node) => elections.getTerm(node) > this.servedTerm);
+    const isDone = () => checker.findPending(cluster.running) === null;
+    cluster.runUntil(this.getDeadlineMs(), () => isDone() || hasNewTerm());
+    if (!isDone() && hasNewTerm()) {
+      // A new leader learns what is committed only by committing an entry of its own term.
+      this.clearFaults();
+      this.expectStableLeader();
+      this.expectSuccess('put', 'last');
+      cluster.runUntil(this.getDeadlineMs(), isDone);
+    }
+    cluster.expectProgress(0);
   }
 
-  /** Sends a new request to the leader every half second, until one succeeds. */
-  private expectSuccess(type: 'put' | 'get', key: string): void {
-    const { cluster, text } = this;
-    const { elections, operations } = this.checker;
-    const ids: string[] = [];
-    const hasSucceeded = () => ids.some((id) => operations.get(id)?.reply?.ok);
-    const send = (): void => {
-      if (hasSucceeded()) return;
-      const leader = elections.findLeader(cluster.running);
-      if (leader !== undefined) ids.push(this.request(leader, type, key));
-      cluster.schedule(leader === undefined ? 20 : 500, send);
-    };
-    send();
-    if (cluster.runUntil(recoveryMs, hasSucceeded)) return;
-    cluster.expectProgress(0, (): Violation | null => {
-      const leader = elections.findLeader(cluster.running);
-      const instability = elections.findInstability(cluster.running, cluster.nowMs);
-      if (leader === undefined || instability !== null) return instability;
-      const isUncommitted = type === 'put' && !ids.some((id) => operations.get(id)?.isCommitted);
-      const explanation = isUncommitted
-        ? text.raft.notCommitted(leader)
-        : text.raft.notAnswered(leader, type);
-      return { title: text.raft.noProgress, explanation, nodes: [leader] };
+  /** Requires these requests to an established leader to succeed. */
+  expectReplies(ids: readonly string[]): void {
+    const { cluster, checker } = this;
+    const operations = ids.flatMap((id) => checker.operations.get(id) ?? []);
+    cluster.expectProgress(this.getDeadlineMs(), () => {
+      const incomplete = operations.find(({ status }) => status !== 'succeeded');
+      return incomplete === undefined ? null : checker.explainIncomplete(incomplete);
     });
   }
 
-  expectStableLeader(): void {
-    const { cluster } = this;
-    cluster.expectProgress(recoveryMs, () =>
-      this.checker.elections.findInstability(cluster.running, cluster.nowMs),
-    );
+  /** Sends a request to the leader until one succeeds. It is repeated after a refusal or a change of leader. */
+  expectSuccess(type: 'put' | 'get', key = this.workload.key): void {
+    const { cluster, checker, elections } = this;
+    const endMs = cluster.nowMs + this.getDeadlineMs();
+    for (;;) {
+      const leader = this.expectLeader();
+      this.servedTerm = elections.getTerm(leader);
+      const id = this.request(leader, type, key);
+      const operation = checker.operations.get(id);
+      const isOver = () =>
+        operation?.status !== 'waiting' || elections.findLeader(cluster.running) !== leader;
+      cluster.runUntil(Math.max(replicationMs, endMs - cluster.nowMs), isOver);
+      if (operation === undefined || this.hasSucceeded(id)) return;
+      if (cluster.nowMs >= endMs)
+        cluster.expectProgress(
+          0,
+          () =>
+            elections.findInstability(cluster.running, cluster.nowMs) ?? checker.explainIncomplete(operation),
+        );
+      cluster.runFor(replicationMs);
+    }
+  }
+
+  /** Ends a run that has missed its situation. A program that cannot recover from there fails instead. */
+  private assume(condition: boolean, reason: string): void {
+    if (!condition) this.expectRecovery();
+    this.cluster.assume(condition, reason);
+  }
+
+  private getDeadlineMs(): number {
+    const lengths = [...this.logs.values()].map((log) => log.getEnd().lastLogIndex);
+    return recoveryMs + perEntryMs * Math.min(this.checker.operations.size, Math.max(...lengths));
   }
 }

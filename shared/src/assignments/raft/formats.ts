@@ -37,8 +37,16 @@ export const formats = {
   timers: ['election', 'heartbeat'],
 };
 
-export const replySchema = v.object({ ok: v.boolean(), value: v.nullish(put.entries.value) });
+export const replySchema = v.object({ ok: v.boolean(), value: v.optional(v.unknown()) });
 
 export type RaftStep = StepOf<typeof formats>;
 export type RaftMessage<Type = string> = Extract<MessageOf<typeof formats>, { type: Type }>;
 export type Command = v.InferOutput<typeof command>;
+export type Entry = RaftMessage<'AppendEntries'>['entries'][number];
+export type Value = v.InferOutput<typeof put.entries.value>;
+
+/** Compares two commands, without any extra fields. */
+export function isSameCommand(a: Command, b: Command): boolean {
+  if (a?.type === 'put' && b?.type === 'put' && a.value !== b.value) return false;
+  return a?.id === b?.id && a?.type === b?.type && a?.key === b?.key;
+}

@@ -1,13 +1,31 @@
+import { listSends } from '../common/rules.js';
 import { getMajority } from '../election/rules.js';
 import type { NodeRules, Violation } from '../harness/types.js';
-import type { RaftMessage, RaftStep } from './formats.js';
+import { formatCommand } from './checker.js';
+import { type Command, type Entry, isSameCommand, type RaftMessage, type RaftStep } from './formats.js';
 import type { RaftText } from './text.js';
 
 type Finding = Pick<Violation, 'title' | 'explanation'>;
 type AppendEntries = RaftMessage<'AppendEntries'>;
 
 /** An entry known to be in a node's log. `lossCause` is the likely cause to report if the node loses it. */
-type KnownEntry = { readonly term: number; lossCause: keyof RaftText['lossCauses']; mayBeDeleted: boolean };
+type KnownEntry = {
+  readonly term: number;
+  /** Undefined if the entry has appeared only as a `prevLogTerm`. */
+  readonly command: Command | undefined;
+  lossCause: keyof RaftText['lossCauses'];
+  mayBeDeleted: boolean;
+};
+
+/** The highest index that each follower has acknowledged. */
+type Acknowledgements = Map<string, number>;
+
+type Leadership = {
+  readonly term: number;
+  readonly matchIndex: Acknowledgements;
+  /** The acknowledgements of earlier terms that arrived during this one. */
+  readonly late: Acknowledgements;
+};
 
 /**
  * Reconstructs a node's log from the entries that it acknowledges and sends, and checks its votes, replies and
@@ -20,7 +38,11 @@ export class LogRules implements NodeRules<RaftStep> {
    */
   private readonly log = new Map<number, KnownEntry>();
   private readonly termsAsLeader = new Set<number>();
-  private leadership: { readonly term: number; readonly matchIndex: Map<string, number> } | null = null;
+  private leadership: Leadership | null = null;
+  /** The acknowledgements of all terms that the node has led. They only serve to explain a wrong commit. */
+  private readonly everAcknowledged: Acknowledgements = new Map();
+  /** How far the log is known to match that of the leader of `term`, and how far that leader has committed. */
+  private following = { term: 0, matched: 0, leaderCommit: 0 };
   /** The highest index that the node may apply. */
   private commitLimit = 0;
   private lastApplied = 0;
@@ -36,17 +58,35 @@ export class LogRules implements NodeRules<RaftStep> {
     const received = input.kind === 'message' ? input.message : null;
     if (input.kind === 'start') this.restart();
     if (input.kind === 'message') this.receive(input.from, input.message);
+    const outputs = actions.filter((action) => action.kind === 'output');
+    const sends = listSends(actions);
+    for (const { output } of outputs) if (output.type === 'leader') this.becomeLeader(output.term);
+    if (
+      input.kind === 'message' &&
+      input.message.type === 'AppendEntries' &&
+      !sends.some(({ to, message }) => to === input.from && message.type === 'AppendEntriesReply')
+    )
+      return { ...this.text.noReply(this.node, input.from), kind: 'liveness', nodes: [this.node] };
     // Messages come first, because a reply shows which entries an output in the same step refers to.
-    for (const { to, message, line } of actions.filter((action) => action.kind === 'send')) {
+    for (const { to, message, line } of sends) {
       const finding = this.checkSend(to, message, received);
       if (finding !== null) return { ...finding, nodes: [this.node], line };
     }
-    for (const { output, line } of actions.filter((action) => action.kind === 'output')) {
-      if (output.type === 'leader') this.becomeLeader(output.term);
-      const finding = output.type === 'committed' ? this.checkApply(output.index, output.term) : null;
+    for (const { output, line } of outputs) {
+      const finding = output.type === 'committed' ? this.checkApply(output.index, output) : null;
       if (finding !== null) return { ...finding, nodes: [this.node], line };
     }
     return null;
+  }
+
+  /** Returns the position of the last entry that the node must still have. */
+  getEnd(): { readonly lastLogIndex: number; readonly lastLogTerm: number } {
+    const lastLogIndex = this.getLastIndex();
+    return { lastLogIndex, lastLogTerm: this.termAt(lastLogIndex) ?? 0 };
+  }
+
+  hasRequest(id: string): boolean {
+    return [...this.log.values()].some(({ command }) => command?.id === id);
   }
 
   private restart(): void {
@@ -57,19 +97,21 @@ export class LogRules implements NodeRules<RaftStep> {
 
   private becomeLeader(term: number): void {
     this.termsAsLeader.add(term);
-    if (this.leadership?.term !== term) this.leadership = { term, matchIndex: new Map() };
+    if (this.leadership?.term !== term) this.leadership = { term, matchIndex: new Map(), late: new Map() };
   }
 
   private receive(from: string, message: RaftMessage): void {
     if (this.leadership === null) return;
-    const { term, matchIndex } = this.leadership;
+    const { term, matchIndex, late } = this.leadership;
     if (message.type === 'AppendEntries' && message.term > term) this.leadership = null;
-    if (message.type !== 'AppendEntriesReply' || !message.success || message.term !== term) return;
-    matchIndex.set(from, Math.max(message.matchIndex, matchIndex.get(from) ?? 0));
+    if (message.type !== 'AppendEntriesReply' || !message.success) return;
+    for (const indexes of message.term === term ? [matchIndex, this.everAcknowledged] : [late])
+      indexes.set(from, Math.max(message.matchIndex, indexes.get(from) ?? 0));
     for (const index of matchIndex.values()) {
       // An entry that every node stores is safe in any term (§5.4.2).
       const needed = this.termAt(index) === term ? getMajority(this.nodes) : this.nodes.length;
-      if (this.countReplicas(index) >= needed) this.commitLimit = Math.max(this.commitLimit, index);
+      if (this.countReplicas(index, matchIndex) >= needed)
+        this.commitLimit = Math.max(this.commitLimit, index);
     }
   }
 
@@ -80,11 +122,12 @@ export class LogRules implements NodeRules<RaftStep> {
       case 'RequestVoteReply':
         return message.voteGranted && received?.type === 'RequestVote' ? this.checkVote(to, received) : null;
       case 'AppendEntries':
-        return this.checkSentEntries(message);
+        return this.checkSentEntries(message) ?? this.checkCommit(message.leaderCommit);
       case 'AppendEntriesReply':
         if (received?.type !== 'AppendEntries') return null;
         if (message.term !== received.term)
           return message.success ? this.text.staleLeader(this.node, to, received.term, message.term) : null;
+        this.follow(received, message.success);
         return message.success
           ? this.checkAcceptance(received, message.matchIndex)
           : this.checkRejection(received);
@@ -117,17 +160,48 @@ export class LogRules implements NodeRules<RaftStep> {
   }
 
   private checkSentEntries({ prevLogIndex, prevLogTerm, entries, type }: AppendEntries): Finding | null {
-    for (const [offset, term] of [prevLogTerm, ...entries.map((entry) => entry.term)].entries()) {
+    const { node, text } = this;
+    for (const [offset, { term, command }] of [
+      { term: prevLogTerm, command: undefined },
+      ...entries,
+    ].entries()) {
       const index = prevLogIndex + offset;
       const known = this.log.get(index);
       if (known?.mayBeDeleted === false && known.term !== term) return this.reportLoss(index, type);
-      this.store(index, term);
+      if (index > 0 && known?.term !== term && !this.termsAsLeader.has(term))
+        return text.sentUnknownEntry(node, text.position(index, term));
+      const finding =
+        known?.term === term && command !== undefined ? this.checkEntry(index, { term, command }) : null;
+      if (finding !== null) return finding;
+      this.store(index, term, command);
     }
     return null;
   }
 
+  /** Checks an entry that the node sends or applies against the one that it has stored. */
+  private checkEntry(index: number, entry: Entry): Finding | null {
+    const { term, command = entry.command } = this.log.get(index) ?? entry;
+    if (term === entry.term && isSameCommand(command, entry.command)) return null;
+    const { changedEntry, position } = this.text;
+    return changedEntry(
+      this.node,
+      position(index, term),
+      formatCommand(command),
+      position(index, entry.term),
+      formatCommand(entry.command),
+    );
+  }
+
+  private follow({ term, prevLogIndex, entries, leaderCommit }: AppendEntries, isAccepted: boolean): void {
+    if (this.following.term !== term) this.following = { term, matched: 0, leaderCommit: 0 };
+    const { following } = this;
+    if (isAccepted) following.matched = Math.max(following.matched, prevLogIndex + entries.length);
+    following.leaderCommit = Math.max(following.leaderCommit, leaderCommit);
+    this.commitLimit = Math.max(this.commitLimit, Math.min(following.leaderCommit, following.matched));
+  }
+
   private checkAcceptance(request: AppendEntries, matchIndex: number): Finding | null {
-    const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
+    const { prevLogIndex, prevLogTerm, entries } = request;
     const { node, text } = this;
     if (prevLogIndex > 0 && this.termAt(prevLogIndex) !== prevLogTerm)
       return text.consistencyCheck(node, text.position(prevLogIndex, prevLogTerm));
@@ -135,14 +209,11 @@ export class LogRules implements NodeRules<RaftStep> {
     for (const [offset, entry] of entries.entries()) {
       const index = prevLogIndex + 1 + offset;
       if (this.termAt(index) !== entry.term) this.truncateFrom(index);
-      this.store(index, entry.term);
+      this.store(index, entry.term, entry.command);
     }
     const end = prevLogIndex + entries.length;
     for (const [index, entry] of this.log) if (index > end) entry.lossCause = 'staleAppend';
-    // An entry of the leader's own term proves that the logs match up to it, whichever request carried it.
-    const lastIndex = this.getLastIndex();
-    const matched = this.termAt(lastIndex) === term ? lastIndex : end;
-    this.commitLimit = Math.max(this.commitLimit, Math.min(leaderCommit, matched));
+    const { matched } = this.following;
     return matchIndex < end || matchIndex > matched ? text.wrongMatchIndex(node, matchIndex, end) : null;
   }
 
@@ -156,18 +227,41 @@ export class LogRules implements NodeRules<RaftStep> {
     return null;
   }
 
-  private checkApply(index: number, term: number): Finding | null {
-    const { node, text, leadership } = this;
+  private checkApply(index: number, entry: Entry): Finding | null {
+    const { node, text } = this;
     const next = this.lastApplied + 1;
     if (index !== next && !(this.hasRestarted && index >= 1 && index < next))
       return text.applyOrder(node, index, next);
     this.lastApplied = index;
     this.hasRestarted = false;
+    return this.checkCommit(index) ?? this.checkEntry(index, entry);
+  }
+
+  private checkCommit(index: number): Finding | null {
+    const { node, text, leadership } = this;
     if (index <= this.commitLimit) return null;
     if (leadership === null) return text.followerCommit(node, index, this.commitLimit);
-    const [replicas, needed] = [this.countReplicas(index), getMajority(this.nodes)];
-    if (replicas < needed) return text.minorityCommit(node, index, replicas, needed);
-    return text.oldTermCommit(node, leadership.term, text.position(index, term));
+    const [replicas, needed] = [this.countReplicas(index, leadership.matchIndex), getMajority(this.nodes)];
+    if (replicas >= needed)
+      return text.oldTermCommit(node, leadership.term, text.position(index, this.termAt(index) ?? 0));
+    return text.minorityCommit(
+      node,
+      index,
+      replicas,
+      needed,
+      text.minorityCauses[this.findMiscount(index, leadership)],
+    );
+  }
+
+  /** Returns the mistake that would have made this index appear to be on a majority. */
+  private findMiscount(index: number, { matchIndex, late }: Leadership): keyof RaftText['minorityCauses'] {
+    const { nodes } = this;
+    const needed = getMajority(nodes);
+    if (this.countReplicas(index, matchIndex, late) >= needed) return 'lateReply';
+    if (this.countReplicas(index, this.everAcknowledged) >= needed) return 'notReset';
+    const indexes = nodes.map((id) => (id === this.node ? this.getLastIndex() : (matchIndex.get(id) ?? 0)));
+    if (Number(indexes.map(String).sort().at(-needed)) >= index) return 'stringOrder';
+    return 2 * this.countReplicas(index, matchIndex) === nodes.length ? 'half' : 'unknown';
   }
 
   private reportLoss(index: number, type: string): Finding {
@@ -176,8 +270,10 @@ export class LogRules implements NodeRules<RaftStep> {
     return lostEntry(this.node, position(index, term), type, lossCauses[lossCause]);
   }
 
-  private store(index: number, term: number): void {
-    if (index > 0) this.log.set(index, { term, lossCause: 'unknown', mayBeDeleted: false });
+  private store(index: number, term: number, sent?: Command): void {
+    const known = this.log.get(index);
+    const command = sent === undefined && known?.term === term ? known.command : sent;
+    if (index > 0) this.log.set(index, { term, command, lossCause: 'unknown', mayBeDeleted: false });
   }
 
   private truncateFrom(first: number): void {
@@ -195,8 +291,9 @@ export class LogRules implements NodeRules<RaftStep> {
     return last;
   }
 
-  private countReplicas(index: number): number {
-    const acknowledged = [...(this.leadership?.matchIndex ?? [])];
-    return 1 + acknowledged.filter(([node, matchIndex]) => node !== this.node && matchIndex >= index).length;
+  private countReplicas(index: number, ...sources: Acknowledgements[]): number {
+    const hasEntry = (id: string) =>
+      id === this.node || sources.some((source) => (source.get(id) ?? 0) >= index);
+    return this.nodes.filter(hasEntry).length;
   }
 }

@@ -1,159 +1,192 @@
 /*
- * Schedules that random faults rarely produce. They only inject faults and never assert, so a correct program
- * passes even if it does not reach the intended situation.
+ * Schedules that random faults rarely produce. Every node runs the program, so a leader receives any extra fields
+ * that its followers add to their replies.
  */
-import { type RaftDriver, replicationMs } from './driver.js';
+import { nextInt } from '../../core/index.js';
+import { roundTripMs } from '../election/driver.js';
+import { type RaftDriver, type Roles, replicationMs } from './driver.js';
 
-function startWithLeader(driver: RaftDriver): void {
-  driver.cluster.holdTimers(['election']);
-  driver.cluster.start();
-  driver.elect('n1');
+/** Loses a request's messages or their replies, and restarts a follower. No later request helps the leader along. */
+export function runRetransmission(driver: RaftDriver): void {
+  const { cluster } = driver;
+  for (const lost of ['AppendEntries', 'AppendEntriesReply'])
+    for (const type of ['put', 'get'] as const)
+      driver.runSchedule(({ s1 }) => {
+        cluster.network.route = ({ message }) => (message.type === lost ? 'drop' : 'deliver');
+        driver.request(s1, type);
+        cluster.runFor(60);
+        driver.clearFaults();
+        driver.expectCatchUp();
+      });
+  driver.runSchedule(({ s1, s2 }) => {
+    cluster.crash(s2);
+    driver.write(s1);
+    cluster.runFor(6_000);
+    cluster.start();
+    driver.clearFaults();
+    driver.expectCatchUp();
+  });
 }
 
 /**
- * Tests the election restriction: n3 misses a committed entry and then becomes a candidate. Afterwards all
- * nodes crash, and only n2 and n3 restart.
+ * Tests the election restriction. s3 misses a committed entry and deposes the leader while s2 is down, so the
+ * deposed leader must be elected again. Afterwards all nodes crash, and only s2 and s3 restart.
  */
 export function runLaggingCandidate(driver: RaftDriver): void {
   const { cluster } = driver;
-  startWithLeader(driver);
-  driver.write('n1');
-  cluster.network.partition(['n3']);
-  driver.write('n1');
-  cluster.network.heal();
-  driver.elect('n3');
-  for (const node of cluster.nodes) cluster.crash(node);
-  cluster.start(['n2', 'n3']);
-  driver.elect('n2');
+  driver.runSchedule(({ s1, s2, s3 }) => {
+    cluster.network.partition([s3]);
+    driver.write(s1);
+    driver.timeOut(s3);
+    cluster.crash(s2);
+    driver.expectRecovery();
+    for (const node of cluster.nodes) cluster.crash(node);
+    cluster.start([s2, s3]);
+    driver.tryToElect(s2, 2);
+  });
 }
 
 /**
- * Tests a stale AppendEntries: the one with the first entry reaches n2 after n2 has acknowledged the second
- * entry.
- */
-export function runStaleAppend(driver: RaftDriver): void {
-  const { cluster } = driver;
-  let isHolding = false;
-  startWithLeader(driver);
-  cluster.network.route = ({ to, message }) => {
-    if (isHolding || to !== 'n2' || message.type !== 'AppendEntries' || message.entries.length === 0)
-      return 'deliver';
-    isHolding = true;
-    return 'hold';
-  };
-  driver.write('n1');
-  driver.write('n1');
-  cluster.network.clearFaults();
-  cluster.runFor(replicationMs);
-}
-
-/**
- * Tests a stale leader: n1 keeps receiving requests after n2 has replaced it, so n1's log ends up longer than
- * n2's but with an older last term.
+ * Tests a stale leader: s1 keeps receiving requests after s2 has replaced it. The log of s1 ends up longer but with
+ * an older last term, and other entries take the indexes at which its clients are waiting.
  */
 export function runStaleLeader(driver: RaftDriver): void {
   const { cluster } = driver;
-  startWithLeader(driver);
-  driver.write('n1');
-  // With five nodes, n1 keeps a follower, whose replies do not prove that it is still the leader.
-  cluster.network.partition(['n1', ...cluster.nodes.slice(4)]);
-  for (let i = 0; i < 3; i++) driver.request('n1', 'put');
-  driver.elect('n2');
-  driver.write('n2');
-  driver.request('n1', 'get');
-  cluster.runFor(replicationMs);
-  cluster.crash('n2');
-  cluster.network.heal();
-  cluster.runFor(replicationMs);
-  driver.elect('n1');
-  driver.elect('n3');
+  for (const isElectedAgain of [false, true])
+    driver.runSchedule(({ s1, s2, s3, others }, random) => {
+      cluster.network.partition([s1, ...others.slice(1)]);
+      for (let i = nextInt(random, 6, 12); i > 0; i--) driver.request(s1, i % 3 === 0 ? 'get' : 'put');
+      driver.elect(s2);
+      driver.write(s2);
+      driver.request(s1, 'get');
+      cluster.crash(s2);
+      cluster.network.heal();
+      driver.tryToElect(s1, 2);
+      driver.elect(s3);
+      driver.replicate(s3, s1, 1);
+      if (isElectedAgain) driver.elect(s1);
+      for (let i = 0; i < 3; i++) driver.write(isElectedAgain ? s1 : s3);
+    });
 }
 
-/**
- * Tests stale replies: n2's acknowledgements reach n1 in a later term, when n1 is leader again and has
- * different entries at those indexes.
- */
-export function runStaleReply(driver: RaftDriver): void {
+/** Tests reads that bypass the log, at a leader that has just been replaced and at one that has just been elected. */
+export function runStaleReads(driver: RaftDriver): void {
+  const { cluster } = driver;
+  for (const areRepliesLate of [true, false])
+    driver.runSchedule((roles) => readAtOldLeader(driver, roles, areRepliesLate));
+  driver.runSchedule((roles) => {
+    // Confirmations from the leader's previous term must not count, even if they arrive now.
+    const { s1, s2 } = roles;
+    for (let i = 0; i < 10; i++) driver.expectSuccess('get');
+    driver.synchronize(s1);
+    cluster.network.route = ({ to }) => (to === s1 ? 'hold' : 'deliver');
+    driver.request(s1, 'get');
+    cluster.runFor(roundTripMs);
+    cluster.network.route = () => 'deliver';
+    driver.elect(s2);
+    driver.replicate(s2, s1, 1);
+    driver.elect(s1);
+    driver.write(s1);
+    driver.synchronize(s1);
+    readAtOldLeader(driver, roles, false);
+  });
+  for (const isLagging of [false, true])
+    driver.runSchedule(({ s1, s2, s3, others }) => {
+      // Lagging followers confirm the new leader with rejections, before it can commit anything.
+      if (isLagging) cluster.network.partition([s3, ...others.slice(1)]);
+      const applied = driver.checker.getLastApplied(s1);
+      cluster.network.route = ({ message }) =>
+        message.type === 'AppendEntries' && message.leaderCommit > applied ? 'drop' : 'deliver';
+      driver.write(s1);
+      cluster.runFor(roundTripMs);
+      cluster.crash(s1);
+      cluster.network.clearFaults();
+      driver.elect(s2);
+      driver.request(s2, 'get');
+      cluster.runFor(replicationMs);
+      driver.expectSuccess('get');
+    });
+}
+
+/** s2 replaces s1 and overwrites a value, only a few milliseconds after a majority has last answered s1. */
+function readAtOldLeader(driver: RaftDriver, { s1, s2, others }: Roles, areRepliesLate: boolean): void {
   const { cluster } = driver;
   const { network } = cluster;
-  startWithLeader(driver);
-  driver.write('n1');
-  network.partition(['n1', 'n2']);
-  network.route = ({ from }) => (from === 'n2' ? 'hold' : 'deliver');
-  for (let i = 0; i < 4; i++) driver.request('n1', 'put');
-  cluster.runFor(replicationMs);
-  driver.elect('n3');
-  network.partition(['n2']);
-  driver.write('n3');
-  driver.elect('n1');
-  network.partition(['n1', 'n3']);
-  driver.write('n1');
+  // With five nodes, s1 keeps a follower, whose replies do not prove that it is still the leader.
+  const minority = [s1, ...others.slice(1)];
+  if (areRepliesLate) network.route = ({ from }) => (minority.includes(from) ? 'deliver' : 'hold');
+  // This read renews a lease, or starts a round of confirmation that the later read must not share.
+  driver.request(s1, 'get');
+  cluster.runFor(areRepliesLate ? 80 : roundTripMs);
+  network.partition(minority);
+  network.route = () => 'deliver';
+  driver.elect(s2);
+  driver.write(s2);
+  for (const node of cluster.nodes) driver.request(node, 'get');
+  cluster.runFor(areRepliesLate ? 60 : 0);
   network.release();
+  cluster.runFor(roundTripMs);
+  driver.request(s1, 'get');
   cluster.runFor(replicationMs);
 }
 
 /**
- * Tests that a follower commits only entries that match the leader's log. The test acts as the leader n1 and
- * sends only part of its log, so `leaderCommit` covers an index at which n2 still has another leader's entry.
+ * Tests a leader's second term. s2 acknowledges entries that s3 then overwrites on s1. Once s1 leads again, those
+ * acknowledgements must not count, whether they arrived in the first term or arrive now.
  */
-export function runPartialAppend({ cluster }: RaftDriver): void {
-  const append = (
-    from: string,
-    term: number,
-    prevLogIndex: number,
-    entryTerms: number[],
-    leaderCommit: number,
-  ) => {
-    const entries = entryTerms.map((entryTerm) => ({ term: entryTerm, command: null }));
-    const prevLogTerm = Math.min(prevLogIndex, 1);
-    cluster.sendAs(from, 'n2', {
-      type: 'AppendEntries',
-      term,
-      prevLogIndex,
-      prevLogTerm,
-      entries,
-      leaderCommit,
+export function runSecondTerm(driver: RaftDriver): void {
+  const { cluster } = driver;
+  const { network } = cluster;
+  for (const areRepliesLate of [false, true])
+    driver.runSchedule(({ s1, s2, s3 }) => {
+      network.partition([s1, s2]);
+      network.route = ({ from }) => (areRepliesLate && from === s2 ? 'hold' : 'deliver');
+      driver.replicate(s1, s2, 6, 5 * replicationMs);
+      driver.elect(s3);
+      network.partition([s2]);
+      driver.replicate(s3, s1, 1);
+      driver.elect(s1);
+      network.partition([s1, s3]);
+      for (let i = 0; i < 6; i++) driver.request(s1, 'put');
+      network.release();
+      cluster.runFor(2 * replicationMs);
     });
-    cluster.runFor(40);
-  };
-  // Two of five nodes store the entry that is replaced, so it was never committed.
-  for (const node of cluster.nodes) if (node !== 'n2') cluster.scripted.set(node, () => undefined);
-  cluster.holdTimers(['election']);
-  cluster.start();
-  append('n3', 1, 0, [1, 1, 1], 0);
-  append('n1', 2, 0, [1], 2);
-  append('n1', 2, 1, [2], 2);
-  cluster.fireTimer('n2', 'election');
 }
 
-/**
- * Reproduces Figure 8 (a) to (d) of the Raft paper, in which an entry stored on a majority is overwritten.
- */
+/** Reproduces Figure 8 of the Raft paper, in which an entry stored on a majority is overwritten. s3 is its S5. */
 export function runFigure8(driver: RaftDriver): void {
   const { cluster } = driver;
   const { network } = cluster;
-  startWithLeader(driver);
-  driver.write('n1');
-  // (a) n1 replicates an entry to n2 only.
-  network.partition(['n1', 'n2']);
-  driver.write('n1');
-  // (b) n5 is elected by n3 and n4, and appends another entry at that index.
-  cluster.crash('n1');
-  network.route = ({ message }) => (message.type === 'AppendEntries' ? 'drop' : 'deliver');
-  driver.elect('n5');
-  driver.request('n5', 'put');
-  // (c) n1 is elected again, and its old entry reaches a majority.
-  cluster.crash('n5');
-  network.clearFaults();
-  network.partition(['n4', 'n5']);
-  cluster.start(['n1']);
-  driver.elect('n1');
-  cluster.runFor(2 * replicationMs);
-  // (d) n5 is elected again, and overwrites that entry.
-  cluster.crash('n1');
-  network.heal();
-  cluster.start(['n5']);
-  driver.elect('n5');
-  driver.write('n5');
-  cluster.start();
+  for (const hasNewEntry of [false, true])
+    driver.runSchedule(({ s1, s2, s3, others }) => {
+      // (a) s1 replicates an entry to s2 only.
+      network.partition([s1, s2]);
+      driver.replicate(s1, s2, 1);
+      const oldIndex = driver.logOf(s1).getEnd().lastLogIndex;
+      // (b) s3 is elected by the others, and appends another entry at that index.
+      cluster.crash(s1);
+      network.route = ({ message }) => (message.type === 'AppendEntries' ? 'drop' : 'deliver');
+      driver.elect(s3);
+      driver.request(s3, 'put');
+      // (c) s1 is elected again, and its old entry reaches a majority. No entry of its new term does.
+      cluster.crash(s3);
+      network.partition([s3, ...others.slice(1)]);
+      network.route = ({ message }) =>
+        message.type === 'AppendEntries' && message.entries.at(-1)?.term === message.term
+          ? 'drop'
+          : 'deliver';
+      cluster.start([s1]);
+      driver.elect(s1);
+      cluster.runUntil(3 * replicationMs, () =>
+        others.some((node) => driver.logOf(node).getEnd().lastLogIndex >= oldIndex),
+      );
+      if (hasNewEntry) driver.request(s1, 'put');
+      cluster.runFor(replicationMs);
+      // (d) s3 is elected again, and overwrites that entry.
+      cluster.crash(s1);
+      network.clearFaults();
+      cluster.start([s3]);
+      driver.elect(s3);
+      driver.write(s3);
+    });
 }

@@ -4,10 +4,12 @@ export const raft: RaftText = {
   title: 'Raft',
   summary: 'Raft 논문의 Figure 2를 따라 선형화 가능한(linearizable) 키-값 저장소를 복제합니다.',
   statement: [
-    '선거와 `leader` 출력은 리더 선출 과제와 같고, 타이머도 `election`과 `heartbeat`만 씁니다. 다만 `AppendEntries`가 하트비트를 겸하고, 로그가 자신보다 뒤처지지 않은 후보에게만 투표합니다. 로그 인덱스는 1부터 시작하며 인덱스 0의 임기는 0입니다.',
-    '`AppendEntries`에는 그것을 받은 핸들러 안에서 바로 답하세요. `matchIndex`는 성공하면 `prevLogIndex + entries.length`, 실패하면 0입니다. 엔트리는 리더의 것과 충돌할 때만 지웁니다.',
-    '리더는 클라이언트의 요청을 `id`까지 통째로 엔트리의 `command`에 넣습니다. `command`가 `null`인 no-op을 추가해도 됩니다. 모든 노드는 엔트리를 적용할 때마다 인덱스 순서대로 `committed`를 출력합니다. 재시작한 뒤에는 인덱스 1부터 다시 출력해도 됩니다.',
-    '`put`은 적용한 뒤에 `{ ok: true }`로, `get`은 `{ ok: true, value }`로 응답하세요. 없는 키의 값은 `null`입니다. 선형화 가능성만 지키면 `get`은 로그를 거치지 않아도 됩니다. 리더가 아닌 노드는 `{ ok: false }`로 응답합니다. 리더가 바뀌면 응답하지 못하는 요청이 있어도 되며, 클라이언트는 같은 요청을 재시도하지 않습니다. 장애가 끝나면 5초 안에 새 요청이 성공하고 모든 노드가 따라잡아야 합니다.',
+    '선거와 `leader` 출력은 리더 선출 과제와 같고, 타이머도 `election`과 `heartbeat`만 씁니다. 다만 `AppendEntries`가 하트비트를 겸하고, 로그가 자신보다 뒤처지지 않은 후보에게만 투표합니다. 팔로워는 표를 줄 때와 현재 리더의 `AppendEntries`를 받을 때(거절하더라도)만 선거 타이머를 다시 설정합니다. 임기가 올라갔다는 이유만으로 다시 설정하면 안 됩니다. 로그 인덱스는 1부터 시작하며 인덱스 0의 임기는 0입니다.',
+    '`AppendEntries`에는 지난 임기의 것이라도 받은 핸들러 안에서 바로 답하세요. `matchIndex`는 성공하면 `prevLogIndex + entries.length`, 실패하면 0입니다. 엔트리는 리더의 것과 충돌할 때만 지웁니다.',
+    '리더는 클라이언트의 요청을 `id`까지 통째로 엔트리의 `command`에 넣습니다. `command`가 `null`인 no-op을 추가해도 되며, 어느 노드든 no-op을 처리할 수 있어야 합니다. 모든 노드는 엔트리를 적용할 때마다 인덱스 순서대로 `committed`를 출력합니다. 재시작한 뒤에는 인덱스 1부터 다시 출력해도 됩니다.',
+    '`put`은 적용한 뒤에 `{ ok: true }`로, `get`은 `{ ok: true, value }`로 응답하세요. 없는 키의 값은 `null`입니다. 값은 임의의 문자열이나 숫자이고, 키는 임의의 문자열입니다. `""`도, 일반 객체로는 제대로 다룰 수 없는 `"constructor"`와 `"__proto__"`도 키가 됩니다. 메시지가 지연되고 시계가 건너뛰어도 선형화 가능성을 지킨다면 `get`은 로그를 거치지 않아도 됩니다. 이때는 `get`이 도착한 뒤에 과반수에게 리더임을 확인받아야 하며, 리스(lease)로는 부족합니다.',
+    '리더가 아닌 노드는 `{ ok: false }`로 응답합니다. 물러난 리더는 대기 중인 요청에 응답하지 않아도 되고, 나중에 커밋될 수 있더라도 `{ ok: false }`로 응답해도 됩니다. 그 밖의 요청에는 모두 응답해야 하며, 클라이언트는 같은 요청을 재시도하지 않습니다.',
+    '노드는 2~9개입니다. 과반수가 장애 없이 동작하면 제한 시간 안에 새 요청이 성공하고 실행 중인 노드가 모두 따라잡아야 합니다. 제한 시간은 5초에 로그 엔트리당 0.2초를 더한 값입니다. 테스트에서는 로그 전체가 메시지 하나에 들어갑니다.',
   ],
   hints: [
     'Figure 2에는 빼도 되는 문장이 없습니다. 테스트가 실패하면 해당 규칙을 찾아 코드와 비교하세요.',
@@ -31,14 +33,31 @@ export const raft: RaftText = {
     },
   },
   tests: {
-    elections: '클라이언트 요청이 없는 선거',
+    requests: '장애가 없을 때의 요청',
+    'keys-and-values': '특이한 키와 값',
+    'log-comparison': '어느 로그가 더 최신인가',
+    'log-timers': '로그가 다를 때의 선거 타이머',
+    follower: '일부만 담기거나 지연·충돌하는 AppendEntries',
+    retransmission: '새 요청이 없을 때의 재전송',
+    'bare-majority': '딱 과반수만 남은 클러스터',
     'lagging-candidate': '로그가 뒤처진 후보',
-    'stale-append': '지연된 AppendEntries',
     'stale-leader': '고립된 리더',
-    'stale-reply': '뒤늦게 도착한 이전 임기의 응답',
-    'partial-append': '엔트리를 하나씩 보내는 리더',
+    'stale-reads': '리더 교체 중의 읽기',
+    'second-term': '다시 당선된 리더',
+    'long-log': '긴 로그',
+    'leader-changes': '잦은 리더 교체',
     'figure-8': '이전 임기의 엔트리(Figure 8)',
   },
+  missed: {
+    election: (node) => `테스트가 ${node} 노드를 리더로 만들지 못했습니다.`,
+    write: (node) => `테스트에 필요한 쓰기를 ${node} 노드가 완료하지 않았습니다.`,
+    replication: (leader, follower) =>
+      `테스트에 필요한 시점에 ${leader} 노드가 ${follower}에 엔트리를 복제하지 않았습니다.`,
+  },
+  noReply: (node, leader) => ({
+    title: 'AppendEntries에 응답하지 않음',
+    explanation: `${node} 노드가 ${leader}의 \`AppendEntries\`에 답하지 않았습니다. 하트비트이거나 거절하는 경우에도 받은 핸들러 안에서 답하세요.`,
+  }),
   electionRestriction: (node, candidate, own, other) => ({
     title: '선거 제한(election restriction) 위반',
     explanation: `로그가 ${own}까지 있어야 할 ${node} 노드가 ${other}까지만 있는 ${candidate}에 투표했습니다. 이러면 커밋된 엔트리가 덮어쓰일 수 있습니다. 마지막 임기를 먼저, 그다음 길이를 비교하세요(§5.4.1).`,
@@ -75,14 +94,31 @@ export const raft: RaftText = {
     title: '잘못된 마지막 로그 엔트리',
     explanation: `${node} 노드가 로그가 ${position}까지 있다며 표를 요청했지만 그런 엔트리는 없어야 합니다. \`lastLogIndex\`와 \`lastLogTerm\`이 맞는지, 충돌 시 뒤의 엔트리까지 모두 지우는지 확인하세요.`,
   }),
+  sentUnknownEntry: (node, position) => ({
+    title: '없는 로그 엔트리 전송',
+    explanation: `${node} 노드의 \`AppendEntries\`가 ${position} 엔트리를 가리키지만 그런 엔트리는 없어야 합니다. \`nextIndex\`는 당선될 때마다 초기화하고 로그 범위를 넘지 않게 하세요. 클라이언트 요청은 리더만 로그에 추가할 수 있습니다.`,
+  }),
+  changedEntry: (node, stored, storedCommand, used, usedCommand) => ({
+    title: '로그 엔트리 변경',
+    explanation: `${node} 노드가 저장한 것은 ${stored}의 \`${storedCommand}\`인데, 지금 내보낸 것은 ${used}의 \`${usedCommand}\`입니다. 충돌하는 엔트리를 교체하는지, 나머지 엔트리의 인덱스·임기·명령을 그대로 두는지 확인하세요.`,
+  }),
   oldTermCommit: (node, term, position) => ({
     title: '이전 임기의 엔트리 커밋',
     explanation: `임기 ${term}의 리더 ${node} 노드가 과반수에 저장되었다는 이유로 ${position} 엔트리를 커밋했습니다. 이 엔트리는 아직 다른 리더가 덮어쓸 수 있습니다(Figure 8). 복제본 수는 현재 임기의 엔트리에 대해서만 세세요.`,
   }),
-  minorityCommit: (node, index, replicas, needed) => ({
+  minorityCommit: (node, index, replicas, needed, cause) => ({
     title: '과반수 없이 커밋',
-    explanation: `${node} 노드가 필요한 복제본 ${needed}개 중 ${replicas}개만 확인하고 인덱스 ${index}의 엔트리를 커밋했습니다. \`matchIndex\`는 응답에 담긴 값을 쓰고, 지난 임기의 응답은 무시하고, 당선될 때마다 초기화하세요.`,
+    explanation: `${node} 노드가 필요한 복제본 ${needed}개 중 ${replicas}개만 확인하고 인덱스 ${index}의 엔트리를 커밋했습니다. ${cause}`,
   }),
+  minorityCauses: {
+    lateReply: '지난 임기의 응답까지 세어야 과반수가 됩니다. 그런 응답은 무시하세요.',
+    notReset: '지난 임기에 기록한 값까지 세어야 과반수가 됩니다. 당선될 때마다 `matchIndex`를 초기화하세요.',
+    stringOrder:
+      '`matchIndex`를 정렬한다면 비교 함수를 넘기세요. `sort()`는 문자열로 비교하므로 10이 9보다 앞에 옵니다.',
+    half: '이는 정확히 절반이며, 과반수는 절반을 넘어야 합니다. 기준이 맞다면 `matchIndex`에 응답에 담긴 값을 쓰는지 확인하세요.',
+    unknown:
+      '전체 노드(`node.peers.length + 1`개)를 한 번씩만 세세요. `matchIndex`는 0에서 시작하고 성공 응답에 담긴 값으로만 갱신합니다.',
+  },
   followerCommit: (node, index, allowed) => ({
     title: '커밋 전 엔트리 적용',
     explanation: `${node} 노드가 인덱스 ${index}의 엔트리를 적용했지만 커밋이 확인된 것은 인덱스 ${allowed}까지입니다. 일관성 검사를 통과한 뒤에 \`leaderCommit\`과 \`prevLogIndex + entries.length\` 중 작은 값을 쓰세요.`,
@@ -95,6 +131,14 @@ export const raft: RaftText = {
     title: '상태 머신 안전성(State Machine Safety) 위반',
     explanation: `인덱스 ${index}에 커밋한 엔트리가 서로 다릅니다. ${first}: \`${firstEntry}\`, ${second}: \`${secondEntry}\`. 충돌하는 엔트리를 교체하는지, 같은 엔트리를 두 번 추가하지 않는지 확인하세요.`,
   }),
+  committedTwice: (node, id, first, second) => ({
+    title: '같은 요청을 두 번 커밋',
+    explanation: `${node} 노드가 이미 인덱스 ${first}에 있는 ${id} 요청을 인덱스 ${second}에도 커밋했습니다. 요청은 한 번만 추가하세요.`,
+  }),
+  alteredCommand: (node, requested, committed) => ({
+    title: '요청 내용 변경',
+    explanation: `클라이언트가 보낸 것은 \`${requested}\`인데 ${node} 노드가 커밋한 것은 \`${committed}\`입니다. 요청을 그대로 추가하세요.`,
+  }),
   earlyReply: (node, id) => ({
     title: '커밋 전 쓰기에 성공 응답',
     explanation: `${node} 노드가 \`committed\`로 출력하지 않은 \`put\`(${id})에 성공했다고 응답했습니다. 그 \`id\`의 엔트리를 적용할 때 응답하세요. 리더가 바뀌면 같은 인덱스에 다른 엔트리가 들어갈 수 있습니다.`,
@@ -103,15 +147,37 @@ export const raft: RaftText = {
     title: '형식 오류',
     explanation: `${node}의 응답이 \`${result}\`입니다. \`{ ok: true, value }\` 또는 \`{ ok: false }\`로 응답하세요.`,
   }),
-  notLinearizable: (node, id, key, value) => ({
+  notLinearizable: (node, id, key, value, latest, cause) => ({
     title: '선형화 가능성(linearizability) 위반',
-    explanation: `${node} 노드가 \`${key}\` 키에 대한 ${id} 요청에 \`${value}\` 값으로 응답했는데, 이 값은 요청이 진행되는 동안 최신 값이었던 적이 없습니다. 노드의 저장소는 뒤처져 있을 수 있으니 읽기도 로그를 거치게 하세요. ReadIndex(§8)를 쓴다면 먼저 현재 임기의 엔트리를 커밋하고, 아직 리더인지 과반수에게 확인받아야 합니다.`,
+    explanation: `${node} 노드가 \`${key}\` 키에 대한 ${id} 요청에 \`${value}\` 값으로 응답했는데, 이 값은 요청이 진행되는 동안 최신 값이었던 적이 없습니다. 최신 값은 \`${latest}\`입니다. ${cause}`,
   }),
+  unconfirmedRead: (node, id) => ({
+    title: '리더임을 확인하지 않은 읽기',
+    explanation: `${node} 노드가 아직 리더인지 과반수에게 확인받기 전에 \`get\`(${id})에 응답했습니다. 다른 리더가 이미 값을 덮어썼을 수도 있습니다. 읽기도 로그를 거치게 하거나, \`get\`이 도착한 뒤에 보낸 메시지에 과반수의 응답을 받으세요(§8). 시계가 건너뛸 수 있으므로 리스(lease)는 안전하지 않습니다.`,
+  }),
+  readCauses: {
+    stale:
+      '저장소가 뒤처져 있었습니다. 읽기도 로그를 거치게 하세요. ReadIndex(§8)를 쓴다면 먼저 현재 임기의 엔트리를 커밋하고, `get`이 도착한 뒤에 보낸 메시지에 과반수의 응답을 받아야 합니다. 시계가 건너뛸 수 있으므로 리스(lease)는 안전하지 않습니다.',
+    deposed:
+      '요청 도중에 리더가 바뀌었습니다. 같은 인덱스에 다른 엔트리가 들어갈 수 있으니 응답할 요청은 `id`로 찾으세요.',
+    restart:
+      '재시작한 뒤 이전 엔트리를 다시 적용하지 않았습니다. 저장소와 `lastApplied`는 둘 다 `node.durable`에 두거나 둘 다 `node.volatile`에 두어야 합니다.',
+    falsy: '`0`과 `""`도 값입니다. `||` 대신 `??`를 쓰세요.',
+    missing: '`value`를 항상 포함하고, 없는 키에는 `null`을 쓰세요.',
+    inherited: '일반 객체는 이 이름의 속성을 상속합니다. `Map`을 쓰거나 키에 접두사를 붙이세요.',
+    store: '모든 노드가 커밋된 `put`만 빠짐없이, 키와 값을 바꾸지 않고 저장하는지 확인하세요.',
+  },
   noProgress: '요청이 완료되지 않음',
   notCommitted: (node) =>
-    `장애가 없는데도 리더 ${node} 노드가 새 쓰기를 \`committed\`로 출력하지 않습니다. \`nextIndex\`부터 엔트리를 보내는지, 거절되면 \`nextIndex\`를 줄이는지, 과반수에 자신을 포함하는지 확인하세요.`,
+    `장애가 없는데도 리더 ${node} 노드가 새 요청을 \`committed\`로 출력하지 않습니다. 하트비트마다 \`nextIndex\`부터 엔트리를 다시 보내는지, 거절되면 \`nextIndex\`를 줄이는지, 과반수에 자신을 포함하는지, 인덱스를 숫자로 정렬하는지 확인하세요.`,
   notAnswered: (node, type) =>
-    `장애가 없는데도 리더 ${node} 노드가 \`${type}\` 요청에 \`{ ok: true }\`로 응답하지 않습니다. 명령을 적용할 때 그 \`id\`로 \`node.reply\`를 호출하세요.`,
+    `장애가 없는데도 리더 ${node} 노드가 \`${type}\` 요청에 \`{ ok: true }\`로 응답하지 않습니다. 명령을 적용할 때 그 \`id\`로 \`node.reply\`를 호출하세요. 다른 요청이 없어도 완료되어야 합니다.`,
+  notRefused: (node, id) =>
+    `${node} 노드가 리더가 아닐 때 받은 ${id} 요청에 응답하지 않았습니다. \`{ ok: false }\`로 응답하세요.`,
+  notApplied: (node, applied, committed) => ({
+    title: '커밋된 엔트리를 적용하지 않음',
+    explanation: `${node} 노드는 커밋된 엔트리 ${committed}개를 저장하고도 ${applied}개만 적용했습니다. 하트비트의 \`leaderCommit\`도 반영하고, no-op도 다른 엔트리처럼 출력하세요.`,
+  }),
   behind: (node, applied, committed) => ({
     title: '따라잡지 못하는 노드',
     explanation: `장애가 없는데도 ${node} 노드는 커밋된 엔트리 ${committed}개 중 ${applied}개만 적용했습니다. 거절되면 리더가 \`nextIndex\`를 줄이는지, 팔로워가 하트비트의 \`leaderCommit\`도 반영하는지 확인하세요.`,

@@ -2,10 +2,12 @@ export const raft = {
   title: 'Raft',
   summary: 'Replicate a linearizable key-value store, following Figure 2 of the Raft paper.',
   statement: [
-    'Elections work as in the leader election assignment, with only the timers `election` and `heartbeat`, and the same `leader` output. `AppendEntries` serves as the heartbeat, and a node votes only for a candidate whose log is at least as up to date as its own. Log indexes start at 1. Index 0 has term 0.',
-    'Answer every `AppendEntries` in the handler that receives it. On success, `matchIndex` is `prevLogIndex + entries.length`; otherwise it is 0. Delete entries only if they conflict with the leader’s.',
-    'The leader appends a client’s whole request, including its `id`, as an entry’s `command`. It may also append no-ops, whose command is `null`. Every node outputs `committed` for each entry that it applies, in index order. After a restart, it may start again from index 1.',
-    'Once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A `get` may bypass the log if it stays linearizable. A node that is not the leader replies `{ ok: false }`. A request may go unanswered if the leader changes, and clients never retry one. Once the faults stop, new requests must succeed and all nodes must catch up within 5 s.',
+    'Elections work as in the leader election assignment, with only the timers `election` and `heartbeat`, and the same `leader` output. `AppendEntries` serves as the heartbeat, and a node votes only for a candidate whose log is at least as up to date as its own. A follower resets its election timer only when it grants a vote or receives `AppendEntries` from the current leader, even one that it rejects. A higher term alone must not reset it. Log indexes start at 1. Index 0 has term 0.',
+    'Answer every `AppendEntries` in the handler that receives it, even an outdated one. On success, `matchIndex` is `prevLogIndex + entries.length`; otherwise it is 0. Delete entries only if they conflict with the leader’s.',
+    'The leader appends a client’s whole request, including its `id`, as an entry’s `command`. It may also append no-ops, whose command is `null`, and every node must accept them. Every node outputs `committed` for each entry that it applies, in index order. After a restart, it may start again from index 1.',
+    'Once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A value is any string or number, and a key is any string: even `""`, `"constructor"` or `"__proto__"`, which a plain object mishandles. A `get` may bypass the log if it stays linearizable, even when messages are late and clocks jump: a majority must confirm the leader after the `get` arrives, so a lease is not enough.',
+    'A node that is not the leader replies `{ ok: false }`. A leader that is deposed may leave its waiting requests unanswered, or reply `{ ok: false }` although they may still commit. Every other request needs an answer, and clients never retry one.',
+    'A cluster has 2 to 9 nodes. Once a majority is running without faults, new requests must succeed and the running nodes must catch up within 5 s, plus 0.2 s for each entry in the log. In the tests, a whole log fits in one message.',
   ],
   hints: [
     'Every sentence of Figure 2 matters. When a test fails, find the rule in the figure and compare it with your code.',
@@ -29,14 +31,31 @@ export const raft = {
     },
   },
   tests: {
-    elections: 'Elections without client requests',
+    requests: 'Requests without faults',
+    'keys-and-values': 'Unusual keys and values',
+    'log-comparison': 'Which log is more up to date',
+    'log-timers': 'The election timer when logs differ',
+    follower: 'Partial, delayed and conflicting AppendEntries',
+    retransmission: 'Retransmission without new requests',
+    'bare-majority': 'A bare majority',
     'lagging-candidate': 'A candidate whose log is behind',
-    'stale-append': 'A delayed AppendEntries',
     'stale-leader': 'A partitioned leader',
-    'stale-reply': 'A reply from an earlier term',
-    'partial-append': 'A leader that sends one entry at a time',
+    'stale-reads': 'Reads during a change of leader',
+    'second-term': 'A leader that is elected again',
+    'long-log': 'A long log',
+    'leader-changes': 'Many changes of leader',
     'figure-8': 'An earlier term’s entry (Figure 8)',
   },
+  missed: {
+    election: (node: string) => `The test could not make ${node} the leader.`,
+    write: (node: string) => `${node} did not complete the write that the test needs.`,
+    replication: (leader: string, follower: string) =>
+      `${leader} did not replicate an entry to ${follower} when the test needed it.`,
+  },
+  noReply: (node: string, leader: string) => ({
+    title: 'AppendEntries not answered',
+    explanation: `${node} did not answer \`AppendEntries\` from ${leader}. Answer each one in the handler that receives it, including heartbeats and those that you reject.`,
+  }),
   electionRestriction: (node: string, candidate: string, own: string, other: string) => ({
     title: 'Election restriction violated',
     explanation: `${node}, whose log should end at ${own}, voted for ${candidate}, whose log ends at ${other}. ${candidate} could then overwrite committed entries. Compare the last terms first and then the lengths (§5.4.1).`,
@@ -73,14 +92,32 @@ export const raft = {
     title: 'Wrong last log entry',
     explanation: `${node} requested votes for a log that ends at ${position}, but it should have no such entry. Check \`lastLogIndex\` and \`lastLogTerm\`, and that a conflict also deletes all later entries.`,
   }),
+  sentUnknownEntry: (node: string, position: string) => ({
+    title: 'Unknown log entry sent',
+    explanation: `${node} sent \`AppendEntries\` that refers to ${position}, but it should have no such entry. Reset \`nextIndex\` after each election and keep it within the log. Only a leader may append a client’s request.`,
+  }),
+  changedEntry: (node: string, stored: string, storedCommand: string, used: string, usedCommand: string) => ({
+    title: 'Log entry changed',
+    explanation: `${node} had stored \`${storedCommand}\` at ${stored}, but now reports \`${usedCommand}\` at ${used}. Check that conflicting entries are replaced, and that every other entry keeps its index, term and command.`,
+  }),
   oldTermCommit: (node: string, term: number, position: string) => ({
     title: 'Entry of an earlier term committed',
     explanation: `${node}, the leader of term ${term}, committed ${position} because a majority stores it. Another leader could still overwrite it (Figure 8). Count replicas only for entries of the current term.`,
   }),
-  minorityCommit: (node: string, index: number, replicas: number, needed: number) => ({
+  minorityCommit: (node: string, index: number, replicas: number, needed: number, cause: string) => ({
     title: 'Entry committed without a majority',
-    explanation: `${node} committed index ${index} with ${replicas} of the ${needed} replicas that it needs. Take \`matchIndex\` from the reply, ignore replies from earlier terms, and reset it after each election.`,
+    explanation: `${node} committed index ${index} with ${replicas} of the ${needed} replicas that it needs. ${cause}`,
   }),
+  minorityCauses: {
+    lateReply: 'A reply from an earlier term would complete the majority. Ignore such replies.',
+    notReset:
+      'What it recorded in an earlier term would complete the majority. Reset `matchIndex` after each election.',
+    stringOrder:
+      'If you sort `matchIndex`, pass a comparator: `sort()` compares strings, so 10 comes before 9.',
+    half: 'That is exactly half of the cluster, and a majority is more than half. If your threshold is right, check that `matchIndex` comes from the reply.',
+    unknown:
+      'Count each of the `node.peers.length + 1` nodes once. Start `matchIndex` at 0, and take it only from a successful reply.',
+  },
   followerCommit: (node: string, index: number, allowed: number) => ({
     title: 'Uncommitted entry applied',
     explanation: `${node} applied index ${index}, but its log is known to be committed only up to index ${allowed}. Use the smaller of \`leaderCommit\` and \`prevLogIndex + entries.length\`, and only after the consistency check.`,
@@ -93,6 +130,14 @@ export const raft = {
     title: 'State Machine Safety violated',
     explanation: `At index ${index}, ${first} committed \`${firstEntry}\` and ${second} committed \`${secondEntry}\`. Check that conflicting entries are replaced, and that no entry is appended twice.`,
   }),
+  committedTwice: (node: string, id: string, first: number, second: number) => ({
+    title: 'Request committed twice',
+    explanation: `${node} committed the request ${id} at index ${second}, although it is already at index ${first}. Append each request once.`,
+  }),
+  alteredCommand: (node: string, requested: string, committed: string) => ({
+    title: 'Request altered',
+    explanation: `The client sent \`${requested}\`, but ${node} committed \`${committed}\`. Append the request unchanged.`,
+  }),
   earlyReply: (node: string, id: string) => ({
     title: 'Uncommitted write acknowledged',
     explanation: `${node} told the client that the \`put\` ${id} had succeeded, but has not output it as \`committed\`. Reply when you apply the entry with that \`id\`. A new leader may put another entry at its index.`,
@@ -101,15 +146,39 @@ export const raft = {
     title: 'Wrong format',
     explanation: `${node} replied \`${result}\`. Reply \`{ ok: true, value }\` or \`{ ok: false }\`.`,
   }),
-  notLinearizable: (node: string, id: string, key: string, value: string) => ({
+  notLinearizable: (node: string, id: string, key: string, value: string, latest: string, cause: string) => ({
     title: 'Linearizability violated',
-    explanation: `${node} answered the request ${id} for \`${key}\` with \`${value}\`, which was not the latest value at any time during the request. A node’s own store can be stale, so send reads through the log. With ReadIndex (§8), first commit an entry of the current term, and confirm leadership with a majority.`,
+    explanation: `${node} answered the request ${id} for \`${key}\` with \`${value}\`, which was not the latest value at any time during the request. The latest is \`${latest}\`. ${cause}`,
   }),
+  unconfirmedRead: (node: string, id: string) => ({
+    title: 'Read without confirmed leadership',
+    explanation: `${node} answered the \`get\` ${id} before a majority had confirmed its leadership, so another leader could have overwritten the value. Send reads through the log, or have a majority answer messages that were sent after the \`get\` arrived (§8). A lease is unsafe, because clocks can jump.`,
+  }),
+  readCauses: {
+    stale:
+      'Its store was behind, so send reads through the log. With ReadIndex (§8), first commit an entry of the current term, and then have a majority answer messages that were sent after the `get` arrived. A lease is unsafe, because clocks can jump.',
+    deposed:
+      'It was not the leader throughout. Match replies to entries by `id`, because a new leader may put another entry at the same index.',
+    restart:
+      'It restarted, and did not apply its earlier entries again. The store and `lastApplied` must be both durable or both volatile.',
+    falsy: '`0` and `""` are values too. Use `??` instead of `||`.',
+    missing: 'Always include `value`, with `null` for a missing key.',
+    inherited:
+      'Every plain object inherits a property with this name. Use a `Map`, or add a prefix to each key.',
+    store:
+      'Check that every node stores each committed `put`, and nothing else, with its key and value unchanged.',
+  },
   noProgress: 'Request not completed',
   notCommitted: (node: string) =>
-    `${node} is the leader and there are no faults, but it does not output new writes as \`committed\`. Check that it sends entries from \`nextIndex\`, decreases \`nextIndex\` after a rejection, and counts itself towards the majority.`,
+    `${node} is the leader and there are no faults, but it does not output new requests as \`committed\`. Check that it resends entries from \`nextIndex\` with its heartbeats, decreases \`nextIndex\` after a rejection, counts itself towards the majority, and sorts indexes as numbers.`,
   notAnswered: (node: string, type: string) =>
-    `${node} is the leader and there are no faults, but it does not answer a \`${type}\` with \`{ ok: true }\`. Call \`node.reply\` with the command’s \`id\` when you apply it.`,
+    `${node} is the leader and there are no faults, but it does not answer a \`${type}\` with \`{ ok: true }\`. Call \`node.reply\` with the command’s \`id\` when you apply it. A request must not depend on other requests to complete.`,
+  notRefused: (node: string, id: string) =>
+    `${node} received the request ${id} while it was not the leader, and never answered. Reply \`{ ok: false }\`.`,
+  notApplied: (node: string, applied: number, committed: number) => ({
+    title: 'Committed entries not applied',
+    explanation: `${node} stores ${committed} committed entries, but has applied ${applied}. Use \`leaderCommit\` in heartbeats too, and output no-ops like other entries.`,
+  }),
   behind: (node: string, applied: number, committed: number) => ({
     title: 'A node does not catch up',
     explanation: `${node} has applied ${applied} of ${committed} committed entries, although there are no faults. Check that the leader decreases \`nextIndex\` after a rejection, and that followers use \`leaderCommit\` in heartbeats too.`,

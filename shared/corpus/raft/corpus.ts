@@ -1,0 +1,53 @@
+import type { Corpus } from '../corpus.js';
+import { readIndexMistakes } from './read-index-mistakes.js';
+import { consistencyCheck, referenceMistakes } from './reference-mistakes.js';
+import { tickerMistakes } from './ticker-mistakes.js';
+
+export const corpus: Corpus = {
+  correct: {
+    'no-ops, small batches and early truncation': [
+      [
+        "node.clearTimer('election');",
+        '$& node.durable.log.push({ term: node.durable.currentTerm, command: null });',
+      ],
+      ['maxEntriesPerMessage = 20', 'maxEntriesPerMessage = 1'],
+      [
+        consistencyCheck,
+        consistencyCheck.replace('return false;', '{ log.splice(request.prevLogIndex - 1); return false; }'),
+      ],
+    ],
+    'entries that wait for the next heartbeat': [[/(command }\);)\s+sendHeartbeats\(node\);/, '$1']],
+    'leader stickiness by the clock': [
+      ['export default', 'let heardMs = -Infinity; $&'],
+      ['if (request.term === term) {', '$& heardMs = node.now();'],
+      [
+        'if (message.term > node',
+        `if (message.type === 'RequestVote' && node.now() - heardMs < 150)
+          return node.send(from, { type: 'RequestVoteReply', term: node.durable.currentTerm, voteGranted: false }); $&`,
+      ],
+    ],
+    'a ticker': { file: 'ticker.js' },
+    classes: { file: 'classes.ts' },
+    'classes with a ticker': {
+      file: 'classes.ts',
+      edits: [
+        [/node.setTimer\('election', /g, 'node.volatile.deadline = node.now() + ('],
+        ['node = self;', "$& node.setTimer('election', 20);"],
+        [
+          'role[name]?.()',
+          `{ if (name === 'election') node.setTimer(name, 20);
+            if (name !== 'election' || node.now() >= node.volatile.deadline) $&; }`,
+        ],
+      ],
+    },
+    'counted ticks': { file: 'ticks.js' },
+  },
+  mistakes: { ...referenceMistakes, ...tickerMistakes, ...readIndexMistakes },
+  quick: [
+    'a vote without a log check',
+    'a matchIndex that survives an election',
+    'ticker: a higher term that moves the deadline',
+    "ticker: a commit of an earlier term's entry",
+    'classes: a read that earlier heartbeats confirm',
+  ],
+};
