@@ -51,7 +51,8 @@ function checkCommandLine(line) {
   const [runner, file, ...fixed] = scripts[name].split(' ');
   if (name === 'start') parse(createCommandLineParser(''), args);
   else if (file === 'scripts/cli.mjs') parse(program, [...fixed, ...args]);
-  else if (name === 'bench' && ['hall', 'groups'].includes(args[0] ?? '')) parse(program, [name, ...args]);
+  else if (name === 'bench' && ['hall', 'groups', 'grader'].includes(args[0] ?? ''))
+    parse(program, [name, ...args]);
   else if (name === 'bench') parse(addBenchCommands(new Command()), args);
   else if (runner === 'node') {
     // The other scripts do not export their parsers, so look for each option in the help text.
