@@ -1,15 +1,12 @@
 import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
 import { expectCompletion, scheduleBroadcasts } from '../common/workload.js';
-import type { TestCluster } from '../harness/test-cluster.js';
-import { type BrachaMessage, type formats, getThresholds } from './formats.js';
+import { type BrachaCluster, type BrachaMessage, deadlineMs, getThresholds } from './formats.js';
+import type { Obligations } from './obligations.js';
 
-type Cluster = TestCluster<typeof formats>;
-
-const deadlineMs = 10_000;
 const reordering = { drop: 0, duplicate: 0.15, delay: 0.25 };
 
 /** Makes f random nodes Byzantine, so that the test sends their messages, and starts the other nodes. */
-function corruptNodes(cluster: Cluster) {
+function corruptNodes(cluster: BrachaCluster) {
   const { f } = getThresholds(cluster.nodes);
   const order = shuffled(cluster.random, cluster.nodes);
   const [byzantine, correct] = [order.slice(0, f), order.slice(f)];
@@ -19,7 +16,7 @@ function corruptNodes(cluster: Cluster) {
 }
 
 function scheduleSends(
-  cluster: Cluster,
+  cluster: BrachaCluster,
   afterMs: number,
   senders: readonly string[],
   receivers: readonly string[],
@@ -29,24 +26,24 @@ function scheduleSends(
     for (const to of receivers) cluster.scheduleOptional(afterMs, () => cluster.sendAs(from, to, message));
 }
 
-function finish(cluster: Cluster): void {
+function finish(cluster: BrachaCluster): void {
   cluster.runFor(1_000);
   cluster.network.clearFaults();
   expectCompletion(cluster, deadlineMs);
 }
 
-export function runWithoutFaults(cluster: Cluster): void {
+export function runWithoutFaults(cluster: BrachaCluster): void {
   scheduleBroadcasts(cluster, 4, 40);
   cluster.start();
   finish(cluster);
 }
 
-export function reorderMessages(cluster: Cluster): void {
+export function reorderMessages(cluster: BrachaCluster): void {
   cluster.network.faultRates = reordering;
   runWithoutFaults(cluster);
 }
 
-export function staySilent(cluster: Cluster): void {
+export function staySilent(cluster: BrachaCluster): void {
   scheduleBroadcasts(cluster, 2, 40, corruptNodes(cluster).correct);
   cluster.network.faultRates = reordering;
   finish(cluster);
@@ -56,9 +53,10 @@ export function staySilent(cluster: Cluster): void {
  * Delays a correct node's broadcast. Meanwhile the Byzantine nodes send a different value with the same
  * broadcast id, either in that node's name or in their own.
  */
-export function impersonate(cluster: Cluster): void {
+export function impersonate(cluster: BrachaCluster, obligations: Obligations): void {
   const { random, network } = cluster;
   const { byzantine, correct } = corruptNodes(cluster);
+  obligations.suspects = byzantine;
   const victim = pickRandom(random, correct);
   const origin = nextBoolean(random, 0.5) ? victim : pickRandom(random, byzantine);
   network.route = ({ from }) => (from === victim ? 'hold' : 'deliver');
@@ -78,7 +76,7 @@ export function impersonate(cluster: Cluster): void {
  * Makes the Byzantine nodes send just enough messages for one correct node to deliver. The other nodes can
  * then deliver only if they implement the rule to send Ready after receiving f + 1 Ready messages.
  */
-export function favourOneNode(cluster: Cluster): void {
+export function favourOneNode(cluster: BrachaCluster): void {
   const { f, echoQuorum } = getThresholds(cluster.nodes);
   const { byzantine, correct } = corruptNodes(cluster);
   const origin = pickRandom(cluster.random, byzantine);
@@ -99,10 +97,11 @@ export function favourOneNode(cluster: Cluster): void {
  * Makes the Byzantine nodes send one value to some correct nodes and another value to the rest. At random,
  * they also omit messages or send a node both values.
  */
-export function equivocate(cluster: Cluster): void {
+export function equivocate(cluster: BrachaCluster, obligations: Obligations): void {
   const { random } = cluster;
   const { byzantine, correct } = corruptNodes(cluster);
   const origin = pickRandom(random, byzantine);
+  obligations.suspects = byzantine;
   const split = nextInt(random, 1, correct.length - 1);
   const [support, contradiction] = [pickRandom(random, [0.7, 1]), pickRandom(random, [0, 0.5])];
   for (const [i, to] of correct.entries()) {

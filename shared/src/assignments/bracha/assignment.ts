@@ -10,20 +10,27 @@ import {
 } from './adversary.js';
 import { BrachaChecker } from './checker.js';
 import { formats } from './formats.js';
+import { Obligations } from './obligations.js';
+import { checkThresholds, confuseBroadcasts, delayMessages } from './one-node.js';
 import { BrachaRules } from './rules.js';
 
+const sizes = [4, 5, 6, 7] as const;
+
 const tests = [
-  { id: 'no-faults', runs: 3, run: runWithoutFaults },
-  { id: 'reordering', runs: 12, run: reorderMessages },
-  { id: 'silence', runs: 12, run: staySilent },
-  { id: 'impersonation', runs: 18, run: impersonate },
-  { id: 'partial', runs: 18, run: favourOneNode },
-  { id: 'equivocation', runs: 90, run: equivocate },
+  { id: 'no-faults', runs: 4, nodeCounts: sizes, drive: runWithoutFaults },
+  { id: 'reordering', runs: 8, nodeCounts: sizes, drive: reorderMessages },
+  { id: 'silence', runs: 12, nodeCounts: sizes, drive: staySilent },
+  { id: 'impersonation', runs: 16, nodeCounts: sizes, drive: impersonate },
+  { id: 'partial', runs: 16, nodeCounts: sizes, drive: favourOneNode },
+  { id: 'equivocation', runs: 60, nodeCounts: sizes, drive: equivocate },
+  { id: 'thresholds', runs: 400, nodeCounts: [...sizes, 8, 9, 10, 13], drive: checkThresholds },
+  { id: 'values', runs: 160, nodeCounts: [4], drive: confuseBroadcasts },
+  { id: 'late-messages', runs: 1, nodeCounts: [4], drive: delayMessages },
 ] as const;
 
 export function createBrachaAssignment(texts: AssignmentsText): Assignment {
   const { title, summary, statement, hints } = texts.bracha;
-  return defineAssignment({
+  return defineAssignment<typeof formats>({
     id: 'bracha',
     title,
     summary,
@@ -33,6 +40,14 @@ export function createBrachaAssignment(texts: AssignmentsText): Assignment {
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
     createChecker: (nodes) => new BrachaChecker(nodes, texts),
     createRules: (node, nodes) => new BrachaRules(node, nodes, texts),
-    tests: tests.map((test) => ({ ...test, title: texts.bracha.tests[test.id], nodeCounts: [4, 5, 7] })),
+    tests: tests.map(({ drive, ...test }) => ({
+      ...test,
+      title: texts.bracha.tests[test.id],
+      run(cluster) {
+        const obligations = new Obligations(cluster, texts.bracha);
+        drive(cluster, obligations);
+        obligations.expectMet();
+      },
+    })),
   });
 }

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { broadcastItemFields, broadcastRequest } from '../common/broadcast.js';
 import { defineFormat, type MessageOf, type StepOf } from '../harness/formats.js';
+import type { TestCluster } from '../harness/test-cluster.js';
 
 const fields = { origin: v.pipe(v.string(), v.regex(/^n\d{1,2}$/)), ...broadcastItemFields };
 
@@ -11,6 +12,9 @@ export const formats = {
   timers: null,
 };
 
+export const deadlineMs = 10_000;
+
+export type BrachaCluster = TestCluster<typeof formats>;
 export type BrachaMessage = MessageOf<typeof formats>;
 export type BrachaStep = StepOf<typeof formats>;
 

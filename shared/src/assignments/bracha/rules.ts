@@ -14,7 +14,7 @@ type EmittedType = BrachaMessage['type'] | 'deliver';
 
 /**
  * Checks that a node has received enough to justify each message and delivery. A node need not send messages to
- * itself, so its own Echo and Ready count as soon as it may send them.
+ * itself, so its own Echo and Ready count as soon as it may send them, unless it has sent another value.
  */
 export class BrachaRules implements NodeRules<BrachaStep> {
   private readonly history = new NodeHistory();
@@ -55,7 +55,8 @@ export class BrachaRules implements NodeRules<BrachaStep> {
     const { f, echoQuorum } = getThresholds(this.nodes);
     const count = (counted: EmittedType, includesOwn: boolean) => {
       const senders = history.get([counted, name, value]);
-      return senders.size + Number(includesOwn && !senders.has(node));
+      const [own = value] = history.get(['emitted', history.incarnation, counted, name]);
+      return senders.size + Number(includesOwn && own === value && !senders.has(node));
     };
     const initials = history.get(['Initial', name, value]);
     const echoes = count('Echo', initials.size > 0);

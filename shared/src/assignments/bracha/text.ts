@@ -2,13 +2,13 @@ export const bracha = {
   title: 'Bracha’s Byzantine broadcast',
   summary: 'Make all correct nodes deliver the same value or none, even if the sender equivocates.',
   statement: [
-    'Of n nodes, up to `f = Math.floor((n - 1) / 3)` are Byzantine. The tests use 4, 5 or 7 nodes and play the Byzantine ones, which may stay silent or send any well-formed message to any node. They cannot forge `from`.',
+    'Of n nodes, up to `f = Math.floor((n - 1) / 3)` are Byzantine. The tests use 4 to 13 nodes and play the Byzantine ones, which may stay silent or send any well-formed message to any node. They cannot forge `from`. An `id` or a `value` can be any string, such as `""`, `"a:b"` or `"__proto__"`, so prefer a `Map` to a plain object, and do not join the two into one key.',
     'A node that receives a `broadcast` request is its origin. It sends `Initial` to all nodes, with its own id as `origin` and the request’s `id` and `value`. A broadcast is identified by `origin` and `id` together, and several can run at once. The reply to the client is not checked.',
     'Echo: on the first `Initial` of a broadcast that really comes from its origin, send `Echo` with the same fields to all nodes. As in Bracha’s paper, a node that has not echoed yet may also do so when it sends `Ready`.',
     'Ready: when more than (n + f) / 2 nodes have sent `Echo` for one value, or at least f + 1 nodes have sent `Ready` for it, send `Ready` with that value to all nodes. For each broadcast, a node sends `Echo` for at most one value, and `Ready` for at most one value.',
     "Deliver: when at least 2f + 1 nodes have sent `Ready` for one value, call `node.output({ type: 'deliver', origin, id, value })`, once per broadcast. “All nodes” and every count include the node itself. You may send it messages or count it directly.",
     'Validity: every correct node delivers a correct origin’s broadcast. Integrity: no correct node delivers anything else for that origin. Agreement: if one correct node delivers a value, every correct node delivers that value, even if the origin is Byzantine.',
-    'Messages can be delayed, reordered and duplicated, but are never lost, so you need no timers. The tests never restart a node. In a live cluster, a node that restarts or misses messages counts towards f. After the faults stop, the nodes have 10 s to deliver.',
+    'Messages can be delayed for any time, reordered and duplicated, but are never lost, so you need no timers. The tests never restart a node. In a live cluster, a node that restarts or misses messages counts towards f. After the faults stop, the nodes have 10 s to deliver.',
   ],
   hints: [
     '`node.broadcast` does not send to the node itself. When f nodes are silent, a quorum needs every correct node, including this one.',
@@ -23,6 +23,9 @@ export const bracha = {
     impersonation: 'Byzantine nodes impersonate the origin',
     partial: 'Byzantine nodes help only one node to deliver',
     equivocation: 'Byzantine nodes equivocate',
+    thresholds: 'One node receives messages in any order',
+    values: 'Unusual ids and values',
+    'late-messages': 'Messages arrive many broadcasts later',
   },
   equivocation: (node: string, type: string, name: string, first: string, second: string) => ({
     title: 'Equivocation',
@@ -62,4 +65,10 @@ export const bracha = {
     `${node} never sent \`Echo\` for it. Every node, including the origin, echoes once for each pair of \`origin\` and \`id\`.`,
   tooFewMessages: (node: string) =>
     `Too few messages reached ${node}. Send every \`Initial\`, \`Echo\` and \`Ready\` to all nodes.`,
+  notSentToAll: (node: string, type: string, peer: string) =>
+    `${node} did not send its \`${type}\` to ${peer}. Send it to all nodes.`,
+  missingStep: (name: string, value: string, cause: string) => ({
+    title: 'Missing step',
+    explanation: `A step of the broadcast ${name} with the value ${value} is missing. ${cause}`,
+  }),
 };

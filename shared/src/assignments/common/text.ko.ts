@@ -25,6 +25,6 @@ export const broadcast: typeof english = {
   }),
   duplicateAfterRestart: (node, id) => ({
     title: '중복 전달',
-    explanation: `${node} 노드가 이미 전달한 ${id} 브로드캐스트를 재시작 후에 또 전달했습니다. 전달한 id는 \`node.durable\`에 보관하세요.`,
+    explanation: `${node} 노드가 이미 전달한 ${id} 브로드캐스트를 재시작 후에 또 전달했습니다. 전달한 id는 \`node.durable\`에 보관하세요. 값은 빈 문자열일 수 있으므로 id가 있는지를 확인해야 합니다.`,
   }),
 };

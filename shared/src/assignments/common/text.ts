@@ -23,6 +23,6 @@ export const broadcast = {
   }),
   duplicateAfterRestart: (node: string, id: string) => ({
     title: 'Duplicate delivery',
-    explanation: `${node} delivered ${id}, restarted, and delivered it again. Keep the delivered ids in \`node.durable\`.`,
+    explanation: `${node} delivered ${id}, restarted, and delivered it again. Keep the delivered ids in \`node.durable\`, and look for the id itself, because a value may be empty.`,
   }),
 };

@@ -4,6 +4,25 @@ import { maxExtraDelayMs } from '../harness/network.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import { sampleValues } from './values.js';
 
+/** The length of an outage that outlasts any timeout after which a program might give up or discard state. */
+export const longOutageMs = 600_000;
+
+/** The longest interval that counts as once per second. The slack allows for jitter and polled deadlines. */
+export const secondWithSlackMs = 1_400;
+
+/**
+ * Returns a function that reports whether the program has since performed this many actions, or a comparable
+ * amount of other work. A long test ends early for a program with short timers or a large state.
+ */
+export function allowWork(
+  { budget: { usage } }: Pick<TestCluster, 'budget'>,
+  actions: number,
+): () => boolean {
+  const measure = () => usage.actions + usage.characters / 1_000 + usage.fuel / 10_000;
+  const limit = measure() + actions;
+  return () => measure() > limit;
+}
+
 type BroadcastCluster = Pick<TestCluster, 'nodes' | 'random' | 'scheduleOptional'> & {
   request(node: string, body: { type: 'broadcast'; value: string }): string;
 };

@@ -1,13 +1,15 @@
-import { nextInt, shuffled } from '../../core/index.js';
+import { nextInt, pickRandom, shuffled } from '../../core/index.js';
 import { BroadcastChecker, type BroadcastOptions, BroadcastRules } from '../common/broadcast.js';
-import { quote } from '../common/rules.js';
-import { expectCompletion, sampleBroadcast, scheduleBroadcasts } from '../common/workload.js';
+import { expectCompletion, scheduleBroadcasts } from '../common/workload.js';
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
-import { faultStages, runWithFaults } from '../harness/faults.js';
+import { faultStages, type RandomFaultKind, runWithFaults } from '../harness/faults.js';
 import type { MessageOf } from '../harness/formats.js';
 import type { AssignmentsText } from '../languages.js';
+import { answerDigests, askEveryPeer, catchUp, watchDigests } from './anti-entropy.js';
 import { measurementConditions, runBudgetTest } from './budget.js';
 import { deadlineMs, formats, type GossipCluster } from './formats.js';
+
+type Test = AssignmentTest<typeof formats>;
 
 export function createGossipAssignment({ gossip: text, broadcast, harness }: AssignmentsText): Assignment {
   const { title, summary, statement, hints, notRepaired } = text;
@@ -17,22 +19,23 @@ export function createGossipAssignment({ gossip: text, broadcast, harness }: Ass
     isDurable: false,
     listItems: (message) => (message.type === 'Gossip' ? message.items : []),
   };
-  const stages = faultStages
-    .filter(({ id }) => id !== 'crashes')
-    .map(
-      ({ id, faults }): AssignmentTest<typeof formats> => ({
-        id,
-        title: harness.stages[id],
-        runs: faults.length === 0 ? 4 : 10,
-        nodeCounts: faults.length === 0 ? [5] : [5, 25],
-        run(cluster) {
-          const durationMs = faults.length === 0 ? 40 : 1_000;
-          scheduleBroadcasts(cluster, 5, durationMs);
-          runWithFaults(cluster, faults, durationMs);
-          expectCompletion(cluster, deadlineMs);
-        },
-      }),
-    );
+  const titles = { ...harness.stages, ...text.tests };
+  const test = (
+    id: keyof typeof titles,
+    runs: number,
+    nodeCounts: Test['nodeCounts'],
+    drive: (cluster: GossipCluster, text: AssignmentsText['gossip']) => void,
+  ): Test => ({
+    id,
+    title: titles[id],
+    runs,
+    nodeCounts,
+    run(cluster) {
+      // The first test checks only deliveries, so that a student can pass it before writing anti-entropy.
+      if (id !== 'no-faults') watchDigests(cluster, text);
+      drive(cluster, text);
+    },
+  });
   return defineAssignment({
     id: 'gossip',
     title,
@@ -44,56 +47,23 @@ export function createGossipAssignment({ gossip: text, broadcast, harness }: Ass
     createChecker: () => new BroadcastChecker(options),
     createRules: (node) => new BroadcastRules(node, options),
     tests: [
-      ...stages.slice(0, 1),
-      {
-        id: 'anti-entropy',
-        title: text.antiEntropy,
-        runs: 4,
-        nodeCounts: [5],
-        run: (cluster) => exchangeDigests(cluster, text),
-      },
-      ...stages.slice(1),
-      { id: 'crashes', title: text.crashes, runs: 10, nodeCounts: [5, 25], run: crashMinority },
-      {
-        id: 'budget',
-        title: text.budget,
-        runs: measurementConditions.runs,
-        nodeCounts: [measurementConditions.nodeCount],
-        run: (cluster) => runBudgetTest(cluster, text),
-      },
+      test('no-faults', 4, [5], (cluster) => runRandomly(cluster, [])),
+      test('anti-entropy', 16, [5], answerDigests),
+      test('peer-choice', 10, [5, 25], askEveryPeer),
+      test('catch-up', 1, [5], catchUp),
+      ...faultStages
+        .slice(1, -1)
+        .map(({ id, faults }) => test(id, 10, [5, 25], (cluster) => runRandomly(cluster, faults))),
+      test('crashes', 10, [5, 25], crashMinority),
+      test('budget', measurementConditions.runs, [measurementConditions.nodeCount], runBudgetTest),
     ],
   });
 }
 
-/**
- * Tests anti-entropy. The test acts as a peer that has missed a broadcast and does not push its own item, so
- * the nodes can only converge by exchanging digests.
- */
-function exchangeDigests(cluster: GossipCluster, text: AssignmentsText['gossip']): void {
-  const [node = 'n1', peer = 'n2'] = shuffled(cluster.random, cluster.nodes);
-  const request = sampleBroadcast(cluster.random);
-  const item = { id: 'r0', value: 'paella' };
-  cluster.scripted.set(peer, () => undefined);
-  cluster.start();
-  const [missingId, knownId] = [cluster.request(node, request), cluster.request(node, request)];
-  expectCompletion(cluster, deadlineMs);
-  cluster.runFor(3_000);
-
-  let [wasAnswered, wasAsked] = [false, false];
-  cluster.scripted.set(peer, ({ from, message }) => {
-    if (message.type === 'Gossip')
-      wasAnswered ||= from === node && message.items.some(({ id }) => id === missingId);
-    else if (!message.ids.includes(item.id)) {
-      wasAsked = true;
-      cluster.sendAs(peer, from, { type: 'Gossip', items: [item] });
-    }
-  });
-  // Both nodes have two items, so comparing only their numbers finds no difference.
-  cluster.sendAs(peer, node, { type: 'Digest', ids: [item.id, knownId] });
-  cluster.expectProgress(deadlineMs, () => {
-    if (!wasAnswered) return { ...text.unanswered(node, peer, quote(missingId)), nodes: [node, peer] };
-    return wasAsked ? null : { ...text.neverAsked(peer), nodes: [peer] };
-  });
+function runRandomly(cluster: GossipCluster, faults: readonly RandomFaultKind[]): void {
+  const durationMs = faults.length === 0 ? 40 : pickRandom(cluster.random, [300, 1_000, 3_000]);
+  scheduleBroadcasts(cluster, nextInt(cluster.random, 4, 12), durationMs);
+  runWithFaults(cluster, faults, durationMs);
   expectCompletion(cluster, deadlineMs);
 }
 

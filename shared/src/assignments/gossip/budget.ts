@@ -53,7 +53,7 @@ export function runBudgetTest(cluster: GossipCluster, text: AssignmentsText['gos
     const slowest = [...timings.values()].reduce((a, b) => (b.latencyMs > a.latencyMs ? b : a));
     const { origin, last } = slowest;
     const report = text.tooSlow(Math.ceil(latencyMs), budget.latencyMs, origin, last, slowest.latencyMs);
-    cluster.check({ ...report, nodes: [origin, last] });
+    cluster.check({ ...report, kind: 'liveness', nodes: [origin, last] });
   }
   cluster.scores.push(
     {
@@ -80,7 +80,7 @@ function limitMessages(cluster: GossipCluster, text: AssignmentsText['gossip']) 
         sent.Gossip,
         sent.Digest,
       );
-      cluster.check({ ...report, nodes: [node], line });
+      cluster.check({ ...report, kind: 'liveness', nodes: [node], line });
     }
   });
   return sent;

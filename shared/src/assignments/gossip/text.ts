@@ -2,10 +2,10 @@ export const gossip = {
   title: 'Gossip on a budget',
   summary: 'Spread broadcasts to 25 nodes quickly, with at most 20 messages per broadcast.',
   statement: [
-    "A client sends a `broadcast` request to any node. Its `id` and `value` form an item, which every node, including that one, delivers exactly once with `node.output({ type: 'deliver', id, value })`. Two items may have the same value. The order of deliveries and the reply to the client are not checked.",
-    'Items travel, unchanged, only in `Gossip` messages. One message may carry any number of them. You decide when to push items, and to which peers.',
-    'Anti-entropy repairs what the pushes miss, and lets different implementations work together. At least once per second, each node sends a random peer a `Digest` with the ids of all its items, even if it has none. If the receiver has items that the `Digest` does not list, it sends them back in a `Gossip`, which holds at most 500 items.',
-    'The tests use 5 or 25 nodes. Messages can be lost, duplicated and reordered, the network can be partitioned, and fewer than half of the nodes can crash. Within 30 s after the faults stop, every running node must deliver each item that a running node has delivered or was asked to broadcast. The tests never restart a node. In a live cluster, a restarted node may deliver items again.',
+    "A client sends a `broadcast` request to any node. Its `id` and `value` form an item, which every node, including that one, delivers exactly once with `node.output({ type: 'deliver', id, value })`. A value is any string, even an empty one, and two items may have the same value. The order of deliveries and the reply to the client are not checked.",
+    'Items travel, unchanged, only in `Gossip` messages. One message may carry up to 500 of them. You decide when to push items, and to which peers.',
+    'Anti-entropy repairs what the pushes miss, and lets different implementations work together. At least once per second, each node sends a random peer a `Digest` with the ids of all its items, even if it has none. If the receiver has items that the `Digest` does not list, it sends them back in a `Gossip`, however old they are. A peer may lack as many as 600 items. You may split a long answer, or send 100 items and leave the rest for the next `Digest`.',
+    'The tests use 5 or 25 nodes. Messages can be lost, delayed for minutes, duplicated and reordered, the network can be partitioned, and fewer than half of the nodes can crash. Within 30 s after the faults stop, every running node must deliver each item that a running node has delivered or was asked to broadcast. The tests never restart a node. In a live cluster, a restarted node may deliver items again.',
     'The last test has 25 nodes and no faults, and every message takes 50 ms. After 2 s, random nodes receive 100 requests, one every 20 ms. The budget is 20 messages per broadcast. All messages between nodes count, from the first request until the last delivery, but for at least 3 s. The latency, from a request until the last node delivers it, must be at most 1,000 ms on average.',
     'Your scores appear beside those of Quorate’s built-in gossip protocol (HyParView and Plumtree) under the same conditions. It forwards each item at once in a message of its own, so it does not meet the message budget.',
   ],
@@ -15,9 +15,13 @@ export const gossip = {
     'Setting a timer again postpones it. Set the batch timer only when the first item enters the batch, and never send an empty batch.',
     'Try pushing each batch to 3 random peers after 120 ms, with a `Digest` every 500 ms. Then improve your scores, for example by pushing along a tree.',
   ],
-  antiEntropy: 'Anti-entropy with a peer that never pushes',
-  crashes: 'Nodes crash permanently',
-  budget: '25 nodes on a budget',
+  tests: {
+    'anti-entropy': 'A node answers digests',
+    'peer-choice': 'A node sends digests to every peer',
+    'catch-up': 'A peer lacks 600 items',
+    crashes: 'Nodes crash permanently',
+    budget: '25 nodes on a budget',
+  },
   messagesScore: 'Messages per broadcast',
   latencyScore: 'Mean latency (ms)',
   notRepaired: (source: string, node: string) =>
@@ -26,9 +30,25 @@ export const gossip = {
     title: 'Digest not answered',
     explanation: `${node} received a \`Digest\` from ${peer} that does not list ${id}, but did not send that item back. Keep every item, and answer with those whose ids are not listed.`,
   }),
-  neverAsked: (peer: string) => ({
+  notDelivered: (node: string, id: string) => ({
+    title: 'Item not delivered',
+    explanation: `${node} received the item ${id}, but never delivered it. Deliver every item whose id is new, whatever its value and its position in the \`Gossip\`.`,
+  }),
+  noDigest: (node: string) => ({
     title: 'No anti-entropy',
-    explanation: `Only ${peer} has a new item, but no node sent it a \`Digest\` in 30 s. Set the timer again whenever it fires, and pick a new random peer each time.`,
+    explanation: `${node} has not sent a peer a \`Digest\` for more than 1 s. Set the timer in \`onStart\` and whenever it fires, even if there are no items. Setting it at other times postpones it.`,
+  }),
+  unknownId: (node: string, id: string) => ({
+    title: 'Wrong digest',
+    explanation: `${node}’s \`Digest\` lists ${id}, but ${node} has received no item with that id. Peers will not send an item that is listed.`,
+  }),
+  omittedId: (node: string, id: string) => ({
+    title: 'Incomplete digest',
+    explanation: `${node} has received the item ${id}, but its \`Digest\` does not list it. Keep every item, and list all their ids.`,
+  }),
+  neverAsked: (node: string, peer: string, seconds: number) => ({
+    title: 'Peer never chosen',
+    explanation: `${node} sent ${peer} no \`Digest\` in ${seconds} s, so it would miss an item that only ${peer} has. Pick a new random peer each time, from all of \`node.peers\`.`,
   }),
   overBudget: (node: string, max: number, elapsedMs: number, gossips: number, digests: number) => ({
     title: 'Message budget exceeded',

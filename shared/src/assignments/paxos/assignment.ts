@@ -5,9 +5,17 @@ import { PaxosChecker } from './checker.js';
 import { formats } from './formats.js';
 import { testAcceptor, testProposer } from './roles.js';
 import { PaxosRules } from './rules.js';
-import { crashProposer, interleaveProposers, proposeOnce, proposeRandomly } from './schedules.js';
+import {
+  crashProposer,
+  interleaveProposers,
+  isolateProposers,
+  proposeRandomly,
+  proposeWithoutFaults,
+} from './schedules.js';
 
 type Test = AssignmentTest<typeof formats>;
+
+const roleSizes = [3, 4, 5, 7, 11] as const;
 
 export function createPaxosAssignment({ paxos: text, harness }: AssignmentsText): Assignment {
   const { title, summary, statement, hints } = text;
@@ -22,7 +30,7 @@ export function createPaxosAssignment({ paxos: text, harness }: AssignmentsText)
       id,
       title: harness.stages[id],
       runs: 40,
-      nodeCounts: [3, 4, 5],
+      nodeCounts: [2, 3, 4, 5],
       run: (cluster) => proposeRandomly(cluster, faults),
     }),
   );
@@ -40,14 +48,18 @@ export function createPaxosAssignment({ paxos: text, harness }: AssignmentsText)
     createChecker: (nodes) => new PaxosChecker(nodes, text),
     createRules: (node, nodes) => new PaxosRules(node, nodes, text),
     tests: [
-      script('one-proposer', 6, [3, 4, 5], (cluster) => proposeOnce(cluster, text)),
-      script('acceptor', 40, [5], (cluster) => testAcceptor(cluster, { restarts: false })),
-      script('proposer', 24, [5], testProposer),
-      script('competition', 250, [3], interleaveProposers),
-      script('proposer-crash', 10, [3, 5], (cluster) => crashProposer(cluster, { restarts: false })),
+      script('one-proposer', 18, [2, 3, 4, 5, 6, 11], (cluster) => proposeWithoutFaults(cluster, text, 1)),
+      script('acceptor', 120, [3, 5], (cluster) => testAcceptor(cluster, text, { restarts: false })),
+      script('proposer', 600, roleSizes, (cluster) => testProposer(cluster, text, { restarts: false })),
+      script('two-proposers', 30, [3, 4], (cluster) => proposeWithoutFaults(cluster, text, 2)),
+      script('competition', 100, [3], interleaveProposers),
+      script('proposer-crash', 24, [3, 5], crashProposer),
       ...stages.slice(0, -1),
-      script('acceptor-restart', 20, [5], (cluster) => testAcceptor(cluster, { restarts: true })),
-      script('proposer-restart', 20, [3, 5], (cluster) => crashProposer(cluster, { restarts: true })),
+      script('long-outage', 3, [3], (cluster) => isolateProposers(cluster, text)),
+      script('acceptor-restart', 120, [3, 5], (cluster) => testAcceptor(cluster, text, { restarts: true })),
+      script('proposer-restart', 600, roleSizes, (cluster) =>
+        testProposer(cluster, text, { restarts: true }),
+      ),
       ...stages.slice(-1),
     ],
   });

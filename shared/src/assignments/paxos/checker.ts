@@ -1,12 +1,10 @@
 import { listSends, quote } from '../common/rules.js';
 import type { Checker, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
-import { getMajority, type PaxosStep } from './formats.js';
+import { getMajority, type PaxosStep, replyTypes } from './formats.js';
 
 /** The last `Prepare` or `Accept` that a proposer sent, and the peers that have granted it. */
 type Phase = { readonly type: 'Prepare' | 'Accept'; readonly ballot: number; readonly voters: Set<string> };
-
-const replyTypes = { Prepare: 'Promise', Accept: 'Accepted' } as const;
 
 /** Checks agreement and termination. Validity follows from `PaxosRules`, under which no node invents a value. */
 export class PaxosChecker implements Checker<PaxosStep> {

@@ -28,6 +28,8 @@ export type PaxosMessage = MessageOf<typeof formats>;
 export type PaxosStep = StepOf<typeof formats>;
 export type Proposal = { readonly ballot: number; readonly value: string };
 
+export const replyTypes = { Prepare: 'Promise', Accept: 'Accepted' } as const;
+
 /** Returns the node that may use a ballot. */
 export function getOwner(ballot: number, nodes: readonly string[]): string {
   return `n${((ballot - 1) % nodes.length) + 1}`;

@@ -1,146 +1,220 @@
-/* The tests of a single role. Only n1 runs the user's program, and the test plays four correct peers. */
-import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
-import { sampleValues } from '../common/values.js';
-import { expectCompletion } from '../common/workload.js';
-import { getOwner, type PaxosCluster, type PaxosMessage, type Proposal } from './formats.js';
+/*
+ * The tests in which one node runs the user's program among scripted peers. A run is a random sequence of moves,
+ * and `PaxosRules` checks each reaction. Such runs are cheap, and reach states that a whole cluster rarely does.
+ */
+import { nextBoolean, nextInt, pickRandom, type RandomState, shuffled } from '../../core/index.js';
+import { listSends } from '../common/rules.js';
+import { allowWork, longOutageMs } from '../common/workload.js';
+import type { AssignmentsText } from '../languages.js';
+import { type PaxosCluster, replyTypes } from './formats.js';
 import { deadlineMs } from './schedules.js';
+import { type PeerMessage, ScriptedPeers } from './scripted-peers.js';
 
-const peers = ['n2', 'n3', 'n4', 'n5'];
+type Text = AssignmentsText['paxos'];
+type Move = readonly [weight: number, play: (random: RandomState) => void];
 
-/** Sends n1 the `Prepare` and `Accept` messages of several ballots, with gaps and out of order. */
-export function testAcceptor(cluster: PaxosCluster, { restarts }: { restarts: boolean }): void {
-  const { random, nodes } = cluster;
-  const [slots, slotMs] = [16, 50];
-  for (const peer of peers) cluster.scripted.set(peer, () => undefined);
-  for (const [i, ballot] of [2, 3, 4, 5, 7, 8, 9, 10, 12, 13].entries()) {
-    const value = pickRandom(random, sampleValues);
-    for (const message of [
-      { type: 'Prepare', ballot },
-      { type: 'Accept', ballot, value },
-    ] as const)
-      if (nextBoolean(random, 0.7))
-        cluster.scheduleOptional(nextInt(random, i * slotMs, (i + 6) * slotMs), () =>
-          cluster.sendAs(getOwner(ballot, nodes), 'n1', message),
-        );
-  }
-  for (let slot = 1; restarts && slot < slots; slot++)
-    cluster.scheduleOptional(slot * slotMs, () => {
-      cluster.crash('n1');
-      cluster.start();
-    });
-  cluster.start();
-  cluster.runFor(slots * slotMs);
-  cluster.sendAs('n5', 'n1', { type: 'Prepare', ballot: 15 });
-  cluster.runFor(500);
+/** Sends a node the messages of many ballots, with gaps, duplicates and out of order. */
+export function testAcceptor(cluster: PaxosCluster, text: Text, { restarts }: { restarts: boolean }): void {
+  const driver = new Driver(cluster, text);
+  const { peers } = driver;
+  const maxGap = pickRandom(cluster.random, [1, 4, 40, 2 ** 30]);
+  driver.play(24, [
+    [4, (random) => driver.compete(random, peers.highestBallot + nextInt(random, 0, maxGap))],
+    [4, (random) => driver.deliverOldMessage(random)],
+    [2, () => driver.probe()],
+    [1, () => cluster.runUntil(longOutageMs, allowWork(cluster, 10))],
+    [restarts ? 2 : 0, () => driver.restart()],
+  ]);
+  driver.probe();
+  peers.deliver(peers.choose(cluster.random));
+  driver.settle();
+  cluster.expectProgress(deadlineMs, () => cluster.checker.findPending(cluster.nodes));
+  if (restarts) driver.restart();
+  driver.play(4, [[1, (random) => driver.deliverOldMessage(random)]]);
+  driver.probe();
 }
 
-/**
- * The orders in which the acceptors send their promises. n3 reports the highest accepted proposal, and its
- * promise arrives first, second, or after the proposer already has a majority.
- */
-const promiseOrders = [
-  ['n3', 'n2'],
-  ['n2', 'n3'],
-  ['n3', 'n4'],
-  ['n4', 'n5', 'n3'],
-];
-
-/**
- * Tests n1 as a proposer. The acceptors send it duplicate and stale replies, which it must not count towards
- * a majority.
- */
-export function testProposer(cluster: PaxosCluster): void {
-  const [own = '', older = '', newer = ''] = shuffled(cluster.random, sampleValues);
-  const order = pickRandom(cluster.random, promiseOrders);
-  const acceptors = new ScriptedAcceptors(
-    cluster,
-    new Map([
-      ['n2', { ballot: 2, value: older }],
-      ['n3', { ballot: 3, value: newer }],
-    ]),
-  );
-  cluster.network.latencyMs = { min: 2, max: 2 };
-  cluster.start();
-  cluster.sendAs('n3', 'n1', { type: 'Prepare', ballot: 3 });
-  cluster.runFor(10);
-  cluster.request('n1', { type: 'propose', value: own });
-
-  const firstPrepare = acceptors.waitFor('Prepare');
-  acceptors.answer(['n4', 'n4', 'n4'], firstPrepare);
-  const secondPrepare = acceptors.waitFor('Prepare');
-  acceptors.answer(['n4'], firstPrepare);
-  acceptors.answer(['n5'], secondPrepare);
-
-  acceptors.answer(order, acceptors.waitFor('Prepare'));
-  const firstAccept = acceptors.waitFor('Accept');
-  acceptors.answer(['n2', 'n2', 'n2'], firstAccept);
-  acceptors.answer(['n4', 'n5'], acceptors.waitFor('Prepare'));
-  const secondAccept = acceptors.waitFor('Accept');
-  acceptors.answer(['n2'], firstAccept);
-  acceptors.answer(['n3'], secondAccept);
-  acceptors.waitFor('Prepare');
-
-  acceptors.answerAllFromNowOn();
-  expectCompletion(cluster, deadlineMs);
+/** Lets a node propose while replies are lost, late and duplicated, and while other ballots reach its acceptor. */
+export function testProposer(cluster: PaxosCluster, text: Text, { restarts }: { restarts: boolean }): void {
+  const driver = new Driver(cluster, text);
+  const { peers } = driver;
+  const { length: n } = cluster.nodes;
+  const propose = () => cluster.request(peers.node, { type: 'propose', value: peers.takeValue() });
+  const restart = () => {
+    driver.restart();
+    propose();
+  };
+  driver.play(nextInt(cluster.random, 0, 4), [
+    [1, (random) => driver.compete(random, peers.highestBallot + nextInt(random, 0, 1))],
+  ]);
+  if (nextBoolean(cluster.random, 0.7)) driver.probe();
+  propose();
+  driver.settle();
+  const moves: Move[] = [
+    [3 * n, (random) => driver.answer(random)],
+    [3, (random) => driver.deliverOldMessage(random)],
+    [2, (random) => driver.deliverOldReplies(random)],
+    [2, (random) => driver.promiseAll(random)],
+    [2, () => driver.waitForRetry()],
+    // A proposer need not skip ballots, so its competitors stay close to it.
+    [1, (random) => driver.compete(random, Math.max(0, peers.nodeBallot + nextInt(random, -n, n)))],
+    [1, () => driver.probe()],
+    [1, propose],
+    [restarts ? 2 : 0, restart],
+    [restarts ? 2 : 0, (random) => driver.answer(random, restart)],
+  ];
+  driver.play(nextInt(cluster.random, 2, 10 * n), moves, () => driver.hasDecided);
+  peers.respondWithBareMajority();
+  // Without `Nack`, a proposer that has backed off needs several long timeouts to pass its competitors' ballots.
+  cluster.expectProgress(4 * deadlineMs, () => cluster.checker.findPending(cluster.nodes));
+  driver.play(3, moves);
+  driver.probe();
 }
 
-type ProposerMessage = Extract<PaxosMessage, { type: 'Prepare' | 'Accept' }>;
-
-/** Correct acceptors that have promised ballot 3. The script decides when each of them handles a message. */
-class ScriptedAcceptors {
-  private readonly promised = new Map<string, number>();
-  private readonly latest = new Map<string, ProposerMessage>();
-  private readonly awaited = { Prepare: 3, Accept: 3 };
-  private answersAll = false;
+class Driver {
+  readonly peers: ScriptedPeers;
+  hasDecided = false;
+  /** The longest time that the node has taken to answer. A program may queue its messages. */
+  private reactionMs = 0;
+  private highestDelivered = 0;
+  private ballotBeforeDecision = 0;
+  private moveCount = 0;
+  private retryCount = 0;
+  private readonly delivered = new Set<string>();
+  /** The replies that the node has sent since the last delivery. */
+  private readonly replies = new Set<string>();
 
   constructor(
     private readonly cluster: PaxosCluster,
-    private readonly accepted: Map<string, Proposal>,
+    private readonly text: Text,
   ) {
-    for (const peer of peers)
-      cluster.scripted.set(peer, ({ message }) => {
-        if (message.type !== 'Prepare' && message.type !== 'Accept') return;
-        this.latest.set(message.type, message);
-        if (this.answersAll || message.ballot < this.getPromised(peer)) this.handle(peer, message);
-      });
+    this.peers = new ScriptedPeers(cluster);
+    cluster.network.latencyMs = { min: 1, max: 1 };
+    cluster.onStep(({ input, actions }) => {
+      if (!this.hasDecided) this.ballotBeforeDecision = this.peers.highestBallot;
+      this.hasDecided ||= actions.some(({ kind }) => kind === 'output');
+      if (input.kind === 'message' && input.message.type === 'Nack')
+        this.highestDelivered = Math.max(this.highestDelivered, input.message.promised);
+      for (const { to, message } of listSends(actions))
+        this.replies.add(
+          message.type === 'Decided' ? `${to} Decided` : `${to} ${message.type} ${message.ballot}`,
+        );
+    });
+    cluster.start();
   }
 
-  /**
-   * Waits up to two seconds for the proposer to send a message of this type with a higher ballot. Returns its
-   * latest message of this type, even if the wait timed out.
-   */
-  waitFor(type: ProposerMessage['type']): ProposerMessage | undefined {
-    const getBallot = () => this.latest.get(type)?.ballot ?? 0;
-    this.cluster.runUntil(2_000, () => getBallot() > this.awaited[type]);
-    this.awaited[type] = getBallot();
-    return this.latest.get(type);
+  /** A bound on the node's ballots. A decision may have cancelled a queued `Prepare` that it had promised itself. */
+  private get maxOwnBallot(): number {
+    return Math.max(
+      this.peers.nodeBallot,
+      this.hasDecided ? this.ballotBeforeDecision + 10 * this.cluster.nodes.length : 0,
+    );
   }
 
-  answer(order: readonly string[], message: ProposerMessage | undefined): void {
-    if (message === undefined) return;
-    for (const peer of order) {
-      this.handle(peer, message);
-      this.cluster.runFor(3);
+  /** Plays random moves, any of which shrinking may remove. Each run favours different moves. */
+  play(count: number, moves: readonly Move[], isDone = () => false): void {
+    const { random, recorder } = this.cluster;
+    const weighted = moves.flatMap(([weight, play]) =>
+      Array.from({ length: weight * pickRandom(random, [1, 1, 4]) }, () => play),
+    );
+    for (let i = 0; i < count; i++) {
+      const choice = `move ${++this.moveCount}`;
+      if (isDone() || !recorder.allows(choice)) continue;
+      const moveRandom = recorder.createRandom(choice);
+      pickRandom(moveRandom, weighted)(moveRandom);
+      this.settle();
     }
   }
 
-  answerAllFromNowOn(): void {
-    this.answersAll = true;
+  /** Waits until the node's reaction to the last message has reached its peers. */
+  settle(): void {
+    this.cluster.runFor(this.reactionMs + 2);
   }
 
-  private getPromised(peer: string): number {
-    return this.promised.get(peer) ?? 3;
+  restart(): void {
+    this.cluster.crash(this.peers.node);
+    this.cluster.runFor(1);
+    this.cluster.start();
   }
 
-  private handle(peer: string, message: ProposerMessage): void {
-    const { ballot } = message;
-    const promised = this.getPromised(peer);
-    const reply = (answer: PaxosMessage) => this.cluster.sendAs(peer, 'n1', answer);
-    if (ballot < promised) return reply({ type: 'Nack', ballot, promised });
-    this.promised.set(peer, ballot);
-    if (message.type === 'Prepare')
-      return reply({ type: 'Promise', ballot, accepted: this.accepted.get(peer) ?? null });
-    this.accepted.set(peer, { ballot, value: message.value });
-    reply({ type: 'Accepted', ballot, value: message.value });
+  /** Sends a `Prepare` with a new highest ballot, whose answer reveals the state of the node's acceptor. */
+  probe(): void {
+    const { peers } = this;
+    this.deliver(peers.prepare(peers.takeBallot(Math.max(peers.highestBallot, this.maxOwnBallot))));
+  }
+
+  compete(random: RandomState, floor: number): void {
+    for (const sent of this.peers.compete(random, this.peers.takeBallot(floor)))
+      if (nextBoolean(random, 0.5)) this.deliver(sent);
+  }
+
+  /**
+   * Lets a random acceptor handle one of the node's messages, usually the latest. Calls `interrupt` when the
+   * node has handled the reply, before any message that the node sends to itself arrives.
+   */
+  answer(random: RandomState, interrupt?: () => void): void {
+    const { peers, cluster } = this;
+    const acceptor = pickRandom(random, peers.acceptors);
+    const message = acceptor.inbox.at(nextBoolean(random, 0.85) ? -1 : -nextInt(random, 2, 3));
+    if (message === undefined) return;
+    const replies = peers.answer(acceptor, message);
+    if (nextBoolean(random, 0.8)) peers.deliver(replies);
+    if (interrupt !== undefined) {
+      let hasArrived = false;
+      cluster.schedule(1, () => {
+        hasArrived = true;
+      });
+      cluster.runUntil(1, () => hasArrived);
+      interrupt();
+    } else if (acceptor.promised > peers.nodeBallot && nextBoolean(random, 0.5)) this.waitForRetry();
+  }
+
+  /** Lets every acceptor handle the latest `Prepare`, so that some promises arrive after the majority. */
+  promiseAll(random: RandomState): void {
+    const { peers } = this;
+    for (const acceptor of shuffled(random, peers.acceptors)) {
+      const prepare = acceptor.inbox.findLast(({ type }) => type === 'Prepare');
+      if (prepare !== undefined) peers.deliver(peers.answer(acceptor, prepare));
+    }
+  }
+
+  deliverOldMessage(random: RandomState): void {
+    const candidates = this.peers.sent.slice(pickRandom(random, [0, -5]));
+    if (candidates.length > 0) this.deliver(pickRandom(random, candidates));
+  }
+
+  deliverOldReplies(random: RandomState): void {
+    const type = pickRandom(random, ['Promise', 'Accepted', 'Nack']);
+    const replies = this.peers.sent.filter(({ message }) => message.type === type);
+    this.peers.deliver(shuffled(random, replies).slice(0, this.peers.acceptors.length));
+  }
+
+  /** Waits for the node's next ballot. The number of waits is limited, because a proposer may back off. */
+  waitForRetry(): void {
+    const { nodeBallot } = this.peers;
+    if (++this.retryCount <= 4)
+      this.cluster.runUntil(5_000, () => this.hasDecided || this.peers.nodeBallot > nodeBallot);
+  }
+
+  /** Delivers a message. A new `Prepare` or `Accept` must be granted unless the node knows of a higher ballot. */
+  private deliver({ from, message }: PeerMessage): void {
+    const { cluster, peers, replies, delivered } = this;
+    peers.deliver([{ from, message }]);
+    if (message.type !== 'Prepare' && message.type !== 'Accept') return;
+    const { type, ballot } = message;
+    if (delivered.has(`${type} ${ballot}`) || delivered.has(`Accept ${ballot}`)) return;
+    delivered.add(`${type} ${ballot}`);
+    this.highestDelivered = Math.max(this.highestDelivered, ballot);
+    replies.clear();
+    const arrivalMs = cluster.nowMs + 1;
+    const isGranted = () =>
+      replies.has(`${from} ${replyTypes[type]} ${ballot}`) || replies.has(`${from} Decided`);
+    const isOvertaken = () => Math.max(this.highestDelivered, this.maxOwnBallot) > ballot;
+    cluster.expectProgress(deadlineMs, () =>
+      isGranted() || isOvertaken()
+        ? null
+        : { ...this.text.notGranted(peers.node, type, ballot, replyTypes[type]), nodes: [peers.node] },
+    );
+    if (isGranted()) this.reactionMs = Math.max(this.reactionMs, cluster.nowMs - arrivalMs);
   }
 }

@@ -14,7 +14,8 @@ const maxRememberedBallots = 200;
 
 /**
  * Checks one node's proposer, acceptor and learner. A node may call its own acceptor without sending a message, so
- * its own vote is always assumed. It may also delay or repeat messages, so no rule depends on their order.
+ * its own vote is assumed, and binds the acceptor whenever a majority depends on it. A node may also delay or
+ * repeat messages, so no rule depends on their order between restarts.
  */
 export class PaxosRules implements NodeRules<PaxosStep> {
   private readonly history = new NodeHistory();
@@ -22,6 +23,12 @@ export class PaxosRules implements NodeRules<PaxosStep> {
   private readonly promises = new Map<number, { reported: number; incarnation: number }>();
   /** The incarnation in which each ballot was accepted. */
   private readonly acceptances = new Map<number, number>();
+  /** The own promises that a majority depended on, each with the highest ballot that it can have reported. */
+  private readonly ownPromises = new Map<number, number>();
+  /** The ballot in which a decision depended on the node's own acceptance. */
+  private ownAcceptance: number | null = null;
+  /** The highest ballot in an `Accept` that the node has sent, so far and before its last restart. */
+  private readonly highestProposed = { now: 0, beforeRestart: 0 };
   private readonly majority: number;
 
   constructor(
@@ -35,12 +42,13 @@ export class PaxosRules implements NodeRules<PaxosStep> {
   afterStep(step: PaxosStep): Violation | null {
     const { input } = step;
     this.history.beginStep(step);
+    if (input.kind === 'start') this.highestProposed.beforeRestart = this.highestProposed.now;
     if (input.kind === 'request') this.history.add(['values'], input.request.value);
     if (input.kind === 'message') this.receive(input.from, input.message);
     return checkEmitted(step, (emitted) => {
       switch (emitted.type) {
         case 'Prepare':
-          return this.checkOwner(emitted.ballot);
+          return this.checkOwner(emitted.ballot) ?? this.checkNewBallot(emitted.ballot);
         case 'Promise':
           return this.checkPromise(emitted.ballot, emitted.accepted);
         case 'Accept':
@@ -50,7 +58,9 @@ export class PaxosRules implements NodeRules<PaxosStep> {
         case 'Accepted':
           return this.checkAccepted(emitted);
         case 'Nack':
-          return null;
+          return emitted.promised < emitted.ballot
+            ? this.text.wrongNack(this.node, emitted.ballot, emitted.promised)
+            : null;
         default:
           return this.checkValue(emitted.value) ?? this.checkDecision(emitted.value);
       }
@@ -101,6 +111,11 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     return null;
   }
 
+  private checkNewBallot(ballot: number): ViolationText | null {
+    const used = this.highestProposed.beforeRestart;
+    return ballot > used || used > maxExactBallot ? null : this.text.reusedBallot(this.node, ballot, used);
+  }
+
   private checkValue(value: string): ViolationText | null {
     if (!this.history.isComplete || this.history.get(['values']).has(value)) return null;
     return this.text.invalidValue(this.node, quote(value));
@@ -124,7 +139,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     for (const [omitted, acceptedIn] of this.acceptances)
       if (reported < omitted && omitted < ballot)
         return this.text.omittedProposal(this.node, omitted, ballot, acceptedIn < incarnation);
-    return accepted && this.checkProposalExists(accepted);
+    return (accepted && this.checkProposalExists(accepted)) ?? this.checkOwnAcceptance();
   }
 
   private checkAccepted(proposal: Proposal): ViolationText | null {
@@ -134,7 +149,24 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     for (const [promised, { reported, incarnation }] of this.promises)
       if (reported < ballot && ballot < promised)
         return this.text.brokenPromise(this.node, promised, ballot, incarnation < this.history.incarnation);
-    return this.checkProposalExists(proposal);
+    return this.checkProposalExists(proposal) ?? this.checkOwnPromises();
+  }
+
+  private checkOwnPromises(): ViolationText | null {
+    for (const [promised, reported] of this.ownPromises)
+      for (const accepted of this.acceptances.keys())
+        if (reported < accepted && accepted < promised)
+          return this.text.ownPromise(this.node, promised, accepted);
+    return null;
+  }
+
+  private checkOwnAcceptance(): ViolationText | null {
+    const accepted = this.ownAcceptance;
+    if (accepted === null) return null;
+    for (const [promised, { reported }] of this.promises)
+      if (reported < accepted && accepted < promised)
+        return this.text.ownAcceptance(this.node, accepted, promised);
+    return null;
   }
 
   private checkAccept(proposal: Proposal): ViolationText | null {
@@ -146,6 +178,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
         ? this.checkPhaseOne(proposal)
         : this.text.twoValues(this.node, ballot, quote(earlier), quote(value));
     this.history.add(['proposed', ballot], value);
+    this.highestProposed.now = Math.max(this.highestProposed.now, ballot);
     this.addProposal(proposal);
     return ballot > maxExactBallot ? null : report;
   }
@@ -169,8 +202,11 @@ export class PaxosRules implements NodeRules<PaxosStep> {
       (voter) =>
         voter !== node && this.listBallots('reports', ballot, voter).every((reported) => reported > known),
     );
-    if (voters.length - ignored.length >= majority) return null;
-    return text.wrongValue(node, ballot, quote(value), ignored.join(', '));
+    const support = voters.length - ignored.length;
+    if (support < majority) return text.wrongValue(node, ballot, quote(value), ignored.join(', '));
+    if (support === majority && ballot <= maxExactBallot) this.ownPromises.set(ballot, known);
+    evictOldest(this.ownPromises, maxRememberedBallots);
+    return this.checkOwnPromises();
   }
 
   private checkDecision(value: string): ViolationText | null {
@@ -178,11 +214,16 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     if (!history.isComplete || history.get(['decided']).has(value)) return null;
     // Faulty peers can acknowledge one of the node's ballots before it has sent the Accept.
     const unsent = this.listBallots('tried').filter((own) => history.get(['proposed', own]).size === 0);
-    const voters = [...this.listBallots('ballots', value), ...unsent]
+    const ballots = [...new Set([...this.listBallots('ballots', value), ...unsent])];
+    const voters = ballots
       .map((ballot) => this.listVoters('acceptedBy', ballot))
       .reduce((a, b) => (b.length > a.length ? b : a), [node]);
     if (voters.length < majority) return this.text.notChosen(node, quote(value), voters.join(', '), majority);
     history.add(['decided'], value);
-    return null;
+    const [chosen, ...others] = ballots.filter(
+      (ballot) => this.listVoters('acceptedBy', ballot).length >= majority,
+    );
+    if (voters.length === majority && others.length === 0) this.ownAcceptance = chosen ?? null;
+    return this.checkOwnAcceptance();
   }
 }

@@ -1,8 +1,8 @@
 /* The tests in which every node runs the user's program. */
 import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
 import { listSends } from '../common/rules.js';
-import { sampleValues } from '../common/values.js';
-import { expectCompletion } from '../common/workload.js';
+import { sampleTexts, sampleValues } from '../common/values.js';
+import { allowWork, expectCompletion, longOutageMs } from '../common/workload.js';
 import { type RandomFaultKind, runWithFaults } from '../harness/faults.js';
 import type { Envelope } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
@@ -11,8 +11,10 @@ import { getMajority, getOwner, type PaxosCluster, type PaxosMessage } from './f
 export const deadlineMs = 30_000;
 
 /** Returns a function that sends a node a request, with the next of several values. */
-function createClient(cluster: PaxosCluster): (node: string) => void {
-  const values = shuffled(cluster.random, sampleValues);
+function createClient(
+  cluster: PaxosCluster,
+  values = sampleTexts(cluster.random, 8),
+): (node: string) => void {
   let count = 0;
   return (node) => cluster.request(node, { type: 'propose', value: values[count++] ?? `dish ${count}` });
 }
@@ -28,14 +30,23 @@ function expectDecisions(cluster: PaxosCluster, propose: (node: string) => void)
   expectCompletion(cluster, deadlineMs);
 }
 
-export function proposeOnce(cluster: PaxosCluster, text: AssignmentsText['paxos']): void {
-  const proposer = pickRandom(cluster.random, cluster.nodes);
+/** Requires every node to decide. Latency is constant, so only the timeouts can separate competing proposers. */
+export function proposeWithoutFaults(
+  cluster: PaxosCluster,
+  text: AssignmentsText['paxos'],
+  proposerCount: number,
+): void {
+  const { random, nodes, network } = cluster;
+  const [proposer = 'n1', ...rivals] = shuffled(random, nodes).slice(0, proposerCount);
+  const propose = createClient(cluster, rivals.length === 0 ? shuffled(random, sampleValues) : undefined);
+  for (const rival of rivals) cluster.scheduleOptional(nextInt(random, 0, 60), () => propose(rival));
+  network.latencyMs = { min: network.latencyMs.max, max: network.latencyMs.max };
   const undecided = new Set(cluster.nodes);
   cluster.onStep(({ node, actions }) => {
     if (actions.some(({ kind }) => kind === 'output')) undecided.delete(node);
   });
   cluster.start();
-  createClient(cluster)(proposer);
+  propose(proposer);
   expectCompletion(cluster, deadlineMs);
   cluster.expectProgress(deadlineMs, () => {
     const [node] = undecided;
@@ -59,7 +70,7 @@ export function proposeRandomly(cluster: PaxosCluster, faults: readonly RandomFa
     cluster.scheduleOptional(0, () => {
       network.route = ({ message }) => (message.type === 'Decided' ? 'drop' : 'deliver');
     });
-  runWithFaults(cluster, faults, 1_000);
+  runWithFaults(cluster, faults, spreadMs + pickRandom(random, [200, 1_000]));
   expectDecisions(cluster, propose);
 }
 
@@ -95,10 +106,32 @@ export function interleaveProposers(cluster: PaxosCluster): void {
   expectDecisions(cluster, propose);
 }
 
+/** Blocks phase 1 and then phase 2 while every node proposes. The proposers must keep retrying, and not in step. */
+export function isolateProposers(cluster: PaxosCluster, text: AssignmentsText['paxos']): void {
+  const { nodes, network } = cluster;
+  const propose = createClient(cluster);
+  const retryTimes = new Map(nodes.map((node) => [node, new Set<number>()]));
+  cluster.onStep(({ node, actions, timeMs }) => {
+    if (listSends(actions).some(({ message }) => message.type === 'Prepare'))
+      retryTimes.get(node)?.add(timeMs);
+  });
+  network.route = () => 'drop';
+  cluster.start();
+  for (const node of nodes) propose(node);
+  cluster.runUntil(longOutageMs, allowWork(cluster, 8_000));
+  const [first = [], ...others] = [...retryTimes.values()].map((times) => [...times].slice(0, 20));
+  if (first.length === 20 && others.every((times) => times.join() === first.join()))
+    cluster.check({ ...text.fixedTimeout, kind: 'liveness', nodes });
+  network.route = ({ message }) => (message.type === 'Accept' ? 'drop' : 'deliver');
+  cluster.runUntil(deadlineMs, allowWork(cluster, 2_000));
+  expectDecisions(cluster, propose);
+}
+
 /** Crashes a proposer just after it has sent `Accept`. It either restarts with a new request, or stays down. */
-export function crashProposer(cluster: PaxosCluster, { restarts }: { restarts: boolean }): void {
+export function crashProposer(cluster: PaxosCluster): void {
   const { random, nodes, network } = cluster;
   const [proposer = 'n1', ...others] = shuffled(random, nodes);
+  const restarts = nextBoolean(random, 0.4);
   const reached = others.filter(() => nextBoolean(random, 0.3));
   const propose = createClient(cluster);
   let hasSentAccept = false;
@@ -109,7 +142,7 @@ export function crashProposer(cluster: PaxosCluster, { restarts }: { restarts: b
     message.type === 'Accept' && !reached.includes(to) ? 'drop' : 'deliver';
   cluster.start();
   propose(proposer);
-  cluster.runUntil(deadlineMs, () => hasSentAccept);
+  cluster.expectProgress(deadlineMs, () => (hasSentAccept ? null : cluster.checker.findPending(nodes)));
   cluster.crash(proposer);
   cluster.runFor(1);
   if (restarts) {

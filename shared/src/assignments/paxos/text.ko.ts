@@ -4,14 +4,14 @@ export const paxos: typeof english = {
   title: '단일 값 Paxos(Single-decree Paxos)',
   summary: '제안자가 경쟁하고 노드가 다운되어도 값 하나에 합의하게 합니다.',
   statement: [
-    "모든 노드가 제안자(proposer), 수락자(acceptor), 학습자(learner)를 겸합니다. 클라이언트는 언제든 아무 노드에나 `propose` 요청을 보냅니다. 노드는 `node.output({ type: 'decide', value })`로 값을 결정하며, 같은 출력을 반복해도 됩니다. 클라이언트에 보내는 응답은 검사하지 않습니다.",
+    "모든 노드가 제안자(proposer), 수락자(acceptor), 학습자(learner)를 겸합니다. 클라이언트는 언제든 아무 노드에나 `propose` 요청을 보냅니다. 값은 빈 문자열을 포함한 임의의 문자열입니다. 노드는 `node.output({ type: 'decide', value })`로 값을 결정하며, 같은 출력을 반복해도 됩니다. 클라이언트에 보내는 응답은 검사하지 않습니다.",
     '일치성(agreement): 결정한 값은 모두 같습니다. 유효성(validity): 그 값은 클라이언트가 제안한 값입니다. 종료성(termination): 아직 결정하지 않은 노드가 요청을 받으면, 다운되지 않는 한 결국 결정합니다. 장애가 없으면 모든 노드가 결정합니다.',
     '제안 번호(ballot)는 양의 정수입니다. 노드가 n개일 때 `n1` 노드는 1, 1 + n, 1 + 2n, …을, `n2` 노드는 2, 2 + n, …을 쓰며 나머지도 마찬가지입니다. 과반수는 전체 n개의 절반을 넘는 수입니다. 자기 노드의 수락자도 여기에 포함되며, 메시지를 보내든 직접 호출하든 같은 규칙을 따라야 합니다.',
     '1단계: 제안자는 자기 제안 번호 중 지금까지 쓴 것보다 큰 번호를 골라 모든 수락자에게 `Prepare`를 보냅니다. 수락자는 더 큰 번호를 약속한 적이 없으면 이 번호를 약속하고 `Promise`로 답합니다. `accepted` 필드에는 수락한 제안 중 번호가 가장 큰 것을 담고, 없으면 `null`을 담습니다.',
     '2단계: 과반수가 이 번호를 약속하면 제안자는 모든 수락자에게 `Accept`를 보냅니다. 약속에 담긴 제안 중 번호가 가장 큰 것의 값을 쓰고, 그런 제안이 없으면 클라이언트의 값을 씁니다. 한 번호에 두 값을 쓰면 안 됩니다. 수락자는 더 큰 번호를 약속한 적이 없으면 이 번호를 약속하고 제안을 수락한 뒤 `Accepted`로 답합니다.',
     '과반수가 같은 번호의 제안을 수락하면 그 값이 선택됩니다(chosen). 제안자는 그 값으로 결정하고 다른 노드에 `Decided`를 보내며, 이를 받은 노드도 결정합니다. 결정한 뒤에도 `Prepare`와 `Accept`에는 이전과 똑같이 답하거나 `Decided`로 답해야 합니다.',
     '수락자는 거절할 때 `Nack`으로 답해도 됩니다. `ballot`은 거절한 번호, `promised`는 약속한 가장 큰 번호입니다. 아직 결정하지 못한 제안자는 `Nack`이 오든 안 오든 무작위 타임아웃(예: 150~300 ms) 뒤에 더 큰 번호로 다시 시작합니다.',
-    '테스트의 노드는 3~5개입니다. 메시지는 보통 15 ms 안에 도착하지만 유실되거나 중복되거나 순서가 바뀔 수 있고, 네트워크 파티션도 생깁니다. 어느 노드든 다운되었다가 `node.durable`만 가지고 재시작할 수 있습니다. 장애가 끝나면 과반수가 실행 중이며, 30초 안에 결정해야 합니다.',
+    '테스트의 노드는 2~11개입니다. 메시지는 보통 15 ms 안에 도착하지만 지연되거나 유실되거나 중복되거나 순서가 바뀔 수 있고, 네트워크 파티션도 생깁니다. 어느 노드든 다운되었다가 `node.durable`만 가지고 재시작할 수 있습니다. 장애는 몇 분씩 이어질 수 있습니다. 장애가 끝나면 과반수가 실행 중이며, 30초 안에 결정해야 합니다.',
   ],
   hints: [
     '수락자부터 구현하세요. 필요한 상태는 `promised`와 `accepted`뿐입니다. 제안자가 자기 노드에도 메시지를 보내면 자기 수락자를 따로 처리하지 않아도 됩니다.',
@@ -23,6 +23,8 @@ export const paxos: typeof english = {
     'one-proposer': '제안자 하나',
     acceptor: '순서가 뒤바뀐 제안을 받는 수락자',
     proposer: '오래된 응답과 중복 응답을 받는 제안자',
+    'two-proposers': '장애 없이 제안자 둘',
+    'long-outage': '오래 지속되는 장애',
     competition: '경쟁하는 제안자',
     'proposer-crash': '제안 도중 제안자 다운',
     'acceptor-restart': '수락자 재시작',
@@ -76,6 +78,31 @@ export const paxos: typeof english = {
     title: '과반수 없이 내린 결정',
     explanation: `${node} 노드가 ${value} 값이 선택되었다고 판단했지만 같은 번호로 수락을 확인한 노드는 많아야 ${voters}뿐입니다. 과반수는 ${majority}개입니다. 그 번호의 \`Accepted\`만 수락자마다 한 번씩 세고, 그 번호의 값으로 결정하세요.`,
   }),
+  ownPromise: (node, promised, accepted) => ({
+    title: '자기 수락자의 약속 위반',
+    explanation: `${node} 노드는 자신의 약속까지 세어야 ${promised}번에서 과반수가 되는데, 더 작은 ${accepted}번에서 다른 값을 수락했습니다. 자기 수락자도 약속을 저장해야 하고, 번호가 가장 큰 제안을 고를 때는 자신이 수락한 제안도 포함해야 합니다. 이 번호의 약속만, 수락자마다 한 번씩 세세요.`,
+  }),
+  ownAcceptance: (node, accepted, promised) => ({
+    title: '자신이 수락한 제안 누락',
+    explanation: `${node} 노드는 자신의 수락까지 세어야 ${accepted}번에서 과반수가 되는데, ${promised}번의 \`Promise\`에는 제안이 없거나 더 오래된 제안이 담겨 있습니다. 그 번호의 \`Accepted\`만 수락자마다 한 번씩 세고, 자기 수락자는 더 큰 번호를 약속하지 않았을 때만 세세요. 수락한 제안은 결정한 뒤에도 \`node.durable\`에 보관하세요.`,
+  }),
+  reusedBallot: (node, ballot, used) => ({
+    title: '제안 번호 재사용',
+    explanation: `${node} 노드가 ${used}번으로 값을 제안한 뒤 재시작하고 ${ballot}번 \`Prepare\`를 보냈습니다. 번호를 다시 쓰면 한 번호에 두 값이 생길 수 있습니다. 마지막으로 쓴 번호를 \`node.durable\`에 보관하고 항상 더 큰 번호를 고르세요.`,
+  }),
+  wrongNack: (node, ballot, promised) => ({
+    title: '잘못된 거절',
+    explanation: `${node} 노드가 ${ballot}번을 거절했는데 \`Nack\`에 담긴 약속 번호는 더 작은 ${promised}번입니다. 더 큰 번호를 약속했을 때만 거절하고, 그 번호를 \`promised\`에 담으세요.`,
+  }),
+  notGranted: (node, type, ballot, reply) => ({
+    title: '응답 누락',
+    explanation: `${node} 노드가 더 큰 번호를 본 적이 없는데도 ${ballot}번 \`${type}\`에 \`${reply}\` 응답을 보내지 않았습니다. 수락자는 앞선 메시지를 놓쳤거나 다른 값을 수락했거나 이미 결정했더라도 답해야 합니다.`,
+  }),
+  fixedTimeout: {
+    title: '무작위가 아닌 타임아웃',
+    explanation:
+      '모든 제안자가 정확히 같은 시각에 재시도했습니다. 이러면 서로를 끝없이 방해할 수 있습니다. 타임아웃은 매번 `node.random`으로 정하세요.',
+  },
   termination: '종료성 위반',
   noPrepare: (node) => `${node} 노드가 요청을 받았지만 \`Prepare\`를 보내지도, 결정하지도 않았습니다.`,
   noMajority: (node, type, ballot, reply) =>

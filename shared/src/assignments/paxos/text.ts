@@ -2,14 +2,14 @@ export const paxos = {
   title: 'Single-decree Paxos',
   summary: 'Make the nodes agree on one value, although proposers compete and nodes crash.',
   statement: [
-    "Every node is a proposer, an acceptor and a learner. Clients send `propose` requests to any nodes, at any time. A node decides with `node.output({ type: 'decide', value })`, and may repeat that output. The reply to the client is not checked.",
+    "Every node is a proposer, an acceptor and a learner. Clients send `propose` requests to any nodes, at any time. A value is any string, even an empty one. A node decides with `node.output({ type: 'decide', value })`, and may repeat that output. The reply to the client is not checked.",
     'Agreement: all decisions have the same value. Validity: a client proposed that value. Termination: a node that receives a request decides, unless it crashes or has decided before. Without faults, every node decides.',
     'Ballots are positive integers. With n nodes, `n1` owns the ballots 1, 1 + n, 1 + 2n and so on, `n2` owns 2, 2 + n and so on, and likewise for the others. A majority is more than half of all n nodes. A node’s own acceptor counts, and follows the same rules whether you send it messages or call it directly.',
     'Phase 1: the proposer sends `Prepare` to all acceptors, with one of its own ballots that is higher than any it has used. Unless an acceptor has promised a higher ballot, it promises this one and answers with `Promise`. The field `accepted` is the proposal with the highest ballot that it has accepted, or `null`.',
     'Phase 2: once a majority has promised this ballot, the proposer sends `Accept` to all acceptors. The value is that of the proposal with the highest ballot in those promises, or the client’s if they report none. A ballot never has two values. Unless an acceptor has promised a higher ballot, it promises this one, accepts the proposal and answers with `Accepted`.',
     'Once a majority has accepted one ballot, its value is chosen. The proposer decides it and sends `Decided` to its peers, which decide it too. A node that has decided must still answer `Prepare` and `Accept`, either as before or with `Decided`.',
     'An acceptor that rejects a `ballot` may answer with `Nack`, in which `promised` is the highest ballot that it has promised. Whether or not a `Nack` arrives, a proposer that has not decided starts again with a higher ballot after a random timeout, such as 150 to 300 ms.',
-    'The tests use 3 to 5 nodes. Messages normally take up to 15 ms, but can be lost, duplicated and reordered, and the network can be partitioned. Any node can crash and restart with only `node.durable`. After the faults stop, a majority is running and has 30 s to decide.',
+    'The tests use 2 to 11 nodes. Messages normally take up to 15 ms, but can be lost, delayed, duplicated and reordered, and the network can be partitioned. Any node can crash and restart with only `node.durable`. Faults can last for minutes. After they stop, a majority is running and has 30 s to decide.',
   ],
   hints: [
     'Write the acceptor first. It needs only `promised` and `accepted`. If the proposer also sends its messages to its own node, that node’s acceptor needs no special case.',
@@ -21,6 +21,8 @@ export const paxos = {
     'one-proposer': 'One proposer',
     acceptor: 'An acceptor receives ballots out of order',
     proposer: 'A proposer receives stale and duplicated replies',
+    'two-proposers': 'Two proposers without faults',
+    'long-outage': 'A long outage',
     competition: 'Competing proposers',
     'proposer-crash': 'A proposer crashes halfway',
     'acceptor-restart': 'An acceptor restarts',
@@ -74,6 +76,31 @@ export const paxos = {
     title: 'Decision without a majority',
     explanation: `${node} treated ${value} as chosen when at most ${voters} had confirmed it in one ballot, but a majority is ${majority} nodes. Count each acceptor’s \`Accepted\` once, only for that ballot, and decide that ballot’s value.`,
   }),
+  ownPromise: (node: string, promised: number, accepted: number) => ({
+    title: 'Own promise violated',
+    explanation: `${node} had a majority for ballot ${promised} only with its own promise, but it also accepted another value in the lower ballot ${accepted}. Its own acceptor must save the promise like any other, and its accepted proposal counts when choosing the value with the highest ballot. Count each acceptor once, and only for this ballot.`,
+  }),
+  ownAcceptance: (node: string, accepted: number, promised: number) => ({
+    title: 'Own acceptance not reported',
+    explanation: `${node} had a majority in ballot ${accepted} only with its own acceptance, but its \`Promise\` for ballot ${promised} reports an older proposal or none. Count each acceptor’s \`Accepted\` once, only for that ballot, and the node’s own only if it has promised no higher ballot. Keep the proposal in \`node.durable\`, even after deciding.`,
+  }),
+  reusedBallot: (node: string, ballot: number, used: number) => ({
+    title: 'Ballot not new',
+    explanation: `${node} proposed a value in ballot ${used}, restarted, and then sent \`Prepare\` for ballot ${ballot}. A ballot that is used again can get two values. Keep the last ballot in \`node.durable\`, and always choose a higher one.`,
+  }),
+  wrongNack: (node: string, ballot: number, promised: number) => ({
+    title: 'Wrong rejection',
+    explanation: `${node} rejected ballot ${ballot}, but its \`Nack\` says that it has promised only ballot ${promised}. Reject a ballot only after promising a higher one, and report that one as \`promised\`.`,
+  }),
+  notGranted: (node: string, type: string, ballot: number, reply: string) => ({
+    title: 'Missing reply',
+    explanation: `${node} did not answer the \`${type}\` for ballot ${ballot} with \`${reply}\`, although it had seen no higher ballot. An acceptor must answer even if it has missed earlier messages, accepted another value or decided.`,
+  }),
+  fixedTimeout: {
+    title: 'Timeout is not random',
+    explanation:
+      'All proposers retried at exactly the same times, so they could interrupt each other forever. Choose each timeout with `node.random`.',
+  },
   termination: 'Termination violated',
   noPrepare: (node: string) => `${node} received a request, but neither sent \`Prepare\` nor decided.`,
   noMajority: (node: string, type: string, ballot: number, reply: string) =>

@@ -1,5 +1,7 @@
 import * as v from 'valibot';
-import { evictOldest, nextInt, pickRandom } from '../../core/index.js';
+import { evictOldest, nextInt, pickRandom, shuffled } from '../../core/index.js';
+import { listSends, quote } from '../common/rules.js';
+import { allowWork, expectCompletion, longOutageMs } from '../common/workload.js';
 import { type Assignment, defineAssignment } from '../harness/assignment.js';
 import { formatValue } from '../harness/describe.js';
 import { defineFormat, requestIdSchema, type StepOf } from '../harness/formats.js';
@@ -13,6 +15,8 @@ const formats = {
   outputs: [],
   timers: null,
 };
+type Text = AssignmentsText['ping'];
+type PingCluster = TestCluster<typeof formats>;
 type PingStep = StepOf<typeof formats>;
 
 export function createPingAssignment({ ping: text }: AssignmentsText): Assignment {
@@ -31,31 +35,63 @@ export function createPingAssignment({ ping: text }: AssignmentsText): Assignmen
     createRules: () => new PingChecker(text, true),
     canResumeRules: true,
     tests: [
-      { id: 'one', title: text.onePing, runs: 2, nodeCounts: [2], run: (cluster) => sendPings(cluster, 1) },
+      {
+        id: 'one',
+        title: text.onePing,
+        runs: 2,
+        nodeCounts: [2],
+        run: (cluster) => sendPings(cluster, text, 1),
+      },
       {
         id: 'many',
         title: text.manyPings,
-        runs: 10,
+        runs: 6,
         nodeCounts: [3],
-        run: (cluster) => sendPings(cluster, 8),
+        run: (cluster) => sendPings(cluster, text, 120),
       },
     ],
   });
 }
 
-function sendPings(cluster: TestCluster<typeof formats>, count: number): void {
-  const { random, nodes } = cluster;
+function sendPings(cluster: PingCluster, text: Text, count: number): void {
+  const { random, nodes, network } = cluster;
+  const durationMs = count === 1 ? 20 : pickRandom(random, [5, 300]);
   for (let i = 0; i < count; i++) {
-    const node = pickRandom(random, nodes);
-    const to = pickRandom(
-      random,
-      nodes.filter((other) => other !== node),
+    const [node = 'n1', peer = 'n2'] = shuffled(random, nodes);
+    const to = i % 10 === 9 ? node : peer;
+    cluster.scheduleOptional(nextInt(random, 1, durationMs), () =>
+      cluster.request(node, { type: 'ping', to }),
     );
-    cluster.scheduleOptional(nextInt(random, 1, 20), () => cluster.request(node, { type: 'ping', to }));
   }
+  rejectOtherMessages(cluster, text);
   cluster.start();
-  cluster.runFor(20);
-  cluster.expectProgress(1_000);
+  if (count > 1) network.faultRates = { drop: 0, duplicate: 0, delay: 0.5 };
+  const isHolding = count > 1 && cluster.recorder.allows('long delay');
+  network.route = ({ message }) => (isHolding && message.id === 'r1' ? 'hold' : 'deliver');
+  cluster.runFor(durationMs);
+  if (isHolding) cluster.runUntil(longOutageMs, allowWork(cluster, 2_000));
+  network.clearFaults();
+  expectCompletion(cluster, 5_000);
+}
+
+/** Fails the run at a `Ping` that no client has requested, or at a `Pong` that answers no `Ping`. */
+function rejectOtherMessages(cluster: PingCluster, text: Text): void {
+  const expected = new Set<string>();
+  cluster.onStep(({ node, input, actions }) => {
+    if (input.kind === 'request') expected.add(`${node} Ping ${input.request.id} ${input.request.to}`);
+    if (input.kind === 'message' && input.message.type === 'Ping')
+      expected.add(`${node} Pong ${input.message.id} ${input.from}`);
+    if (input.kind === 'message' && input.message.type === 'Pong')
+      expected.delete(`${node} Ping ${input.message.id} ${input.from}`);
+    for (const { to, message, line } of listSends(actions))
+      if (!expected.has(`${node} ${message.type} ${message.id} ${to}`))
+        cluster.check({
+          ...text.unexpected(node, message.type, quote(message.id), to),
+          kind: 'error',
+          nodes: [node],
+          line,
+        });
+  });
 }
 
 const maxPendingPings = 1_000;
@@ -66,7 +102,7 @@ class PingChecker implements Checker<PingStep> {
   private readonly pending = new Map<string, PendingPing>();
 
   constructor(
-    private readonly text: AssignmentsText['ping'],
+    private readonly text: Text,
     /**
      * If true, a node may reply after a Pong from any peer, not only the pinged one. Otherwise a faulty peer
      * could make a correct node appear faulty by sending a Pong with a guessed request id.
@@ -93,7 +129,9 @@ class PingChecker implements Checker<PingStep> {
       const ping = this.pending.get(requestId);
       if (ping?.node !== node) continue;
       this.pending.delete(requestId);
-      if (ping.status !== 'noReply') return { ...this.text.earlyReply(node, ping.to), nodes: [node], line };
+      // A node that pings itself needs no messages.
+      if (ping.status !== 'noReply' && ping.to !== node)
+        return { ...this.text.earlyReply(node, ping.to), nodes: [node], line };
       if (result !== 'pong')
         return { ...this.text.wrongReply(node, formatValue(result)), nodes: [node], line };
     }

@@ -2,9 +2,9 @@ export const ping = {
   title: 'Ping',
   summary: 'Send a message to another node, and tell the client when it has answered.',
   statement: [
-    'Every node runs its own copy of your code. When a client sends a `ping` request, send a `Ping` with the request’s `id` to the node `request.to`.',
+    'Every node runs its own copy of your code. When a client sends a `ping` request, send a `Ping` with the request’s `id` to the node `request.to`, which may be the node itself.',
     "A node that receives a `Ping` sends a `Pong` with the same `id` back. When the `Pong` arrives, answer the client with `node.reply(id, 'pong')`.",
-    'In this assignment, no message is lost and no node crashes.',
+    'In this assignment, no message is lost and no node crashes. However, many pings can be under way at once, and messages can take any time and overtake each other. Send no other messages.',
   ],
   hints: [
     '`onMessage` receives both kinds of message. Look at `message.type` to distinguish them.',
@@ -26,5 +26,9 @@ export const ping = {
   wrongReply: (node: string, result: string) => ({
     title: 'Wrong reply',
     explanation: `${node} answered the client with \`${result}\` instead of \`'pong'\`.`,
+  }),
+  unexpected: (node: string, type: string, id: string, to: string) => ({
+    title: 'Unexpected message',
+    explanation: `${node} sent ${to} a \`${type}\` with the id ${id}. Send a \`Ping\` only to \`request.to\`, with the id of a request that is waiting, and a \`Pong\` only to the sender of a \`Ping\`, with the same id.`,
   }),
 };

@@ -1,0 +1,86 @@
+import { History } from '../common/history.js';
+import { quote } from '../common/rules.js';
+import type { Violation } from '../harness/types.js';
+import type { AssignmentsText } from '../languages.js';
+import {
+  type BrachaCluster,
+  type BrachaMessage,
+  type BrachaStep,
+  deadlineMs,
+  getBroadcastName,
+  getReceivedMessage,
+  getThresholds,
+} from './formats.js';
+
+/**
+ * Tracks the messages and deliveries that the statement requires of each node, given what it has received. A
+ * missing one is reported even if other nodes' messages would have made up for it in this run.
+ */
+export class Obligations {
+  /** The nodes whose messages require no reaction. A program may ignore a node that is provably Byzantine. */
+  suspects: readonly string[] = [];
+  private readonly history = new History();
+  /** The broadcasts and values that each node has handled since the last check. */
+  private readonly unchecked = new Map<string, readonly [node: string, name: string, value: string]>();
+
+  constructor(
+    private readonly cluster: BrachaCluster,
+    private readonly text: AssignmentsText['bracha'],
+  ) {
+    cluster.onStep((step) => this.record(step));
+  }
+
+  /** Runs until every node has met its obligations. */
+  expectMet(): void {
+    this.cluster.expectProgress(deadlineMs, () => this.findUnmet());
+  }
+
+  private record(step: BrachaStep): void {
+    const { node, actions } = step;
+    const addVote = (from: string, message: BrachaMessage) => {
+      const subject = [node, getBroadcastName(message), message.value] as const;
+      this.history.add([message.type, ...subject], from);
+      this.unchecked.set(JSON.stringify(subject), subject);
+    };
+    const received = getReceivedMessage(step);
+    if (received !== null && !this.suspects.includes(received.from)) addVote(received.from, received.message);
+    for (const action of actions) {
+      if (action.kind === 'output') this.history.add(['delivered', node], getBroadcastName(action.output));
+      if (action.kind !== 'send') continue;
+      addVote(node, action.message);
+      this.history.add(['sent', node, action.message.type, getBroadcastName(action.message)], action.to);
+    }
+  }
+
+  private findUnmet(): Violation | null {
+    for (const [key, [node, name, value]] of this.unchecked) {
+      const cause = this.explain(node, name, value);
+      if (cause !== null)
+        return { ...this.text.missingStep(quote(name), quote(value), cause), nodes: [node] };
+      this.unchecked.delete(key);
+    }
+    return null;
+  }
+
+  private explain(node: string, name: string, value: string): string | null {
+    const { history, text } = this;
+    const { nodes } = this.cluster;
+    const { f, echoQuorum } = getThresholds(nodes);
+    const getVoters = (type: BrachaMessage['type']) => history.get([type, node, name, value]);
+    const getReceivers = (type: BrachaMessage['type']) => history.get(['sent', node, type, name]);
+    const hasDelivered = history.get(['delivered', node]).has(name);
+    for (const type of ['Initial', 'Echo', 'Ready'] as const) {
+      const receivers = getReceivers(type);
+      const skipped = nodes.find((id) => id !== node && !receivers.has(id) && !this.suspects.includes(id));
+      if (skipped !== undefined && getVoters(type).has(node)) return text.notSentToAll(node, type, skipped);
+    }
+    // After a delivery, the other nodes no longer need this node's Echo.
+    if (getVoters('Initial').size > 0 && getReceivers('Echo').size === 0 && !hasDelivered)
+      return text.noEcho(node);
+    if (getReceivers('Ready').size === 0) {
+      if (getVoters('Echo').size >= echoQuorum) return text.noReady(node, echoQuorum);
+      if (getVoters('Ready').size > f) return text.noAmplification(node, f + 1);
+    }
+    return getVoters('Ready').size > 2 * f && !hasDelivered ? text.noDelivery(node, 2 * f + 1) : null;
+  }
+}
