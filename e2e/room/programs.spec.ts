@@ -1,5 +1,6 @@
 import { type Browser, expect } from '@playwright/test';
 import { checkLinearizability, type HistoryLine } from '@quorate/shared/check';
+import { readStyle } from '../../shared/corpus/corpus.js';
 import { correctElectionPrograms, doubleVoter } from '../../shared/testing/election-programs.js';
 import { hostilePrograms } from '../../shared/testing/hostile-programs.js';
 import { readExample } from '../../shared/testing/programs.js';
@@ -101,6 +102,33 @@ test('the host reviews and runs a student’s program, whose sandbox is download
     await student.page.getByRole('button', { name: 'Submit', exact: true }).click();
     await expect(student.page.getByText('Reply: "pong"')).toBeVisible();
   }).toPass();
+});
+
+test('different PBFT programs verify each other’s signatures and replace a primary @full', async ({
+  browser,
+  server,
+}) => {
+  const [reference, other] = [readExample('pbft.ts'), readStyle('pbft', { file: 'message-log.js' })];
+  const { tabs, host, ids } = await openClass(browser, server.url, 'pbft', [
+    reference,
+    other,
+    reference,
+    other,
+  ]);
+  await start(host, { assignment: 'pbft' }, ids);
+  const primary = await findLeader(tabs);
+  await expect(host.page.getByRole('heading', { name: '4 of 4 nodes are running.' })).toBeVisible({
+    timeout: 120_000,
+  });
+  const submit = (operation: string) =>
+    getItemOrThrow(tabs, 2).page.evaluate(async (request) => (await window.quorate.propose(request)).value, {
+      type: 'submit',
+      operation,
+    });
+  expect(await submit('pizza')).toEqual({ seq: 1 });
+  await primary.page.evaluate(() => window.quorate.crash());
+  expect(await submit('sushi')).toEqual({ seq: 2 });
+  await expect.poll(() => verdictsAt(host)).toEqual(['holds', 'holds']);
 });
 
 test('the reference Raft stays linearizable while leaders’ tabs are closed and reopened @full', async ({

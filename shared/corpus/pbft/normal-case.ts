@@ -156,6 +156,11 @@ export const normalCaseMistakes: Corpus['mistakes'] = {
     test: 'requests',
     report: /Invented/,
   },
+  'an extra field': {
+    edits: [["'Prepare', view, seq, digest", '$&, request: null']],
+    test: 'no-faults',
+    report: /extra field `request`/,
+  },
   'a vote in another name': {
     edits: [
       [

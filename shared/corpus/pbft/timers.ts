@@ -72,6 +72,12 @@ export const timerMistakes: Corpus['mistakes'] = {
     test: 'view-timer',
     report: /not suspected/,
   },
+  'a new view inherits the deadlines': {
+    style: 'a polled message log',
+    edits: [['entry.due = this', 'if (entry.due < this.node.now()) $&']],
+    test: 'view-timer',
+    report: /at most/,
+  },
   'a constant timeout': { edits: [['state.timeoutMs *= 2;', '']], test: 'view-timer', report: /not doubled/ },
   'a NewView resets the timeout': {
     edits: [['state.log.clear();', '$& state.timeoutMs = initialTimeoutMs;']],

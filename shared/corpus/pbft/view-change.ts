@@ -90,7 +90,7 @@ export const viewChangeMistakes: Corpus['mistakes'] = {
   'numbers continue from an earlier view': {
     style: 'a polled message log',
     edits: [['next: prePrepares.length + 1', 'next: Math.max(this.next, prePrepares.length + 1)']],
-    test: 'many-views',
+    test: 'new-primary',
     report: /skipped/,
   },
   'the primary trusts certificates': {

@@ -78,6 +78,17 @@ it.each(listAssignments('en'))(
   },
 );
 
+it('replaces the primary of the reference PBFT, whose replicas verify each other’s certificates', async () => {
+  const { history, dataOf, request } = await start('pbft', readExample('pbft.ts'));
+  request(first, { type: 'submit', operation: 'pizza' });
+  history.advance(500);
+  history.perform({ type: 'crash', node: first });
+  request(voters[2] ?? '', { type: 'submit', operation: 'sushi' });
+  history.advance(2_000);
+  expect(dataOf('reply')).toMatchObject([{ value: '{"seq":1}' }, { value: '{"seq":2}' }]);
+  expect(dataOf('rule-violated')).toEqual([]);
+});
+
 it('holds messages, outputs and replies until the state that precedes them is durable', async () => {
   const source = define(`onRequest(node, { id, type }) {
     if (type === 'put') return void (node.durable.x = 1);

@@ -72,6 +72,8 @@ export function findFormatError(formats: readonly Format[], value: Tagged, text:
     );
   const { issues } = v.safeParse(format, value, { abortEarly: true });
   if (issues === undefined) return null;
+  if (issues[0].expected === 'never')
+    return text.extraField(clipText(v.getDotPath(issues[0]) ?? '', 80), describeFormat(format));
   return text.wrongField(
     v.getDotPath(issues[0]) ?? '',
     clipText(issues[0].received, 40),

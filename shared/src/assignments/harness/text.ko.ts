@@ -62,6 +62,7 @@ export const harness: HarnessText = {
     `\`${type}\` 타입은 이 과제에 없습니다. 쓸 수 있는 타입: ${quote(types) || '없음'}.`,
   unknownTimer: (name, names) =>
     `\`${name}\` 타이머는 이 과제에 없습니다. 쓸 수 있는 타이머: ${quote(names) || '없음'}.`,
+  extraField: (field, format) => `\`${field}\` 필드는 넣을 수 없습니다. 형식은 정확히 \`${format}\`입니다.`,
   wrongField: (field, value, format) =>
     `\`${field}\` 필드의 값이 \`${value}\`입니다. 올바른 형식은 \`${format}\`입니다.`,
   reduced: (nodes, faults) =>

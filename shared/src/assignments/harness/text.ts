@@ -62,6 +62,8 @@ export const harness = {
     `the unknown type \`${type}\`. This assignment defines ${quote(types) || 'none'}.`,
   unknownTimer: (name: string, names: readonly string[]) =>
     `the unknown timer \`${name}\`. This assignment defines ${quote(names) || 'none'}.`,
+  extraField: (field: string, format: string) =>
+    `the extra field \`${field}\`. The format is exactly \`${format}\`.`,
   wrongField: (field: string, value: string, format: string) =>
     `a value whose \`${field}\` is \`${value}\`. The format is \`${format}\`.`,
   reduced: (nodes: number, faults: number) =>

@@ -84,7 +84,7 @@ export function withholdLastVotes(peers: Peers, prePrepare: PrePrepare, isPrimar
 }
 
 export function runVotes(cluster: Cluster): void {
-  const peers = new Peers(cluster, pickRandom(cluster.random, ['n1', ...cluster.nodes]));
+  const peers = new Peers(cluster, nextBoolean(cluster.random, 0.4) ? 'n1' : undefined);
   const imitation = peers.prePrepare(0, 1);
   const view = peers.findView(0, 'backup');
   peers.inject([...listImitations(peers, imitation), peers.prePrepare(view, 1)]);
@@ -123,10 +123,16 @@ export function runPrePrepares(cluster: Cluster): void {
   withholdLastVotes(peers, first, true);
   peers.inject([rival]);
 
+  // Neither a conflicting nor an invalid proposal may replace the accepted one.
+  const accepted = peers.prePrepare(0, 2);
+  peers.expectReaction([accepted]);
+  peers.inject([peers.prePrepare(0, 2), ...listInvalidProposals(peers, accepted)]);
+  peers.expectReaction(peers.listPhases(accepted).slice(1));
+
   // All other backups receive a different request, and commit it.
   const [own, theirs] = [
-    peers.prePrepare(0, 2, pickRandom(peers.random, [peers.request(), null])),
-    peers.prePrepare(0, 2),
+    peers.prePrepare(0, 3, pickRandom(peers.random, [peers.request(), null])),
+    peers.prePrepare(0, 3),
   ];
   peers.expectReaction([own, peers.prePrepare(0, highWatermark)]);
   peers.inject([

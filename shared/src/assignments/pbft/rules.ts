@@ -85,8 +85,17 @@ export class PbftRules implements NodeRules<PbftStep> {
       .listOwn('PrePrepare', view)
       .map((entry) => entry.message)
       .filter((other) => other.seq < seq);
-    if (earlier.length < seq - 1)
-      return { ...text.wrongNumber(log.node, formatMessage(message), earlier.length + 1), kind: 'liveness' };
+    const next = earlier.length + 1;
+    if (next < seq)
+      return {
+        ...text.wrongNumber(
+          log.node,
+          formatMessage(message),
+          next,
+          this.describeInvalid('PrePrepare', view, next),
+        ),
+        kind: 'liveness',
+      };
     const inherited = log.listOwn('NewView', view)[0]?.message.prePrepares.length ?? 0;
     const first = earlier.find((other) => other.seq > inherited && other.digest === digest);
     return first ? { ...text.orderedTwice(log.node, first.seq, seq), kind: 'liveness' } : null;

@@ -14,7 +14,7 @@ export const pbft = {
     'Stage 3, entering a view: a `NewView` is valid if the primary of v has signed it, it has at least q `ViewChange` messages that are all valid, for v and from different signers, and `prePrepares` is valid and exactly as above. A backup then enters v, even without having sent `ViewChange`, unless it has already entered v or moved beyond it. All replicas prepare and commit `prePrepares` as usual, including executed numbers. Any other `PrePrepare`, `Prepare` or `Commit` of v waits until the replica has entered v and accepted that list.',
     'Stage 3, timers: leave a view only in these three cases. (1) A backup has entered its view and has waited T for the oldest unexecuted `Request` that it has received: move to the next view. Restart this timer only on executing that request or entering a view, and stop it if no request is waiting. The primary may do the same. (2) A replica has moved to v, and has not entered it T after first having `ViewChange` messages for v or higher from q replicas: move to v + 1. (3) f + 1 other replicas have sent `ViewChange` for views above its own: move to the lowest of those views at once, or to the highest that f + 1 have reached.',
     'Choose an initial T between 500 and 2,000 ms. Double it whenever the replica moves to a view by sending `ViewChange`, and reset it only when the replica executes a new request. Timers may have any name.',
-    'In a live cluster, a replica that restarts or misses messages counts towards f. Without checkpoints, a `NewView` outgrows the size limit for messages after about 17 requests with 4 replicas, or 8 with 7. The tests stay below that limit.',
+    'In a live cluster, a replica that restarts or misses messages counts towards f. Without checkpoints, a `NewView` outgrows the size limit for messages after about 20 requests with 4 replicas, or 8 with 7. The tests stay below that limit.',
   ],
   stages: {
     'normal-case': {
@@ -122,9 +122,9 @@ export const pbft = {
     title: 'NewView contradicted',
     explanation: `${node} sent ${message}, but the \`NewView\` gives that number to another request. Accept \`prePrepares\` before any other message of the view, and continue after its last number.`,
   }),
-  wrongNumber: (node: string, message: string, next: number) => ({
+  wrongNumber: (node: string, message: string, next: number, cause: string) => ({
     title: 'Sequence number skipped',
-    explanation: `${node} sent ${message}, but the next number in that view is ${next}. Nothing after a gap can be executed.`,
+    explanation: `${node} sent ${message}, but the next number in that view is ${next}. Nothing after a gap can be executed. ${cause}`,
   }),
   orderedTwice: (node: string, first: number, second: number) => ({
     title: 'Request ordered twice',

@@ -111,7 +111,15 @@ export function runViewTimer(cluster: Cluster, text: PbftText): void {
   peers.expectReaction([peers.newView(view, peers.listViewChanges(view, quorum))]);
   peers.expectReaction(peers.listPhases(peers.prePrepare(view, 1, request)));
   peers.deliver([peers.request()]);
-  expectTimeout(peers, getMaxWaitMs(0), text.noRequestTimeout, () => []);
+  const initialMs = expectTimeout(peers, getMaxWaitMs(0), text.noRequestTimeout, () => []);
+
+  // A new primary gets a whole timeout, even if the previous one had almost used up its own.
+  const prepared = [peers.certify(peers.prePrepare(view, 1, request))];
+  for (const waitMs of [2 * initialMs - intervalMs, timeoutMs.min]) {
+    const next = peers.findView(peers.log.expectedView, 'backup');
+    peers.expectReaction([peers.newView(next, peers.listViewChanges(next, quorum, prepared))]);
+    cluster.runFor(waitMs);
+  }
 }
 
 export function runJoining(cluster: Cluster): void {
@@ -119,13 +127,14 @@ export function runJoining(cluster: Cluster): void {
   const { random, f, quorum, log } = peers;
   const view = pickRandom(random, [1, 2, 9]);
   const all = peers.listViewChanges(view, peers.played.length);
-  const lead = pickRandom(random, [0, nextInt(random, 1, 20)]);
+  const lead = pickRandom(random, [0, 1, nextInt(random, 2, 20)]);
   const first = all.slice(0, f).map((each) => peers.alter(each, { view: view + lead }));
   const [next, rest] = [all.slice(f, f + 1), all.slice(f + 1)];
 
   // Nothing that f replicas can send justifies a view change.
   const isLastAhead = nextBoolean(random, 0.3);
   const early = isLastAhead ? [...first.slice(1), ...next] : first;
+  if (!isLastAhead && lead > 1) peers.inject(first.map((each) => peers.alter(each, { view: view + 1 })));
   peers.deliver(early);
   peers.inject([...early, ...rest.map((each) => peers.forge(each))]);
   peers.inject(early, rest[0]?.signer);

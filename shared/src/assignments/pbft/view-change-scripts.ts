@@ -47,7 +47,7 @@ function createContest(peers: Peers, role: 'primary' | 'backup') {
 }
 
 export function runNewPrimary(cluster: Cluster): void {
-  const peers = new Peers(cluster);
+  const peers = new Peers(cluster, nextBoolean(cluster.random, 0.5) ? 'n1' : undefined);
   const { random, log } = peers;
   const { view, viewChanges, claimed, requests } = createContest(peers, 'primary');
   const faulty = pickRandom(
@@ -56,7 +56,10 @@ export function runNewPrimary(cluster: Cluster): void {
   );
   const spare = peers.viewChange(faulty, view, pickRandom(random, viewChanges).prepared);
   const counted = viewChanges.slice(1);
-  peers.expectReaction([...requests, ...counted]);
+  // The numbers that were used in view 0 but never prepared must not affect the new view.
+  const abandoned = peers.subject === 'n1' ? [peers.request(), peers.request()] : [peers.prePrepare(0, 12)];
+  peers.expectReaction([...abandoned, ...requests]);
+  peers.expectReaction(counted);
   peers.inject(
     [
       ...listInvalidViewChanges(peers, spare, claimed),
@@ -66,7 +69,8 @@ export function runNewPrimary(cluster: Cluster): void {
     faulty,
   );
   peers.inject(counted);
-  if (nextBoolean(random, 0.5)) peers.inject([peers.viewChange(faulty, view + pickRandom(random, [-1, 1]))]);
+  for (const other of [view - 1, view + 1])
+    if (nextBoolean(random, 0.55)) peers.inject([peers.viewChange(faulty, other)]);
   peers.deliver([peers.request()]);
   peers.pause();
   peers.expectReaction(viewChanges.slice(0, 1));
@@ -82,14 +86,12 @@ export function runNewView(cluster: Cluster): void {
   const newView = peers.newView(view, viewChanges);
   const next = peers.prePrepare(view, newView.prePrepares.length + 1);
   const rivals = newView.prePrepares.slice(-3).map(({ seq }) => peers.prePrepare(view, seq));
-  if (nextBoolean(random, 0.5)) peers.expectReaction(viewChanges);
+  if (nextBoolean(random, 0.6)) peers.expectReaction(viewChanges);
   peers.inject([...rivals, ...listImitations(peers, next), ...listInvalidProposals(peers, next)]);
   // The subject votes for this as soon as it enters the view, which shows if it accepts an invalid NewView.
   peers.deliver([next]);
-  peers.inject([
-    ...listInvalidNewViews(peers, newView, claimed),
-    peers.newView(peers.findView(view, 'backup'), []),
-  ]);
+  peers.inject(listInvalidNewViews(peers, newView, claimed));
+  peers.inject([peers.newView(peers.findView(view, 'backup'), [])]);
   peers.pause();
   peers.expectReaction([newView]);
   const votes = shuffled(
