@@ -3,6 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
+import { encodeCourseFragment } from '@quorate/shared/assignments';
 import { readExample } from '../../shared/testing/programs.js';
 import { startProxy } from '../hosting/proxy.js';
 import { test } from '../support/live.js';
@@ -63,7 +64,7 @@ test('a student reads the logs of a failed handler and of a run that passed, and
     .getByRole('button', { name: /^Replay: / })
     .first()
     .click();
-  await page.locator('.lane-target').first().click({ force: true });
+  await page.locator('.lane-target').first().click();
   await expect(selected).toContainText('receives Ping');
   await page.getByRole('button', { name: 'Console' }).click();
   await page.getByRole('button', { name: 'n2 loaded' }).click();
@@ -76,6 +77,23 @@ test('a student reads the logs of a failed handler and of a run that passed, and
   );
   expect(isLeftToBrowser).toBe(false);
   await expect(page.getByText('✓ Saved in this browser')).toBeVisible();
+});
+
+test('an inconclusive test gives its reason and its replay, and does not count as passed @full', async ({
+  page,
+  server,
+}) => {
+  const file = readExample('course/maximum.mjs').replace(
+    /expectProgress\(\d+\)/,
+    "assume(false, 'No leader.')",
+  );
+  await page.goto(`${server.url}/editor/${encodeCourseFragment(file)}`);
+  await page.getByRole('button', { name: 'Run tests' }).click();
+  await expect(page.getByText('No test failed, but some were inconclusive.')).toBeVisible({
+    timeout: 60_000,
+  });
+  await page.getByRole('button', { name: /^Replay: / }).click();
+  await expect(page.getByRole('region', { name: 'Replay' })).toContainText(/No leader\..*n1 starts/);
 });
 
 test('importing a file that was exported from another assignment keeps the draft @full', async ({

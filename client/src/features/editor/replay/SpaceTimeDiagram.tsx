@@ -1,7 +1,7 @@
 import type { RunEvent } from '@quorate/shared/assignments';
 import { listNodeIds } from '@quorate/shared/sdk';
 import { useMemo } from 'preact/hooks';
-import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
+import { useSize } from '../../../ui/hooks/useSize.js';
 import { crownPath } from '../../../ui/icons.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { editorText } from '../text/index.js';
@@ -28,11 +28,14 @@ const crossPath = 'm-4 -4l8 8m0 -8l-8 8';
  * so a burst of messages is as readable as a long wait.
  */
 export function SpaceTimeDiagram({ replay }: { readonly replay: RunReplay }) {
-  const isNarrow = useIsNarrow();
+  const { ref, size } = useSize<HTMLDivElement>();
   const nodes = listNodeIds(replay.recording.spec.nodeCount);
   const listed = replay.listed.value;
-  const columnWidth = Math.max(20, Math.floor((isNarrow ? 120 : 230) / nodes.length));
-  const rowHeight = isNarrow ? 40 : 26;
+  const isLarge = nodes.length > 9;
+  const columnWidth = Math.max(isLarge ? 11 : 20, Math.floor((0.35 * size.width) / nodes.length));
+  const width = columnWidth * nodes.length;
+  // A narrow description needs up to three lines.
+  const rowHeight = size.width - width < 330 ? 44 : 28;
   // Stepping redraws only the selection.
   const { axes, drawing } = useMemo(() => {
     const toRow = createRowScale(listed.map(({ index }) => index));
@@ -43,15 +46,14 @@ export function SpaceTimeDiagram({ replay }: { readonly replay: RunReplay }) {
       y: (index) => (toRow(index) + 0.5) * rowHeight,
     };
     return { axes, drawing: <WholeRun replay={replay} axes={axes} /> };
-  }, [listed, isNarrow]);
-  const width = columnWidth * nodes.length;
+  }, [listed, columnWidth, rowHeight]);
   return (
-    <div style={{ '--diagram-width': `${width}px`, '--row-height': `${rowHeight}px` }}>
-      <EventList replay={replay}>
+    <div ref={ref} style={{ '--diagram-width': `${width}px`, '--row-height': `${rowHeight}px` }}>
+      <EventList key={rowHeight} replay={replay}>
         <div class="lane-names" aria-hidden="true">
-          {nodes.map((id) => (
-            <span key={id} style={{ width: columnWidth }}>
-              {nodes.length > 9 ? id.slice(1) : id}
+          {nodes.map((id, i) => (
+            <span key={id} style={{ width: `${columnWidth}px` }}>
+              {isLarge ? i % 3 === 0 && i + 1 : id}
             </span>
           ))}
         </div>
@@ -187,7 +189,7 @@ function MessageLine({
       <g transform={`translate(${x} ${y}) rotate(${(Math.atan2(dy, dx) * 180) / Math.PI})`}>
         <path class="lane-line" d={line} />
         {arrives && <path d={`M${length - 6} -3l6 3l-6 3`} />}
-        <path class="lane-target" d={`M10 0H${Math.max(10, length - 4)}`} />
+        <rect class="lane-target" x={10} y={-4} width={Math.max(0, length - 14)} height={8} />
       </g>
       {fate === 'lost' && <path d={`M${x + dx} ${y + dy}${crossPath}`} />}
     </g>

@@ -105,6 +105,12 @@ it('distinguishes lost, delayed and duplicated copies of identical messages', ()
   ]);
 });
 
+it('counts a message as lost if its receiver crashes, unless it arrives after a restart', () => {
+  const events = [step({ timeMs: 5, actions: [send] }), { kind: 'crash', node: 'n2', timeMs: 6 }] as const;
+  expect(traceMessages(events)).toMatchObject([{ fate: 'lost' }]);
+  expect(traceMessages([...events, receipt])).toMatchObject([{ fate: 'normal' }]);
+});
+
 it("interrupts a node's line at its crash", () => {
   expect(listNodeSpans(recording, 'n1')).toMatchObject([
     { start: 0, end: 3 },

@@ -31,7 +31,7 @@ class MessageTracer {
   add(event: RunEvent, index: number): void {
     if (event.kind === 'partition') this.#side = event.side;
     else if (event.kind === 'heal') this.#side = [];
-    else if (event.kind === 'crash') this.#crashed.add(event.node);
+    else if (event.kind === 'crash') this.#crash(event.node);
     else if (event.kind === 'scripted') this.#send(event, event.timeMs, index);
     else if ('from' in event) {
       const path = this.#listIdentical(event).findLast(({ path }) => path.faultAt === null)?.path;
@@ -47,6 +47,12 @@ class MessageTracer {
       for (const action of actions)
         if (action.kind === 'send') this.#send({ ...action, from: node }, timeMs, index);
     }
+  }
+
+  #crash(node: string): void {
+    this.#crashed.add(node);
+    for (const path of this.paths)
+      if (path.to === node && path.receivedAt === null && path.fate === 'normal') path.fate = 'lost';
   }
 
   #listIdentical({ from, to, message }: Envelope): Sent[] {
