@@ -32,6 +32,7 @@ test("a teacher shares an assignment, replays a student's failure and corrects t
   await student.goto(await copyLink(teacher, 'Assignment link'));
   await expect(getCodeEditor(student)).toContainText('// Handle a Max.');
   await runCode(student, exampleSolution.replaceAll('durable', 'volatile'));
+  await student.getByText('This stage’s tests passed.').waitFor();
   await student.getByRole('link', { name: 'Next: Survive faults' }).click();
   await student.getByRole('button', { name: 'Run tests' }).click();
   const alert = await getFailurePane(student).getByRole('alert').textContent();

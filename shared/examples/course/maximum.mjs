@@ -22,6 +22,7 @@ export default {
 export default defineProtocol({
   onRequest(node, request) {
     node.output({ type: 'max', value: request.value });
+    node.reply(request.id, 'ok');
   },
   onMessage(node, from, message) {
     // Handle a Max.

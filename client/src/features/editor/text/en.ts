@@ -83,6 +83,7 @@ export const en = {
     inconclusive: 'No test failed, but some were inconclusive.',
     failed: 'Stopped at the first failure.',
   },
+  stagePassed: 'This stage’s tests passed.',
   allPassed: 'All tests passed.',
   stale: 'The code has changed since this run.',
   runs: (count: number) => formatCount(count, 'run'),

@@ -98,6 +98,7 @@ export const ko: EditorText = {
     inconclusive: '실패한 테스트는 없지만, 판정하지 못한 테스트가 있습니다.',
     failed: '첫 번째 실패에서 멈췄습니다.',
   },
+  stagePassed: '이 단계의 테스트를 통과했습니다.',
   allPassed: '모든 테스트를 통과했습니다.',
   stale: '실행한 뒤에 코드가 바뀌었습니다.',
   runs: (count) => `${count}회`,

@@ -16,6 +16,8 @@ export function TestsPane({ workspace }: Props) {
   const { testRun, tests } = workspace;
   const status = testRun.status.value;
   const isComplete = status === 'passed' && testRun.results.value.length === tests.length;
+  const passedText =
+    tests.length < workspace.assignment.value.tests.length ? text.stagePassed : text.allPassed;
   const isStale = workspace.isResultStale;
   const violation = testRun.violation.value;
   return (
@@ -23,7 +25,7 @@ export function TestsPane({ workspace }: Props) {
       <div class="panel test-results">
         <p role="status">
           <strong class={`test-mark ${isStale ? '' : status}`}>
-            {isComplete ? text.allPassed : text.statuses[status]}
+            {isComplete ? passedText : text.statuses[status]}
           </strong>{' '}
           {isStale && violation === undefined && <span class="muted">{text.stale}</span>}
         </p>
