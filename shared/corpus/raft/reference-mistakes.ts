@@ -98,7 +98,9 @@ export const referenceMistakes: Corpus['mistakes'] = {
     report: /sent after the `get`/,
   },
   'a reply before the commit': {
-    edits: [['node.durable.log.push({', 'node.reply(command.id, { ok: true }); $&']],
+    edits: [
+      ['node.durable.log.push({', "if (command.type === 'put') node.reply(command.id, { ok: true }); $&"],
+    ],
     test: 'requests',
     report: /Uncommitted write acknowledged/,
   },

@@ -237,4 +237,105 @@ export const tickerMistakes: Corpus['mistakes'] = {
     test: 'stale-reads',
     report: /Log entry lost/,
   },
+  'ticker: a reply to an overwritten read': {
+    style: 'a ticker',
+    edits: [['client.id !==', "client.type === 'put' && $&"]],
+    test: 'stale-reads',
+    report: /Match replies to entries/,
+  },
+  'ticker: a candidate that serves reads': {
+    style: 'a ticker',
+    edits: [
+      [
+        'onRequest(node, request) {',
+        "$& if (request.type === 'get' && node.volatile.state === 'candidate') node.reply(request.id, { ok: true, value: node.volatile.data.get(request.key) ?? null });",
+      ],
+    ],
+    test: 'requests',
+    report: /confirmed leadership/,
+  },
+  'ticker: requests that postpone the heartbeat': {
+    style: 'a ticker',
+    edits: [[/(= request;)\s+for .*/, "$1 node.setTimer('heartbeat', 50);"]],
+    test: 'requests',
+    report: /No stable leader/,
+  },
+  'ticker: a write that is stored before it commits': {
+    style: 'a ticker',
+    edits: [
+      ['= request;', "$& if (request.type === 'put') node.volatile.data.set(request.key, request.value);"],
+    ],
+    test: 'requests',
+    report: /Linearizability/,
+  },
+  'ticker: a value that is read when the request arrives': {
+    style: 'a ticker',
+    edits: [
+      ['= request;', '= { ...request, seen: node.volatile.data.get(request.key) };'],
+      ['v.data.get(client.key)', 'client.seen'],
+    ],
+    test: 'stale-reads',
+    report: /Linearizability/,
+  },
+  'ticker: a deposed leader that drops uncommitted entries': {
+    style: 'a ticker',
+    edits: [
+      [
+        "node.volatile.state = 'follower';",
+        "if (node.volatile.state === 'leader') node.durable.log.length = node.volatile.commit + 1; $&",
+      ],
+    ],
+    test: 'stale-leader',
+    report: /Log entry lost/,
+  },
+  'ticker: a matchIndex that only AppendEntries resets': {
+    style: 'a ticker',
+    edits: [
+      ['v.match[peer] = 0', 'v.match[peer] ??= 0'],
+      [
+        'if (m.term > node',
+        "if (m.type === 'AppendEntries' && m.term > node.durable.term) node.volatile.match = {}; $&",
+      ],
+    ],
+    test: 'second-term',
+    report: /Reset `matchIndex`/,
+  },
+  'ticker: a conflict that is checked only in the first entry': {
+    style: 'a ticker',
+    edits: [['?.term !== entry.term', '$& && (i === 0 || m.prevLogIndex + i >= last(node))']],
+    test: 'follower',
+    report: /Log entry|Log Matching|Wrong last/,
+  },
+  'ticker: a conflict only with a later term': {
+    style: 'a ticker',
+    edits: [
+      [
+        'd.log[m.prevLogIndex + 1 + i]?.term !== entry.term',
+        '!(d.log[m.prevLogIndex + 1 + i]?.term >= entry.term)',
+      ],
+    ],
+    test: 'follower',
+    report: /Log entry|Log Matching|Wrong last/,
+  },
+  'ticker: a consistency check that accepts a later term': {
+    style: 'a ticker',
+    edits: [['prevTerm !==', 'prevTerm <']],
+    test: 'follower',
+    report: /Log Matching/,
+  },
+  'ticker: a heartbeat that commits the whole log': {
+    style: 'a ticker',
+    edits: [['m.leaderCommit, end', 'm.leaderCommit, m.entries.length > 0 ? end : last(node)']],
+    test: 'follower',
+    report: /Uncommitted entry/,
+  },
+  'ticker: a vote without a log check in a known term': {
+    style: 'a ticker',
+    edits: [
+      ['&& upToDate', '&& (upToDate || !m.isNew)'],
+      ['if (m.term > node', 'if (m.isNew = m.term > node'],
+    ],
+    test: 'log-comparison',
+    report: /Election restriction/,
+  },
 };

@@ -216,8 +216,7 @@ export class RaftChecker implements Checker<RaftStep> {
     confirmations,
     committedIndex,
   }: Operation): ViolationText | null {
-    if (committedIndex !== null || leaderTerm === null || leaderTerm !== this.getLeaderTerm(node))
-      return null;
+    if (committedIndex !== null || leaderTerm !== this.getLeaderTerm(node)) return null;
     return 2 * confirmations.size < this.nodes.length ? this.text.unconfirmedRead(node, request.id) : null;
   }
 

@@ -15,6 +15,14 @@ export function runRequests(driver: RaftDriver): void {
   cluster.runUntil(1_000, () => cluster.nodes.some((node) => elections.getCandidacyTerm(node) > 0));
   driver.runOptional(requestEverywhere);
   driver.expectStableLeader();
+  // A stream of requests must not postpone the heartbeats.
+  if (cluster.nodes.length === 3)
+    driver.runOptional(() => {
+      for (let i = 0; i < 30; i++) {
+        driver.request(driver.expectLeader(), 'put');
+        driver.expectStableLeader(30);
+      }
+    });
   const leader = driver.establishLeader();
   driver.runOptional(requestEverywhere);
   driver.runOptional(() =>

@@ -108,7 +108,7 @@ export function runStaleReads(driver: RaftDriver): void {
     });
 }
 
-/** s2 replaces s1 and overwrites a value, only a few milliseconds after a majority has last answered s1. */
+/** s2 replaces s1 and overwrites a value, just after a majority has last answered s1. */
 function readAtOldLeader(driver: RaftDriver, { s1, s2, others }: Roles, areRepliesLate: boolean): void {
   const { cluster } = driver;
   const { network } = cluster;
@@ -121,7 +121,8 @@ function readAtOldLeader(driver: RaftDriver, { s1, s2, others }: Roles, areRepli
   network.partition(minority);
   network.route = () => 'deliver';
   driver.elect(s2);
-  driver.write(s2);
+  // These writes extend beyond the index at which s1 would append the next read.
+  for (let i = 0; i < 3; i++) driver.write(s2);
   for (const node of cluster.nodes) driver.request(node, 'get');
   cluster.runFor(areRepliesLate ? 60 : 0);
   network.release();
@@ -137,13 +138,24 @@ function readAtOldLeader(driver: RaftDriver, { s1, s2, others }: Roles, areRepli
 export function runSecondTerm(driver: RaftDriver): void {
   const { cluster } = driver;
   const { network } = cluster;
-  for (const areRepliesLate of [false, true])
+  const variants = [
+    [false, 'AppendEntries'],
+    [false, 'AppendEntriesReply'],
+    [true, 'AppendEntries'],
+  ] as const;
+  for (const [areRepliesLate, deposedBy] of variants)
     driver.runSchedule(({ s1, s2, s3 }) => {
       network.partition([s1, s2]);
       network.route = ({ from }) => (areRepliesLate && from === s2 ? 'hold' : 'deliver');
       driver.replicate(s1, s2, 6, 5 * replicationMs);
       driver.elect(s3);
       network.partition([s2]);
+      // s1 learns of the new term from a reply or from the new leader.
+      const { route } = network;
+      network.route = (envelope) =>
+        envelope.to === s1 && envelope.message.type !== deposedBy ? 'drop' : route(envelope);
+      cluster.runUntil(replicationMs, () => !driver.isLeader(s1));
+      network.route = route;
       driver.replicate(s3, s1, 1);
       driver.elect(s1);
       network.partition([s1, s3]);

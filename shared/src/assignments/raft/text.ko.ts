@@ -60,7 +60,7 @@ export const raft: RaftText = {
   }),
   electionRestriction: (node, candidate, own, other) => ({
     title: '선거 제한(election restriction) 위반',
-    explanation: `로그가 ${own}까지 있어야 할 ${node} 노드가 ${other}까지만 있는 ${candidate}에 투표했습니다. 이러면 커밋된 엔트리가 덮어쓰일 수 있습니다. 마지막 임기를 먼저, 그다음 길이를 비교하세요(§5.4.1).`,
+    explanation: `로그가 ${own}까지 있어야 할 ${node} 노드가 ${other}까지만 있는 ${candidate}에 투표했습니다. 이러면 커밋된 엔트리가 덮어쓰일 수 있습니다. 마지막 임기를 먼저, 그다음 길이를 비교하세요(§5.4.1). 비교가 맞다면 로그가 재시작 뒤에도 남는지, 정확히 충돌 지점에서 잘리는지 확인하세요.`,
   }),
   position: (index, term) => `인덱스 ${index}(임기 ${term})`,
   staleLeader: (node, leader, requested, term) => ({

@@ -58,7 +58,7 @@ export const raft = {
   }),
   electionRestriction: (node: string, candidate: string, own: string, other: string) => ({
     title: 'Election restriction violated',
-    explanation: `${node}, whose log should end at ${own}, voted for ${candidate}, whose log ends at ${other}. ${candidate} could then overwrite committed entries. Compare the last terms first and then the lengths (§5.4.1).`,
+    explanation: `${node}, whose log should end at ${own}, voted for ${candidate}, whose log ends at ${other}. ${candidate} could then overwrite committed entries. Compare the last terms first and then the lengths (§5.4.1). If you already do, check that the log survives a restart and is truncated exactly at a conflict.`,
   }),
   position: (index: number, term: number) => `index ${index} (term ${term})`,
   staleLeader: (node: string, leader: string, requested: number, term: number) => ({
