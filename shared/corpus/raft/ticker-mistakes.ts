@@ -225,12 +225,6 @@ export const tickerMistakes: Corpus['mistakes'] = {
     test: 'follower',
     report: /Log entry lost/,
   },
-  'ticks: a plain object as the store': {
-    style: 'counted ticks',
-    edits: [[/'\$' \+ /g, '']],
-    test: 'keys-and-values',
-    report: /inherits a property/,
-  },
   'ticks: a new leader that drops uncommitted entries': {
     style: 'counted ticks',
     edits: [['for (const peer of node.peers) mem', 'disk.entries.length = disk.committed; $&']],

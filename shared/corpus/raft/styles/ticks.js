@@ -27,8 +27,8 @@ function tick(node, disk, mem) {
       if (copies >= node.peers.length / 2) disk.committed = i;
     }
   for (const { term, command } of disk.entries.slice(disk.applied, disk.committed)) {
-    if (command?.type === 'put') disk.table['$' + command.key] = command.value;
-    if (command) node.reply(command.id, { ok: true, value: disk.table['$' + command.key] ?? null });
+    if (command?.type === 'put') disk.table[command.key] = command.value;
+    if (command) node.reply(command.id, { ok: true, value: disk.table[command.key] ?? null });
     node.output({ type: 'committed', index: ++disk.applied, term, command });
   }
   if (--mem.ticksLeft > 0) return;

@@ -8,12 +8,13 @@ export type ElectionText = typeof election;
 export type TermMessage = Tagged & {
   readonly term: number;
   readonly voteGranted?: boolean;
+  readonly success?: boolean;
   readonly lastLogIndex?: number;
   readonly lastLogTerm?: number;
 };
 export type ElectionStep = Step<TermMessage, Tagged, Tagged & { readonly term: number }>;
 
-type Finding = Pick<Violation, 'title' | 'explanation'>;
+type Finding = Pick<Violation, 'title' | 'explanation' | 'kind'>;
 
 export function isFromLeader({ type }: Tagged): boolean {
   return type === 'Heartbeat' || type === 'AppendEntries';
@@ -80,10 +81,12 @@ export class ElectionRules implements NodeRules<ElectionStep> {
     const { node, input } = step;
     const { type, term } = message;
     const { highest, text } = this;
+    // A refusal promises nothing. An outdated term in it only keeps its receiver from catching up.
+    const kind = (message.voteGranted ?? message.success) === false ? 'liveness' : 'safety';
     if (term < highest.term)
       return highest.incarnation < this.incarnation
         ? text.forgottenTerm(node, highest.term, term)
-        : text.staleTerm(node, highest.term, term, type);
+        : { ...text.staleTerm(node, highest.term, term, type), kind };
     this.observeTerm(term);
     this.lastUnobservedTerm = Math.min(this.lastUnobservedTerm, term);
     if (isFromLeader(message)) return this.checkLeadership(step, term);

@@ -6,7 +6,7 @@ export const election = {
   summary: 'Elect at most one leader per term, and elect one whenever a majority can communicate.',
   statement: [
     'Implement Raft’s leader election (§5.2 of the Raft paper), without a log. A cluster has 2 to 9 nodes. Every node starts in term 0, and is a follower whenever it starts or restarts. Every message carries its sender’s current term. A node that receives a higher term, even in a reply, adopts it and becomes a follower.',
-    'When its `election` timer fires, a node becomes a candidate: it increments its term, votes for itself and sends `RequestVote` to its peers. They answer with `RequestVoteReply` in the same handler. A node votes for the first candidate that asks in a term, never for a second, and never for a candidate of an earlier term. It may disregard `RequestVote` while it has a live leader (§6).',
+    'When its `election` timer fires, a node becomes a candidate: it increments its term, votes for itself and sends `RequestVote` to its peers. They answer with `RequestVoteReply`. A node votes for the first candidate that asks in a term, never for a second, and never for a candidate of an earlier term. It may disregard `RequestVote` while it has a live leader (§6).',
     "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`. It sends `Heartbeat` at once, and again whenever its `heartbeat` timer fires. A node that receives a heartbeat of the current term becomes a follower and resets its `election` timer. Granting a vote also resets that timer, and a leader that steps down starts it again. A refused request or an outdated message must not reset it.",
     'A message normally takes up to 15 ms. Send a heartbeat every 50 ms, and choose each election timeout at random from 150 to 300 ms. Timeouts of up to 800 ms also pass, and so does polling a deadline every 5 ms or more.',
     'The tests lose and duplicate messages or delay them for any time, delay timers, make a node’s clock jump forward, cut links in one or both directions, and restart some or all nodes. Some tests play a node’s peers, and send only the listed fields. Once a majority is running without faults, there must be a leader within 5 s, and it must stay the leader.',
@@ -69,7 +69,7 @@ export const election = {
     explanation: `${node} had no leader and had not voted in term ${term}, but did not vote for ${candidate}. ${cause}`,
   }),
   refusalCauses: {
-    silent: 'Answer `RequestVote` in the handler that receives it, also after adopting its term.',
+    silent: 'It did not answer at all. Check each condition under which it ignores `RequestVote`.',
     vote: 'Check that a node clears its vote whenever its term increases.',
     log: 'The candidate’s log was up to date: an equal log is enough, and so is a shorter log with a later last term (§5.4.1). If your comparison allows both, check that `votedFor` is cleared in each new term and set only by a granted vote.',
   },

@@ -21,6 +21,8 @@ export class VoterRules implements NodeRules<ElectionStep> {
   private openTerm = 0;
   private lastContactMs = 0;
   private lastGrantMs = 0;
+  /** Whether the node grants votes in the handler that receives the request. Only then is silence a refusal. */
+  private grantsAtOnce = false;
   /** The node's own vote request since its last contact with a leader. It shows exactly where the log ends. */
   private ownRequest: TermMessage | null = null;
 
@@ -38,7 +40,10 @@ export class VoterRules implements NodeRules<ElectionStep> {
     for (const { message } of sends) {
       if (isFromLeader(message)) this.recordContact(message.term, timeMs);
       if (message.type === 'RequestVote') this.ownRequest = message;
-      if (message.voteGranted) this.lastGrantMs = timeMs;
+      if (message.voteGranted) {
+        this.lastGrantMs = timeMs;
+        this.grantsAtOnce = input.kind === 'message' && input.from !== node;
+      }
       if (message.type === 'RequestVote' || message.voteGranted)
         this.openTerm = Math.max(this.openTerm, message.term + 1);
     }
@@ -62,7 +67,7 @@ export class VoterRules implements NodeRules<ElectionStep> {
     const reply = listSends(actions).find(
       ({ to, message }) => to === from && message.type === 'RequestVoteReply',
     )?.message;
-    if (reply?.voteGranted) return null;
+    if (reply === undefined ? !this.grantsAtOnce : reply.voteGranted) return null;
     // Some programs count a granted vote as contact with a leader.
     if (reply?.term !== request.term && timeMs - this.lastGrantMs < stickinessMs) return null;
     if (reply !== undefined && reply.term < request.term)

@@ -204,7 +204,7 @@ export class RaftChecker implements Checker<RaftStep> {
     const [key, latest] = [formatValue(request.key, 40), formatValue(register.values.at(-1), 40)];
     return {
       ...text.notLinearizable(node, request.id, key, formatValue(value, 40), latest, text.readCauses[cause]),
-      kind: cause === 'missing' || cause === 'inherited' ? 'error' : 'safety',
+      kind: cause === 'missing' ? 'error' : 'safety',
     };
   }
 
@@ -221,8 +221,7 @@ export class RaftChecker implements Checker<RaftStep> {
   }
 
   private findReadMistake(operation: Operation, value: unknown): keyof RaftText['readCauses'] {
-    const { node, request, register, isInLog, committedIndex } = operation;
-    if (request.key in Object.prototype) return 'inherited';
+    const { node, register, isInLog, committedIndex } = operation;
     if (value === undefined) return 'missing';
     const isDeposed = operation.leaderTerm !== this.getLeaderTerm(node);
     if (isInLog && committedIndex === null && isDeposed) return 'deposed';

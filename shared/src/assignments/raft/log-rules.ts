@@ -5,7 +5,7 @@ import { formatCommand } from './checker.js';
 import { type Command, type Entry, isSameCommand, type RaftMessage, type RaftStep } from './formats.js';
 import type { RaftText } from './text.js';
 
-type Finding = Pick<Violation, 'title' | 'explanation'>;
+type Finding = Pick<Violation, 'title' | 'explanation' | 'kind'>;
 type AppendEntries = RaftMessage<'AppendEntries'>;
 
 /** An entry known to be in a node's log. `lossCause` is the likely cause to report if the node loses it. */
@@ -218,7 +218,7 @@ export class LogRules implements NodeRules<RaftStep> {
   }
 
   private checkRejection({ prevLogIndex, prevLogTerm }: AppendEntries): Finding | null {
-    if (prevLogIndex === 0) return this.text.rejectedEmptyPrefix(this.node);
+    if (prevLogIndex === 0) return { ...this.text.rejectedEmptyPrefix(this.node), kind: 'liveness' };
     const known = this.log.get(prevLogIndex);
     if (known?.term === prevLogTerm && !known.mayBeDeleted)
       return this.reportLoss(prevLogIndex, 'AppendEntriesReply');

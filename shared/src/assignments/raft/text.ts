@@ -5,7 +5,7 @@ export const raft = {
     'Elections work as in the leader election assignment, with only the timers `election` and `heartbeat`, and the same `leader` output. `AppendEntries` serves as the heartbeat, and a node votes only for a candidate whose log is at least as up to date as its own. A follower resets its election timer only when it grants a vote or receives `AppendEntries` from the current leader, even one that it rejects. A higher term alone must not reset it. Log indexes start at 1. Index 0 has term 0.',
     'Answer every `AppendEntries` in the handler that receives it, even an outdated one. On success, `matchIndex` is `prevLogIndex + entries.length`; otherwise it is 0. Delete entries only if they conflict with the leader’s.',
     'The leader appends a client’s whole request, including its `id`, as an entry’s `command`. It may also append no-ops, whose command is `null`, and every node must accept them. Every node outputs `committed` for each entry that it applies, in index order. After a restart, it may start again from index 1.',
-    'Once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A value is any string or number, and a key is any string: even `""`, `"constructor"` or `"__proto__"`, which a plain object mishandles. A `get` may bypass the log if it stays linearizable, even when messages are late and clocks jump: a majority must confirm the leader after the `get` arrives, so a lease is not enough.',
+    'Once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A key is a string, and a value is a string or a number, including `""` and `0`. A plain object is fine as the store. A `get` may bypass the log if it stays linearizable, even when messages are late and clocks jump: a majority must confirm the leader after the `get` arrives, so a lease is not enough.',
     'A node that is not the leader replies `{ ok: false }`. A leader that is deposed may leave its waiting requests unanswered, or reply `{ ok: false }` although they may still commit. Every other request needs an answer, and clients never retry one.',
     'A cluster has 2 to 9 nodes. Once a majority is running without faults, new requests must succeed and the running nodes must catch up within 5 s, plus 0.2 s for each entry in the log. In the tests, a whole log fits in one message.',
   ],
@@ -163,8 +163,6 @@ export const raft = {
       'It restarted, and did not apply its earlier entries again. The store and `lastApplied` must be both durable or both volatile.',
     falsy: '`0` and `""` are values too. Use `??` instead of `||`.',
     missing: 'Always include `value`, with `null` for a missing key.',
-    inherited:
-      'Every plain object inherits a property with this name. Use a `Map`, or add a prefix to each key.',
     store:
       'Check that every node stores each committed `put`, and nothing else, with its key and value unchanged.',
   },

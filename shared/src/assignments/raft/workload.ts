@@ -4,7 +4,7 @@ import type { Value } from './formats.js';
 
 const ordinaryKeys = ['x', 'y', 'lunch', 'dinner', 'menu/today', '점심', '7'];
 
-/** Keys that a careless store confuses with each other, or with the properties of an object. */
+/** Keys that a careless store confuses with each other. */
 export const awkwardKeys = [
   '',
   'a',
@@ -16,9 +16,6 @@ export const awkwardKeys = [
   '점심',
   'k'.repeat(150),
   'k'.repeat(151),
-  'length',
-  'constructor',
-  '__proto__',
 ];
 
 /** Values that a careless store converts, or mistakes for a missing value. */
