@@ -121,22 +121,12 @@ export class Tester {
 
   /** Repeats one run and records it. Rejects with a `RangeError` if the assignment has no such test or cluster size. */
   async replay(spec: RunSpec): Promise<Recording> {
-    return this.record(await this.prepare(spec), spec);
-  }
-
-  /** Like `replay`, but much faster, because it records no events. */
-  async check(spec: RunSpec): Promise<Failure | null> {
-    const { cluster, failed } = this.run(await this.prepare(spec), spec, false);
-    return failed && toFailure({ cluster, failed });
-  }
-
-  private async prepare(spec: RunSpec): Promise<AssignmentTest> {
     const { assignment } = this.options;
     const test = assignment.tests.find(({ id }) => id === spec.test);
     if (test === undefined || !test.nodeCounts.includes(spec.nodeCount))
       throw new RangeError(`${assignment.id} has no test "${spec.test}" with ${spec.nodeCount} nodes`);
     await this.loadSandboxes(spec.nodeCount);
-    return test;
+    return this.record(test, spec);
   }
 
   private async loadSandboxes(count: number): Promise<void> {

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import type { Edits } from '../../../corpus/corpus.js';
 import { corpus } from '../../../corpus/raft/corpus.js';
 import { isFull } from '../../../testing/suite.js';
 import { findAssignment } from '../index.js';
-import { createTester, type Edits, editReference, testAssignment } from '../test/assignment-suite.js';
+import { createTester, editReference, testAssignment } from '../test/assignment-suite.js';
 
 testAssignment('raft', corpus);
 

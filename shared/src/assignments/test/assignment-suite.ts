@@ -5,8 +5,6 @@ import { forEachSeed, listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
 import { assignmentsText, type Failure, findAssignment, Tester } from '../index.js';
 
-export type { Edits };
-
 export function editReference(id: string, edits: Edits): string {
   return readStyle(id, edits);
 }
