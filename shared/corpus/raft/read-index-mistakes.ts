@@ -125,6 +125,12 @@ export const readIndexMistakes: Corpus['mistakes'] = {
     test: 'stepping-down',
     report: /steps down by itself/,
   },
+  'classes: a refusal without a round that blocks all reads': {
+    style: 'classes',
+    edits: [['reply.round ?? 0', 'reply.round']],
+    test: 'leader-changes',
+    report: /Request not completed/,
+  },
   'polling classes: a read that earlier heartbeats confirm': {
     style: 'classes with a ticker',
     edits: [['reply.round ?? 0', 'this.round']],

@@ -64,6 +64,20 @@ export function testAssignment(id: string, corpus: Corpus): void {
     expect(await findFailure()).not.toBeNull();
   });
 
+  // A change to a test or to the random faults can turn a kept schedule into an ordinary one.
+  for (const test of (isFull && findAssignment(id, 'en')?.tests) || [])
+    it.each(test.kept ?? [])(
+      `exposes a mistake with the kept schedule $seed of ${test.id}`,
+      async (schedule) => {
+        const verdicts: string[] = [];
+        for (const mistake of Object.values(corpus.mistakes).filter((each) => each.test === test.id)) {
+          const { tester } = await createTester(id, readMistake(id, corpus, mistake));
+          verdicts.push((await tester.runTest({ ...test, runs: 0, kept: [schedule] })).verdict);
+        }
+        expect(verdicts).toContain('failed');
+      },
+    );
+
   it.each(select(corpus.mistakes))('reports %s', async (_, mistake) => {
     const { findFailure } = await createTester(id, readMistake(id, corpus, mistake));
     const failure = await findFailure(mistake.test);
