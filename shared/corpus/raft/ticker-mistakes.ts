@@ -189,6 +189,12 @@ export const tickerMistakes: Corpus['mistakes'] = {
     test: 'second-term',
     report: /Reset `matchIndex`/,
   },
+  'ticks: a cursor without a lower bound': {
+    style: 'counted ticks',
+    edits: [['Math.max(0, peer.cursor - 1)', 'peer.cursor - 1']],
+    test: 'leader-changes',
+    report: /Wrong format/,
+  },
   'ticks: a reply from an earlier term': {
     style: 'counted ticks',
     edits: [['!current || mem.leader', 'mem.leader']],

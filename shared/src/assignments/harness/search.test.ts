@@ -173,6 +173,17 @@ describe('a guided test', () => {
   });
 });
 
+it('stops a flood of messages in which no time passes', async () => {
+  const source = `const flood = (node) => { for (let i = 0; i < 900; i++) node.send(node.id, { type: 'Beat' }); };
+    export default { onStart: flood, onMessage: flood };`;
+  const { result } = await runTest(
+    { nodeCounts: [1], run: (cluster) => runWithFaults(cluster, [], 1) },
+    {},
+    source,
+  );
+  expect(result.failure?.violation.title).toBe('Message flood');
+});
+
 it('reports an exception as an error rather than a safety violation', async () => {
   const { findFailure } = await createTester('ping', 'export default { onStart() { throw 1; } };');
   expect((await findFailure())?.kind).toBe('error');

@@ -27,13 +27,6 @@ it("checks a program's own invariants, except when grading", async () => {
   expect(await run(true)).toBeNull();
 });
 
-it('stops a flood of messages in which no time passes', async () => {
-  const source = `const flood = (node) => { for (let i = 0; i < 900; i++) node.send(node.id, { type: 'Ping', id: '' }); };
-    export default { onStart: flood, onMessage: flood };`;
-  const { findFailure } = await createTester('ping', source);
-  expect((await findFailure())?.violation.title).toBe('Message flood');
-});
-
 it('fails a replay in which the `display` function uses too much computation in total', async () => {
   const source = `const bytes = new Uint8Array(64_000);
     const tick = (node) => node.setTimer('tick', 20);
