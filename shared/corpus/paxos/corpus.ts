@@ -404,6 +404,53 @@ export const corpus: Corpus = {
       test: 'proposer-restart',
       report: /value with the highest/,
     },
+    'accepting its own ballot after a higher promise': {
+      style: 'an inline acceptor',
+      edits: [['disk.promised <= ballot', 'true']],
+      test: 'proposer',
+      report: /Promise violated|not reported/,
+    },
+    'saving its own acceptance although it does not count it': {
+      style: 'an inline acceptor',
+      edits: [['if (disk.promised <= ballot)', 'disk.accepted = { ballot, value: proposed }; $&']],
+      test: 'proposer',
+      report: /Promise violated|not reported/,
+    },
+    'counting a Nack as a promise': {
+      style: 'an inline acceptor',
+      edits: [["m.type === 'Promise'", "($& || m.type === 'Nack')"]],
+      test: 'proposer',
+      report: /Count each acceptor once/,
+    },
+    'a promise that expires': {
+      style: 'an inline acceptor',
+      edits: [
+        ['disk.promised = m.ballot;', "$& node.setTimer('lease', 5000);"],
+        ['onTimer(node) {', "onTimer(node, name) { if (name === 'lease') node.durable.promised = 0;"],
+      ],
+      test: 'acceptor',
+      report: /Promise violated|not reported/,
+    },
+    'ignoring a request for an empty value': {
+      style: 'an inline acceptor',
+      edits: [['wanted = value;', '$& if (!value) return;']],
+      test: 'proposer',
+      report: /Termination/,
+    },
+    'accepting a lower ballot with the same value': {
+      style: 'an inline acceptor',
+      edits: [
+        ['m.ballot < disk.promised', "$& && !(m.type === 'Accept' && m.value === disk.accepted?.value)"],
+      ],
+      test: 'acceptor',
+      report: /Promise violated|not reported/,
+    },
+    'keeping the old ballot of the same value': {
+      style: 'an inline acceptor',
+      edits: [['disk.accepted = { ballot: m', 'if (disk.accepted?.value !== m.value) $&']],
+      test: 'acceptor',
+      report: /not reported/,
+    },
   },
   quick: [
     'direct calls to its own acceptor',

@@ -17,12 +17,14 @@ type Move = readonly [weight: number, play: (random: RandomState) => void];
 export function testAcceptor(cluster: PaxosCluster, text: Text, { restarts }: { restarts: boolean }): void {
   const driver = new Driver(cluster, text);
   const { peers } = driver;
+  // A long pause is expensive for a program with a ticker, so only some runs include one.
+  const isSpent = allowWork(cluster, nextBoolean(cluster.random, 0.15) ? 500 : 0);
   const maxGap = pickRandom(cluster.random, [1, 4, 40, 2 ** 30]);
   driver.play(24, [
     [4, (random) => driver.compete(random, peers.highestBallot + nextInt(random, 0, maxGap))],
     [4, (random) => driver.deliverOldMessage(random)],
     [2, () => driver.probe()],
-    [1, () => cluster.runUntil(longOutageMs, allowWork(cluster, 10))],
+    [1, () => cluster.runUntil(longOutageMs, allowWork(cluster, isSpent() ? 10 : 1_000))],
     [restarts ? 2 : 0, () => driver.restart()],
   ]);
   driver.probe();

@@ -139,7 +139,13 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     for (const [omitted, acceptedIn] of this.acceptances)
       if (reported < omitted && omitted < ballot)
         return this.text.omittedProposal(this.node, omitted, ballot, acceptedIn < incarnation);
-    return (accepted && this.checkProposalExists(accepted)) ?? this.checkOwnAcceptance();
+    return (accepted && this.checkReported(accepted)) ?? this.checkOwnAcceptance();
+  }
+
+  /** A report reveals an acceptance that needed no message. Storing a chosen value is always safe, however. */
+  private checkReported(proposal: Proposal): ViolationText | null {
+    const isChosen = this.history.get(['decided']).has(proposal.value);
+    return this.checkProposalExists(proposal) ?? (isChosen ? null : this.checkAccepted(proposal));
   }
 
   private checkAccepted(proposal: Proposal): ViolationText | null {
