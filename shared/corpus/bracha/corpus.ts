@@ -4,6 +4,10 @@ import type { Corpus } from '../corpus.js';
 export const corpus: Corpus = {
   correct: {
     classes: { file: 'classes.js' },
+    'a plain object of values': {
+      file: 'classes.js',
+      edits: [['this.byValue.get(value)', '((this.table ??= {})[value] ??= new Set())']],
+    },
     'a polled log': { file: 'polled-log.js' },
     'deferred messages': deferredSends,
     'counting its own messages directly': directCalls,
@@ -153,12 +157,6 @@ export const corpus: Corpus = {
       edits: [['this.echoed !== null', 'this.echoed']],
       test: 'values',
       report: /Equivocation/,
-    },
-    'a plain object of values': {
-      style: 'classes',
-      edits: [['this.byValue.get(value)', '((this.table ??= {})[value] ??= new Set())']],
-      test: 'values',
-      report: /Uncaught exception/,
     },
     'joining the id and the value into one key': {
       style: 'classes',

@@ -195,11 +195,6 @@ export const corpus: Corpus = {
       test: 'one-proposer',
       report: /without a majority/,
     },
-    'reading one digit of its id': {
-      edits: [['id.slice(1)', 'id[1]']],
-      test: 'proposer',
-      report: /belongs to/,
-    },
     'a fixed timeout': {
       edits: [['node.random(150, 300)', '200']],
       test: 'long-outage',
@@ -276,7 +271,7 @@ export const corpus: Corpus = {
       style: 'an inline acceptor',
       edits: [['disk.promised = ballot;', 'seen = ballot;']],
       test: 'proposer',
-      report: /Own promise/,
+      report: /Own promise|even the node’s own/,
     },
     'not saving its own acceptance': {
       style: 'an inline acceptor',
@@ -450,6 +445,12 @@ export const corpus: Corpus = {
       edits: [['disk.accepted = { ballot: m', 'if (disk.accepted?.value !== m.value) $&']],
       test: 'acceptor',
       report: /not reported/,
+    },
+    'counting an Accepted of any ballot in phase 2': {
+      style: 'an inline acceptor',
+      edits: [["'accept' && m.ballot === ballot", "'accept'"]],
+      test: 'proposer',
+      report: /`Accepted` once, only for that ballot/,
     },
   },
   quick: [

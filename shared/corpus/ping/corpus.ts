@@ -24,12 +24,7 @@ export const corpus: Corpus = {
     'a Ping to every peer': {
       edits: [['node.send(request.to,', 'node.broadcast(']],
       test: 'many',
-      report: /Unexpected message/,
-    },
-    'a Pong to every peer': {
-      edits: [['node.send(from,', 'node.broadcast(']],
-      test: 'many',
-      report: /Unexpected message/,
+      report: /too early/,
     },
     'answering a Pong with a Pong': {
       edits: [
@@ -37,7 +32,7 @@ export const corpus: Corpus = {
         ['else', ''],
       ],
       test: 'one',
-      report: /Unexpected message/,
+      report: /Pong without a Ping/,
     },
     'the wrong result': { edits: [["'pong'", "'Pong'"]], test: 'one', report: /Wrong reply/ },
     'remembering only the last request': {

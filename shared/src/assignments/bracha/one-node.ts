@@ -3,7 +3,7 @@
  * Messages arrive one at a time, so every threshold is checked from both sides.
  */
 import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
-import { sampleTexts, sampleValues } from '../common/values.js';
+import { sampleTexts } from '../common/values.js';
 import { allowWork, longOutageMs } from '../common/workload.js';
 import { type BrachaCluster, type BrachaMessage, getThresholds } from './formats.js';
 import type { Obligations } from './obligations.js';
@@ -72,7 +72,7 @@ export function checkThresholds(cluster: BrachaCluster, obligations: Obligations
   const { random } = cluster;
   const world = new ScriptedPeers(cluster, obligations);
   const { node, peers, byzantine } = world;
-  const [value = '', other = '', third = ''] = shuffled(random, sampleValues);
+  const [value = '', other = '', third = ''] = sampleTexts(random, 3);
   const origin = pickRandom(random, pickRandom(random, [[node], peers, byzantine]));
   const broadcast = { origin, id: 'r1', value };
   const isAttacked = nextBoolean(random, 0.5);
@@ -94,12 +94,13 @@ export function confuseBroadcasts(cluster: BrachaCluster, obligations: Obligatio
   const world = new ScriptedPeers(cluster, obligations);
   const [value = '', other = '', third = ''] = sampleTexts(random, 3);
   const origin = pickRandom(random, world.byzantine);
-  const id = pickRandom(random, ['', '__proto__', 'constructor', 'r1', 'r10']);
+  const id = pickRandom(random, ['', '0', 'r1', 'r10']);
   const separator = pickRandom(random, ['', ':', '|', '/', '-', ',', ' ', '#', '_']);
   const own = { origin: world.node, id: cluster.request(world.node, { type: 'broadcast', value }), value };
   const broadcasts = [
     own,
     { origin, id, value },
+    { origin, id: 'b1', value: other },
     { origin, id: `a${separator}b`, value: 'c' },
     { origin, id: 'a', value: `b${separator}c` },
   ];
@@ -108,6 +109,10 @@ export function confuseBroadcasts(cluster: BrachaCluster, obligations: Obligatio
     { origin, id, value: third },
     { origin: 'n99', id, value },
   ];
+  if (nextBoolean(random, 0.7))
+    world.deliver(
+      [value, other, third].flatMap((text) => world.listForgeries({ origin, id: 'b1', value: text })),
+    );
   world.deliver(
     world.reorder([
       ...broadcasts.flatMap((broadcast) => world.listMessages(broadcast)),

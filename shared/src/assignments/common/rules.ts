@@ -2,8 +2,8 @@ import type { NodeAction, Tagged } from '../../sdk/index.js';
 import { formatValue } from '../harness/describe.js';
 import type { Step, Violation } from '../harness/types.js';
 
-/** The text of a violation. */
-export type ViolationText = Pick<Violation, 'title' | 'explanation'>;
+/** The text and kind of a violation. */
+export type ViolationText = Pick<Violation, 'title' | 'explanation' | 'kind'>;
 
 /** Formats an untrusted id or value for a report. */
 export const quote = (value: string): string => formatValue(value, 40);

@@ -12,11 +12,13 @@ export const sampleValues = [
   'paella',
 ] as const;
 
-/** Groups of strings that a careless program loses, or confuses with each other. Each fits `shortText`. */
+/**
+ * Groups of strings that a careless program loses, or confuses with each other. Each fits `shortText`. Names such
+ * as `constructor` are left out, so that a program may use a plain object as a map.
+ */
 const awkwardGroups: readonly (readonly string[])[] = [
   ['', ' ', '0'],
   ['', 'null', 'undefined'],
-  ['constructor', '__proto__', 'toString'],
   ['1', '01', '1.0'],
   ['pizza', 'Pizza', 'pizza '],
   ['a:b|c,d/e-f_g#h i', 'a', 'a:b|c,d/e-f_g#h j'],

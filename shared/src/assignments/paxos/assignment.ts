@@ -15,7 +15,7 @@ import {
 
 type Test = AssignmentTest<typeof formats>;
 
-const roleSizes = [3, 4, 5, 7, 11] as const;
+const roleSizes = [3, 4, 5, 6, 7] as const;
 
 export function createPaxosAssignment({ paxos: text, harness }: AssignmentsText): Assignment {
   const { title, summary, statement, hints } = text;
@@ -48,7 +48,7 @@ export function createPaxosAssignment({ paxos: text, harness }: AssignmentsText)
     createChecker: (nodes) => new PaxosChecker(nodes, text),
     createRules: (node, nodes) => new PaxosRules(node, nodes, text),
     tests: [
-      script('one-proposer', 18, [2, 3, 4, 5, 6, 11], (cluster) => proposeWithoutFaults(cluster, text, 1)),
+      script('one-proposer', 18, [2, 3, 4, 5, 6, 7], (cluster) => proposeWithoutFaults(cluster, text, 1)),
       script('acceptor', 120, [3, 5], (cluster) => testAcceptor(cluster, text, { restarts: false })),
       script('proposer', 600, roleSizes, (cluster) => testProposer(cluster, text, { restarts: false })),
       script('two-proposers', 30, [3, 4], (cluster) => proposeWithoutFaults(cluster, text, 2)),

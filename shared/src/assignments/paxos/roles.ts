@@ -17,16 +17,18 @@ type Move = readonly [weight: number, play: (random: RandomState) => void];
 export function testAcceptor(cluster: PaxosCluster, text: Text, { restarts }: { restarts: boolean }): void {
   const driver = new Driver(cluster, text);
   const { peers } = driver;
-  // A long pause is expensive for a program with a ticker, so only some runs include one.
-  const isSpent = allowWork(cluster, nextBoolean(cluster.random, 0.15) ? 500 : 0);
   const maxGap = pickRandom(cluster.random, [1, 4, 40, 2 ** 30]);
   driver.play(24, [
     [4, (random) => driver.compete(random, peers.highestBallot + nextInt(random, 0, maxGap))],
     [4, (random) => driver.deliverOldMessage(random)],
     [2, () => driver.probe()],
-    [1, () => cluster.runUntil(longOutageMs, allowWork(cluster, isSpent() ? 10 : 1_000))],
     [restarts ? 2 : 0, () => driver.restart()],
   ]);
+  const late = peers.compete(cluster.random, peers.takeBallot(peers.highestBallot));
+  driver.probe();
+  // A long pause is expensive for a program with a ticker, so only some runs include one.
+  if (nextBoolean(cluster.random, 0.1)) cluster.runUntil(longOutageMs, allowWork(cluster, 1_500));
+  peers.deliver(late);
   driver.probe();
   peers.deliver(peers.choose(cluster.random));
   driver.settle();
@@ -57,6 +59,7 @@ export function testProposer(cluster: PaxosCluster, text: Text, { restarts }: { 
     [3, (random) => driver.deliverOldMessage(random)],
     [2, (random) => driver.deliverOldReplies(random)],
     [2, (random) => driver.promiseAll(random)],
+    [1, (random) => driver.delayAcceptance(random)],
     [2, () => driver.waitForRetry()],
     // A proposer need not skip ballots, so its competitors stay close to it.
     [1, (random) => driver.compete(random, Math.max(0, peers.nodeBallot + nextInt(random, -n, n)))],
@@ -178,6 +181,22 @@ class Driver {
       const prepare = acceptor.inbox.findLast(({ type }) => type === 'Prepare');
       if (prepare !== undefined) peers.deliver(peers.answer(acceptor, prepare));
     }
+  }
+
+  /** Delays one acceptor's `Accepted` until the node has reached phase 2 of its next ballot. */
+  delayAcceptance(random: RandomState): void {
+    const { peers } = this;
+    this.promiseAll(random);
+    this.settle();
+    const acceptor = pickRandom(random, peers.acceptors);
+    const accept = acceptor.inbox.findLast(({ type }) => type === 'Accept');
+    if (accept === undefined) return;
+    const replies = peers.answer(acceptor, accept);
+    this.waitForRetry();
+    this.settle();
+    this.promiseAll(random);
+    this.settle();
+    peers.deliver(replies);
   }
 
   deliverOldMessage(random: RandomState): void {

@@ -59,7 +59,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
           return this.checkAccepted(emitted);
         case 'Nack':
           return emitted.promised < emitted.ballot
-            ? this.text.wrongNack(this.node, emitted.ballot, emitted.promised)
+            ? { ...this.text.wrongNack(this.node, emitted.ballot, emitted.promised), kind: 'liveness' }
             : null;
         default:
           return this.checkValue(emitted.value) ?? this.checkDecision(emitted.value);

@@ -9,7 +9,7 @@ export const paxos = {
     'Phase 2: once a majority has promised this ballot, the proposer sends `Accept` to all acceptors. The value is that of the proposal with the highest ballot in those promises, or the client’s if they report none. A ballot never has two values. Unless an acceptor has promised a higher ballot, it promises this one, accepts the proposal and answers with `Accepted`.',
     'Once a majority has accepted one ballot, its value is chosen. The proposer decides it and sends `Decided` to its peers, which decide it too. A node that has decided must still answer `Prepare` and `Accept`, either as before or with `Decided`.',
     'An acceptor that rejects a `ballot` may answer with `Nack`, in which `promised` is the highest ballot that it has promised. Whether or not a `Nack` arrives, a proposer that has not decided starts again with a higher ballot after a random timeout, such as 150 to 300 ms.',
-    'The tests use 2 to 11 nodes. Messages normally take up to 15 ms, but can be lost, delayed, duplicated and reordered, and the network can be partitioned. Any node can crash and restart with only `node.durable`. Faults can last for minutes. After they stop, a majority is running and has 30 s to decide.',
+    'The tests use 2 to 7 nodes. Messages normally take up to 15 ms, but can be lost, delayed, duplicated and reordered, and the network can be partitioned. Any node can crash and restart with only `node.durable`. Faults can last for minutes. After they stop, a majority is running and has 30 s to decide.',
   ],
   hints: [
     'Write the acceptor first. It needs only `promised` and `accepted`. If the proposer also sends its messages to its own node, that node’s acceptor needs no special case.',

@@ -63,7 +63,7 @@ function sendPings(cluster: PingCluster, text: Text, count: number): void {
       cluster.request(node, { type: 'ping', to }),
     );
   }
-  rejectOtherMessages(cluster, text);
+  rejectUnsolicitedPongs(cluster, text);
   cluster.start();
   if (count > 1) network.faultRates = { drop: 0, duplicate: 0, delay: 0.5 };
   const isHolding = count > 1 && cluster.recorder.allows('long delay');
@@ -74,23 +74,13 @@ function sendPings(cluster: PingCluster, text: Text, count: number): void {
   expectCompletion(cluster, 5_000);
 }
 
-/** Fails the run at a `Ping` that no client has requested, or at a `Pong` that answers no `Ping`. */
-function rejectOtherMessages(cluster: PingCluster, text: Text): void {
-  const expected = new Set<string>();
+function rejectUnsolicitedPongs(cluster: PingCluster, text: Text): void {
+  const pinged = new Set<string>();
   cluster.onStep(({ node, input, actions }) => {
-    if (input.kind === 'request') expected.add(`${node} Ping ${input.request.id} ${input.request.to}`);
-    if (input.kind === 'message' && input.message.type === 'Ping')
-      expected.add(`${node} Pong ${input.message.id} ${input.from}`);
-    if (input.kind === 'message' && input.message.type === 'Pong')
-      expected.delete(`${node} Ping ${input.message.id} ${input.from}`);
+    if (input.kind === 'message' && input.message.type === 'Ping') pinged.add(`${node} ${input.message.id}`);
     for (const { to, message, line } of listSends(actions))
-      if (!expected.has(`${node} ${message.type} ${message.id} ${to}`))
-        cluster.check({
-          ...text.unexpected(node, message.type, quote(message.id), to),
-          kind: 'error',
-          nodes: [node],
-          line,
-        });
+      if (message.type === 'Pong' && to !== node && !pinged.has(`${node} ${message.id}`))
+        cluster.check({ ...text.unsolicited(node, quote(message.id)), kind: 'error', nodes: [node], line });
   });
 }
 

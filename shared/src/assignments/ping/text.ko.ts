@@ -6,7 +6,7 @@ export const ping: typeof english = {
   statement: [
     '모든 노드가 이 코드를 각자 실행합니다. 클라이언트의 `ping` 요청을 받으면, 요청의 `id`를 담은 `Ping`을 `request.to` 노드에 보내세요. 대상이 자기 자신일 수도 있습니다.',
     "`Ping`을 받은 노드는 같은 `id`를 담은 `Pong`을 돌려보냅니다. `Pong`이 도착하면 `node.reply(id, 'pong')`으로 클라이언트에 응답하세요.",
-    '이 과제에서는 메시지가 유실되지 않고 노드도 다운되지 않습니다. 다만 여러 핑이 동시에 진행될 수 있고, 메시지는 얼마든지 늦어지거나 순서가 바뀔 수 있습니다. 그 밖의 메시지는 보내지 마세요.',
+    '이 과제에서는 메시지가 유실되지 않고 노드도 다운되지 않습니다. 다만 여러 핑이 동시에 진행될 수 있고, 메시지는 얼마든지 늦어지거나 순서가 바뀔 수 있습니다.',
   ],
   hints: [
     '두 종류의 메시지가 모두 `onMessage`로 들어옵니다. `message.type`으로 구분하세요.',
@@ -29,8 +29,8 @@ export const ping: typeof english = {
     title: '잘못된 응답',
     explanation: `${node}의 응답이 \`${result}\`입니다. \`'pong'\`으로 응답해야 합니다.`,
   }),
-  unexpected: (node, type, id, to) => ({
-    title: '불필요한 메시지',
-    explanation: `${node} 노드가 ${to}에 \`${type}\`(${id})을 보냈습니다. \`Ping\`은 대기 중인 요청의 id를 담아 \`request.to\`에만, \`Pong\`은 받은 \`Ping\`의 id를 담아 그 송신자에게만 보내세요.`,
+  unsolicited: (node, id) => ({
+    title: 'Ping 없이 보낸 Pong',
+    explanation: `${node} 노드가 같은 id의 \`Ping\`을 받지 않고 \`Pong\`(${id})을 보냈습니다. \`Ping\`에만 답하고, 그 \`id\`를 그대로 담으세요.`,
   }),
 };

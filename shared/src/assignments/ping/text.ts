@@ -4,7 +4,7 @@ export const ping = {
   statement: [
     'Every node runs its own copy of your code. When a client sends a `ping` request, send a `Ping` with the request’s `id` to the node `request.to`, which may be the node itself.',
     "A node that receives a `Ping` sends a `Pong` with the same `id` back. When the `Pong` arrives, answer the client with `node.reply(id, 'pong')`.",
-    'In this assignment, no message is lost and no node crashes. However, many pings can be under way at once, and messages can take any time and overtake each other. Send no other messages.',
+    'In this assignment, no message is lost and no node crashes. However, many pings can be under way at once, and messages can take any time and overtake each other.',
   ],
   hints: [
     '`onMessage` receives both kinds of message. Look at `message.type` to distinguish them.',
@@ -27,8 +27,8 @@ export const ping = {
     title: 'Wrong reply',
     explanation: `${node} answered the client with \`${result}\` instead of \`'pong'\`.`,
   }),
-  unexpected: (node: string, type: string, id: string, to: string) => ({
-    title: 'Unexpected message',
-    explanation: `${node} sent ${to} a \`${type}\` with the id ${id}. Send a \`Ping\` only to \`request.to\`, with the id of a request that is waiting, and a \`Pong\` only to the sender of a \`Ping\`, with the same id.`,
+  unsolicited: (node: string, id: string) => ({
+    title: 'Pong without a Ping',
+    explanation: `${node} sent a \`Pong\` with the id ${id}, but had received no \`Ping\` with that id. Answer only a \`Ping\`, and copy its \`id\`.`,
   }),
 };
