@@ -1,7 +1,7 @@
 import { type Browser, expect } from '@playwright/test';
 import { checkLinearizability, type HistoryLine } from '@quorate/shared/check';
 import { readStyle } from '../../shared/corpus/corpus.js';
-import { correctElectionPrograms, doubleVoter } from '../../shared/testing/election-programs.js';
+import { correctElectionPrograms, doubleVoter } from '../../shared/corpus/election/programs.js';
 import { hostilePrograms } from '../../shared/testing/hostile-programs.js';
 import { readExample } from '../../shared/testing/programs.js';
 import { reducedMotionOptions, test } from '../support/live.js';

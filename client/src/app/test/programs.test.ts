@@ -1,6 +1,6 @@
 import { createCustomProtocol } from '@quorate/shared/programs';
 import { expect, it } from 'vitest';
-import { correctElectionPrograms, doubleVoter } from '../../../../shared/testing/election-programs.js';
+import { correctElectionPrograms, doubleVoter } from '../../../../shared/corpus/election/programs.js';
 import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';

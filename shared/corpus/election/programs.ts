@@ -1,5 +1,5 @@
-import { readStyle } from '../corpus/corpus.js';
-import { readExample } from './programs.js';
+import { readExample } from '../../testing/programs.js';
+import { readStyle } from '../corpus.js';
 
 /** Three correct solutions of the election assignment that were written independently. */
 export const correctElectionPrograms = [
