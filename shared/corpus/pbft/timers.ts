@@ -78,6 +78,22 @@ export const timerMistakes: Corpus['mistakes'] = {
     test: 'view-timer',
     report: /at most/,
   },
+  'a primary forgets the requests that it has ordered': {
+    edits: [['const seq = assigned', 'node.volatile.waiting.delete(node.digest(request)); $&']],
+    test: 'view-timer',
+    report: /not suspected/,
+  },
+  'waiting requests are identified by id': {
+    style: 'a polled message log',
+    edits: [
+      [
+        'delete this.pending[digest];',
+        'for (const key in this.pending) if (this.pending[key].request.id === request?.id) delete this.pending[key];',
+      ],
+    ],
+    test: 'request-timer',
+    report: /not suspected/,
+  },
   'a constant timeout': { edits: [['state.timeoutMs *= 2;', '']], test: 'view-timer', report: /not doubled/ },
   'a NewView resets the timeout': {
     edits: [['state.log.clear();', '$& state.timeoutMs = initialTimeoutMs;']],

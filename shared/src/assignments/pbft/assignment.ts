@@ -34,7 +34,7 @@ const tests = [
   { stage: 'view-change', id: 'silent-primaries', runs: 3, run: runSilentPrimaries },
   { stage: 'view-change', id: 'request-timer', runs: 18, run: runRequestTimer },
   { stage: 'view-change', id: 'joining', runs: 48, run: runJoining },
-  { stage: 'view-change', id: 'view-timer', runs: 9, run: runViewTimer },
+  { stage: 'view-change', id: 'view-timer', runs: 15, run: runViewTimer },
   { stage: 'view-change', id: 'new-primary', runs: 20, run: runNewPrimary },
   { stage: 'view-change', id: 'new-view', runs: 11, run: runNewView },
   { stage: 'view-change', id: 'overtaken-views', runs: 3, run: runOvertakenViews },

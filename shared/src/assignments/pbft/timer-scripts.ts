@@ -65,7 +65,8 @@ export function runRequestTimer(cluster: Cluster, text: PbftText): void {
     peers.expectReaction(messages.slice(0, pickRandom(random, [0, -1, Infinity])));
   }
   expectTimeout(peers, getMaxWaitMs(0), text.noRequestTimeout, () => {
-    const request = peers.request();
+    // A Byzantine client can reuse the id of the stalled request.
+    const request = peers.alter(peers.request(), { id: stalled[0]?.id ?? '', operation: `order ${seq}` });
     return isBusy ? [...stalled, request, ...commit(request)] : [];
   });
 
@@ -81,12 +82,14 @@ export function runViewTimer(cluster: Cluster, text: PbftText): void {
   const { random, quorum, subject } = peers;
   const sendsNewView = nextBoolean(random, 0.5);
   const request = peers.request();
+  const isRequestEarly = nextBoolean(random, 0.5);
+  if (isRequestEarly) peers.expectReaction([request]);
   const waitsMs = [1, 2, 3].map((view) => {
     const viewChanges = peers.listViewChanges(view, quorum);
     if (sendsNewView) {
       const newView = peers.newView(view, viewChanges);
       peers.expectReaction(viewChanges);
-      peers.expectReaction(view === 1 ? [request, newView] : [newView]);
+      peers.expectReaction(view === 1 && !isRequestEarly ? [request, newView] : [newView]);
       return expectTimeout(peers, getMaxWaitMs(view), text.noRequestTimeout, () => [newView]);
     }
     // In the last view, one replica of the quorum is already ahead.
