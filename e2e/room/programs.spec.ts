@@ -117,7 +117,7 @@ test('different PBFT programs verify each other’s signatures and replace a pri
   ]);
   await start(host, { assignment: 'pbft' }, ids);
   const primary = await findLeader(tabs);
-  await expect(host.page.getByRole('heading', { name: '4 of 4 nodes are running.' })).toBeVisible({
+  await expect(host.page.getByText('4 of 4 nodes are running.')).toBeVisible({
     timeout: 120_000,
   });
   const submit = (operation: string) =>

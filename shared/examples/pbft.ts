@@ -110,7 +110,9 @@ type Request = Signed<{ type: 'Request'; id: string; operation: string }>;
 
 /** The claim that a request has a sequence number in a view. */
 type Order = { view: number; seq: number; digest: string };
-type PrePrepare = Signed<Order & { type: 'PrePrepare'; request: Request | null }>;
+type PrePrepare = Signed<
+  Order & { type: 'PrePrepare'; request: Request | null }
+>;
 type Vote = Signed<Order & { type: 'Prepare' | 'Commit' }>;
 
 function onRequest(node: Replica, request: Request) {
@@ -131,13 +133,20 @@ function requestOrder(node: Replica, request: Request) {
 /** The pre-prepare phase: the primary gives a request the next number. */
 function assignNumber(node: Replica, request: Request) {
   const { view, log } = node.volatile;
-  const assigned = [...log.values()].flatMap(({ prePrepare }) => prePrepare?.digest ?? []);
+  const assigned = [...log.values()].flatMap(
+    ({ prePrepare }) => prePrepare?.digest ?? [],
+  );
   const seq = assigned.length + 1;
   if (seq > highWatermark || assigned.includes(node.digest(request))) return;
   multicast(node, signPrePrepare(node, view, seq, request));
 }
 
-function signPrePrepare(node: Replica, view: number, seq: number, request: Request | null): PrePrepare {
+function signPrePrepare(
+  node: Replica,
+  view: number,
+  seq: number,
+  request: Request | null,
+): PrePrepare {
   const digest = node.digest(request);
   return node.sign({ type: 'PrePrepare', view, seq, digest, request });
 }
@@ -169,7 +178,8 @@ function onVote(node: Replica, vote: Vote) {
   const slot = slotAt(node, vote.seq);
   if (vote.type === 'Commit') slot.commits.set(vote.signer, vote);
   // The pre-prepare is the primary's vote, so its prepare would count twice.
-  else if (vote.signer !== primaryOf(node, vote.view)) slot.prepares.set(vote.signer, vote);
+  else if (vote.signer !== primaryOf(node, vote.view))
+    slot.prepares.set(vote.signer, vote);
   advance(node, slot);
 }
 
@@ -355,7 +365,9 @@ function isValidNewView(node: Replica, newView: NewView): boolean {
   return (
     prePrepares.length === requests.length &&
     prePrepares.every((each) => isValidPrePrepare(node, each)) &&
-    prePrepares.every((each, i) => matches(each, { view, seq: i + 1, digest: node.digest(requests[i]) }))
+    prePrepares.every((each, i) =>
+      matches(each, { view, seq: i + 1, digest: node.digest(requests[i]) }),
+    )
   );
 }
 

@@ -87,7 +87,7 @@ export function runVotes(cluster: Cluster): void {
   const peers = new Peers(cluster, nextBoolean(cluster.random, 0.4) ? 'n1' : undefined);
   const imitation = peers.prePrepare(0, 1);
   const view = peers.findView(0, 'backup');
-  peers.inject([...listImitations(peers, imitation), peers.prePrepare(view, 1)]);
+  peers.inject([pickRandom(peers.random, listImitations(peers, imitation)), peers.prePrepare(view, 1)]);
   for (const prePrepare of propose(peers, [peers.request()])) withholdLastVotes(peers, prePrepare, false);
 }
 
