@@ -12,7 +12,7 @@ function listSimilarRequests(peers: Peers): Request[] {
     peers.random,
     peers.played.filter((node) => node !== request.signer),
   );
-  const changes = [{}, { signer }, { id: '__proto__' }, { operation: `${request.operation}!` }];
+  const changes = [{}, { signer }, { id: `${request.id}0` }, { operation: `${request.operation}!` }];
   return changes.map((change) => peers.alter(request, change));
 }
 
