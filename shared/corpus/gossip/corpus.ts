@@ -161,5 +161,5 @@ export const corpus: Corpus = {
       report: /twice/,
     },
   },
-  quick: ['comparing only the size of a digest', 'digests to a fixed peer'],
+  quick: ['comparing only the size of a digest', 'a digest every 2 s'],
 };

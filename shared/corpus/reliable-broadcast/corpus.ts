@@ -254,7 +254,6 @@ export const corpus: Corpus = {
     },
   },
   quick: [
-    'deferred messages',
     'an id of its own',
     'acknowledging only the first copy',
     'an Ack that counts for every id',
