@@ -3,6 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
+import { encodeCourseFragment } from '@quorate/shared/assignments';
 import { readExample } from '../../shared/testing/programs.js';
 import { startProxy } from '../hosting/proxy.js';
 import { test } from '../support/live.js';
@@ -47,6 +48,54 @@ test('a student steps through a failure, fixes it, and reopens its link without 
   await expect(page.getByRole('link', { name: '1. Ping' })).toContainText('Passed');
 });
 
+test('a student reads the logs of a failed handler and of a run that passed, and saves with Ctrl+S', async ({
+  page,
+  server,
+}) => {
+  await page.goto(`${server.url}/editor/`);
+  const selected = page.getByRole('region', { name: 'Selected event' });
+  await runCode(page, 'export default { onStart(node) { console.log(new Set([node.id])); null.x; } };');
+  await expect(selected).toContainText('Set { "n1" }', { timeout: 60_000 });
+  await expect(page.getByText('program error on run 1')).toBeVisible();
+
+  await runCode(page, `console.log('loaded'); ${solution}`);
+  await expect(page.getByText('All tests passed.')).toBeVisible();
+  await page
+    .getByRole('button', { name: /^Replay: / })
+    .first()
+    .click();
+  await page.locator('.lane-target').first().click();
+  await expect(selected).toContainText('receives Ping');
+  await page.getByRole('button', { name: 'Console' }).click();
+  await page.getByRole('button', { name: 'n2 loaded' }).click();
+  await expect(selected).toContainText('n2 starts');
+
+  const isLeftToBrowser = await getCodeEditor(page).evaluate((code) =>
+    code.dispatchEvent(
+      new KeyboardEvent('keydown', { key: 's', ctrlKey: true, bubbles: true, cancelable: true }),
+    ),
+  );
+  expect(isLeftToBrowser).toBe(false);
+  await expect(page.getByText('✓ Saved in this browser')).toBeVisible();
+});
+
+test('an inconclusive test gives its reason and its replay, and does not count as passed @full', async ({
+  page,
+  server,
+}) => {
+  const file = readExample('course/maximum.mjs').replace(
+    /expectProgress\(\d+\)/,
+    "assume(false, 'No leader.')",
+  );
+  await page.goto(`${server.url}/editor/${encodeCourseFragment(file)}`);
+  await page.getByRole('button', { name: 'Run tests' }).click();
+  await expect(page.getByText('No test failed, but some were inconclusive.')).toBeVisible({
+    timeout: 60_000,
+  });
+  await page.getByRole('button', { name: /^Replay: / }).click();
+  await expect(page.getByRole('region', { name: 'Replay' })).toContainText(/No leader\..*n1 starts/);
+});
+
 test('importing a file that was exported from another assignment keeps the draft @full', async ({
   page,
   server,
@@ -55,7 +104,7 @@ test('importing a file that was exported from another assignment keeps the draft
   await pasteCode(page, '// mine');
   const importFile = (name: string) =>
     page
-      .locator('input[type=file]')
+      .getByLabel('Import a file…')
       .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(`// ${name}`) });
   await importFile('raft (1).ts');
   await expect(page.getByText('named after another assignment')).toBeVisible();
@@ -70,7 +119,7 @@ test('a draft survives a second tab, an import and a reset @full', async ({ page
   await pasteCode(other, '// mine');
   await expect(getCodeEditor(page)).toHaveText('// mine');
   await page
-    .locator('input[type=file]')
+    .getByLabel('Import a file…')
     .setInputFiles({ name: 'a.js', mimeType: 'text/plain', buffer: Buffer.from('// imported\r\n') });
   await expect(getCodeEditor(other)).toHaveText('// imported');
   await chooseFromFileMenu(page, 'Reset');
@@ -96,7 +145,7 @@ test('the editor completes a message and marks a syntax error at its line @full'
   await expect(page.getByText('Line 2: Unexpected token')).toBeVisible();
 });
 
-test("a lesson's conclusion leads to the reference Raft, whose starter opens at the missing function @full", async ({
+test("a lesson's conclusion leads to the reference Raft, and its stages share one draft @full", async ({
   page,
   server,
 }) => {
@@ -104,10 +153,11 @@ test("a lesson's conclusion leads to the reference Raft, whose starter opens at 
   await page.getByRole('link', { name: 'Read raft.ts' }).click();
   await expect(getCodeEditor(page)).toHaveAttribute('aria-readonly', 'true');
   await page.getByRole('link', { name: 'Open my draft' }).click();
-  const body = page.locator('.cm-line', { hasText: 'Write grantVote.' });
-  await expect(body).toBeInViewport();
-  await page.keyboard.type('//');
-  await expect(body).toContainText('//throw');
+  await pasteCode(page, '// mine');
+  await page.getByText('Stage 1: Elect a leader ▾').click();
+  await page.getByRole('link', { name: 'Stage 2' }).click();
+  await expect(page).toHaveURL(/stage=replication/);
+  await expect(getCodeEditor(page)).toHaveText('// mine');
 });
 
 test('the editor runs tests in the offline file @full', async ({ page, context }) => {
@@ -155,7 +205,7 @@ for (const [width, colorScheme, locale] of [
       await page.goto(`${server.url}/editor/`);
       await page.locator('.button.main').click();
       await page.getByRole('listbox').waitFor();
-      for (const tab of await page.locator('.views button').all()) {
+      for (const tab of await page.locator('.editor-side > .views button').all()) {
         await tab.click();
         expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations).toEqual([]);
         expect(await findSmallText(page, false)).toEqual([]);

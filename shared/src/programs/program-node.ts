@@ -112,7 +112,7 @@ export class ProgramNode {
     for (const language of languages) {
       const { createRules, canResumeRules = false } = requireAssignment(assignment, language);
       if (this.incarnation === 1 || canResumeRules)
-        this.rules.set(language, createRules?.(this.id, this.ids));
+        this.rules.set(language, createRules?.(this.id, this.ids, init.run));
     }
   }
 
@@ -120,8 +120,11 @@ export class ProgramNode {
     this.nowMs = event.now;
     const effects = this.guard(() => this.handleEvent(event));
     if (this.error === null) return [...(effects ?? []), ...this.expireRequests()];
-    const { kind, message, line } = this.error;
-    return this.stop((text) => text.programErrors[kind](this.id, message), line ?? undefined);
+    const { kind, message, line, logs } = this.error;
+    return [
+      ...noteLogs(logs),
+      ...this.stop((text) => text.programErrors[kind](this.id, message), line ?? undefined),
+    ];
   }
 
   observe(): Observation {
@@ -248,7 +251,14 @@ export class ProgramNode {
     const { actions, durable } =
       input.kind === 'start'
         ? sandbox.start(
-            { id, peers, durable: this.durable.read(), seed: init.seed, recordsLines: true },
+            {
+              id,
+              peers,
+              durable: this.durable.read(),
+              seed: init.seed,
+              recordsLines: true,
+              secret: init.run,
+            },
             nowMs,
           )
         : sandbox.handle(input, nowMs);
@@ -262,7 +272,8 @@ export class ProgramNode {
     const wrongFormat = describeProblem((language) =>
       checkFormats(this.assignment.formats, step, assignmentsText[language].harness),
     );
-    if (wrongFormat !== null) return [note('rule-violated', wrongFormat), ...crash(wrongFormat)];
+    if (wrongFormat !== null)
+      return [...noteLogs(actions), note('rule-violated', wrongFormat), ...crash(wrongFormat)];
     const ops: DiskOp[] = durable === null ? [] : this.durable.write(durable);
     if (input.kind === 'start') ops.push({ kind: 'set', key: 'incarnation', value: this.incarnation });
     const effects = this.checkRules(step);
@@ -300,7 +311,7 @@ export class ProgramNode {
       case 'clearTimer':
         return [{ type: 'cancelTimer', timer: action.name }];
       case 'log':
-        return [note('log', { value: action.text })];
+        return noteLogs([action]);
       case 'output': {
         this.outputs = [...this.outputs, summariseOutput(action.output)].slice(-maxShownOutputs);
         // Without its extra fields, every output fits in a trace event, where it is checked.
@@ -342,6 +353,10 @@ export class ProgramNode {
 
 function note(code: string, data: Note['data']): Note {
   return { type: 'note', code, data };
+}
+
+function noteLogs(actions: readonly NodeAction[]): Note[] {
+  return actions.flatMap((action) => (action.kind === 'log' ? [note('log', { value: action.text })] : []));
 }
 
 function crash(problem: Note['data'] | null): CustomEffect[] {

@@ -16,6 +16,8 @@ export const programLimits = {
   /** A timer's name or a message's type. */
   nameLength: 64,
   logLength: 500,
+  /** The number of most recent log lines that are kept from a failed handler, or from the top level of a file. */
+  keptLogs: 50,
 } as const;
 
 /** The event that a handler is called for. */
@@ -35,6 +37,8 @@ export type NodeAction<Message = Tagged, Output = Tagged> = { readonly line?: nu
   | { readonly kind: 'log'; readonly text: string }
 );
 
+export type LogAction = Extract<NodeAction, { kind: 'log' }>;
+
 export type HandlerResult = {
   readonly actions: readonly NodeAction[];
   /** The durable state as JSON, or null if it is unchanged. It must be saved before the actions take effect. */
@@ -49,6 +53,8 @@ export type ProgramErrorKind = 'syntax' | 'exception' | 'time' | 'memory' | 'rec
 /** Thrown when a user's program cannot be loaded or a handler fails. The message is untrusted text. */
 export class ProgramError extends Error {
   override readonly name = 'ProgramError';
+  /** What the program logged just before it failed. */
+  logs: readonly LogAction[] = [];
 
   constructor(
     readonly kind: ProgramErrorKind,
@@ -68,7 +74,10 @@ export function listNodeIds(count: number): string[] {
 /** Returns whether a JSON value has at most `depth` levels of objects and arrays. */
 export function isWithinDepthLimit(value: unknown, depth: number = programLimits.valueDepth): boolean {
   if (typeof value !== 'object' || value === null) return true;
-  return depth > 0 && Object.values(value).every((child) => isWithinDepthLimit(child, depth - 1));
+  if (depth <= 0) return false;
+  for (const child of Array.isArray(value) ? value : Object.values(value))
+    if (!isWithinDepthLimit(child, depth - 1)) return false;
+  return true;
 }
 
 /**
@@ -93,7 +102,7 @@ const boundedValue = v.custom<unknown>(
 /** Validates the size and the `type` of a message, request or output. */
 export const taggedSchema = v.pipe(boundedValue, v.looseObject({ type: name }));
 
-export const nodeActionSchema: v.GenericSchema<unknown, NodeAction> = v.variant('kind', [
+const anyAction = v.variant('kind', [
   v.object({ kind: v.literal('send'), line, to: name, message: taggedSchema }),
   v.object({
     kind: v.literal('setTimer'),
@@ -106,3 +115,11 @@ export const nodeActionSchema: v.GenericSchema<unknown, NodeAction> = v.variant(
   v.object({ kind: v.literal('output'), line, output: taggedSchema }),
   v.object({ kind: v.literal('log'), line, text: clippedText(programLimits.logLength) }),
 ]);
+const actionsByKind = new Map<unknown, v.GenericSchema<unknown, NodeAction>>(
+  anyAction.options.map((schema) => [schema.entries.kind.literal, schema]),
+);
+
+/** Looks the schema up by `kind`, because a variant builds an error message for each option that it skips. */
+export const nodeActionSchema: v.GenericSchema<unknown, NodeAction> = v.lazy(
+  (action) => actionsByKind.get(Object(action).kind) ?? anyAction,
+);

@@ -9,6 +9,7 @@ import {
   type Sandbox,
   type Tagged,
 } from '../../sdk/index.js';
+import { RunBudget } from './budget.js';
 import { checkFormats, type Formats, type MessageOf, type RequestOf, type StepOf } from './formats.js';
 import { TestNetwork } from './network.js';
 import { RunRecorder } from './recorder.js';
@@ -29,7 +30,8 @@ import type {
 export type Specification<F extends Formats> = {
   readonly formats: F;
   createChecker(nodes: readonly string[]): Checker<StepOf<F>>;
-  createRules?(node: string, nodes: readonly string[]): NodeRules<StepOf<F>>;
+  /** A live cluster passes the `secret` of its `Signatures`. */
+  createRules?(node: string, nodes: readonly string[], secret?: string): NodeRules<StepOf<F>>;
 };
 
 export type TestClusterOptions<F extends Formats> = {
@@ -55,16 +57,12 @@ export class RunFailed extends Error {
   }
 }
 
-/**
- * Limits on the handlers' actions, computation (fuel) and JSON output in one run, per node. They are many
- * times what any reference solution needs.
- */
-const runLimits = { actions: 6_000, fuel: 40_000_000, characters: 3_000_000 };
+/** Ends a run that has not reached the situation that its test is about. The message is the reason. */
+export class SituationMissed extends Error {
+  override readonly name = 'SituationMissed';
+}
 
-/**
- * Limit on computation (fuel) per node and run, counting `display` and invariant checks as well as handlers.
- */
-const totalFuelLimit = 3 * runLimits.fuel;
+type TimerFilter = (node: string, name: string) => boolean;
 
 type TestNode = {
   readonly id: string;
@@ -73,6 +71,8 @@ type TestNode = {
   readonly timers: Map<string, { readonly dueMs: number; readonly cancel: () => void }>;
   readonly requests: Map<string, Tagged>;
   isRunning: boolean;
+  /** How far the node's clock is ahead of the cluster's. */
+  clockOffsetMs: number;
   durable: string | null;
   state: NodeState | null;
   lastStep: Step | null;
@@ -99,20 +99,21 @@ export class TestCluster<F extends Formats = Formats> {
    * entries before calling `start`.
    */
   readonly scripted = new Map<string, (envelope: Envelope<MessageOf<F>>) => void>();
-  readonly usage = { actions: 0, fuel: 0, characters: 0 };
+  readonly budget: RunBudget;
   private readonly scheduler = new Scheduler();
   private readonly byId = new Map<string, TestNode>();
   private readonly rules = new Map<string, NodeRules<StepOf<F>>[]>();
   private readonly listeners: ((step: StepOf<F>) => void)[] = [];
-  private heldTimers: readonly string[] = [];
-  private readonly startFuel: number;
+  private readonly sendListeners: ((step: StepOf<F>) => void)[] = [];
+  private isHeld: TimerFilter = () => false;
+  private isAdvancing = false;
   private requestCount = 0;
   private optionalCount = 0;
 
   constructor(private readonly options: TestClusterOptions<F>) {
     const { specification, spec, sandboxes, recordsEvents } = options;
     this.nodes = listNodeIds(spec.nodeCount);
-    this.startFuel = this.sumFuel();
+    this.budget = new RunBudget([...sandboxes, options.invariantSandbox], spec.nodeCount);
     this.random = seedRandom(spec.seed, spec.test);
     this.recorder = new RunRecorder(spec, recordsEvents, this.scheduler);
     this.network = new TestNetwork(this.scheduler, this.recorder);
@@ -120,7 +121,7 @@ export class TestCluster<F extends Formats = Formats> {
     for (const [i, id] of this.nodes.entries()) {
       const sandbox = sandboxes[i];
       if (sandbox === undefined) throw new RangeError(`there is no sandbox for ${id}`);
-      const blank = { isRunning: false, durable: null, state: null, lastStep: null };
+      const blank = { isRunning: false, clockOffsetMs: 0, durable: null, state: null, lastStep: null };
       const random = seedRandom(spec.seed, `${spec.test}/${id}`);
       this.byId.set(id, { id, sandbox, random, timers: new Map(), requests: new Map(), ...blank });
       this.rules.set(id, specification.createRules ? [specification.createRules(id, this.nodes)] : []);
@@ -129,6 +130,15 @@ export class TestCluster<F extends Formats = Formats> {
 
   get nowMs(): number {
     return this.scheduler.nowMs;
+  }
+
+  get messageTypes(): readonly string[] {
+    return this.options.specification.formats.messages.map(({ entries }) => entries.type.literal);
+  }
+
+  /** Whether this run replaces one that missed the test's situation. See `assume`. */
+  get isRetry(): boolean {
+    return this.options.spec.isRetry ?? false;
   }
 
   /** The nodes that are running the user's program. */
@@ -184,14 +194,47 @@ export class TestCluster<F extends Formats = Formats> {
   }
 
   /**
-   * Stops the timers with these names from firing, except through `fireTimer`. The list replaces the previous
-   * one, and overdue timers that are no longer held fire now.
+   * Lets up to `maxMs` pass for one node, and fires its timers, even held ones, until `isDone` returns true.
+   * Returns whether it did. Unlike `fireTimer`, this also expires a polled deadline or a count of ticks.
+   *
+   * The node's clock jumps forward, and no time passes for the other nodes. A retry waits for the real timeout
+   * instead, unless the caller is a scheduled action.
    */
-  holdTimers(names: readonly string[]): void {
-    this.heldTimers = names;
+  timeOut(id: string, maxMs: number, isDone: () => boolean): boolean {
+    if (this.isRetry && !this.isAdvancing) {
+      const { isHeld } = this;
+      this.holdTimers((node, name) => node !== id && isHeld(node, name));
+      const hasTimedOut = this.runUntil(maxMs, isDone);
+      this.holdTimers(isHeld);
+      return hasTimedOut;
+    }
+    const node = this.node(id);
+    for (let elapsedMs = 0, isFirst = true; !isDone(); isFirst = false) {
+      const timers = [...node.timers].sort(([, a], [, b]) => a.dueMs - b.dueMs);
+      if (timers[0] === undefined) return false;
+      const [name, { dueMs }] = timers[0];
+      const jumpMs = Math.max(0, dueMs - this.nowMs);
+      elapsedMs += jumpMs;
+      if (elapsedMs > maxMs) return false;
+      if (isFirst) this.recorder.addFault({ kind: 'earlyTimeout', node: id, name });
+      node.clockOffsetMs += jumpMs;
+      this.budget.skippedMs += jumpMs;
+      for (const [other, timer] of timers)
+        this.setTimer(node, other, Math.max(0, timer.dueMs - this.nowMs - jumpMs));
+      this.fireTimer(id, name);
+    }
+    return true;
+  }
+
+  /**
+   * Stops the timers that have these names, or that match a filter, from firing by themselves. Each call replaces
+   * the previous one, and overdue timers that are no longer held fire now.
+   */
+  holdTimers(held: readonly string[] | TimerFilter): void {
+    this.isHeld = typeof held === 'function' ? held : (_node, name) => held.includes(name);
     for (const { id, timers } of this.byId.values())
       for (const name of [...timers.keys()])
-        if (!names.includes(name) && (timers.get(name)?.dueMs ?? Infinity) < this.nowMs)
+        if (!this.isHeld(id, name) && (timers.get(name)?.dueMs ?? Infinity) <= this.nowMs)
           this.fireTimer(id, name);
   }
 
@@ -205,27 +248,38 @@ export class TestCluster<F extends Formats = Formats> {
     this.listeners.push(listener);
   }
 
+  /** Calls a listener after each step, before the step's messages are sent. It may change only the network. */
+  beforeSend(listener: (step: StepOf<F>) => void): void {
+    this.sendListeners.push(listener);
+  }
+
   schedule(afterMs: number, action: () => void): void {
     this.scheduler.schedule(afterMs, action);
   }
 
-  /** Schedules a fault or request that shrinking may remove. A correct program must also pass without it. */
-  scheduleOptional(afterMs: number, action: () => void): void {
+  /**
+   * Schedules a fault or request that shrinking may remove. A correct program must also pass without it. The
+   * action receives a generator of its own, which a guided test varies.
+   */
+  scheduleOptional(afterMs: number, action: (random: RandomState) => void): void {
     const choice = String(++this.optionalCount);
     this.schedule(afterMs, () => {
-      if (this.recorder.allows(choice)) action();
+      if (this.recorder.allows(choice)) action(this.recorder.createRandom(choice));
     });
   }
 
   runFor(durationMs: number): void {
-    this.scheduler.advanceTo(this.nowMs + durationMs);
+    this.runUntil(durationMs, () => false);
   }
 
   /** Runs until `isDone` returns true, for at most `maxMs`. Returns whether it did. */
   runUntil(maxMs: number, isDone: () => boolean): boolean {
     const deadlineMs = this.nowMs + maxMs;
     while (!isDone()) {
-      if (this.scheduler.runNext(deadlineMs)) continue;
+      this.isAdvancing = true;
+      const hasRun = this.scheduler.runNext(deadlineMs);
+      this.isAdvancing = false;
+      if (hasRun) continue;
       this.scheduler.advanceTo(deadlineMs);
       return false;
     }
@@ -244,6 +298,18 @@ export class TestCluster<F extends Formats = Formats> {
     if (violation) throw new RunFailed(violation);
   }
 
+  /**
+   * States the situation that a scripted test needs. If the condition is false, the run ends and is retried with
+   * another seed. For anything that every correct program does, use `expectProgress` instead.
+   */
+  assume(condition: boolean, reason: string): void {
+    if (!condition) throw new SituationMissed(reason);
+  }
+
+  private checkError(violation: Violation | null): void {
+    this.check(violation && { ...violation, kind: 'error' });
+  }
+
   private node(id: string): TestNode {
     const node = this.byId.get(id);
     if (node === undefined) throw new RangeError(`there is no node ${id}`);
@@ -253,27 +319,29 @@ export class TestCluster<F extends Formats = Formats> {
   private step(node: TestNode, input: NodeInput, sent: StepEvent['sent'] = null): void {
     if (!node.isRunning) return;
     const { specification, text } = this.options;
-    const call = {
+    const step: { -readonly [Key in keyof StepEvent]: StepEvent[Key] } = {
       kind: 'step',
       node: node.id,
       timeMs: this.nowMs,
       input,
       sent,
       before: node.state,
-    } as const;
-    let step: StepEvent = { ...call, actions: [], after: null };
+      actions: [],
+      after: null,
+    };
     try {
       const { actions, durable } = this.callHandler(node, input);
       node.durable = durable ?? node.durable;
       // Only the first reply to a waiting request reaches a client.
-      const effective = actions.filter(
+      step.actions = actions.filter(
         (action) => action.kind !== 'reply' || node.requests.delete(action.requestId),
       );
-      step = { ...call, actions: effective, after: this.inspect(node) };
+      step.after = this.inspect(node);
       this.checkOwnInvariants(node.id);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
-      this.check({
+      if (step.after === null) step.actions = error.logs;
+      this.checkError({
         ...text.programErrors[error.kind](node.id, error.message),
         nodes: [node.id],
         line: error.line ?? undefined,
@@ -282,26 +350,35 @@ export class TestCluster<F extends Formats = Formats> {
       this.recorder.add(step);
     }
     node.lastStep = step;
-    this.checkUsage(node.id);
-    this.check(checkFormats(specification.formats, step, text));
+    const excess = this.budget.findExcess(this.nowMs);
+    if (excess !== null) this.checkError({ ...text[excess](this.nowMs), nodes: [node.id] });
+    this.checkError(checkFormats(specification.formats, step, text));
     const validated = step as Step as StepOf<F>;
     for (const rules of this.rules.get(node.id) ?? []) this.check(rules.afterStep(validated));
     this.check(this.checker.afterStep(validated));
+    for (const listener of this.sendListeners) listener(validated);
     for (const action of validated.actions) this.perform(node, action);
     for (const listener of this.listeners) listener(validated);
   }
 
-  private callHandler({ id, sandbox, durable, random }: TestNode, input: NodeInput): HandlerResult {
+  private callHandler(
+    { id, sandbox, durable, random, clockOffsetMs }: TestNode,
+    input: NodeInput,
+  ): HandlerResult {
     const { fuel, characters } = sandbox.usage;
+    const clockMs = this.nowMs + clockOffsetMs;
     const start = () => {
       const peers = this.nodes.filter((other) => other !== id);
       const recordsLines = this.options.recordsEvents;
-      return sandbox.start({ id, peers, durable, seed: nextUint32(random), recordsLines }, this.nowMs);
+      return sandbox.start({ id, peers, durable, seed: nextUint32(random), recordsLines }, clockMs);
     };
-    const result = input.kind === 'start' ? start() : sandbox.handle(input, this.nowMs);
-    this.usage.actions += result.actions.length;
-    this.usage.fuel += sandbox.usage.fuel - fuel;
-    this.usage.characters += sandbox.usage.characters - characters;
+    const result = input.kind === 'start' ? start() : sandbox.handle(input, clockMs);
+    const effectCount = result.actions.filter(({ kind }) => kind !== 'log').length;
+    this.budget.usage.actions += effectCount;
+    // Only a replay formats logs. That work must not end it earlier than the run that it repeats.
+    if (this.options.recordsEvents && effectCount < result.actions.length) return result;
+    this.budget.usage.fuel += sandbox.usage.fuel - fuel;
+    this.budget.usage.characters += sandbox.usage.characters - characters;
     return result;
   }
 
@@ -321,29 +398,21 @@ export class TestCluster<F extends Formats = Formats> {
     if (name !== null) this.check({ ...text.ownInvariant(name, node), nodes: [node] });
   }
 
-  private checkUsage(node: string): void {
-    const exceeds = (name: keyof typeof runLimits) => this.usage[name] > runLimits[name] * this.nodes.length;
-    const { text } = this.options;
-    if (exceeds('actions') || exceeds('characters')) this.check({ ...text.flood(this.nowMs), nodes: [node] });
-    if (exceeds('fuel') || this.sumFuel() - this.startFuel > totalFuelLimit * this.nodes.length)
-      this.check({ ...text.tooMuchWork(this.nowMs), nodes: [node] });
+  private perform(node: TestNode, action: NodeAction<MessageOf<F>>): void {
+    if (action.kind === 'send')
+      this.send({ from: node.id, to: action.to, message: action.message }, action.line);
+    if (action.kind === 'setTimer') this.setTimer(node, action.name, action.delayMs);
+    if (action.kind !== 'clearTimer') return;
+    node.timers.get(action.name)?.cancel();
+    node.timers.delete(action.name);
   }
 
-  private sumFuel(): number {
-    const { sandboxes, invariantSandbox } = this.options;
-    return sandboxes.reduce((sum, { usage }) => sum + usage.fuel, invariantSandbox?.usage.fuel ?? 0);
-  }
-
-  private perform({ id, timers }: TestNode, action: NodeAction<MessageOf<F>>): void {
-    if (action.kind === 'send') this.send({ from: id, to: action.to, message: action.message }, action.line);
-    if (action.kind !== 'setTimer' && action.kind !== 'clearTimer') return;
-    timers.get(action.name)?.cancel();
-    timers.delete(action.name);
-    if (action.kind === 'clearTimer') return;
-    const cancel = this.scheduler.schedule(action.delayMs, () => {
-      if (!this.heldTimers.includes(action.name)) this.fireTimer(id, action.name);
+  private setTimer({ id, timers }: TestNode, name: string, delayMs: number): void {
+    timers.get(name)?.cancel();
+    const cancel = this.scheduler.schedule(delayMs, () => {
+      if (!this.isHeld(id, name)) this.fireTimer(id, name);
     });
-    timers.set(action.name, { dueMs: this.nowMs + action.delayMs, cancel });
+    timers.set(name, { dueMs: this.nowMs + delayMs, cancel });
   }
 
   private send(envelope: Envelope<MessageOf<F>>, line: number | undefined): void {

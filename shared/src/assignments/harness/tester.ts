@@ -1,9 +1,10 @@
 import { minimiseFailingInput } from '../../core/index.js';
 import { compileProgram, type Engine, Sandbox } from '../../sdk/index.js';
 import type { Assignment, AssignmentTest } from './assignment.js';
-import { RunFailed, TestCluster } from './test-cluster.js';
+import { ScheduleSearch } from './search.js';
+import { RunFailed, SituationMissed, TestCluster } from './test-cluster.js';
 import type { HarnessText } from './text.js';
-import type { Failure, RunEvent, RunSpec, Score } from './types.js';
+import type { Failure, Recording, RunSpec, Score } from './types.js';
 
 export type TesterOptions = {
   readonly engine: Engine;
@@ -16,6 +17,12 @@ export type TesterOptions = {
 
 export type TestResult = {
   readonly test: string;
+  /** A test is inconclusive if nothing failed, but no run of some cluster size reached the test's situation. */
+  readonly verdict: 'passed' | 'failed' | 'inconclusive';
+  /** Why the test is inconclusive, or null if it is not. */
+  readonly missed: string | null;
+  /** A run that illustrates the verdict, for `replay`. It is null if the test has no runs. */
+  readonly spec: RunSpec | null;
   /** The number of runs, including the one that failed. */
   readonly runs: number;
   readonly failure: Failure | null;
@@ -26,8 +33,10 @@ export type TestResult = {
 export type TestProgress = { readonly run: number; readonly runs: number; readonly isShrinking: boolean };
 
 export type TestOptions = {
-  /** One seed per run. The default is 1, 2 and so on. */
-  readonly seeds?: readonly number[] | undefined;
+  /** Multiplies the test's number of runs. It must be at least 1, which is the default. */
+  readonly multiplier?: number | undefined;
+  /** A phrase from which private seeds are derived. */
+  readonly seed?: string | undefined;
   /** Called before each run, and before a failure is shrunk. */
   readonly onProgress?: (progress: TestProgress) => void;
 };
@@ -39,10 +48,15 @@ export type TestOptions = {
 const shrinkingFuel = 100_000_000;
 /** The number of further seeds that are searched for a smaller example of a failure. */
 const alternativeSeeds = 12;
+/** Maximum number of retries of a run that misses its test's situation. */
+const maxRetries = 8;
 
-type Run = { readonly cluster: TestCluster; readonly failed: RunFailed | null };
-type Recording = { readonly events: readonly RunEvent[]; readonly failure: Failure | null };
-type FailedRun = Run & { readonly failed: RunFailed };
+type Run = {
+  readonly cluster: TestCluster;
+  readonly failed: RunFailed | null;
+  readonly missed: string | null;
+};
+type FailedRun = { readonly cluster: TestCluster; readonly failed: RunFailed };
 
 /** Tests one program against an assignment. Its methods block, so a page must use it in a worker. */
 export class Tester {
@@ -66,25 +80,43 @@ export class Tester {
   /** Runs a test until its first failure, which it then shrinks. */
   async runTest(test: AssignmentTest, options: TestOptions = {}): Promise<TestResult> {
     await this.loadSandboxes(Math.max(...test.nodeCounts));
-    const { seeds = Array.from({ length: test.runs }, (_, i) => i + 1), onProgress } = options;
+    const { multiplier = 1, seed, onProgress } = options;
+    if (!(multiplier >= 1)) throw new RangeError('the multiplier must be at least 1');
+    const runs = (test.kept?.length ?? 0) + Math.ceil(test.runs * multiplier);
+    const search = new ScheduleSearch(test, seed);
     const scores: Score[] = [];
-    for (const [i, seed] of seeds.entries()) {
-      const progress = { run: i + 1, runs: seeds.length, isShrinking: false };
-      onProgress?.(progress);
-      const nodeCount = test.nodeCounts[i % test.nodeCounts.length] ?? test.nodeCounts[0];
-      const { cluster, failed } = this.run(test, { test: test.id, seed, nodeCount, only: null }, false);
+    const bySize = new Map<number, { readonly missed: string | null; readonly spec: RunSpec }>();
+    for (let run = 1; run <= runs; run++) {
+      onProgress?.({ run, runs, isShrinking: false });
+      const spec = search.next();
+      // Once all retries have missed, further retries would only make the test slow.
+      const retries = bySize.get(spec.nodeCount)?.missed ? 0 : maxRetries;
+      let outcome = this.run(test, spec, false);
+      for (let i = 0; i < retries && outcome.missed !== null; i++)
+        outcome = this.run(test, search.retry(spec), false);
+      const { cluster, failed, missed } = outcome;
       if (failed !== null) {
-        onProgress?.({ ...progress, isShrinking: true });
+        onProgress?.({ run, runs, isShrinking: true });
+        const failure = this.explain(test, { cluster, failed });
         return {
           test: test.id,
-          runs: i + 1,
-          failure: this.explain(test, { cluster, failed }),
+          verdict: 'failed',
+          missed: null,
+          spec: failure.spec,
+          runs: run,
+          failure,
           scores: average(scores),
         };
       }
+      if (bySize.get(spec.nodeCount)?.missed !== null)
+        bySize.set(spec.nodeCount, { missed, spec: cluster.recorder.spec });
+      search.observe(cluster.recorder);
       scores.push(...cluster.scores);
     }
-    return { test: test.id, runs: seeds.length, failure: null, scores: average(scores) };
+    const examples = [...bySize.values()];
+    const { missed = null, spec = null } = examples.find((each) => each.missed !== null) ?? examples[0] ?? {};
+    const verdict = missed === null ? 'passed' : 'inconclusive';
+    return { test: test.id, verdict, missed, spec, runs, failure: null, scores: average(scores) };
   }
 
   /** Repeats one run and records it. Rejects with a `RangeError` if the assignment has no such test or cluster size. */
@@ -102,8 +134,8 @@ export class Tester {
   }
 
   private record(test: AssignmentTest, spec: RunSpec): Recording {
-    const { cluster, failed } = this.run(test, spec, true);
-    return { events: cluster.recorder.events, failure: failed && toFailure({ cluster, failed }) };
+    const { cluster, failed, missed } = this.run(test, spec, true);
+    return { ...describeRun(cluster), failure: failed && toFailure({ cluster, failed }), missed };
   }
 
   private run(test: AssignmentTest, spec: RunSpec, recordsEvents: boolean): Run {
@@ -118,11 +150,11 @@ export class Tester {
       text,
     });
     try {
-      test.run(cluster);
+      const missed = drive(test, cluster);
       cluster.check(cluster.checker.afterRun?.());
-      return { cluster, failed: null };
+      return { cluster, failed: null, missed };
     } catch (error) {
-      if (error instanceof RunFailed) return { cluster, failed: error };
+      if (error instanceof RunFailed) return { cluster, failed: error, missed: null };
       throw error;
     }
   }
@@ -136,7 +168,7 @@ export class Tester {
   /** Looks for a run that violates the same property with fewer nodes, and then with fewer faults and requests. */
   private shrink(test: AssignmentTest, original: FailedRun): RunSpec {
     const getFuel = () => this.sandboxes.reduce((sum, { usage }) => sum + usage.fuel, 0);
-    const startFuel = getFuel() - original.cluster.usage.fuel;
+    const startFuel = getFuel() - original.cluster.budget.usage.fuel;
     const attempt = (spec: RunSpec, maxFuel: number) => {
       if (getFuel() - startFuel > maxFuel) return null;
       const { cluster, failed } = this.run(test, spec, false);
@@ -155,18 +187,28 @@ export class Tester {
   }
 }
 
+/** Drives one run. Returns why it missed the test's situation, or null if it did not. */
+function drive(test: AssignmentTest, cluster: TestCluster): string | null {
+  const { recorder, checker } = cluster;
+  if (test.isGuided) cluster.onStep(() => recorder.addState(checker.describeState?.() ?? ''));
+  try {
+    test.run(cluster);
+    return null;
+  } catch (error) {
+    if (error instanceof SituationMissed) return error.message;
+    throw error;
+  }
+}
+
+function describeRun({ recorder, scripted }: TestCluster) {
+  const { spec, events, eventCount, faultCount } = recorder;
+  const omittedEventCount = eventCount - events.length;
+  return { spec, scriptedNodes: [...scripted.keys()], events, omittedEventCount, faultCount };
+}
+
 function toFailure({ cluster, failed: { violation, stall } }: FailedRun): Failure {
-  const { spec, events, eventCount, faultCount } = cluster.recorder;
-  const scriptedNodes = [...cluster.scripted.keys()];
-  return {
-    spec,
-    violation,
-    stall,
-    scriptedNodes,
-    events,
-    omittedEventCount: eventCount - events.length,
-    faultCount,
-  };
+  const kind = violation.kind ?? (stall === null ? 'safety' : 'liveness');
+  return { ...describeRun(cluster), kind, violation, stall };
 }
 
 function average(scores: readonly Score[]): Score[] {

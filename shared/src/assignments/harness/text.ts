@@ -8,7 +8,6 @@ export const harness = {
     partitions: 'Network partitions',
     crashes: 'Crashes and restarts',
   },
-  starter: 'Starter code',
   /** Replaces the node's name in the `programErrors` messages if the program fails before any node starts. */
   program: 'The program',
   programErrors: {
@@ -63,6 +62,8 @@ export const harness = {
     `the unknown type \`${type}\`. This assignment defines ${quote(types) || 'none'}.`,
   unknownTimer: (name: string, names: readonly string[]) =>
     `the unknown timer \`${name}\`. This assignment defines ${quote(names) || 'none'}.`,
+  extraField: (field: string, format: string) =>
+    `the extra field \`${field}\`. The format is exactly \`${format}\`.`,
   wrongField: (field: string, value: string, format: string) =>
     `a value whose \`${field}\` is \`${value}\`. The format is \`${format}\`.`,
   reduced: (nodes: number, faults: number) =>

@@ -1,4 +1,4 @@
-import type { NodeAction, NodeInput, NodeState, Tagged } from '../../sdk/index.js';
+import type { LogAction, NodeAction, NodeInput, NodeState, Tagged } from '../../sdk/index.js';
 
 /** One call of a handler, as seen from outside the node. Checkers see nothing else. */
 export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged> = {
@@ -8,7 +8,12 @@ export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged
   readonly actions: readonly NodeAction<Message, Output>[];
 };
 
+/** An `error` is an exception, a malformed message or an exceeded limit. */
+export type FailureKind = 'safety' | 'liveness' | 'error';
+
 export type Violation = {
+  /** The default is `liveness` in `TestCluster.expectProgress`, and `safety` elsewhere. */
+  readonly kind?: FailureKind | undefined;
   /**
    * Names the violated property, as in "Election safety violated". It must not contain details of the run,
    * because shrinking compares titles to recognise the same failure.
@@ -20,6 +25,8 @@ export type Violation = {
   readonly nodes: readonly string[];
   /** The source line of the offending call, if it is known. */
   readonly line?: number | undefined;
+  /** What the program logged, if it failed while it was being loaded. */
+  readonly logs?: readonly LogAction[];
 };
 
 /** A measurement of one run, such as messages per broadcast. */
@@ -40,6 +47,11 @@ export interface Checker<S = Step> {
   findPending(nodes: readonly string[]): Violation | null;
   /** Checks a property of the whole history, such as linearizability. */
   afterRun?(): Violation | null;
+  /**
+   * Describes the cluster's state, so that a guided test can explore from rare states. Similar states must
+   * have the same description, so leave out node ids, and use ranks instead of terms and indexes.
+   */
+  describeState?(): string;
 }
 
 /**
@@ -70,7 +82,7 @@ export type StepEvent = Step & {
   readonly sent: { readonly timeMs: number; readonly line: number | undefined } | null;
   /** The state after the node's previous step, even if it has crashed since. Null at the first start. */
   readonly before: NodeState | null;
-  /** Null if the handler failed. */
+  /** Null if the handler failed. Its logs are then its only actions. */
   readonly after: NodeState | null;
 };
 
@@ -79,11 +91,22 @@ export type RunEvent =
   | StepEvent
   | ((Fault | ({ readonly kind: 'scripted' } & Envelope)) & { readonly timeMs: number });
 
-/** Identifies one run of a test. With the same program, it always produces the same events. */
-export type RunSpec = {
-  readonly test: string;
+/** From `timeMs` on, a run samples its faults and latencies from this seed. */
+export type Branch = { readonly timeMs: number; readonly seed: number };
+
+/** Determines the random choices of a run. */
+export type Schedule = {
   readonly seed: number;
   readonly nodeCount: number;
+  /** The changes of seed, earliest first. */
+  readonly branches?: readonly Branch[] | undefined;
+  /** True if the run replaces one that missed the test's situation. */
+  readonly isRetry?: boolean | undefined;
+};
+
+/** Identifies one run of a test. With the same program, it always produces the same events. */
+export type RunSpec = Schedule & {
+  readonly test: string;
   /**
    * The optional faults and requests to include in a shrunk run, or null to include all that the seed
    * produces.
@@ -104,6 +127,7 @@ export type Stall = {
 
 /** A failed run, with everything that is needed to display it. It is plain data. */
 export type Failure = {
+  readonly kind: FailureKind;
   readonly spec: RunSpec;
   readonly violation: Violation;
   readonly stall: Stall | null;
@@ -113,4 +137,11 @@ export type Failure = {
   readonly events: readonly RunEvent[];
   readonly omittedEventCount: number;
   readonly faultCount: number;
+};
+
+/** The replay of a run, whatever its verdict. */
+export type Recording = Omit<Failure, 'kind' | 'violation' | 'stall'> & {
+  readonly failure: Failure | null;
+  /** Why the run missed its test's situation, or null if it did not. */
+  readonly missed: string | null;
 };

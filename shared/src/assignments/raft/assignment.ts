@@ -1,27 +1,35 @@
+import { nextInt } from '../../core/index.js';
 import { ElectionRules } from '../election/rules.js';
-import { runTwoCandidates, scheduleElections } from '../election/schedules.js';
+import { createElectionTests, scheduleElections } from '../election/tests.js';
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
 import { faultStages, runWithFaults } from '../harness/faults.js';
+import type { TestCluster } from '../harness/test-cluster.js';
 import type { AssignmentsText } from '../languages.js';
 import { RaftChecker } from './checker.js';
+import { runBareMajority, runKeysAndValues, runLongLog, runRequests } from './clients.js';
 import { RaftDriver } from './driver.js';
 import { formats } from './formats.js';
+import { runLeaderChanges } from './leader-changes.js';
+import { peerMessages, runLogComparison, runLogTimers, ScriptedLeaders } from './one-node.js';
 import {
   runFigure8,
   runLaggingCandidate,
-  runPartialAppend,
-  runStaleAppend,
+  runRetransmission,
+  runSecondTerm,
   runStaleLeader,
-  runStaleReply,
+  runStaleReads,
 } from './schedules.js';
 
 type Test = AssignmentTest<typeof formats>;
 
-const faultPhaseMs = 2_000;
+/** Schedules that expose mistakes in the handling of a late refusal, which no scripted test detects. */
+const keptLeaderChanges = [
+  { seed: 1931838460, nodeCount: 5 },
+  { seed: 2481367665, nodeCount: 4, branches: [{ timeMs: 66, seed: 2842947944 }] },
+];
 
 export function createRaftAssignment(text: AssignmentsText): Assignment {
-  const { title, summary, statement, hints, starters } = text.raft;
-  const missingFunctions = ['grantVote', 'appendEntries', 'advanceCommitIndex'] as const;
+  const { title, summary, statement, hints, stages } = text.raft;
   return defineAssignment({
     id: 'raft',
     title,
@@ -29,10 +37,7 @@ export function createRaftAssignment(text: AssignmentsText): Assignment {
     statement,
     hints,
     formats,
-    starters: [
-      ...missingFunctions.map((id) => ({ id, title: starters[id], file: 'raft.ts', missingFunction: id })),
-      { id: 'raft', title: starters.raft, file: 'starters/raft.js' },
-    ],
+    stages: Object.entries(stages).map(([id, stage]) => ({ id, ...stage })),
     sampleRequests: [
       { type: 'put', key: 'lunch', value: 'pizza' },
       { type: 'get', key: 'lunch' },
@@ -45,11 +50,8 @@ export function createRaftAssignment(text: AssignmentsText): Assignment {
 }
 
 function createTests(text: AssignmentsText): Test[] {
-  const titles = {
-    ...text.harness.stages,
-    ...text.raft.tests,
-    'two-candidates': text.election.twoCandidates,
-  };
+  const titles = { ...text.harness.stages, ...text.raft.tests };
+  const createDriver = (cluster: TestCluster<typeof formats>) => new RaftDriver(cluster, text);
   const define = (
     id: keyof typeof titles,
     runs: number,
@@ -58,35 +60,49 @@ function createTests(text: AssignmentsText): Test[] {
   ): Test => ({
     id,
     title: titles[id],
+    stage: 'safety',
     runs,
     nodeCounts,
     run(cluster) {
-      const driver = new RaftDriver(cluster, text);
+      const driver = createDriver(cluster);
       schedule(driver);
       // Scripted nodes do not answer, so the others could not make progress.
       if (cluster.scripted.size === 0) driver.expectRecovery();
     },
   });
-  return [
-    define('no-faults', 4, [3, 5], (driver) => {
-      driver.scheduleRequests(8, 800);
-      runWithFaults(driver.cluster, [], 800);
-      driver.expectStableLeader();
-      driver.expectWrites();
+  const randomTests = faultStages.slice(1).map(({ id, faults }) =>
+    define(id, 15, [3, 4, 5], (driver) => {
+      const { cluster } = driver;
+      const durationMs = nextInt(cluster.random, 1_000, 3_000);
+      driver.scheduleRequests(nextInt(cluster.random, 4, 24), durationMs);
+      scheduleElections(driver, durationMs);
+      runWithFaults(cluster, faults, durationMs);
     }),
-    define('two-candidates', 2, [3], ({ cluster }) => runTwoCandidates(cluster)),
+  );
+  return [
+    ...createElectionTests(text.election, peerMessages, createDriver).map((test) => ({
+      ...test,
+      stage: 'election',
+    })),
+    { ...define('requests', 4, [2, 3, 4, 5], runRequests), stage: 'replication' },
+    { ...define('keys-and-values', 1, [3], runKeysAndValues), stage: 'replication' },
+    define('log-comparison', 2, [5], runLogComparison),
+    define('log-timers', 1, [5], runLogTimers),
+    define('follower', 40, [5], (driver) => new ScriptedLeaders(driver).run()),
+    define('retransmission', 1, [3], runRetransmission),
+    define('bare-majority', 7, [3, 4, 5, 6, 7, 8, 9], runBareMajority),
     define('lagging-candidate', 2, [3], runLaggingCandidate),
-    define('stale-append', 2, [3], runStaleAppend),
     define('stale-leader', 2, [3, 5], runStaleLeader),
-    define('partial-append', 1, [5], runPartialAppend),
+    define('stale-reads', 4, [3, 5], runStaleReads),
     define('figure-8', 2, [5], runFigure8),
-    define('stale-reply', 2, [5], runStaleReply),
-    ...faultStages.slice(1).map(({ id, faults }) =>
-      define(id, 36, [3, 4, 5], (driver) => {
-        driver.scheduleRequests(14, faultPhaseMs);
-        scheduleElections(driver.cluster, faultPhaseMs);
-        runWithFaults(driver.cluster, faults, faultPhaseMs);
-      }),
-    ),
+    define('second-term', 2, [5], runSecondTerm),
+    define('long-log', 1, [3], runLongLog),
+    ...[
+      { ...define('leader-changes', 30, [3, 4, 5], runLeaderChanges), kept: keptLeaderChanges },
+      ...randomTests,
+    ].map((test) => ({
+      ...test,
+      isGuided: true,
+    })),
   ];
 }

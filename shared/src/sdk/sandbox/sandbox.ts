@@ -2,10 +2,12 @@ import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
 import * as v from 'valibot';
 import { clipText } from '../../core/index.js';
 import type { Display } from '../api.js';
+import { Signatures } from '../signatures.js';
 import {
   clippedText,
   type HandlerResult,
   isWithinDepthLimit,
+  type LogAction,
   type NodeAction,
   type NodeInput,
   type NodeState,
@@ -14,6 +16,8 @@ import {
   type ProgramErrorKind,
   programLimits,
 } from '../step.js';
+import { asyncAdvice, explainError } from './advice.js';
+import { ChangeDetector } from './change-detector.js';
 import { type EngineInstance, saveInstance } from './engine.js';
 import { guestSource, programFileName } from './guest.js';
 
@@ -22,6 +26,8 @@ import { guestSource, programFileName } from './guest.js';
  * handler uses a few thousand units.
  */
 const fuelPerCall = 40_000_000;
+/** The fuel that is charged for hashing a value outside the sandbox. */
+const hashingFuel = { perCall: 1_000, perCharacter: 5 };
 const maxStackBytes = 96 * 1024;
 
 export type StartOptions = {
@@ -31,8 +37,10 @@ export type StartOptions = {
   readonly durable: string | null;
   /** A 32-bit seed for `node.random`. */
   readonly seed: number;
-  /** Whether to record each action's source line, which is slow. */
+  /** Whether to record logs and each action's source line, which is slow. */
   readonly recordsLines: boolean;
+  /** The secret of the cluster's `Signatures`. It never enters the sandbox. */
+  readonly secret?: string;
 };
 
 const descriptionSchema = v.object({
@@ -50,10 +58,7 @@ const durableSchema = v.pipe(
     `node.durable must be an object with at most ${programLimits.valueDepth} levels.`,
   ),
 );
-const resultSchema = v.object({
-  actions: v.pipe(v.array(nodeActionSchema), v.maxLength(programLimits.actionsPerHandler)),
-  durable: v.nullable(durableSchema),
-});
+const actionsSchema = v.pipe(v.array(nodeActionSchema), v.maxLength(programLimits.actionsPerHandler));
 const displaySchema = v.fallback(
   v.object({
     role: v.fallback(v.optional(v.pipe(v.string(), v.maxLength(programLimits.nameLength))), undefined),
@@ -68,8 +73,8 @@ const stateSchema = v.fallback(
 const thrownSchema = v.object({ name: v.string(), message: v.string(), stack: v.optional(v.string(), '') });
 
 /**
- * Runs an untrusted program as one node. Only JSON text enters and leaves it, and the program has no host
- * functions to call. Every method is synchronous and deterministic, and uses bounded time and memory.
+ * Runs an untrusted program as one node. Only JSON text enters and leaves it, and its only host function
+ * computes hashes. Every method is synchronous and deterministic, and uses bounded time and memory.
  *
  * Methods throw a `ProgramError` if the program fails. The node has then crashed, and only `start` may follow.
  */
@@ -80,29 +85,53 @@ export class Sandbox {
   readonly usage = { fuel: 0, characters: 0 };
   readonly #instance: EngineInstance;
   readonly #dispatch: QuickJSHandle;
+  readonly #script: string;
+  readonly #freeReserve: () => void;
   readonly #reset: () => void;
   readonly #timers = new Set<string>();
+  /** Null if the program defines `toJSON`, whose result can depend on more than the object's data. */
+  readonly #changes: ChangeDetector | null;
+  #durable: string | null = null;
   #nodes: readonly string[] = [];
+  #signatures = new Signatures();
 
   /** Takes ownership of an instance, and evaluates a script from `compileProgram` in it. */
   constructor(instance: EngineInstance, script: string) {
     const { context, fuel } = instance;
     this.#instance = instance;
+    this.#script = script;
     context.runtime.setMaxStackSize(maxStackBytes);
     // An interrupt reports the line of an endless loop, so it gets its chance before the fuel runs out.
     context.runtime.setInterruptHandler(() => fuel.value < fuelPerCall / 2);
     const evaluate = (code: string, file: string) =>
       this.#meter(() => this.#unwrap(context.evalCode(code, file, { type: 'global', strict: true })));
-    this.#dispatch = evaluate(guestSource, 'quorate');
+    this.#meter(() => {
+      const callSignatures = context.newFunction('callSignatures', (method, json) => {
+        const result = this.#callSignatures(context.getString(method), context.getString(json));
+        return context.newString(JSON.stringify(result));
+      });
+      context.setProp(context.global, 'callSignatures', callSignatures);
+    });
+    const guest = evaluate(guestSource, 'quorate');
+    this.#dispatch = context.getProp(guest, 'dispatch');
+    const reserve = context.newString('reserve');
+    const nothing = context.undefined;
+    this.#freeReserve = () => context.setProp(guest, reserve, nothing);
+    this.#changes = script.includes('toJSON')
+      ? null
+      : new ChangeDetector(context, context.getProp(guest, 'watched'));
     evaluate(script, programFileName);
     this.description = this.#call(descriptionSchema, 'describe');
     this.#reset = saveInstance(instance);
   }
 
   /** Starts a new incarnation and calls `onStart`. Nothing remains of the last one, not even global variables. */
-  start(options: StartOptions, nowMs: number): HandlerResult {
+  start({ secret, ...options }: StartOptions, nowMs: number): HandlerResult {
     this.#reset();
     this.#timers.clear();
+    this.#changes?.reset();
+    this.#durable = options.durable;
+    this.#signatures = new Signatures(secret);
     this.#nodes = [options.id, ...options.peers];
     return this.#callHandler({ kind: 'start' }, nowMs, options);
   }
@@ -136,9 +165,42 @@ export class Sandbox {
   }
 
   #callHandler(input: NodeInput, nowMs: number, start: StartOptions | null): HandlerResult {
-    const result = this.#call(resultSchema, 'handle', input, nowMs, start);
-    for (const action of result.actions) this.#checkAction(action);
-    return result;
+    return this.#meter(() => {
+      const actions = validate(actionsSchema, JSON.parse(this.#send(['handle', input, nowMs, start])));
+      // The compiler cannot see async code inside `eval`.
+      if (this.#instance.context.runtime.hasPendingJob())
+        throw new ProgramError('exception', `TypeError: ${asyncAdvice}`);
+      for (const action of actions) this.#checkAction(action);
+      return { actions, durable: this.#readChangedDurable() };
+    });
+  }
+
+  #readChangedDurable(): string | null {
+    if (this.#changes?.mayHaveChanged() === false) return null;
+    const json = this.#send(['save', this.#changes?.mayContainNonFinite() ?? true]);
+    if (json !== this.#durable) {
+      this.#durable = validate(durableSchema, json);
+      return json;
+    }
+    // An unchanged state is not part of the handler's result.
+    this.usage.characters -= json.length;
+    return null;
+  }
+
+  /** Runs `node.sign`, `node.verify` or `node.digest`. An error is thrown inside the program. */
+  #callSignatures(method: string, json: string): unknown {
+    const { fuel } = this.#instance;
+    const { valueLength, valueDepth } = programLimits;
+    if (fuel.value < fuelPerCall / 2) throw new Error('interrupted');
+    fuel.value -= hashingFuel.perCall + hashingFuel.perCharacter * Math.min(json.length, valueLength);
+    const value: unknown = json.length > valueLength ? undefined : JSON.parse(json);
+    if (value === undefined || !isWithinDepthLimit(value))
+      throw new RangeError(
+        `node.${method} takes at most ${valueLength} characters of JSON and ${valueDepth} levels.`,
+      );
+    const [self = ''] = this.#nodes;
+    if (method === 'sign') return this.#signatures.sign(self, Object(value));
+    return method === 'verify' ? this.#signatures.verify(value) : this.#signatures.digest(value);
   }
 
   #checkAction(action: NodeAction): void {
@@ -154,23 +216,23 @@ export class Sandbox {
   }
 
   #call<Result>(schema: v.GenericSchema<unknown, Result>, ...command: unknown[]): Result {
+    return this.#meter(() => validate(schema, JSON.parse(this.#send(command))));
+  }
+
+  /** Runs a command of the guest, and returns its result as unvalidated text. */
+  #send(command: readonly unknown[]): string {
     const { context } = this.#instance;
-    const input = JSON.stringify(command);
-    return this.#meter(() => {
-      const returned = context
-        .newString(input)
-        .consume((argument) => context.callFunction(this.#dispatch, context.undefined, argument));
-      const json = this.#unwrap(returned).consume((handle) => context.getString(handle));
-      this.usage.characters += json.length;
-      if (json.length > programLimits.resultLength)
-        throw new ProgramError(
-          'limit',
-          `A handler may produce at most ${programLimits.resultLength} characters of JSON.`,
-        );
-      const parsed = v.safeParse(schema, JSON.parse(json), { abortEarly: true });
-      if (!parsed.success) throw new ProgramError('limit', parsed.issues[0].message);
-      return parsed.output;
-    });
+    const returned = context
+      .newString(JSON.stringify(command))
+      .consume((argument) => context.callFunction(this.#dispatch, context.undefined, argument));
+    const json = this.#unwrap(returned).consume((handle) => context.getString(handle));
+    this.usage.characters += json.length;
+    if (json.length > programLimits.resultLength)
+      throw new ProgramError(
+        'limit',
+        `A handler may produce at most ${programLimits.resultLength} characters of JSON.`,
+      );
+    return json;
   }
 
   /** Runs code that enters the engine, with fresh fuel, and turns any trap into a `ProgramError`. */
@@ -180,21 +242,45 @@ export class Sandbox {
     try {
       return enter();
     } catch (error) {
-      if (error instanceof ProgramError) throw error;
-      if (fuel.value < 0) throw new ProgramError('time', 'InternalError: interrupted');
-      // The host's stack can overflow before QuickJS's does. Browsers word this error differently.
-      if (/call stack|recursion/.test(String(error)))
-        throw new ProgramError('recursion', 'InternalError: stack overflow');
-      throw new ProgramError('exception', String(error));
+      const failure = error instanceof ProgramError ? error : describeTrap(error, fuel.value);
+      this.usage.fuel += fuelPerCall - fuel.value;
+      fuel.value = fuelPerCall;
+      failure.logs = this.#recoverLogs();
+      throw failure;
     } finally {
       this.usage.fuel += fuelPerCall - fuel.value;
     }
   }
 
+  #recoverLogs(): LogAction[] {
+    try {
+      this.#freeReserve();
+      const actions = validate(actionsSchema, JSON.parse(this.#send(['readLogs'])));
+      return actions.filter((action) => action.kind === 'log').slice(-programLimits.keptLogs);
+    } catch {
+      // A trap can leave the engine unusable until its next start. The caller reports the original failure.
+      return [{ kind: 'log', text: '(The log could not be read.)' }];
+    }
+  }
+
   #unwrap(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
     if (result.error === undefined) return result.value;
-    throw toProgramError(this.#instance.context.dump(result.error));
+    throw toProgramError(this.#instance.context.dump(result.error), this.#script);
   }
+}
+
+function validate<Result>(schema: v.GenericSchema<unknown, Result>, value: unknown): Result {
+  const parsed = v.safeParse(schema, value, { abortEarly: true });
+  if (!parsed.success) throw new ProgramError('limit', parsed.issues[0].message);
+  return parsed.output;
+}
+
+function describeTrap(error: unknown, remainingFuel: number): ProgramError {
+  if (remainingFuel < 0) return new ProgramError('time', 'InternalError: interrupted');
+  // The host's stack can overflow before QuickJS's does. Browsers word this error differently.
+  if (/call stack|recursion/.test(String(error)))
+    return new ProgramError('recursion', 'InternalError: stack overflow');
+  return new ProgramError('exception', String(error));
 }
 
 const engineErrors = new Map<string, ProgramErrorKind>([
@@ -204,7 +290,7 @@ const engineErrors = new Map<string, ProgramErrorKind>([
   ['stack overflow', 'recursion'],
 ]);
 
-function toProgramError(thrown: unknown): ProgramError {
+function toProgramError(thrown: unknown, script = ''): ProgramError {
   // QuickJS throws null if it cannot allocate the error, and returns no text if it cannot format it.
   if (thrown === null || thrown === '') return new ProgramError('memory', 'InternalError: out of memory');
   const error = v.safeParse(thrownSchema, thrown);
@@ -213,10 +299,13 @@ function toProgramError(thrown: unknown): ProgramError {
     return new ProgramError(text.endsWith('out of memory') ? 'memory' : 'exception', text);
   }
   const { name, message, stack } = error.output;
-  const line = Number(new RegExp(`${programFileName}:(\\d{1,6})`).exec(stack)?.[1]);
+  const position = new RegExp(`${programFileName}:(\\d{1,6})(?::(\\d{1,6}))?`).exec(stack);
+  const [line, column] = [Number(position?.[1]), Number(position?.[2])];
+  // Columns count code points, from 1.
+  const codeBefore = [...(script.split('\n')[line - 1] ?? '')].slice(0, column - 1).join('');
   return new ProgramError(
     engineErrors.get(message) ?? 'exception',
-    `${name}: ${message}`,
+    `${name}: ${explainError(message, codeBefore, stack)}`,
     line > 0 ? line : null,
   );
 }

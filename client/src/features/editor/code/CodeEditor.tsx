@@ -3,14 +3,14 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import { CodeView, type LineError } from './code-view.js';
-import { findFunctionBody, mapLine } from './lines.js';
+import { mapLine } from './lines.js';
 import './code-editor.css';
 
 /** The pause in typing after which the draft is compiled. */
 const compileDelayMs = 700;
 const maxMarks = 60;
 
-/** The code editor. It marks errors and, while a failed test is replayed, the lines of the current step. */
+/** The code editor. It marks errors and, while a run is replayed, the lines of the current step. */
 export function CodeEditor({
   workspace,
   isHidden,
@@ -21,10 +21,10 @@ export function CodeEditor({
   const text = editorText.value;
   const { testRun } = workspace;
   const source = workspace.source.value;
-  const { parent, view } = useCodeView(workspace, isHidden);
+  const { parent, view } = useCodeView(workspace);
   const syntaxError = useSyntaxError(workspace);
   const replay = testRun.replay.value;
-  const violation = testRun.error.value ?? replay?.failure.violation;
+  const violation = testRun.violation.value;
   const locate = (line: number | undefined) =>
     line === undefined ? null : mapLine(testRun.source.value, source, line);
   const marks = (replay?.marks.value ?? []).slice(-maxMarks).flatMap((mark) => {
@@ -41,7 +41,7 @@ export function CodeEditor({
     [annotations, marks.length + errors.length > 0 && source],
   );
   useLayoutEffect(() => {
-    const isAtEnd = replay === null || replay.event.value === replay.failure.events.at(-1);
+    const isAtEnd = replay === null || replay.event.value === replay.recording.events.at(-1);
     const line = (isAtEnd ? locate(violation?.line) : null) ?? marks[0]?.line;
     if (line !== undefined) view.current?.scrollToLine(line);
   }, [violation, replay?.event.value]);
@@ -60,11 +60,9 @@ export function CodeEditor({
   );
 }
 
-/** Creates the view. When it first becomes visible, the cursor moves to the function that the user has to write. */
-function useCodeView(workspace: Workspace, isHidden: boolean) {
+function useCodeView(workspace: Workspace) {
   const parent = useRef<HTMLDivElement>(null);
   const view = useRef<CodeView>(null);
-  const hasBeenShown = useRef(false);
   useLayoutEffect(() => {
     if (parent.current === null) return undefined;
     view.current = new CodeView({
@@ -80,14 +78,6 @@ function useCodeView(workspace: Workspace, isHidden: boolean) {
   const isDraft = workspace.origin.value === 'draft';
   // This comes first, because CodeMirror discards a pending scroll when its phrases change.
   useLayoutEffect(() => view.current?.configure(!isDraft, text), [isDraft, text]);
-  useLayoutEffect(() => {
-    if (isHidden || hasBeenShown.current) return;
-    hasBeenShown.current = true;
-    const { missingFunction } = workspace.starter.value;
-    if (missingFunction === undefined || !isDraft) return;
-    const line = findFunctionBody(workspace.source.value, missingFunction);
-    if (line !== null) view.current?.moveCursorToLine(line);
-  }, [isHidden]);
   return { parent, view };
 }
 

@@ -11,8 +11,7 @@ export const en = {
   passed: 'Passed',
   partlyPassed: (passed: number, count: number) => `${passed} of ${count} passed`,
   started: 'In progress',
-  writeFunction: (name: string) =>
-    `In this stage, write only the function \`${name}\`. The rest of the file already works.`,
+  stage: (number: number, title: string) => `Stage ${number}: ${title}`,
   formats: {
     requests: 'Client requests (each also has an id)',
     messages: 'Messages',
@@ -22,6 +21,21 @@ export const en = {
   hints: 'Hints',
   showHint: (number: number, count: number) => `Show hint ${number} of ${count}`,
   showReference: 'Read the reference solution',
+  course: {
+    label: 'Course assignment',
+    open: 'Open an assignment…',
+    origin: 'This assignment is from a file or a link, and runs in a sandbox.',
+    link: 'Assignment link',
+    linkHasFile: 'The link contains the assignment and its tests, but not your draft.',
+    otherVersion: 'Another version',
+    hasEarlierDraft: 'You have a draft for another version of this assignment.',
+    copyDraft: 'Copy it here',
+    notOpened: 'The first built-in assignment is shown instead.',
+    mistake: (reason: string, line: number | null) => ({
+      title: 'The assignment has a mistake',
+      explanation: `Your code is not at fault. Send this to the assignment’s author. ${line === null ? '' : `Line ${line} of the assignment file: `}${reason}`,
+    }),
+  },
 
   codeLabel: 'Code. Press Escape and then Tab to leave the editor.',
   codeMirrorPhrases: {} as Record<string, string>,
@@ -38,6 +52,7 @@ export const en = {
     reference: 'This is the reference solution, which is read-only. Your draft is unchanged.',
     link: 'This code is from a link and is read-only. Press “Run replay” to run it in a sandbox. Your draft is unchanged.',
   },
+  saved: 'Saved in this browser',
   notSaved:
     'The draft could not be saved, because this browser’s storage is blocked or full. Export the file before you leave.',
   notices: {
@@ -48,7 +63,7 @@ export const en = {
     otherAssignment:
       'The file was not imported, because it is named after another assignment. Open that assignment, or rename the file.',
     unreadableFile: 'The file could not be read.',
-    damagedLink: 'This replay link is incomplete. Copy the whole link and open it again.',
+    damagedLink: 'This link is incomplete. Copy the whole link and open it again.',
     unknownTest: 'This replay link is for an assignment or test that this version of Quorate does not have.',
     unknownAssignment: 'The assignment in this link does not exist, so the first one is shown.',
   },
@@ -65,13 +80,17 @@ export const en = {
     running: 'Running…',
     cancelled: 'Cancelled.',
     passed: 'Passed. The other tests have not run.',
+    inconclusive: 'No test failed, but some were inconclusive.',
     failed: 'Stopped at the first failure.',
   },
+  stagePassed: 'This stage’s tests passed.',
   allPassed: 'All tests passed.',
   stale: 'The code has changed since this run.',
   runs: (count: number) => formatCount(count, 'run'),
   passedRuns: (count: number) => `${formatCount(count, 'run')} passed`,
-  failedOnRun: (run: number) => `failed on run ${run}`,
+  failedOnRun: (kind: string, run: number) => `${kind} on run ${run}`,
+  failureKinds: { safety: 'safety violation', liveness: 'liveness violation', error: 'program error' },
+  inconclusive: 'inconclusive',
   shrinking: 'shrinking a failure…',
   builtIn: (score: string) => `(built-in protocol: ${score})`,
   nextTask: (title: string) => `Next: ${title}`,
@@ -91,6 +110,23 @@ export const en = {
   }),
 
   failure: 'Failure',
+  replay: 'Replay',
+  passedRun: { title: 'This run passed', explanation: 'Select an event to see what its handler did.' },
+  missedRun: (reason: string) => ({
+    title: 'This run was inconclusive',
+    explanation: `${reason} The test could not set up the situation that it checks, so this is neither a pass nor a failure.`,
+  }),
+  replayViews: { spaceTime: 'Space-time', cluster: 'Cluster', console: 'Console' },
+  legend: {
+    leader: 'leader',
+    lost: 'lost',
+    delayed: 'delayed',
+    duplicated: 'duplicate',
+    crashed: 'crash',
+    partitioned: 'partitioned',
+  },
+  noLogs: 'These events printed nothing. Call `console.log` in a handler, and run the tests again.',
+  omittedLogs: (count: number) => `… ${formatCount(count, 'earlier line')}`,
   inTest: (test: string) => `Test: ${test}.`,
   omittedEvents: (count: number) =>
     `The replay omits the first ${formatCount(count, 'event')}, including any faults among them.`,
@@ -113,7 +149,7 @@ export const en = {
   nodeStatus: { crashed: 'crashed', scripted: 'run by test', unknown: 'no events yet' },
   selectedEvent: 'Selected event',
   sentAt: (node: string, time: string) => `Sent by ${node} at ${time}`,
-  handlerFailed: 'The handler failed, so none of its calls took effect.',
+  handlerFailed: 'The handler failed, so its messages, timers and changes of state were discarded.',
   noCalls: 'The handler sent nothing and set no timer.',
   stateOf: (node: string) => `State of ${node}`,
   before: 'Before',
@@ -167,12 +203,16 @@ export const en = {
       'Returns a random integer from `min` to `max` inclusive, or a fraction in [0, 1) without arguments.',
     reply: 'Answers a client’s request. Does nothing unless that request is waiting at this node.',
     output: 'Reports something that the assignment checks, such as a delivery or a decision.',
+    sign: 'Returns a copy of a message with this node’s id as `signer`, and a `signature` that covers every field.',
+    verify:
+      'Returns whether `message.signer` signed exactly this message. It does not verify messages nested in it.',
+    digest: 'Returns a short hash of a JSON value. The order of an object’s fields does not matter.',
     log: 'Adds a line to the replay of a run.',
   },
   keysTitle: 'Keyboard',
   keys: [
     '`Ctrl+Enter` runs the tests and `Ctrl+F` searches (`⌘` on a Mac). `Ctrl+Space` lists completions. `Tab` indents; press `Esc` first to leave the code.',
-    'Outside the code, `←` and `→` step through a failure.',
+    'Outside the code, `←` and `→` step through a replay.',
   ],
 };
 

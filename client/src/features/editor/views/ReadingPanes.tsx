@@ -3,29 +3,52 @@ import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { loadPreference, savePreference } from '../../../preferences.js';
 import { Button } from '../../../ui/Button.js';
-import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
+import { isOfflineFile } from '../../../ui/platform/page-urls.js';
 import { definitionMembers, describeMembers, nodeMembers } from '../code/api-reference.js';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
+import { CopyLink } from './CopyLink.js';
 import { TextWithCode } from './TextWithCode.js';
+import '../replay/replay.css';
 import './panes.css';
 
 type Props = { readonly workspace: Workspace };
 
 export function ProblemStatementPane({ workspace }: Props) {
-  const { summary, statement, formats } = workspace.assignment.value;
-  const { missingFunction } = workspace.starter.value;
+  const { summary, statement, formats, stages } = workspace.assignment.value;
+  const stage = workspace.stage.value;
   return (
     <div class="panel editor-prose">
+      {workspace.course !== null && <CourseOrigin workspace={workspace} />}
       <strong>
         <TextWithCode text={summary} />
       </strong>
-      {missingFunction !== undefined && workspace.origin.value === 'draft' && (
-        <Paragraphs texts={[editorText.value.writeFunction(missingFunction)]} />
+      {stages !== undefined && workspace.origin.value === 'draft' && (
+        <p>
+          <strong>{editorText.value.stage(stages.indexOf(stage) + 1, stage.title)}.</strong>{' '}
+          <TextWithCode text={stage.goal} />
+        </p>
       )}
       <Paragraphs texts={statement} />
       <FormatList formats={formats} />
       <Hints workspace={workspace} />
+    </div>
+  );
+}
+
+/** Says that the assignment is not Quorate's own, whatever its title claims, and offers its link. */
+function CourseOrigin({ workspace }: Props) {
+  const text = editorText.value.course;
+  return (
+    <div class="run-summary">
+      <p class="muted">{text.origin}</p>
+      {!isOfflineFile && (
+        <CopyLink
+          label={text.link}
+          note={text.linkHasFile}
+          formatLink={() => new URL(workspace.formatUrl(), location.href).href}
+        />
+      )}
     </div>
   );
 }
@@ -79,6 +102,7 @@ function Hints({ workspace }: Props) {
     savePreference(storageKey, String(count + 1));
     setCount(count + 1);
   };
+  if (hints.length === 0) return null;
   return (
     <>
       <h2>{text.hints}</h2>
@@ -93,9 +117,11 @@ function Hints({ workspace }: Props) {
         {count < hints.length ? (
           <Button onClick={reveal}>{text.showHint(count + 1, hints.length)}</Button>
         ) : (
-          <a class="button quiet" href={formatEditorUrl({ ...workspace.route, view: 'reference' })}>
-            {text.showReference}
-          </a>
+          workspace.solution !== null && (
+            <a class="button quiet" href={workspace.formatUrl({ view: 'reference' })}>
+              {text.showReference}
+            </a>
+          )
         )}
       </div>
     </>

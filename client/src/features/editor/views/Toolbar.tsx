@@ -1,11 +1,13 @@
-import { useRef } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
+import { useTransientText } from '../../../ui/hooks/useTransientText.js';
+import './editor-page.css';
 import { Menu } from '../../../ui/Menu.js';
-import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
 import { saveFile } from '../../../ui/platform/save.js';
 import { formatDateTime } from '../../../ui/text/format-time.js';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
+import { FileButton } from './FileButton.js';
 
 type Props = { readonly workspace: Workspace };
 
@@ -23,67 +25,80 @@ export function Toolbar({ workspace }: Props) {
         </Button>
       )}
       {origin === 'draft' ? (
-        <Button title={text.playTitle} onClick={() => workspace.play()}>
-          {text.play}
-        </Button>
+        workspace.course === null && (
+          <Button title={text.playTitle} onClick={() => workspace.play()}>
+            {text.play}
+          </Button>
+        )
       ) : (
-        <a class="button" href={formatEditorUrl(workspace.route)}>
+        <a class="button" href={workspace.formatUrl()}>
           {text.openDraft}
         </a>
       )}
-      <span class="space" />
+      <SaveStatus workspace={workspace} />
       <FileMenu workspace={workspace} />
     </>
   );
 }
 
+/** Says that the draft is saved. It also handles Ctrl+S, with which a browser would save the page's HTML. */
+function SaveStatus({ workspace: { draft, origin } }: Props) {
+  const [confirmation, setConfirmation] = useTransientText();
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      // With a layout such as Korean, `key` is not a Latin letter.
+      const isS = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === 's' : event.code === 'KeyS';
+      if (!isS || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey) return;
+      event.preventDefault();
+      if (origin.value !== 'draft') return;
+      draft.edit(draft.source.value);
+      setConfirmation(`✓ ${editorText.value.saved}`);
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [draft]);
+  return (
+    <span class={`editor-saved ${confirmation === null ? '' : 'confirmed'}`} aria-live="polite">
+      {origin.value === 'draft' && draft.isSaved.value && (confirmation ?? editorText.value.saved)}
+    </span>
+  );
+}
+
 function FileMenu({ workspace }: Props) {
   const text = editorText.value;
-  const picker = useRef<HTMLInputElement>(null);
   const { draft, source } = workspace;
   const isDraft = workspace.origin.value === 'draft';
   const versions = isDraft ? draft.versions.value : [];
-  const extension = isDraft && workspace.starter.value.file.endsWith('.js') ? 'js' : 'ts';
+  const extension = isDraft ? 'js' : 'ts';
   return (
-    <>
-      <Menu title={`${text.file} ▾`}>
-        <Button onClick={() => picker.current?.click()}>{text.importFile}</Button>
-        <Button
-          onClick={() =>
-            saveFile(
-              `${workspace.route.assignment}.${extension}`,
-              new Blob([source.value], { type: 'application/octet-stream' }),
-            )
-          }
-        >
-          {text.exportFile}
+    <Menu title={`${text.file} ▾`}>
+      <FileButton label={text.importFile} onFile={(file) => workspace.importFile(file)} />
+      <Button
+        onClick={() =>
+          saveFile(
+            `${workspace.name}.${extension}`,
+            new Blob([source.value], { type: 'application/octet-stream' }),
+          )
+        }
+      >
+        {text.exportFile}
+      </Button>
+      <Button onClick={() => workspace.replaceDraft(isDraft ? draft.starterCode : source.value)}>
+        {isDraft ? text.reset : text.copyToDraft}
+      </Button>
+      <hr />
+      <FileButton label={text.course.open} onFile={(file) => workspace.importFile(file, true)} />
+      {versions.length > 0 && (
+        <>
+          <hr />
+          <p class="hint">{text.versions}</p>
+        </>
+      )}
+      {versions.map((version, i) => (
+        <Button key={i} onClick={() => workspace.replaceDraft(version.source)}>
+          {text.restore(formatDateTime(version.savedAtMs), version.source.split('\n').length)}
         </Button>
-        <Button onClick={() => workspace.replaceDraft(isDraft ? draft.starterCode : source.value)}>
-          {isDraft ? text.reset : text.copyToDraft}
-        </Button>
-        {versions.length > 0 && (
-          <>
-            <hr />
-            <p class="hint">{text.versions}</p>
-          </>
-        )}
-        {versions.map((version, i) => (
-          <Button key={i} onClick={() => workspace.replaceDraft(version.source)}>
-            {text.restore(formatDateTime(version.savedAtMs), version.source.split('\n').length)}
-          </Button>
-        ))}
-      </Menu>
-      <input
-        ref={picker}
-        type="file"
-        hidden
-        onChange={async ({ currentTarget }) => {
-          const [file] = currentTarget.files ?? [];
-          // Otherwise, choosing the same file again would not cause an event.
-          currentTarget.value = '';
-          if (file !== undefined) await workspace.importFile(file);
-        }}
-      />
-    </>
+      ))}
+    </Menu>
   );
 }

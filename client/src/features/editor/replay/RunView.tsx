@@ -1,0 +1,152 @@
+import { describeStep, formatValue, type Stall } from '@quorate/shared/assignments';
+import { clipText } from '@quorate/shared/core';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Tabs } from '../../../ui/Tabs.js';
+import { editorText, harnessText } from '../text/index.js';
+import { CopyLink } from '../views/CopyLink.js';
+import { TextWithCode } from '../views/TextWithCode.js';
+import type { Workspace } from '../workspace.js';
+import { ClusterPicture } from './ClusterPicture.js';
+import { ConsoleOutput } from './ConsoleOutput.js';
+import { getClusterState } from './cluster-state.js';
+import { EventDetails, LogLines, NodeStates } from './EventDetails.js';
+import { EventFilter, EventList, formatMs, StepControls } from './EventList.js';
+import type { RunReplay } from './run-replay.js';
+import { SourceLine } from './SourceLine.js';
+import { SpaceTimeDiagram } from './SpaceTimeDiagram.js';
+import './replay.css';
+
+const maxExplanationLength = 2_000;
+const maxListed = 5;
+const views = ['spaceTime', 'cluster', 'console'] as const;
+
+type Props = { readonly workspace: Workspace };
+
+/** Explains the verdict of the displayed run and replays it, or explains why the tests could not run. */
+export function RunView({ workspace }: Props) {
+  const text = editorText.value;
+  const section = useRef<HTMLElement>(null);
+  const replay = workspace.testRun.replay.value;
+  const violation = workspace.testRun.violation.value;
+  useLayoutEffect(() => {
+    section.current?.scrollIntoView({ block: 'nearest' });
+  }, [violation, replay]);
+  if (replay === null && violation === undefined) return null;
+  const missed = replay?.recording.missed ?? null;
+  const { title, explanation } = violation ?? (missed === null ? text.passedRun : text.missedRun(missed));
+  return (
+    <section
+      ref={section}
+      class={`panel run-view ${violation ? 'failed' : ''}`}
+      aria-label={violation ? text.failure : text.replay}
+    >
+      <div role="alert">
+        <h2>{title}</h2>
+        <p>
+          <TextWithCode text={clipText(explanation, maxExplanationLength)} />
+        </p>
+      </div>
+      <SourceLine workspace={workspace} line={violation?.line} />
+      <LogLines actions={violation?.logs ?? []} />
+      {workspace.isResultStale && <p class="hint">{editorText.value.stale}</p>}
+      {replay !== null && <ReplayView key={replay} workspace={workspace} replay={replay} />}
+    </section>
+  );
+}
+
+function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay }) {
+  const { spec, faultCount, omittedEventCount, failure } = replay.recording;
+  const [view, setView] = useState<(typeof views)[number]>('spaceTime');
+  const event = replay.event.value;
+  const test = workspace.assignment.value.tests.find(({ id }) => id === spec.test);
+  const cluster = getClusterState(replay.recording, replay.index.value);
+  return (
+    <>
+      <div class="run-summary">
+        <p class="muted">
+          {test !== undefined && editorText.value.inTest(test.title)}{' '}
+          {failure !== null && harnessText.value.reduced(spec.nodeCount, faultCount)}{' '}
+          {omittedEventCount > 0 && editorText.value.omittedEvents(omittedEventCount)}
+        </p>
+        <CopyLink
+          label={editorText.value.replayLink}
+          note={editorText.value.linkHasCode}
+          formatLink={() => workspace.formatReplayLink(spec)}
+        />
+      </div>
+      {failure?.stall && <StallReport stall={failure.stall} />}
+      {event !== undefined && (
+        <>
+          <div class="run-toolbar">
+            <Tabs
+              label={editorText.value.replay}
+              of={views.map((id) => [id, editorText.value.replayViews[id]])}
+              shown={view}
+              show={setView}
+            />
+            <EventFilter replay={replay} />
+          </div>
+          {view === 'spaceTime' && <SpaceTimeDiagram replay={replay} />}
+          {view === 'cluster' && (
+            <div class="run-overview">
+              <ClusterPicture cluster={cluster} event={event} />
+              <EventList replay={replay} />
+            </div>
+          )}
+          {view === 'console' && <ConsoleOutput replay={replay} />}
+          <StepControls replay={replay} />
+          <EventDetails {...{ workspace, replay, event }} />
+          <NodeStates cluster={cluster} />
+        </>
+      )}
+    </>
+  );
+}
+
+/** Shows what the cluster was waiting for when a liveness property was violated. */
+function StallReport({ stall: { unanswered, nodes } }: { readonly stall: Stall }) {
+  const text = editorText.value;
+  return (
+    <details class="run-states" open={nodes.length <= maxListed}>
+      <summary>{text.stall}</summary>
+      {unanswered.slice(0, maxListed).map(({ node, request }, i) => (
+        <p key={i}>
+          {text.unanswered(node)} <code>{formatValue(request)}</code>
+        </p>
+      ))}
+      {unanswered.length > maxListed && <p>{text.more(unanswered.length - maxListed)}</p>}
+      <table class="run-table stalled">
+        <thead>
+          <tr>
+            {[text.node, text.lastEvent, text.pendingTimers].map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {nodes.map(({ id, isRunning, lastStep, timers }) => (
+            <tr key={id}>
+              <th scope="row">
+                {id} {!isRunning && <span class="error">{text.nodeStatus.crashed}</span>}
+              </th>
+              <td>
+                {lastStep === null
+                  ? text.none
+                  : `${describeStep(lastStep, harnessText.value)} (${formatMs(lastStep.timeMs)})`}
+              </td>
+              <td>
+                {timers
+                  .slice(0, maxListed)
+                  .map(({ name, dueMs }) => text.timerDue(name, formatMs(dueMs)))
+                  .join(', ') || text.none}{' '}
+                {timers.length > maxListed && text.more(timers.length - maxListed)}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </details>
+  );
+}
