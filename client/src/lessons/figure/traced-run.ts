@@ -7,7 +7,6 @@ import { summarizeCommand } from '../../model/narration/command-entry.js';
 import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
 import type { ViewState } from '../../model/view-state/state.js';
 import { redact } from '../../ui/redaction/redact.js';
-import type { Facts } from '../lesson.js';
 import { type ExampleValues, exampleValues } from '../text.js';
 import type { Actor } from './parts/actor.js';
 import type { LogCell, LogRow } from './parts/logs.js';
@@ -15,6 +14,7 @@ import { truncate } from './shapes.js';
 import { figureText } from './text.js';
 import { getClientId, listTracedMessages, type TracedMessage } from './traced-messages.js';
 
+type StepFacts = { readonly [name: string]: unknown };
 type EventOf<Type> = Extract<TraceEvent, { readonly type: Type }>;
 
 const maxNameWidth = 56;
@@ -37,12 +37,12 @@ export class TracedRun {
   readonly #names: ReadonlyMap<NodeId, string>;
   readonly #running: readonly NodeId[];
   readonly #byzantine: readonly NodeId[];
-  readonly #facts: Facts;
+  readonly #facts: StepFacts;
   #messages: readonly TracedMessage[] | undefined;
   /** The log entries, latest epoch first. Their text depends on the current language and hidden words. */
   #written: readonly { readonly at: number; readonly of: number; getText(): string }[] | undefined;
 
-  constructor(cluster: Cluster, view: ViewState, nameOf: (node: NodeId) => string, facts: Facts = {}) {
+  constructor(cluster: Cluster, view: ViewState, nameOf: (node: NodeId) => string, facts: StepFacts = {}) {
     const { run, protocol, voters } = cluster.status.value;
     this.protocol = protocol;
     this.voters = voters;

@@ -28,9 +28,6 @@ const awkwardGroups: readonly (readonly string[])[] = [
 
 export const awkwardTexts: readonly string[] = [...new Set(awkwardGroups.flat())];
 
-/** JSON values that are falsy, or equal to each other under `==`. */
-export const awkwardScalars = [0, '', false, null, '0', 1, '1', true, -1.5] as const;
-
 /**
  * Returns `count` distinct strings to use as the keys or values of one run. A quarter of the samples contain only
  * ordinary words. In the others, strings that are easily confused are adjacent.
