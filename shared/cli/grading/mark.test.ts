@@ -27,10 +27,11 @@ const grade = (kinds: Kind[]) =>
 
 it.each<[Kind[], number | null, string]>([
   [['passed', 'passed', 'passed', 'passed'], 100, 'graded'],
-  [['passed', 'passed', 'liveness', 'error'], 50, 'graded'],
+  [['passed', 'passed', 'liveness', 'liveness'], 50, 'graded'],
+  [['passed', 'passed', 'liveness', 'error'], 50, 'to review'],
   [['passed', 'passed', 'passed', 'safety'], 37.5, 'graded'],
   [['passed', 'liveness', 'liveness', 'liveness'], 0, 'graded'],
-  [['passed', 'passed', 'inconclusive', 'liveness'], 66.67, 'to review'],
+  [['passed', 'passed', 'inconclusive', 'passed'], null, 'to review'],
   [['passed', 'inconclusive', 'inconclusive', 'inconclusive'], null, 'to review'],
   [['inconclusive', 'inconclusive', 'inconclusive', 'inconclusive'], null, 'to review'],
 ])('gives %j the mark %s and the status "%s"', (kinds, mark, status) => {
@@ -55,8 +56,8 @@ it('names a safety violation beside the mark, even if another failure came first
 it('reports an inconclusive test to Gradescope as neither passed nor failed', () => {
   const report = JSON.parse(formatGradescope(grade(['passed', 'passed', 'inconclusive', 'safety']), rubric));
   expect(report).toMatchObject({
-    score: 33.33,
-    output: expect.stringContaining('Halved'),
+    score: 0,
+    output: expect.stringMatching(/Halved.*between 25 and 37.5/s),
     test_output_format: 'text',
   });
   expect(report.tests.slice(1)).toEqual([

@@ -36,7 +36,7 @@ export type Grade = {
 };
 
 export const markingRule =
-  'The mark is the share of tests passed, not counting inconclusive ones, and it is halved if any test finds a safety violation. ' +
+  'The mark is the share of tests passed, and it is halved if any test finds a safety violation. ' +
   'A program that passes only what the starter code or an empty program passes gets zero.';
 
 export function listTestIds(results: readonly TestResult[], verdict: TestResult['verdict']): string[] {
@@ -81,6 +81,18 @@ export function computeGrade(submission: Submission, outcome: Outcome, rubric: R
   }
   const violations = listSafetyViolations(results);
   if (violations.length > 0) notes.push(`Halved for a safety violation: ${violations.join('; ')}.`);
-  const share = passed.length / counted / (violations.length > 0 ? 2 : 1);
-  return create(status, Math.round(share * rubric.points * 100) / 100, notes);
+  const getMark = (count: number): number =>
+    Math.round((count / results.length / (violations.length > 0 ? 2 : 1)) * rubric.points * 100) / 100;
+  const mark = getMark(passed.length);
+  // Leaving an inconclusive test out of the total would reward a program that evades it.
+  if (inconclusive.length > 0)
+    return create(status, null, [
+      ...notes,
+      `The mark is between ${mark} and ${getMark(passed.length + inconclusive.length)}.`,
+    ]);
+  const aborted = results.find(({ failure }) => failure?.kind === 'error');
+  if (aborted === undefined || violations.length > 0) return create(status, mark, notes);
+  return create('to review', mark, [
+    `An error ended the test ${aborted.test} early, and may hide a safety violation.`,
+  ]);
 }
