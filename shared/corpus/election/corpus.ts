@@ -14,6 +14,18 @@ export const corpus: Corpus = {
     ],
     'timeouts of 400 to 800 ms': [['(150, 300)', '(400, 800)']],
     'a fixed timeout for each node': [['node.random(150, 300)', '120 + 40 * node.id.slice(1)']],
+    'a late first heartbeat, and a candidate that outlasts a heartbeat': [
+      [/(clearTimer\('election'\);)\s+sendHeartbeats\(node\);/, "$1 node.setTimer('heartbeat', 50);"],
+      ['if (isCurrent) becomeFollower', 'if (isCurrent) resetElectionTimer'],
+    ],
+    'an election timer that keeps running on the leader': [
+      ["node.clearTimer('election');", ''],
+      [
+        'function startElection(node: Server) {',
+        "$& if (node.volatile.role === 'leader') return resetElectionTimer(node);",
+      ],
+      ['becomeFollower(node);', "node.volatile.role = 'follower'; node.clearTimer('heartbeat');"],
+    ],
     'a ticker': { file: 'ticker.js' },
     'a role that is derived from the votes': { file: 'derived-role.js' },
     classes: { file: 'classes.js' },
@@ -216,6 +228,12 @@ export const corpus: Corpus = {
       ],
       test: 'stepping-down',
       report: /did not output `leader`/,
+    },
+    'ticker: a deposed leader that keeps its deadline': {
+      style: 'a ticker',
+      edits: [["if (role === 'leader') wait();", '']],
+      test: 'stepping-down',
+      report: /just after stepping down/,
     },
     'classes: a refusal that is counted': {
       style: 'classes',

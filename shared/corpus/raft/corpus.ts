@@ -17,6 +17,9 @@ export const corpus: Corpus = {
       ],
     ],
     'entries that wait for the next heartbeat': [[/(command }\);)\s+sendHeartbeats\(node\);/, '$1']],
+    'a late first heartbeat': [
+      [/(clearTimer\('election'\);[^}]*?)sendHeartbeats\(node\);/, "$1 node.setTimer('heartbeat', 50);"],
+    ],
     'leader stickiness by the clock': [
       ['export default', 'let heardMs = -Infinity; $&'],
       ['if (request.term === term) {', '$& heardMs = node.now();'],
@@ -37,6 +40,15 @@ export const corpus: Corpus = {
           'role[name]?.()',
           `{ if (name === 'election') node.setTimer(name, 20);
             if (name !== 'election' || node.now() >= node.volatile.deadline) $&; }`,
+        ],
+      ],
+    },
+    'reads that half of the nodes confirm': {
+      file: 'classes.ts',
+      edits: [
+        [
+          /this.agree(\(\({ round }.*?\.round\))/,
+          '2 * this.followers.filter$1.length + 1 >= node.peers.length',
         ],
       ],
     },

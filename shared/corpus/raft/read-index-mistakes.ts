@@ -51,7 +51,7 @@ export const readIndexMistakes: Corpus['mistakes'] = {
     style: 'classes',
     edits: [['if (termAt(commitIndex) !== node.durable.term) return;', '']],
     test: 'stale-reads',
-    report: /first commit an entry/,
+    report: /arrived before this leader/,
   },
   'classes: a value from before the no-op commits': {
     style: 'classes',
@@ -61,7 +61,7 @@ export const readIndexMistakes: Corpus['mistakes'] = {
       ['store.get(key)', 'value'],
     ],
     test: 'stale-reads',
-    report: /first commit an entry/,
+    report: /only then look up/,
   },
   'classes: ReadIndex without a no-op': {
     style: 'classes',
@@ -79,6 +79,34 @@ export const readIndexMistakes: Corpus['mistakes'] = {
     ],
     test: 'stale-reads',
     report: /Linearizability/,
+  },
+  'classes: waiting reads that block a later term': {
+    style: 'classes',
+    edits: [
+      ['private reads = []', 'private reads = (node.volatile.reads ??= [])'],
+      [
+        'for (const { id } of this.reads) node.reply(id, { ok: false });',
+        'for (const read of this.reads) read.round = 1;',
+      ],
+      ['...request,', '$& index: node.durable.log.length,'],
+      ['this.reads.length > 0', '$& && commitIndex >= this.reads[0].index'],
+    ],
+    test: 'stale-leader',
+    report: /do not block new ones/,
+  },
+  'classes: a store that forgets old keys': {
+    style: 'classes',
+    edits: [['store.set(', 'if (store.size > 100) store.delete([...store.keys()][0]); $&']],
+    test: 'long-log',
+    report: /until it is overwritten/,
+  },
+  'classes: a read of an uncommitted value': {
+    style: 'classes',
+    edits: [
+      ['store.get(key)', 'node.durable.log.findLast(({ command }) => command?.key === key)?.command.value'],
+    ],
+    test: 'requests',
+    report: /no node has output/,
   },
   'classes: one waiting read at a time': {
     style: 'classes',

@@ -122,7 +122,7 @@ export const referenceMistakes: Corpus['mistakes'] = {
   'a nextIndex that survives an election': {
     edits: [['nextIndex[peer] =', 'nextIndex[peer] ??=']],
     test: 'second-term',
-    report: /Reset `nextIndex`/,
+    report: /resets both `nextIndex`/,
   },
   'a deposed leader without an election timer': {
     edits: [[/(clearTimer\('heartbeat'\);)\s+resetElectionTimer\(node\);/, '$1']],

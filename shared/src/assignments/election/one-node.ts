@@ -55,6 +55,30 @@ export function runSteppingDown<Message extends TermMessage>(peers: ScriptedPeer
     peers.restart();
     peers.expectCandidacy('start');
   });
+  for (const refusal of messages.refusals)
+    driver.runOptional((random) => expectWaitAfterLeading(peers, refusal, random));
+}
+
+/**
+ * Requires a deposed leader to wait before it challenges its successor. A timer that keeps running while the node
+ * leads can expire early by chance, so one wait in many attempts is enough.
+ */
+function expectWaitAfterLeading<Message extends TermMessage>(
+  peers: ScriptedPeers<Message>,
+  refusal: (term: number) => Message,
+  random: RandomState,
+): void {
+  const { cluster, driver, node } = peers;
+  const text = driver.electionText;
+  let hasWaited = false;
+  for (let attempt = 0; attempt < 16 && !hasWaited; attempt++) {
+    peers.elect();
+    cluster.runFor(nextInt(random, 900, 1_200));
+    const message = refusal(peers.term + 1);
+    peers.send(message);
+    hasWaited = !cluster.runUntil(70, () => peers.candidacyTerm > message.term);
+  }
+  peers.expect(0, () => hasWaited, text.earlyElection, text.missingResets.deposed(node));
 }
 
 /** Elects the node, sends it a message of a higher term, and requires it to start another election. */

@@ -6,7 +6,7 @@ export const election: typeof english = {
   statement: [
     '로그를 뺀 Raft의 리더 선출(leader election, 논문 §5.2)을 구현하세요. 노드는 2~9개입니다. 임기(term)는 0부터 시작하고, 시작하거나 재시작한 노드는 항상 팔로워입니다. 메시지에는 항상 보내는 노드의 현재 임기를 담습니다. 요청이든 응답이든 더 높은 임기를 받은 노드는 그 임기를 따르고 팔로워가 됩니다.',
     '`election` 타이머가 만료되면 후보가 됩니다. 임기를 1 올리고 자신에게 투표한 뒤 다른 노드에 `RequestVote`를 보내세요. 받은 노드는 `RequestVoteReply`로 답합니다. 한 임기에는 가장 먼저 요청한 후보 하나에게만 투표하고, 지난 임기의 후보에게는 투표하지 않습니다. 리더가 살아 있는 동안에는 `RequestVote`를 무시해도 됩니다(§6).',
-    "전체 노드 과반수의 표를 얻은 후보는 리더가 되어 `node.output({ type: 'leader', term })`을 호출합니다. `Heartbeat`는 당선 즉시 보내고, 그 뒤에는 `heartbeat` 타이머가 만료될 때마다 보냅니다. 현재 임기의 하트비트를 받은 노드는 팔로워가 되고 `election` 타이머를 다시 설정합니다. 표를 줄 때와 리더에서 물러날 때도 이 타이머를 다시 설정합니다. 요청을 거절할 때나 지난 임기의 메시지를 받았을 때는 그대로 두어야 합니다.",
+    "전체 노드 과반수의 표를 얻은 후보는 리더가 되어 `node.output({ type: 'leader', term })`을 호출합니다. `Heartbeat`는 당선 후 50 ms 안에 보내고, 그 뒤에는 `heartbeat` 타이머가 만료될 때마다 보냅니다. 현재 임기의 하트비트를 받은 노드는 후보이더라도 `election` 타이머를 다시 설정합니다. 표를 줄 때와 리더에서 물러날 때도 이 타이머를 새 타임아웃으로 다시 설정합니다. 요청을 거절할 때나 지난 임기의 메시지를 받았을 때는 그대로 두어야 합니다.",
     '메시지는 보통 15 ms 안에 도착합니다. 하트비트는 50 ms마다 보내고, 선거 타임아웃은 매번 150~300 ms에서 무작위로 고르세요. 타임아웃을 800 ms까지 늘리거나, 5 ms 이상의 주기로 만료 시각을 폴링해도 됩니다.',
     '테스트에서는 메시지 유실·중복과 상한 없는 지연, 단방향·양방향 파티션, 일부 또는 전체 노드의 재시작이 일어나고, 타이머가 늦게 울리거나 노드의 시계가 앞으로 건너뛰기도 합니다. 일부 테스트는 다른 노드의 역할을 직접 맡으며, 이때는 명시된 필드만 보냅니다. 과반수가 장애 없이 동작하면 5초 안에 리더가 선출되어 계속 유지되어야 합니다.',
   ],
@@ -32,7 +32,7 @@ export const election: typeof english = {
   }),
   doubleVote: (node, first, second, term, hasRestarted) => ({
     title: '한 임기에 두 번 투표',
-    explanation: `${node} 노드가 임기 ${term}에서 ${first}에 투표하고 ${hasRestarted ? '재시작한 뒤 ' : ''}${second}에도 투표했습니다. 이러면 리더가 둘 나올 수 있습니다. ${hasRestarted ? '`currentTerm`과 `votedFor`를 `node.durable`에 두고, `onStart`에서 초기화하지 마세요.' : second === node ? '후보는 표를 요청하기 전에 `node.durable.currentTerm`을 올려야 합니다.' : '자신에게 한 투표까지 모두 기록하고, 임기가 올라갈 때만 지우세요.'}`,
+    explanation: `${node} 노드가 임기 ${term}에서 ${first}에 투표하고 ${hasRestarted ? '재시작한 뒤 ' : ''}${second}에도 투표했습니다. 이러면 리더가 둘 나올 수 있습니다. ${hasRestarted ? '`currentTerm`과 `votedFor`를 `node.durable`에 두고, `onStart`에서 초기화하지 마세요.' : second === node ? '`RequestVote`를 보내면 자신에게 투표한 것으로 봅니다. 후보가 될 때는 임기부터 올리고, 더 높은 임기를 받은 후보는 표 요청을 멈춰야 합니다.' : '자신에게 한 투표까지 모두 기록하고, 임기가 올라갈 때만 지우세요.'}`,
   }),
   staleVote: (node, candidate, requested, term) => ({
     title: '다른 임기의 요청에 투표',
@@ -52,9 +52,9 @@ export const election: typeof english = {
   }),
   noMajorityCauses: {
     notCandidate: '이 임기에는 후보가 아니었습니다. 팔로워가 된 뒤에 도착한 응답은 무시하세요.',
-    refusal: '`voteGranted`가 false인 응답을 표로 셌습니다.',
-    otherTerm: '다른 임기의 표를 셌습니다.',
-    duplicate: '같은 노드의 표를 두 번 셌습니다. 메시지는 중복될 수 있습니다.',
+    refusal: '`voteGranted`가 false인 응답을 표로 셌을 수 있습니다.',
+    otherTerm: '다른 임기의 표를 셌을 수 있습니다.',
+    duplicate: '같은 노드의 표를 두 번 셌을 수 있습니다. 메시지는 중복될 수 있습니다.',
     tooFew:
       '전체 노드 수(`node.peers.length + 1`)의 절반을 넘어야 합니다. 노드마다 한 번만 세고, 선거마다 처음부터 다시 세세요.',
     notLeader: '하트비트는 선출된 리더만 보낼 수 있습니다. 리더에서 물러나면 멈추세요.',
@@ -91,8 +91,10 @@ export const election: typeof english = {
   },
   earlyElection: '선거 타이머를 다시 설정하지 않음',
   missingResets: {
+    deposed: (node) =>
+      `${node} 노드가 리더에서 물러날 때마다 곧바로 선거를 시작했습니다. 이러면 다음 리더를 방해합니다. 물러날 때 선거 타임아웃을 새로 고르세요.`,
     heartbeat: (node) =>
-      `${node} 노드가 현재 임기의 하트비트를 받은 직후에 선거를 시작했습니다. 하트비트를 받으면 후보도 팔로워가 되어 \`election\` 타이머를 다시 설정해야 합니다.`,
+      `${node} 노드가 현재 임기의 하트비트를 받은 직후에 선거를 시작했습니다. 하트비트를 받으면 후보도 \`election\` 타이머를 다시 설정해야 합니다.`,
     vote: (node) =>
       `${node} 노드가 표를 준 직후에 선거를 시작했습니다. 표를 줄 때 \`election\` 타이머를 다시 설정하세요.`,
     appendEntries: (node) =>

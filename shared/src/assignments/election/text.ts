@@ -7,7 +7,7 @@ export const election = {
   statement: [
     'Implement Raft’s leader election (§5.2 of the Raft paper), without a log. A cluster has 2 to 9 nodes. Every node starts in term 0, and is a follower whenever it starts or restarts. Every message carries its sender’s current term. A node that receives a higher term, even in a reply, adopts it and becomes a follower.',
     'When its `election` timer fires, a node becomes a candidate: it increments its term, votes for itself and sends `RequestVote` to its peers. They answer with `RequestVoteReply`. A node votes for the first candidate that asks in a term, never for a second, and never for a candidate of an earlier term. It may disregard `RequestVote` while it has a live leader (§6).',
-    "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`. It sends `Heartbeat` at once, and again whenever its `heartbeat` timer fires. A node that receives a heartbeat of the current term becomes a follower and resets its `election` timer. Granting a vote also resets that timer, and a leader that steps down starts it again. A refused request or an outdated message must not reset it.",
+    "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`. It sends its first `Heartbeat` within 50 ms, and another whenever its `heartbeat` timer fires. A node that receives a heartbeat of the current term resets its `election` timer, even if it is a candidate. Granting a vote also resets that timer, and a leader that steps down starts it again with a new timeout. A refused request or an outdated message must not reset it.",
     'A message normally takes up to 15 ms. Send a heartbeat every 50 ms, and choose each election timeout at random from 150 to 300 ms. Timeouts of up to 800 ms also pass, and so does polling a deadline every 5 ms or more.',
     'The tests lose and duplicate messages or delay them for any time, delay timers, make a node’s clock jump forward, cut links in one or both directions, and restart some or all nodes. Some tests play a node’s peers, and send only the listed fields. Once a majority is running without faults, there must be a leader within 5 s, and it must stay the leader.',
   ],
@@ -33,7 +33,7 @@ export const election = {
   }),
   doubleVote: (node: string, first: string, second: string, term: number, hasRestarted: boolean) => ({
     title: 'Two votes in one term',
-    explanation: `${node} voted for ${first === node ? 'itself' : first} in term ${term}, ${hasRestarted ? 'restarted, ' : ''}and then voted for ${second === node ? 'itself' : second}, so both could become leader. ${hasRestarted ? durableHint : second === node ? 'A candidate must increment `node.durable.currentTerm` before it requests votes.' : 'Record every vote, including a candidate’s own, and clear it only when the term increases.'}`,
+    explanation: `${node} voted for ${first === node ? 'itself' : first} in term ${term}, ${hasRestarted ? 'restarted, ' : ''}and then voted for ${second === node ? 'itself' : second}, so both could become leader. ${hasRestarted ? durableHint : second === node ? 'Sending `RequestVote` counts as a vote for itself. A new candidate must increment its term first, and a candidate that adopts a higher term must stop requesting votes.' : 'Record every vote, including a candidate’s own, and clear it only when the term increases.'}`,
   }),
   staleVote: (node: string, candidate: string, requested: number, term: number) => ({
     title: 'Vote granted in the wrong term',
@@ -53,9 +53,9 @@ export const election = {
   }),
   noMajorityCauses: {
     notCandidate: 'It was not a candidate in that term. Ignore replies after becoming a follower.',
-    refusal: 'It counted a reply whose `voteGranted` is false.',
-    otherTerm: 'It counted a vote from another term.',
-    duplicate: 'It counted the same voter twice. Messages can be duplicated.',
+    refusal: 'It may have counted a reply whose `voteGranted` is false.',
+    otherTerm: 'It may have counted a vote from another term.',
+    duplicate: 'It may have counted the same voter twice. Messages can be duplicated.',
     tooFew:
       'A majority is more than half of all `node.peers.length + 1` nodes. Count each voter once, and start from zero in every election.',
     notLeader: 'Only an elected leader may send heartbeats. Stop them when the leader steps down.',
@@ -92,8 +92,10 @@ export const election = {
   },
   earlyElection: 'Election timer not reset',
   missingResets: {
+    deposed: (node: string) =>
+      `${node} started an election just after stepping down, each time that it was deposed. That disrupts the next leader. Choose a new election timeout when a leader steps down.`,
     heartbeat: (node: string) =>
-      `${node} started an election just after a heartbeat of its current term. Such a heartbeat resets the \`election\` timer, and makes a candidate a follower.`,
+      `${node} started an election just after a heartbeat of its current term. Such a heartbeat resets the \`election\` timer, even on a candidate.`,
     vote: (node: string) =>
       `${node} started an election just after it had granted a vote. Reset the \`election\` timer when you grant one.`,
     appendEntries: (node: string) =>

@@ -24,6 +24,8 @@ type Operation = {
   readonly request: NonNullable<Command>;
   /** The term that the node led when the request arrived, or null if it was not a leader. */
   readonly leaderTerm: number | null;
+  /** The term of the last entry that the node had applied when the request arrived. */
+  readonly appliedTerm: number | undefined;
   readonly register: Register;
   /** The version that a committed `put` wrote, or the oldest version that a `get` may return. */
   version: number;
@@ -44,6 +46,7 @@ export class RaftChecker implements Checker<RaftStep> {
   private readonly registers = new Map<string, Register>();
   private readonly committed = new Map<number, { readonly node: string; readonly entry: string }>();
   private readonly applied = new Map<string, number>();
+  private readonly appliedTerms = new Map<string, number>();
   /** The nodes that have applied entries, restarted, and not applied those entries again. */
   private readonly resumed = new Set<string>();
   private readonly text: RaftText;
@@ -84,11 +87,16 @@ export class RaftChecker implements Checker<RaftStep> {
   }
 
   /** Explains why a request has not succeeded at a leader. */
-  explainIncomplete({ node, request, isInLog, committedIndex, status }: Operation): Violation {
+  explainIncomplete({ node, request, leaderTerm, isInLog, committedIndex, status }: Operation): Violation {
     const { text } = this;
     const isUncommitted =
       (request.type === 'put' || isInLog) && committedIndex === null && status !== 'refused';
-    const explanation = isUncommitted ? text.notCommitted(node) : text.notAnswered(node, request.type);
+    const hasLeftovers = [...this.operations.values()].some(
+      (other) => other.node === node && other.status === 'waiting' && other.leaderTerm !== leaderTerm,
+    );
+    const explanation = isUncommitted
+      ? text.notCommitted(node)
+      : text.notAnswered(node, request.type, hasLeftovers);
     return { title: text.noProgress, explanation, nodes: [node] };
   }
 
@@ -124,6 +132,7 @@ export class RaftChecker implements Checker<RaftStep> {
       node,
       request,
       leaderTerm: this.getLeaderTerm(node),
+      appliedTerm: this.appliedTerms.get(node),
       register,
       version: register.observedVersion,
       confirmations: new Set([node]),
@@ -149,6 +158,7 @@ export class RaftChecker implements Checker<RaftStep> {
       if (output.type !== 'committed' || output.index > maxRecords) continue;
       const { index, term, command } = output;
       this.applied.set(node, index);
+      this.appliedTerms.set(node, term);
       if (index === 1) this.resumed.delete(node);
       const entry = `${formatCommand(command)}, term ${term}`;
       const first = this.committed.get(index) ?? { node, entry };
@@ -221,17 +231,27 @@ export class RaftChecker implements Checker<RaftStep> {
   }
 
   private findReadMistake(operation: Operation, value: unknown): keyof RaftText['readCauses'] {
-    const { node, register, isInLog, committedIndex } = operation;
-    if (value === undefined) return 'missing';
-    const isDeposed = operation.leaderTerm !== this.getLeaderTerm(node);
+    const { node, register, isInLog, committedIndex, leaderTerm, appliedTerm } = operation;
+    const isDeposed = leaderTerm !== this.getLeaderTerm(node);
     if (isInLog && committedIndex === null && isDeposed) return 'deposed';
+    if (value === undefined) return 'missing';
     const isOverwritten = value !== null && register.values.some((written) => written === value);
+    if (!isOverwritten && this.isRequested(register, value)) return 'uncommitted';
+    const hasSkippedEntries = this.resumed.has(node) && this.appliedTerms.get(node) === leaderTerm;
+    const isEarly = committedIndex === null && leaderTerm !== null && appliedTerm !== leaderTerm;
+    if (isEarly && !hasSkippedEntries && (value === null || isOverwritten)) return 'newLeader';
     if (committedIndex === null && (isOverwritten || this.getLastApplied(node) < this.committed.size))
       return 'stale';
     if (value === null && this.resumed.has(node)) return 'restart';
     return value === null && register.values.slice(operation.version).some((written) => !written)
       ? 'falsy'
       : 'store';
+  }
+
+  private isRequested(target: Register, value: unknown): boolean {
+    return [...this.operations.values()].some(
+      ({ register, request }) => register === target && request.type === 'put' && request.value === value,
+    );
   }
 }
 

@@ -69,7 +69,7 @@ export function runBareMajority(driver: RaftDriver): void {
 
 /**
  * Builds a log of over 100 entries. A new leader must send many entries of an earlier term to one follower, and the
- * whole log to the other.
+ * whole log to the other. Keys of every age must remain readable.
  */
 export function runLongLog(driver: RaftDriver): void {
   const { cluster } = driver;
@@ -78,6 +78,7 @@ export function runLongLog(driver: RaftDriver): void {
       Array.from({ length: count }, (_, i) => driver.request(s1, 'put', `${prefix}${i}`));
     cluster.crash(s3);
     for (const prefix of 'abcde') driver.expectReplies(put(nextInt(random, 12, 14), prefix));
+    driver.expectSuccess('get', 'a0');
     cluster.crash(s2);
     put(70, 'f');
     cluster.crash(s1);
@@ -85,6 +86,7 @@ export function runLongLog(driver: RaftDriver): void {
     cluster.start([s1, s2]);
     driver.elect(s1);
     driver.write(s1);
+    for (const prefix of 'abcdef') driver.expectSuccess('get', `${prefix}0`);
     cluster.start();
   });
 }

@@ -55,7 +55,9 @@ export function runStaleLeader(driver: RaftDriver): void {
   for (const isElectedAgain of [false, true])
     driver.runSchedule(({ s1, s2, s3, others }, random) => {
       cluster.network.partition([s1, ...others.slice(1)]);
-      for (let i = nextInt(random, 6, 12); i > 0; i--) driver.request(s1, i % 3 === 0 ? 'get' : 'put');
+      // A second term must not reach the last of these indexes, so that a request left waiting there stays blocked.
+      const count = nextInt(random, 6, 12) + (isElectedAgain ? 15 : 0);
+      for (let i = count; i > 0; i--) driver.request(s1, i % 3 === 0 ? 'get' : 'put');
       driver.elect(s2);
       driver.write(s2);
       driver.request(s1, 'get');

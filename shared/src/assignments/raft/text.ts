@@ -2,10 +2,10 @@ export const raft = {
   title: 'Raft',
   summary: 'Replicate a linearizable key-value store, following Figure 2 of the Raft paper.',
   statement: [
-    'Elections work as in the leader election assignment, with only the timers `election` and `heartbeat`, and the same `leader` output. `AppendEntries` serves as the heartbeat, and a node votes only for a candidate whose log is at least as up to date as its own. A follower resets its election timer only when it grants a vote or receives `AppendEntries` from the current leader, even one that it rejects. A higher term alone must not reset it. Log indexes start at 1. Index 0 has term 0.',
+    'Elections work as in the leader election assignment, with only the timers `election` and `heartbeat`, and the same `leader` output. `AppendEntries` serves as the heartbeat, and a node votes only for a candidate whose log is at least as up to date as its own. A follower resets its election timer only when it grants a vote or receives `AppendEntries` from the current leader, even one that it rejects. A higher term alone must not reset it, except on a leader that steps down. Log indexes start at 1. Index 0 has term 0.',
     'Answer every `AppendEntries` in the handler that receives it, even an outdated one. On success, `matchIndex` is `prevLogIndex + entries.length`; otherwise it is 0. Delete entries only if they conflict with the leader’s.',
     'The leader appends a client’s whole request, including its `id`, as an entry’s `command`. It may also append no-ops, whose command is `null`, and every node must accept them. Every node outputs `committed` for each entry that it applies, in index order. After a restart, it may start again from index 1.',
-    'Once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A key is a string, and a value is a string or a number, including `""` and `0`. A plain object is fine as the store. A `get` may bypass the log if it stays linearizable, even when messages are late and clocks jump: a majority must confirm the leader after the `get` arrives, so a lease is not enough.',
+    'Once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A key is a string, and a value is a string or a number, including `""` and `0`. A plain object is fine as the store. A `get` may bypass the log if it stays linearizable, even when messages are late and clocks jump: at least half of the nodes, counting the leader, must confirm its leadership after the `get` arrives, so a lease is not enough.',
     'A node that is not the leader replies `{ ok: false }`. A leader that is deposed may leave its waiting requests unanswered, or reply `{ ok: false }` although they may still commit. Every other request needs an answer, and clients never retry one.',
     'A cluster has 2 to 9 nodes. Once a majority is running without faults, new requests must succeed and the running nodes must catch up within 5 s, plus 0.2 s for each entry in the log. In the tests, a whole log fits in one message.',
   ],
@@ -58,7 +58,7 @@ export const raft = {
   }),
   electionRestriction: (node: string, candidate: string, own: string, other: string) => ({
     title: 'Election restriction violated',
-    explanation: `${node}, whose log should end at ${own}, voted for ${candidate}, whose log ends at ${other}. ${candidate} could then overwrite committed entries. Compare the last terms first and then the lengths (§5.4.1). If you already do, check that the log survives a restart and is truncated exactly at a conflict.`,
+    explanation: `${node}, whose log should end at ${own}, voted for ${candidate}, whose log ends at ${other}. ${candidate} could then overwrite committed entries. Either its log or its comparison is wrong. If its log ends elsewhere, check that a conflict deletes all later entries, and that neither a delayed \`AppendEntries\` nor a restart deletes any. Otherwise, compare the last terms first and then the lengths (§5.4.1).`,
   }),
   position: (index: number, term: number) => `index ${index} (term ${term})`,
   staleLeader: (node: string, leader: string, requested: number, term: number) => ({
@@ -78,7 +78,8 @@ export const raft = {
     explanation: `${node} had stored the entry at ${position}, but its \`${type}\` shows that it does not have it. ${cause}`,
   }),
   lossCauses: {
-    restart: 'It restarted in between. Keep the log in `node.durable`.',
+    restart:
+      'It restarted in between. Keep the log in `node.durable`, and do not shorten it in `onStart`: uncommitted entries must survive too.',
     staleAppend:
       'It received an older, shorter `AppendEntries` in between. Truncate the log only at a conflicting entry.',
     unknown:
@@ -94,7 +95,7 @@ export const raft = {
   }),
   sentUnknownEntry: (node: string, position: string) => ({
     title: 'Unknown log entry sent',
-    explanation: `${node} sent \`AppendEntries\` that refers to ${position}, but it should have no such entry. Reset \`nextIndex\` after each election and keep it within the log. Only a leader may append a client’s request.`,
+    explanation: `${node} sent \`AppendEntries\` that refers to ${position}, but it should have no such entry. Check that each election resets both \`nextIndex\` and \`matchIndex\`, that \`nextIndex\` stays within the log, and that only a leader appends requests.`,
   }),
   changedEntry: (node: string, stored: string, storedCommand: string, used: string, usedCommand: string) => ({
     title: 'Log entry changed',
@@ -152,25 +153,29 @@ export const raft = {
   }),
   unconfirmedRead: (node: string, id: string) => ({
     title: 'Read without confirmed leadership',
-    explanation: `${node} answered the \`get\` ${id} before a majority had confirmed its leadership, so another leader could have overwritten the value. Send reads through the log, or have a majority answer messages that were sent after the \`get\` arrived (§8). A lease is unsafe, because clocks can jump.`,
+    explanation: `${node} answered the \`get\` ${id} before even half of the nodes had confirmed its leadership, so another leader could have overwritten the value. Send reads through the log, or have a majority answer messages that were sent after the \`get\` arrived (§8). A lease is unsafe, because clocks can jump.`,
   }),
   readCauses: {
+    newLeader:
+      'The `get` arrived before this leader had applied an entry of its own term, so its store may have been behind. If reads bypass the log, first commit an entry of the current term, and only then look up the value (§8).',
+    uncommitted:
+      'That value belongs to a `put` that no node has output as `committed`. Read only from entries that have been applied.',
     stale:
-      'Its store was behind, so send reads through the log. With ReadIndex (§8), first commit an entry of the current term, and then have a majority answer messages that were sent after the `get` arrived. A lease is unsafe, because clocks can jump.',
+      'Its store may have been behind. Send reads through the log. With ReadIndex (§8), first commit an entry of the current term, and then have a majority answer messages that were sent after the `get` arrived. A lease is unsafe, because clocks can jump.',
     deposed:
       'It was not the leader throughout. Match replies to entries by `id`, because a new leader may put another entry at the same index.',
     restart:
-      'It restarted, and did not apply its earlier entries again. The store and `lastApplied` must be both durable or both volatile.',
+      'It restarted, and has not output its earlier entries again. Check that the store and `lastApplied` are both durable or both volatile, and that the store never drops a key.',
     falsy: '`0` and `""` are values too. Use `??` instead of `||`.',
     missing: 'Always include `value`, with `null` for a missing key.',
     store:
-      'Check that every node stores each committed `put`, and nothing else, with its key and value unchanged.',
+      'Check that every node stores each committed `put`, and nothing else, with its key and value unchanged, and keeps it until it is overwritten.',
   },
   noProgress: 'Request not completed',
   notCommitted: (node: string) =>
     `${node} is the leader and there are no faults, but it does not output new requests as \`committed\`. Check that it resends entries from \`nextIndex\` with its heartbeats, decreases \`nextIndex\` after a rejection, counts itself towards the majority, and sorts indexes as numbers.`,
-  notAnswered: (node: string, type: string) =>
-    `${node} is the leader and there are no faults, but it does not answer a \`${type}\` with \`{ ok: true }\`. Call \`node.reply\` with the command’s \`id\` when you apply it. A request must not depend on other requests to complete.`,
+  notAnswered: (node: string, type: string, hasLeftovers: boolean) =>
+    `${node} is the leader and there are no faults, but it does not answer a \`${type}\` with \`{ ok: true }\`. Call \`node.reply\` with the command’s \`id\` when you apply it. A request must not depend on other requests to complete.${hasLeftovers ? ' It also has unanswered requests from before this election. Check that they do not block new ones.' : ''}`,
   notRefused: (node: string, id: string) =>
     `${node} received the request ${id} while it was not the leader, and never answered. Reply \`{ ok: false }\`.`,
   notApplied: (node: string, applied: number, committed: number) => ({
