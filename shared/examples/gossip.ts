@@ -18,7 +18,7 @@ const batchMs = 120;
 const antiEntropyMs = 500;
 /** These keep messages below the size limit. Answers are random samples, so every rumour still spreads. */
 const maxItems = 100;
-const maxIds = 450;
+const maxDigestLength = 30_000;
 
 function sample<Item>(node: GossipNode, items: readonly Item[], count: number): Item[] {
   const rest = [...items];
@@ -42,7 +42,9 @@ function push(node: GossipNode) {
 }
 
 function pull(node: GossipNode) {
-  const ids = [...node.volatile.known.keys()].slice(-maxIds);
+  let ids = [...node.volatile.known.keys()];
+  // Only a long-running live cluster has too many ids for one message.
+  while (JSON.stringify(ids).length > maxDigestLength) ids = ids.slice(Math.ceil(ids.length / 4));
   for (const peer of sample(node, node.peers, 1)) node.send(peer, { type: 'Digest', ids });
   node.setTimer('pull', antiEntropyMs);
 }

@@ -77,7 +77,7 @@ export const corpus: Corpus = {
       report: /postpones it/,
     },
     'a digest of only the latest ids': {
-      edits: [['maxIds = 450', 'maxIds = 200']],
+      edits: [['known.keys()]', '$&.slice(-599)']],
       test: 'catch-up',
       report: /Incomplete digest/,
     },

@@ -122,7 +122,7 @@ export const corpus: Corpus = {
     'counting a stale Accepted': {
       edits: [['(attempt?.ballot !== ballot)', '(!attempt)']],
       test: 'proposer',
-      report: /`Accepted` once, only for that ballot/,
+      report: /Decision without a majority/,
     },
     'always proposing its own value': {
       edits: [['attempt.value = accepted.value;', '']],
@@ -143,7 +143,7 @@ export const corpus: Corpus = {
     'ignoring its own accepted proposal': {
       edits: [...directCalls, ['accepted !== null', 'from !== node.id && $&']],
       test: 'proposer',
-      report: /Own promise/,
+      report: /value not justified/,
     },
     'always accepting its own ballot': {
       edits: [...directCalls, [acceptCheck, '$& && from !== node.id']],
@@ -153,7 +153,7 @@ export const corpus: Corpus = {
     'not promising its own ballot': {
       edits: [...directCalls, ['node.durable.promised = ballot', 'if (from !== node.id) $&']],
       test: 'proposer',
-      report: /Own promise/,
+      report: /value not justified/,
     },
     'waiting for every acceptor': {
       edits: [['(node.peers.length + 1) / 2', 'node.peers.length']],
@@ -253,13 +253,13 @@ export const corpus: Corpus = {
       style: 'an inline acceptor',
       edits: [['[node.id]: disk.accepted', '[node.id]: null']],
       test: 'proposer',
-      report: /Own promise/,
+      report: /value not justified/,
     },
     'using its own report only if there is no other': {
       style: 'an inline acceptor',
       edits: [['[node.id]: disk.accepted', '[node.id]: disk.accepted && { ...disk.accepted, ballot: 0 }']],
       test: 'proposer',
-      report: /Own promise/,
+      report: /value not justified/,
     },
     'preferring its own report': {
       style: 'an inline acceptor',
@@ -271,19 +271,19 @@ export const corpus: Corpus = {
       style: 'an inline acceptor',
       edits: [['disk.promised = ballot;', 'seen = ballot;']],
       test: 'proposer',
-      report: /Own promise|even the node’s own/,
+      report: /value not justified|even the node’s own/,
     },
     'not saving its own acceptance': {
       style: 'an inline acceptor',
       edits: [['disk.accepted = { ballot, value: proposed };', '']],
       test: 'proposer-restart',
-      report: /Own acceptance/,
+      report: /own vote counts only/,
     },
     'counting its own acceptor after it has refused': {
       style: 'an inline acceptor',
       edits: [[/(votes.push\(node.id\);)\s+\}/, '} $1']],
       test: 'proposer',
-      report: /Own acceptance/,
+      report: /own vote counts only/,
     },
     'lowering its promise for its own ballot': {
       style: 'an inline acceptor',
@@ -292,13 +292,13 @@ export const corpus: Corpus = {
         ['disk.promised = ballot', 'disk.last = $&'],
       ],
       test: 'proposer',
-      report: /violated|not reported/,
+      report: /violated|not reported|own vote counts/,
     },
     'keeping the votes of an earlier ballot': {
       style: 'an inline acceptor',
       edits: [[/ {2}votes = \[\];/, 'votes = votes.filter((id) => id !== node.id);']],
       test: 'proposer',
-      report: /`Accepted` once, only for that ballot/,
+      report: /Decision without a majority/,
     },
     'keeping the promises of an earlier ballot': {
       style: 'an inline acceptor',
@@ -333,7 +333,7 @@ export const corpus: Corpus = {
         ],
       ],
       test: 'proposer',
-      report: /Decision without a majority|Own acceptance/,
+      report: /Decision without a majority/,
     },
     'discarding its proposal after deciding': {
       style: 'an inline acceptor',
@@ -368,7 +368,7 @@ export const corpus: Corpus = {
         ["node.setTimer('resend', 70);", ''],
       ],
       test: 'long-outage',
-      report: /Termination/,
+      report: /Limit the timeout/,
     },
     'a saved ballot that is never resumed': {
       style: 'resuming a ballot',

@@ -55,7 +55,7 @@ export const timerMistakes: Corpus['mistakes'] = {
   'later views do not start the timer': {
     edits: [['[...current, ...later]', 'current']],
     test: 'view-timer',
-    report: /not abandoned/,
+    report: /higher view count/,
   },
   'each ViewChange restarts the timer': {
     edits: [['...later])) startTimer(node);', '...later])) { stopTimer(node); startTimer(node); }']],
@@ -95,6 +95,31 @@ export const timerMistakes: Corpus['mistakes'] = {
     report: /not suspected/,
   },
   'a constant timeout': { edits: [['state.timeoutMs *= 2;', '']], test: 'view-timer', report: /not doubled/ },
+  'linear backoff': {
+    edits: [['timeoutMs *= 2', 'timeoutMs += initialTimeoutMs']],
+    test: 'timeout-lengths',
+    report: /Double T with every/,
+  },
+  'a null request resets the timeout': {
+    edits: [['state.lastExecuted = seq;', '$& if (request === null) state.timeoutMs = initialTimeoutMs;']],
+    test: 'timeout-lengths',
+    report: /does not reset/,
+  },
+  'a repeated request resets the timeout': {
+    edits: [['state.lastExecuted = seq;', '$& if (request !== null) state.timeoutMs = initialTimeoutMs;']],
+    test: 'timeout-lengths',
+    report: /does not reset/,
+  },
+  'the first request restarts the timer of a view change': {
+    edits: [
+      [
+        'if (!isChangingView) requestOrder(node, request);',
+        '$& else if (waiting.size === 1) { stopTimer(node); startTimer(node); }',
+      ],
+    ],
+    test: 'timeout-lengths',
+    report: /must not restart/,
+  },
   'a NewView resets the timeout': {
     edits: [['state.log.clear();', '$& state.timeoutMs = initialTimeoutMs;']],
     test: 'view-timer',

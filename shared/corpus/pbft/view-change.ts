@@ -1,6 +1,15 @@
 import type { Corpus } from '../corpus.js';
 
 export const viewChangeMistakes: Corpus['mistakes'] = {
+  'a key that joins view and number without a separator': {
+    edits: [
+      ['state.log.clear();', ''],
+      ['{ log } }', '{ log, view } }'],
+      [/log\.(get|set)\(seq/g, "log.$1('' + view + seq"],
+    ],
+    test: 'large-numbers',
+    report: /its own slot/,
+  },
   'no certificates for executed numbers': {
     edits: [
       ['[...state.prepared.values()]', '$&.filter((each) => each.prePrepare.seq > state.lastExecuted)'],

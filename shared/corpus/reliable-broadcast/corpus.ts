@@ -137,11 +137,11 @@ export const corpus: Corpus = {
       test: 'late-duplicates',
       report: /postpones it/,
     },
-    'remembering only 128 ids': {
+    'remembering only 299 ids': {
       edits: [
         [
           'node.durable.delivered.push(id);',
-          'if (node.durable.delivered.push(id) > 128) node.durable.delivered.shift();',
+          'if (node.durable.delivered.push(id) > 299) node.durable.delivered.shift();',
         ],
       ],
       test: 'late-duplicates',
@@ -150,6 +150,11 @@ export const corpus: Corpus = {
     'a bounded queue of copies': {
       edits: [['node.durable.pending.push', 'if (node.durable.pending.length < 50) $&']],
       test: 'backlog',
+      report: /Keep retransmitting/,
+    },
+    'retransmitting only the first 64 copies': {
+      edits: [['pending.filter(({ to })', 'pending.slice(0, 64).filter(({ to })']],
+      test: 'backlog-loss',
       report: /Keep retransmitting/,
     },
     'one window for all peers': {

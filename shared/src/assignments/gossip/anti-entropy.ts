@@ -8,9 +8,6 @@ import { deadlineMs, type GossipCluster } from './formats.js';
 
 type Text = AssignmentsText['gossip'];
 
-/** A longer `Digest` may be incomplete, because the size of a message is limited. */
-const maxRequiredIds = 400;
-
 /** Checks throughout a run that every node keeps sending digests, and that they list exactly its items. */
 export function watchDigests(cluster: GossipCluster, text: Text): void {
   const createState = () => ({ digestMs: cluster.nowMs, receivedMs: new Map<string, number>() });
@@ -29,7 +26,6 @@ export function watchDigests(cluster: GossipCluster, text: Text): void {
       state.digestMs = timeMs;
       const ids = new Set(message.ids);
       for (const id of ids) if (!receivedMs.has(id)) fail(node, text.unknownId(node, quote(id)), line);
-      if (ids.size >= maxRequiredIds) continue;
       // A recent item may still be waiting in a queue.
       for (const [id, sinceMs] of receivedMs)
         if (timeMs - sinceMs > secondWithSlackMs && !ids.has(id))

@@ -2,6 +2,7 @@ import { listSends, quote } from '../common/rules.js';
 import type { Checker, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { getMajority, type PaxosStep, replyTypes } from './formats.js';
+import { deadlineMs } from './schedules.js';
 
 /** The last `Prepare` or `Accept` that a proposer sent, and the peers that have granted it. */
 type Phase = { readonly type: 'Prepare' | 'Accept'; readonly ballot: number; readonly voters: Set<string> };
@@ -16,6 +17,8 @@ export class PaxosChecker implements Checker<PaxosStep> {
    */
   private readonly obliged = new Map<string, 'request' | 'Decided'>();
   private readonly phases = new Map<string, Phase>();
+  /** The shortest timer that each proposer set together with its last `Prepare`, or 0. */
+  private readonly timeoutsMs = new Map<string, number>();
 
   constructor(
     private readonly nodes: readonly string[],
@@ -57,9 +60,13 @@ export class PaxosChecker implements Checker<PaxosStep> {
       if ('ballot' in message && message.type === replyTypes[phase.type] && message.ballot === phase.ballot)
         phase.voters.add(input.from);
     }
-    for (const { message } of listSends(actions))
+    for (const { message } of listSends(actions)) {
       if (message.type === 'Prepare' || message.type === 'Accept')
         this.phases.set(node, { type: message.type, ballot: message.ballot, voters: new Set() });
+      if (message.type !== 'Prepare') continue;
+      const delays = actions.flatMap((action) => (action.kind === 'setTimer' ? action.delayMs : []));
+      this.timeoutsMs.set(node, delays.length > 0 ? Math.min(...delays) : 0);
+    }
   }
 
   private explain(node: string): string {
@@ -67,6 +74,8 @@ export class PaxosChecker implements Checker<PaxosStep> {
     if (this.obliged.get(node) === 'Decided') return this.text.ignoredDecided(node);
     if (phase === undefined) return this.text.noPrepare(node);
     const { type, ballot, voters } = phase;
+    const timeoutMs = this.timeoutsMs.get(node) ?? 0;
+    if (timeoutMs > deadlineMs / 2) return this.text.longTimeout(node, ballot, Math.round(timeoutMs / 1_000));
     const cause = voters.size + 1 >= getMajority(this.nodes) ? 'ignoredMajority' : 'noMajority';
     return this.text[cause](node, type, ballot, replyTypes[type]);
   }

@@ -171,7 +171,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     if (accepted === null) return null;
     for (const [promised, { reported }] of this.promises)
       if (reported < accepted && accepted < promised)
-        return this.text.ownAcceptance(this.node, accepted, promised);
+        return this.text.ownAcceptance(this.node, accepted, promised, this.mayOwn(accepted));
     return null;
   }
 

@@ -79,12 +79,16 @@ export const paxos: typeof english = {
     explanation: `${node} 노드가 ${value} 값이 선택되었다고 판단했지만 같은 번호로 수락을 확인한 노드는 많아야 ${voters}뿐입니다. 과반수는 ${majority}개입니다. 그 번호의 \`Accepted\`만 수락자마다 한 번씩 세고, 그 번호의 값으로 결정하세요.`,
   }),
   ownPromise: (node, promised, accepted) => ({
-    title: '자기 수락자의 약속 위반',
-    explanation: `${node} 노드는 자신의 약속까지 세어야 ${promised}번에서 과반수가 되는데, 더 작은 ${accepted}번에서 다른 값을 수락했습니다. 자기 수락자도 약속을 저장해야 하고, 번호가 가장 큰 제안을 고를 때는 자신이 수락한 제안도 포함해야 합니다. 이 번호의 약속만, 수락자마다 한 번씩 세세요.`,
+    title: '근거 없는 값 제안',
+    explanation: `${node} 노드는 자신의 약속까지 세어야 ${promised}번에서 과반수가 되는데, 자신이 ${accepted}번에서 수락한 값이나 그보다 새로운 값을 제안하지 않았습니다. 자신이 수락한 제안까지 포함해 번호를 숫자로 비교하고, 번호가 가장 큰 제안의 값을 고르세요. 약속은 이 번호의 것만 한 번씩 세세요. 이번 \`Prepare\`를 보낸 뒤에 ${accepted}번을 수락했다면 자신의 약속을 저장하는지 확인하세요.`,
   }),
-  ownAcceptance: (node, accepted, promised) => ({
-    title: '자신이 수락한 제안 누락',
-    explanation: `${node} 노드는 자신의 수락까지 세어야 ${accepted}번에서 과반수가 되는데, ${promised}번의 \`Promise\`에는 제안이 없거나 더 오래된 제안이 담겨 있습니다. 그 번호의 \`Accepted\`만 수락자마다 한 번씩 세고, 자기 수락자는 더 큰 번호를 약속하지 않았을 때만 세세요. 수락한 제안은 결정한 뒤에도 \`node.durable\`에 보관하세요.`,
+  ownAcceptance: (node, accepted, promised, isProposer) => ({
+    title: '과반수 없이 내린 결정',
+    explanation: `${node} 노드는 값이 선택되었다고 판단했지만, 어느 번호에서도 과반수가 확인되지 않았습니다. ${promised}번의 \`Promise\`에 따르면 자신은 ${accepted}번을 수락하지 않았으므로 ${accepted}번도 한 표가 모자랍니다. 값이 같더라도 번호마다 따로, 수락자마다 한 번씩 세세요.${
+      isProposer
+        ? ' 자기 수락자는 더 큰 번호를 약속하지 않았을 때만 세고, 수락한 제안은 결정한 뒤에도 `node.durable`에 보관하세요.'
+        : ''
+    }`,
   }),
   reusedBallot: (node, ballot, used) => ({
     title: '제안 번호 재사용',
@@ -106,7 +110,9 @@ export const paxos: typeof english = {
   termination: '종료성 위반',
   noPrepare: (node) => `${node} 노드가 요청을 받았지만 \`Prepare\`를 보내지도, 결정하지도 않았습니다.`,
   noMajority: (node, type, ballot, reply) =>
-    `${node} 노드가 결정하지 못했습니다. 마지막으로 보낸 ${ballot}번 \`${type}\`에 과반수의 \`${reply}\` 응답이 오지 않았습니다. 수락자는 결정한 뒤에도 답해야 하고, 제안자는 무작위 타임아웃마다 더 큰 번호로 재시도해야 합니다.`,
+    `${node} 노드가 결정하지 못했습니다. 마지막으로 보낸 ${ballot}번 \`${type}\`에 과반수의 \`${reply}\` 응답이 오지 않았습니다. 수락자는 결정한 뒤에도 답해야 하고, 제안자는 몇 초 이내의 무작위 타임아웃마다 더 큰 번호로 재시도해야 합니다.`,
+  longTimeout: (node, ballot, seconds) =>
+    `${node} 노드가 제때 결정하지 못했습니다. 장애가 끝나면 30초 안에 결정해야 하는데, ${ballot}번의 타임아웃을 ${seconds}초로 설정했습니다. 여러 번 실패하더라도 타임아웃이 몇 초를 넘지 않도록 상한을 두세요.`,
   ignoredMajority: (node, type, ballot, reply) =>
     `${node} 노드가 ${ballot}번 \`${type}\`에 \`${reply}\` 응답을 충분히 받고도 결정하지 않았습니다. 자기 수락자를 포함해 과반수가 답하면 바로 진행하고, 그렇지 않으면 타임아웃 뒤에 재시도하세요.`,
   ignoredDecided: (node) => `${node} 노드가 \`Decided\`를 받았지만 \`decide\`를 출력하지 않았습니다.`,

@@ -77,12 +77,16 @@ export const paxos = {
     explanation: `${node} treated ${value} as chosen when at most ${voters} had confirmed it in one ballot, but a majority is ${majority} nodes. Count each acceptor’s \`Accepted\` once, only for that ballot, and decide that ballot’s value.`,
   }),
   ownPromise: (node: string, promised: number, accepted: number) => ({
-    title: 'Own promise violated',
-    explanation: `${node} had a majority for ballot ${promised} only with its own promise, but it also accepted another value in the lower ballot ${accepted}. Its own acceptor must save the promise like any other, and its accepted proposal counts when choosing the value with the highest ballot. Count each acceptor once, and only for this ballot.`,
+    title: 'Proposed value not justified',
+    explanation: `${node} needed its own promise for a majority in ballot ${promised}, but did not propose the value that it accepted in ballot ${accepted}, or a newer one. Choose the value with the highest ballot, comparing ballots as numbers and including the node’s own proposal. Count each promise once, and only for this ballot. If it accepted ballot ${accepted} after sending this \`Prepare\`, check that it saves its own promise.`,
   }),
-  ownAcceptance: (node: string, accepted: number, promised: number) => ({
-    title: 'Own acceptance not reported',
-    explanation: `${node} had a majority in ballot ${accepted} only with its own acceptance, but its \`Promise\` for ballot ${promised} reports an older proposal or none. Count each acceptor’s \`Accepted\` once, only for that ballot, and the node’s own only if it has promised no higher ballot. Keep the proposal in \`node.durable\`, even after deciding.`,
+  ownAcceptance: (node: string, accepted: number, promised: number, isProposer: boolean) => ({
+    title: 'Decision without a majority',
+    explanation: `${node} treated a value as chosen, but no single ballot has a majority for it. Ballot ${accepted} is one vote short, because ${node}’s \`Promise\` for ballot ${promised} says that it has not accepted that ballot itself. Count each acceptor once and each ballot separately, even if ballots have the same value.${
+      isProposer
+        ? ' The node’s own vote counts only if it has promised no higher ballot, and keeps the proposal in `node.durable`, even after deciding.'
+        : ''
+    }`,
   }),
   reusedBallot: (node: string, ballot: number, used: number) => ({
     title: 'Ballot not new',
@@ -104,7 +108,9 @@ export const paxos = {
   termination: 'Termination violated',
   noPrepare: (node: string) => `${node} received a request, but neither sent \`Prepare\` nor decided.`,
   noMajority: (node: string, type: string, ballot: number, reply: string) =>
-    `${node} never decided. Its last \`${type}\`, for ballot ${ballot}, did not get \`${reply}\` from a majority. Acceptors must answer, even after deciding, and a proposer must keep retrying with higher ballots after a random timeout.`,
+    `${node} never decided. Its last \`${type}\`, for ballot ${ballot}, did not get \`${reply}\` from a majority. Acceptors must answer, even after deciding, and a proposer must keep retrying with higher ballots after a random timeout of at most a few seconds.`,
+  longTimeout: (node: string, ballot: number, seconds: number) =>
+    `${node} did not decide in time. It set a timeout of ${seconds} s for ballot ${ballot}, but has only 30 s after the faults stop. Limit the timeout to a few seconds, however many ballots have failed.`,
   ignoredMajority: (node: string, type: string, ballot: number, reply: string) =>
     `${node} never decided, although enough peers answered its \`${type}\` for ballot ${ballot} with \`${reply}\`. Continue as soon as a majority has answered, counting the node’s own acceptor, and otherwise retry after a timeout.`,
   ignoredDecided: (node: string) => `${node} received \`Decided\`, but never output \`decide\`.`,

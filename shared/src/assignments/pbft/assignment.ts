@@ -18,9 +18,15 @@ import {
 } from './normal-case-scripts.js';
 import { ReplicaLog } from './replica-log.js';
 import { PbftRules } from './rules.js';
-import { runJoining, runRequestTimer, runViewTimer } from './timer-scripts.js';
+import { runJoining, runRequestTimer, runTimeoutLengths, runViewTimer } from './timer-scripts.js';
 import { ReplicaGroup } from './validator.js';
-import { runManyViews, runNewPrimary, runNewView, runOvertakenViews } from './view-change-scripts.js';
+import {
+  runLargeNumbers,
+  runManyViews,
+  runNewPrimary,
+  runNewView,
+  runOvertakenViews,
+} from './view-change-scripts.js';
 
 const tests = [
   { stage: 'normal-case', id: 'no-faults', runs: 3, run: runWithoutFaults },
@@ -35,9 +41,11 @@ const tests = [
   { stage: 'view-change', id: 'request-timer', runs: 18, run: runRequestTimer },
   { stage: 'view-change', id: 'joining', runs: 48, run: runJoining },
   { stage: 'view-change', id: 'view-timer', runs: 15, run: runViewTimer },
+  { stage: 'view-change', id: 'timeout-lengths', runs: 8, run: runTimeoutLengths },
   { stage: 'view-change', id: 'new-primary', runs: 20, run: runNewPrimary },
   { stage: 'view-change', id: 'new-view', runs: 11, run: runNewView },
   { stage: 'view-change', id: 'overtaken-views', runs: 3, run: runOvertakenViews },
+  { stage: 'view-change', id: 'large-numbers', runs: 3, run: runLargeNumbers },
   { stage: 'view-change', id: 'many-views', runs: 20, run: runManyViews },
   { stage: 'view-change', id: 'byzantine-primaries', runs: 5, run: runByzantinePrimaries },
 ] as const;

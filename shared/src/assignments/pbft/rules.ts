@@ -108,7 +108,13 @@ export class PbftRules implements NodeRules<PbftStep> {
       return text.noPrePrepare(log.node, formatMessage(vote), this.describeInvalid('PrePrepare', view, seq));
     const [count, needed] = [log.countVotes('Prepare', vote), log.group.quorum - 1];
     if (vote.type === 'Prepare' || count >= needed) return null;
-    return text.earlyCommit(log.node, formatMessage(vote), count, needed, this.explainCount('Prepare', vote));
+    return text.earlyCommit(
+      log.node,
+      formatMessage(vote),
+      count,
+      needed,
+      this.explainCount('Prepare', vote, count + 1),
+    );
   }
 
   private checkExecution(seq: number, operation: string | null): Report {
@@ -124,7 +130,7 @@ export class PbftRules implements NodeRules<PbftStep> {
         seq,
         count,
         group.quorum,
-        this.explainCount('Commit', best ?? { view: log.view, seq }),
+        this.explainCount('Commit', best ?? { view: log.view, seq }, count),
       );
     const firstSeq = log.executed.get(best.digest)?.seq ?? seq;
     const expected = firstSeq === seq ? (best.request?.operation ?? null) : null;
@@ -199,13 +205,14 @@ export class PbftRules implements NodeRules<PbftStep> {
     return [...times.values()];
   }
 
-  private explainCount(type: VoteType, { view, seq }: Omit<Order, 'digest'>): string {
-    const { lastReceived } = this.log;
-    const { counting } = this.text.causes;
+  private explainCount(type: VoteType, { view, seq }: Omit<Order, 'digest'>, signers: number): string {
+    const { lastReceived, group } = this.log;
+    const { counting, quorum } = this.text.causes;
+    const size = signers > 2 * group.f ? quorum(group.nodes.length, group.quorum) : '';
     const invalid = this.describeInvalid(type, view, seq);
     return lastReceived?.message.type === type && lastReceived.flaw !== null
       ? invalid
-      : `${counting} ${invalid}`.trim();
+      : `${size} ${counting} ${invalid}`.trim();
   }
 
   /** Describes the latest invalid message that the replica may have relied on. Returns '' if there is none. */

@@ -50,10 +50,12 @@ export const pbft: PbftText = {
     'silent-primaries': '응답을 멈춘 프라이머리',
     'request-timer': '프라이머리를 의심할 시점',
     'view-timer': '실패하는 뷰 변경',
+    'timeout-lengths': '매번 두 배가 되는 타임아웃',
     joining: '뷰 변경에 합류',
     'new-primary': '새 프라이머리의 인증서 검증',
     'new-view': '백업의 NewView 검증',
     'overtaken-views': '지난 뷰와 다가올 뷰의 메시지',
+    'large-numbers': '9보다 큰 뷰와 번호',
     'many-views': '여러 뷰를 거치는 요청',
     'byzantine-primaries': '비잔틴 프라이머리와 느린 네트워크',
   },
@@ -81,6 +83,11 @@ export const pbft: PbftText = {
   causes: {
     invalid: (type, flaw) => `받은 \`${type}\` 중에 쓰면 안 되는 것이 있습니다. ${flaw}`,
     counting: '서명자를 뷰, 번호, 다이제스트마다 따로, 한 번씩만 세세요.',
+    quorum: (n, quorum) => `노드가 ${n}개이면 정족수는 2f + 1이 아니라 q = ${quorum}입니다.`,
+    notDoubled:
+      '`ViewChange`를 보낼 때마다 T를 두 배로 늘리세요. `null` 요청이나 중복 요청을 실행했을 때는 T를 되돌리지 않습니다.',
+    restarted:
+      'T는 뷰마다 한 번만 두 배로 늘리세요. 뷰 변경 중에도 나중에 온 `Request` 때문에 타이머를 다시 시작하면 안 됩니다. `null` 요청이나 중복 요청을 실행했을 때도 마찬가지입니다.',
     idle: '기다리는 요청이 없으므로 타이머가 멈춰 있어야 합니다.',
     shortWait: (ms) =>
       `기다린 시간은 길어야 ${ms}ms입니다. 가장 오래된 요청을 실행했을 때와 뷰가 바뀔 때 타이머를 다시 시작하세요.`,
@@ -174,7 +181,7 @@ export const pbft: PbftText = {
   }),
   noPrepare: (node, message) => ({
     title: 'Prepare를 보내지 않음',
-    explanation: `${node} 노드가 유효한 ${message} 메시지를 받고도 \`Prepare\`를 보내지 않았습니다. 일찍 왔거나, 무효인 메시지 뒤에 왔거나, 요청이 반복되었더라도 보내야 합니다.`,
+    explanation: `${node} 노드가 유효한 ${message} 메시지를 받고도 \`Prepare\`를 보내지 않았습니다. 일찍 왔거나, 무효인 메시지 뒤에 왔거나, 요청이 반복되었더라도 보내야 합니다. 슬롯은 뷰와 번호의 쌍마다 따로 두세요.`,
   }),
   newViewIgnored: (node, view, seq) => ({
     title: 'NewView를 따르지 않음',
@@ -202,11 +209,15 @@ export const pbft: PbftText = {
   }),
   noViewTimeout: (node, view, ms) => ({
     title: '실패한 뷰 변경에 머무름',
-    explanation: `${node} 노드는 뷰 ${view} 이상의 \`ViewChange\`를 정족수만큼 모은 뒤 ${ms}ms 동안 유효한 \`NewView\`를 받지 못했는데도 다음 뷰로 이동하지 않았습니다. 타이머는 정족수가 찼을 때 한 번만 시작하세요.`,
+    explanation: `${node} 노드는 뷰 ${view} 이상의 \`ViewChange\`를 정족수만큼 모은 뒤 ${ms}ms 동안 유효한 \`NewView\`를 받지 못했는데도 다음 뷰로 이동하지 않았습니다. 이미 더 높은 뷰로 이동한 노드도 이 정족수에 포함됩니다. 정족수가 차면 타이머를 시작하고, 그 뒤에 온 메시지 때문에 다시 시작하거나 멈추지 마세요.`,
   }),
   noBackoff: (node, waits) => ({
     title: '타임아웃을 늘리지 않음',
     explanation: `아무것도 실행하지 못한 뷰가 이어지는 동안 ${node} 노드는 ${waits}ms를 기다렸습니다. 이러면 느린 네트워크에서는 어느 뷰도 성공하지 못합니다. T를 매번 두 배로 늘리고, 새 요청을 실행했을 때만 되돌리세요.`,
+  }),
+  wrongTimeout: (node, view, ms, previousMs, cause) => ({
+    title: '잘못된 타임아웃',
+    explanation: `${node} 노드는 뷰 ${view - 1}에서 ${previousMs}ms를 기다렸으므로 뷰 ${view}에서는 약 ${2 * previousMs}ms를 기다려야 하는데, ${ms}ms를 기다렸습니다. ${cause}`,
   }),
   noProgress: (node, operation) => ({
     title: '실행되지 않은 요청',

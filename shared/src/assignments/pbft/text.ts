@@ -48,10 +48,12 @@ export const pbft = {
     'silent-primaries': 'Primaries stop responding',
     'request-timer': 'When to suspect the primary',
     'view-timer': 'View changes that fail',
+    'timeout-lengths': 'Each timeout is twice the last',
     joining: 'Joining a view change',
     'new-primary': 'The new primary checks certificates',
     'new-view': 'A backup checks the new primary',
     'overtaken-views': 'Messages of past and future views',
+    'large-numbers': 'Views and numbers above 9',
     'many-views': 'Requests survive many views',
     'byzantine-primaries': 'Byzantine primaries and a slow network',
   },
@@ -87,6 +89,11 @@ export const pbft = {
   causes: {
     invalid: (type: string, flaw: string) => `It received a \`${type}\` that it must not use. ${flaw}`,
     counting: 'Count each signer once, separately for each view, number and digest.',
+    quorum: (n: number, quorum: number) => `With ${n} replicas, a quorum is q = ${quorum}, not 2f + 1.`,
+    notDoubled:
+      'Double T with every `ViewChange` that you send. Executing a null or repeated request does not reset it.',
+    restarted:
+      'Double T only once per view. A later `Request` must not restart a running timer, even during a view change, and neither must a null or repeated execution.',
     idle: 'It is not waiting for any request, so its timer must be stopped.',
     shortWait: (ms: number) =>
       `Its timer can have run for at most ${ms} ms. Restart the timer when the oldest request is executed and when the view changes.`,
@@ -180,7 +187,7 @@ export const pbft = {
   }),
   noPrepare: (node: string, message: string) => ({
     title: 'Prepare not sent',
-    explanation: `${node} received a valid ${message}, but sent no \`Prepare\`. It must do so even if the message arrived early, follows an invalid one or repeats a request.`,
+    explanation: `${node} received a valid ${message}, but sent no \`Prepare\`. It must do so even if the message arrived early, follows an invalid one or repeats a request. Each pair of view and number needs its own slot.`,
   }),
   newViewIgnored: (node: string, view: number, seq: number) => ({
     title: 'NewView not followed',
@@ -208,11 +215,15 @@ export const pbft = {
   }),
   noViewTimeout: (node: string, view: number, ms: number) => ({
     title: 'Failed view change not abandoned',
-    explanation: `${node} has had a quorum of \`ViewChange\` for view ${view} or higher for ${ms} ms without a valid \`NewView\`, but did not move on. Start the timer once, when the quorum is complete.`,
+    explanation: `${node} has had a quorum of \`ViewChange\` for view ${view} or higher for ${ms} ms without a valid \`NewView\`, but did not move on. Replicas that are already in a higher view count towards this quorum. Start the timer when it is complete, and do not let later messages restart or stop it.`,
   }),
   noBackoff: (node: string, waits: string) => ({
     title: 'Timeout not doubled',
     explanation: `${node} waited ${waits} ms in successive views that executed nothing. On a slow network, no view would last long enough. Double T each time, and reset it only on executing a new request.`,
+  }),
+  wrongTimeout: (node: string, view: number, ms: number, previousMs: number, cause: string) => ({
+    title: 'Wrong timeout',
+    explanation: `${node} waited ${previousMs} ms in view ${view - 1}, so it should wait about ${2 * previousMs} ms in view ${view}, but it waited ${ms} ms. ${cause}`,
   }),
   noProgress: (node: string, operation: string) => ({
     title: 'Request never executed',

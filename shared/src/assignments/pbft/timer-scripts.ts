@@ -125,6 +125,60 @@ export function runViewTimer(cluster: Cluster, text: PbftText): void {
   }
 }
 
+/** A timer may start late, be polled, and have its `ViewChange` queued. */
+const toleranceMs = 3 * reactionMs;
+
+/** Measures the subject's timeouts in successive views, and requires each to be twice the previous one. */
+class Stopwatch {
+  private previousMs: number | null = null;
+
+  constructor(
+    private readonly peers: Peers,
+    private readonly text: PbftText,
+  ) {}
+
+  /** Starts the timer with some messages. The distractions arrive halfway, and must affect neither it nor T. */
+  measure(triggers: Message[], distractions: Message[] = []): void {
+    const { peers, text, previousMs } = this;
+    const { cluster, log, subject } = peers;
+    peers.expectReaction(triggers);
+    const [view, startMs] = [log.expectedView, cluster.nowMs];
+    const hasLeft = () => log.view > view;
+    if (!cluster.runUntil(previousMs ?? 0, hasLeft)) peers.deliver(distractions);
+    const describe = log.mayEnter(view) ? text.noRequestTimeout : text.noViewTimeout;
+    if (!hasLeft()) expectTimeout(peers, getMaxWaitMs(view), describe, () => []);
+    const waitMs = Math.round(cluster.nowMs - startMs);
+    this.previousMs = waitMs;
+    if (previousMs === null || Math.abs(waitMs - 2 * previousMs) <= 2 * toleranceMs) return;
+    const cause = waitMs < 2 * previousMs ? text.causes.notDoubled : text.causes.restarted;
+    const report = text.wrongTimeout(subject, view, waitMs, previousMs, cause);
+    cluster.check({ ...report, kind: 'liveness', nodes: [subject] });
+  }
+}
+
+export function runTimeoutLengths(cluster: Cluster, text: PbftText): void {
+  // n1 is a backup in the next three views.
+  const peers = new Peers(cluster, 'n1');
+  const stopwatch = new Stopwatch(peers, text);
+  const executed = peers.request();
+  peers.expectReaction([executed]);
+  const first = peers.prePrepare(0, 1, executed);
+  peers.expectReaction(peers.listPhases(first));
+  const prepared = [peers.certify(first)];
+  const listViewChanges = (view: number) => peers.listViewChanges(view, peers.quorum, prepared);
+  stopwatch.measure(listViewChanges(1));
+  if (nextBoolean(peers.random, 0.5)) {
+    stopwatch.measure(listViewChanges(2), [peers.request()]);
+  } else {
+    // This view executes only a null request and a repeat.
+    const phases = [executed, null, executed].flatMap((request, i) =>
+      peers.listPhases(peers.prePrepare(2, i + 1, request)),
+    );
+    stopwatch.measure([peers.newView(2, listViewChanges(2)), peers.request()], [...phases, peers.request()]);
+  }
+  stopwatch.measure(listViewChanges(3), [peers.request()]);
+}
+
 export function runJoining(cluster: Cluster): void {
   const peers = new Peers(cluster, pickRandom(cluster.random, cluster.nodes));
   const { random, f, quorum, log } = peers;

@@ -1,7 +1,13 @@
 /* Tests of what one replica carries from view to view, against scripted peers. */
 import { nextBoolean, nextInt, pickRandom, shuffled } from '../../core/index.js';
 import { type Cluster, Peers } from './adversary.js';
-import type { Certificate, Message, PrePrepare, ViewChange } from './formats.js';
+import {
+  type Certificate,
+  highWatermark,
+  type Message,
+  type PrePrepare,
+  type ViewChange,
+} from './formats.js';
 import {
   listImitations,
   listInvalidNewViews,
@@ -255,4 +261,18 @@ export function runOvertakenViews(cluster: Cluster): void {
   peers.inject([peers.prePrepare(skipped, 1), peers.prePrepare(0, 1)]);
   peers.expectReaction([createNewView(middle)]);
   peers.expectReaction([createNewView(last)]);
+}
+
+/** Uses pairs of view and number that an ambiguous key confuses, such as (1, 11) and (11, 1). */
+export function runLargeNumbers(cluster: Cluster): void {
+  // n3 is a backup in views 1 and 11 with every cluster size.
+  const peers = new Peers(cluster, 'n3');
+  const numbers = [1, 2, 10, 11, 12, 21, highWatermark];
+  let proposed: PrePrepare[] = [];
+  for (const view of [0, ...numbers].filter((each) => peers.primaryOf(each) !== peers.subject)) {
+    if (view > 0) peers.expectReaction([peers.newView(view, peers.listViewChanges(view, peers.quorum))]);
+    proposed = numbers.map((seq) => peers.prePrepare(view, seq));
+    peers.expectReaction(proposed);
+  }
+  peers.expectReaction(proposed.slice(0, 2).flatMap((each) => peers.listPhases(each)));
 }

@@ -13,6 +13,7 @@ import {
   delayDuplicates,
   isolateOneNode,
   loseOneBroadcast,
+  loseWithinBacklog,
   runRandomly,
 } from './schedules.js';
 
@@ -66,6 +67,7 @@ export function createReliableBroadcastAssignment({
       ...stages.slice(1, -1),
       test('long-partition', 2, [2, 3], isolateOneNode),
       test('backlog', 1, [3], buildBacklog),
+      test('backlog-loss', 1, [3], loseWithinBacklog),
       test('late-duplicates', 1, [2], delayDuplicates),
       test('bare-majority', 6, [3, 4, 7], broadcastWithBareMajority),
       test('sender-crash', 21, [3, 5, 7], (cluster, monitor) =>

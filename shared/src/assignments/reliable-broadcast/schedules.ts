@@ -13,6 +13,9 @@ import type { AssignmentsText } from '../languages.js';
 import { type BroadcastCluster, deadlineMs } from './formats.js';
 import type { LinkMonitor } from './link-monitor.js';
 
+/** The limits in the statement. */
+const maxBroadcasts = { total: 300, atOnce: 70 };
+
 export function runRandomly(cluster: BroadcastCluster, faults: readonly RandomFaultKind[]): void {
   const { random, nodes } = cluster;
   const durationMs = faults.length === 0 ? 40 : pickRandom(random, [300, 1_000, 2_000]);
@@ -63,10 +66,23 @@ export function isolateOneNode(cluster: BroadcastCluster): void {
 /** Partitions one node while the others receive a burst of requests. */
 export function buildBacklog(cluster: BroadcastCluster): void {
   const [victim = 'n1', ...others] = shuffled(cluster.random, cluster.nodes);
-  scheduleBroadcasts(cluster, 70, 200, others);
+  scheduleBroadcasts(cluster, maxBroadcasts.atOnce, 200, others);
   cluster.start();
   cluster.network.partition([victim]);
   cluster.runFor(250);
+}
+
+/** Loses both ends of a burst. The copies for a node that stays down must not crowd out their retransmission. */
+export function loseWithinBacklog(cluster: BroadcastCluster): void {
+  const { random, nodes, network } = cluster;
+  const running = shuffled(random, nodes).slice(1);
+  const lost = ['r1', `r${maxBroadcasts.atOnce}`];
+  scheduleBroadcasts(cluster, maxBroadcasts.atOnce, 200, running.slice(0, 1));
+  network.route = ({ message }) => (lost.includes(message.id) ? 'drop' : 'deliver');
+  cluster.start(running);
+  cluster.runFor(250);
+  network.clearFaults();
+  cluster.expectProgress(deadlineMs);
 }
 
 /**
@@ -76,23 +92,32 @@ export function buildBacklog(cluster: BroadcastCluster): void {
 export function delayDuplicates(cluster: BroadcastCluster): void {
   const { random, nodes, network } = cluster;
   const origin = pickRandom(random, nodes);
+  let remaining = maxBroadcasts.total;
   const broadcast = (count: number, intervalMs: number) => {
     for (let i = 0; i < count; i++) {
       cluster.request(origin, sampleBroadcast(random));
+      remaining -= 1;
       cluster.runFor(intervalMs);
     }
   };
+  let repeatOldest: (() => void) | undefined;
+  cluster.onStep(({ node, input }) => {
+    if (input.kind === 'message' && node !== origin)
+      repeatOldest ??= () => cluster.sendAs(input.from, node, input.message);
+  });
   network.route = ({ message }) => (message.id === 'r1' ? 'hold' : 'deliver');
   cluster.start();
   broadcast(40, 40);
   network.route = () => 'deliver';
   const isSpent = allowWork(cluster, 12_000);
-  for (let batch = 0; batch < 50 && !isSpent(); batch++) {
+  while (remaining > 1) {
     cluster.expectProgress(deadlineMs);
-    broadcast(5, 20);
+    // A run's work is limited per second, so a program with a large state gets more time.
+    broadcast(Math.min(5, remaining - 1), isSpent() ? 150 : 20);
   }
   cluster.runUntil(longOutageMs, allowWork(cluster, 4_000));
   broadcast(1, 100);
+  repeatOldest?.();
 }
 
 function restart(cluster: BroadcastCluster, nodes: readonly string[]): void {

@@ -19,6 +19,7 @@ export const reliableBroadcast: typeof english = {
     'one-missed': '브로드캐스트 하나를 놓친 노드',
     'long-partition': '오래 지속되는 파티션',
     backlog: '많은 브로드캐스트를 놓친 노드',
+    'backlog-loss': '한 노드가 멈춘 동안 몰리는 브로드캐스트',
     'late-duplicates': '한참 뒤에 도착하는 중복 메시지',
     'bare-majority': '과반수만 실행 중',
     values: '특이한 값과 재시작',

@@ -17,6 +17,7 @@ export const reliableBroadcast = {
     'one-missed': 'Each node misses one broadcast',
     'long-partition': 'A long partition',
     backlog: 'One node misses many broadcasts',
+    'backlog-loss': 'Many broadcasts while one node is down',
     'late-duplicates': 'Duplicates arrive much later',
     'bare-majority': 'Only a majority is running',
     values: 'Unusual values survive a restart',
