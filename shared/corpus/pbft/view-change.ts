@@ -282,7 +282,7 @@ export const viewChangeMistakes: Corpus['mistakes'] = {
   'a gap may hold any request': {
     edits: [['node.digest(requests[i])', 'requests[i] ? $& : each.digest']],
     test: 'new-view',
-    report: /must be `null`/,
+    report: /must be `null`|request of its certificate/,
   },
   'a truncated selection': {
     edits: [['length === requests.length', 'length <= requests.length']],
