@@ -21,11 +21,11 @@ export const corpus: Corpus = {
       [/(clearTimer\('election'\);[^}]*?)sendHeartbeats\(node\);/, "$1 node.setTimer('heartbeat', 50);"],
     ],
     'leader stickiness by the clock': [
-      ['export default', 'let heardMs = -Infinity; $&'],
-      ['if (request.term === term) {', '$& heardMs = node.now();'],
+      ['export default', 'let lastContactMs = -Infinity; $&'],
+      ['if (request.term === term) {', '$& lastContactMs = node.now();'],
       [
         'if (message.term > node',
-        `if (message.type === 'RequestVote' && node.now() - heardMs < 150)
+        `if (message.type === 'RequestVote' && node.now() - lastContactMs < 150)
           return node.send(from, { type: 'RequestVoteReply', term: node.durable.currentTerm, voteGranted: false }); $&`,
       ],
     ],

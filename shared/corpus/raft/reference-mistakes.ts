@@ -254,11 +254,11 @@ export const referenceMistakes: Corpus['mistakes'] = {
   },
   'a lease of 100 ms': {
     edits: [
-      ['export default', 'const heard = {}; $&'],
-      ['if (reply.success) {', '$& heard[follower] = node.now();'],
+      ['export default', 'const lastReplyMs = {}; $&'],
+      ['if (reply.success) {', '$& lastReplyMs[follower] = node.now();'],
       [
         'node.durable.log.push({',
-        'const { commitIndex, store } = node.volatile; const recent = node.peers.filter((peer) => node.now() - heard[peer] < 100); $&',
+        'const { commitIndex, store } = node.volatile; const recent = node.peers.filter((peer) => node.now() - lastReplyMs[peer] < 100); $&',
       ],
       [
         'node.durable.log.push({',

@@ -63,7 +63,7 @@ export function createPbftAssignment({ pbft: text }: AssignmentsText): Assignmen
     sampleRequests: [{ type: 'submit', operation: 'pizza' }],
     createChecker: (nodes) => new PbftChecker(new ReplicaGroup(nodes), text),
     createRules: (node, nodes, secret) =>
-      new PbftRules(new ReplicaLog(node, new ReplicaGroup(nodes, secret), text), text),
+      new PbftRules(new ReplicaLog(node, new ReplicaGroup(nodes, secret), text), text, secret !== undefined),
     tests: tests.map((test) => ({
       ...test,
       title: text.tests[test.id],

@@ -17,7 +17,7 @@ import { findFirst } from './validator.js';
 
 type Report = Omit<Violation, 'nodes'> | null;
 
-/** A live replica is no longer checked when its log is this long. */
+/** A live replica is no longer checked when its log is this long. In a test, the run's limits bound the log. */
 const maxLogCharacters = 2_000_000;
 /** Allows for programs that poll their deadlines or queue their messages. */
 const toleranceMs = 2 * reactionMs;
@@ -29,10 +29,11 @@ export class PbftRules implements NodeRules<PbftStep> {
   constructor(
     private readonly log: ReplicaLog,
     private readonly text: PbftText,
+    private readonly isLive: boolean,
   ) {}
 
   afterStep(step: PbftStep): Violation | null {
-    if (this.log.characters > maxLogCharacters) return null;
+    if (this.isLive && this.log.characters > maxLogCharacters) return null;
     const locate = (report: Report, line: number | undefined) =>
       report && { ...report, nodes: [step.node], line };
     const outputs = step.actions.filter((action) => action.kind === 'output');

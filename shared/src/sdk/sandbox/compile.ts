@@ -26,7 +26,8 @@ export function compileProgram(source: string): string {
 }
 
 /** `async` or `await` where it could be a keyword, after the character that precedes it. */
-const asyncKeyword = /([^\p{ID_Continue}$.#])(?:async|await)(?= +(?!in |of )[\p{ID_Continue}$#['"]| *[(*])/gu;
+const asyncKeyword =
+  /([^\p{ID_Continue}$.#])(?:async|await)(?=[\t ]+(?!in |of )[\p{ID_Continue}$#['"]|[\t ]*(?:[(*]|\/\*))/gu;
 
 /**
  * Throws at the first `async` or `await`. An async function turns its exceptions into rejected promises, which

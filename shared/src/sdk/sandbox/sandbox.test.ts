@@ -254,6 +254,8 @@ describe('debugging in a sandbox', () => {
     ['new Promise(() => misspelt);', /new Promise is not available/],
     ['async function answer() { await 1; } answer();', /cannot be async/],
     ['const answer = async () => misspelt; answer();', /cannot be async/],
+    ['async\tfunction answer() {} answer();', /cannot be async/],
+    ['async /* later */ function answer() {} answer();', /cannot be async/],
     ['class A { async #answer() {} }', /cannot be async/],
     ['await node.now();', /cannot be async/],
     ['clearTimeout(1);', /'clearTimeout'.*node.clearTimer/],
