@@ -3,18 +3,40 @@ import { readIndexMistakes } from './read-index-mistakes.js';
 import { consistencyCheck, referenceMistakes } from './reference-mistakes.js';
 import { tickerMistakes } from './ticker-mistakes.js';
 
+const appendNoOp = [
+  "node.clearTimer('election');",
+  '$& node.durable.log.push({ term: node.durable.currentTerm, command: null });',
+] as const;
+
 export const corpus: Corpus = {
   correct: {
     'no-ops, small batches and early truncation': [
-      [
-        "node.clearTimer('election');",
-        '$& node.durable.log.push({ term: node.durable.currentTerm, command: null });',
-      ],
+      appendNoOp,
       ['maxEntriesPerMessage = 20', 'maxEntriesPerMessage = 1'],
       [
         consistencyCheck,
         consistencyCheck.replace('return false;', '{ log.splice(request.prevLogIndex - 1); return false; }'),
       ],
+    ],
+    'refusals until the no-op commits': [
+      appendNoOp,
+      [
+        /(?=\)\s+return node.reply\(command.id, { ok: false)/,
+        ' || termAt(node, node.volatile.commitIndex) !== node.durable.currentTerm',
+      ],
+    ],
+    'vote replies that a timer sends': [
+      ['export default', 'const replies = []; $&'],
+      [
+        /node.send\(candidate, ({[^}]*})\);/,
+        "if (replies.push([candidate, $1]) === 1) node.setTimer('heartbeat', 10);",
+      ],
+      [
+        'function sendHeartbeats(node: Server) {',
+        `$& for (const [to, reply] of replies.splice(0)) if (reply.term === node.durable.currentTerm) node.send(to, reply);
+          if (node.volatile.role !== 'leader') return;`,
+      ],
+      ["node.clearTimer('heartbeat');", ''],
     ],
     'entries that wait for the next heartbeat': [[/(command }\);)\s+sendHeartbeats\(node\);/, '$1']],
     'a late first heartbeat': [

@@ -11,6 +11,8 @@ import { VoterRules } from './voter-rules.js';
 export const recoveryMs = 5_000;
 /** Longer than any election timeout that the statement allows. */
 const timeoutMs = 2_000;
+/** How long a schedule waits for a deferred vote. It is shorter than an election timeout. */
+const maxVoteDelayMs = 100;
 /** Longer than a round trip during a scripted schedule. */
 export const roundTripMs = 8;
 
@@ -31,6 +33,10 @@ export class ElectionDriver<Message extends TermMessage = TermMessage> {
   readonly elections: ElectionChecker;
   /** The nodes that did not grant the latest vote request. They may wait for their own timeout first (§6). */
   private readonly refusers = new Set<string>();
+  /** The nodes that have not answered the latest vote request. */
+  private readonly silentVoters = new Set<string>();
+  /** Whether the program has answered a vote request from a timer. */
+  private defersVotes = false;
   private partCount = 0;
 
   constructor(
@@ -42,8 +48,17 @@ export class ElectionDriver<Message extends TermMessage = TermMessage> {
     cluster.onStep((step) => {
       const { node, input, actions } = step;
       this.elections.afterStep(step);
-      if (input.kind !== 'message' || input.message.type !== 'RequestVote') return;
-      if (!listSends(actions).some(({ message }) => message.voteGranted)) this.refusers.add(node);
+      const replies = listSends(actions).filter(({ message }) => message.type === 'RequestVoteReply');
+      const hasGranted = replies.some(({ message }) => message.voteGranted);
+      if (input.kind === 'message' && input.message.type === 'RequestVote') {
+        this.silentVoters.add(node);
+        if (!hasGranted) this.refusers.add(node);
+      }
+      if (replies.length === 0) return;
+      this.silentVoters.delete(node);
+      if (input.kind !== 'timer') return;
+      this.defersVotes = true;
+      if (hasGranted) this.refusers.delete(node);
     });
   }
 
@@ -89,8 +104,14 @@ export class ElectionDriver<Message extends TermMessage = TermMessage> {
       if (attempt >= 2)
         cluster.runUntil(120, () => ![...this.refusers].some((voter) => this.isLeader(voter)));
       this.refusers.clear();
+      this.silentVoters.clear();
       this.timeOut(node);
       this.controlElections(node);
+      cluster.runUntil(roundTripMs, hasWon);
+      if (!this.defersVotes) continue;
+      // The voters' timers are held, including the one that sends their replies.
+      for (const voter of [...this.silentVoters])
+        cluster.timeOut(voter, maxVoteDelayMs, () => hasWon() || !this.silentVoters.has(voter));
       cluster.runUntil(roundTripMs, hasWon);
     }
     network.route = route;

@@ -65,16 +65,15 @@ export class RaftDriver extends ElectionDriver<RaftMessage> {
 
   /** Sends a `put` to a leader that can reach a majority, and waits for the reply. */
   write(leader: string): void {
-    const id = this.request(leader, 'put');
-    const hasSucceeded = this.cluster.runUntil(this.getDeadlineMs(), () => this.hasSucceeded(id));
-    this.assume(hasSucceeded, this.text.missed.write(leader));
+    const hasSucceeded = (id: string) => this.hasSucceeded(id);
+    const ids = this.putUntil(leader, 1, this.getDeadlineMs(), hasSucceeded);
+    this.assume(ids.every(hasSucceeded), this.text.missed.write(leader));
   }
 
   /** Sends `count` writes, and waits up to `maxMs` for the follower to store them. It must store at least one. */
   replicate(leader: string, follower: string, count: number, maxMs = this.getDeadlineMs()): void {
-    const ids = Array.from({ length: count }, () => this.request(leader, 'put'));
     const isStored = (id: string) => this.logOf(follower).hasRequest(id);
-    this.cluster.runUntil(maxMs, () => ids.every(isStored) || !this.isLeader(leader));
+    const ids = this.putUntil(leader, count, maxMs, (id) => isStored(id) || !this.isLeader(leader));
     this.assume(ids.some(isStored), this.text.missed.replication(leader, follower));
   }
 
@@ -188,6 +187,24 @@ export class RaftDriver extends ElectionDriver<RaftMessage> {
             elections.findInstability(cluster.running, cluster.nowMs) ?? checker.explainIncomplete(operation),
         );
       cluster.runFor(replicationMs);
+    }
+  }
+
+  /**
+   * Sends `count` writes, waits up to `maxMs` until each is done, and returns their ids. A refused write is replaced,
+   * because a new leader may refuse clients until its no-op has committed (§8).
+   */
+  private putUntil(leader: string, count: number, maxMs: number, isDone: (id: string) => boolean): string[] {
+    const { cluster, checker } = this;
+    const endMs = cluster.nowMs + maxMs;
+    const needsRetry = (id: string) => checker.operations.get(id)?.status === 'refused' && !isDone(id);
+    let ids = Array.from({ length: count }, () => this.request(leader, 'put'));
+    // The first retry is early, so that it still falls within a lease that a schedule is testing.
+    for (let pauseMs = roundTripMs; ; pauseMs = Math.min(2 * pauseMs, replicationMs)) {
+      cluster.runUntil(endMs - cluster.nowMs, () => ids.every(isDone) || ids.some(needsRetry));
+      if (!ids.some(needsRetry) || !this.isLeader(leader) || cluster.nowMs + pauseMs >= endMs) return ids;
+      cluster.runFor(pauseMs);
+      ids = ids.map((id) => (needsRetry(id) ? this.request(leader, 'put') : id));
     }
   }
 
