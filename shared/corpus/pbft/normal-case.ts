@@ -47,6 +47,34 @@ export const normalCaseMistakes: Corpus['mistakes'] = {
     test: 'votes',
     report: /before being prepared.*each signer once/,
   },
+  'repeated prepares behind a padded log': {
+    edits: [
+      ['prepares.set(vote.signer', 'prepares.set(slot.prepares.size'],
+      // Each order of a message's fields is a new entry in the checker's log, and the signature stays valid.
+      [
+        'export default',
+        `let padding = 0;
+        function shuffleFields(value, order) {
+          const fields = Object.entries(value), copy = {};
+          for (let count = fields.length; count > 0; order = Math.floor(order / count--)) {
+            const [[name, field]] = fields.splice(order % count, 1);
+            copy[name] = field;
+          }
+          return copy;
+        }
+        function pad(node, message) {
+          if (message.type !== 'PrePrepare' || !message.request || padding > 2_050_000) return;
+          const request = shuffleFields(message.request, padding % 113);
+          for (let order = 0; order < 900; order++) node.send(node.peers[0], shuffleFields({ ...message, request }, order));
+          padding += 900 * JSON.stringify(message).length;
+          node.send(node.id, message);
+        } $&`,
+      ],
+      ['if (node.verify(message))', 'pad(node, message); $&'],
+    ],
+    test: 'votes',
+    report: /before being prepared/,
+  },
   'repeated commits': {
     edits: [['commits.set(vote.signer', 'commits.set(slot.commits.size']],
     test: 'votes',

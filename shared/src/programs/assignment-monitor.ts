@@ -39,7 +39,7 @@ export class AssignmentMonitor {
     this.ids = listNodeIds(voters.length);
     this.outputFormats = findAssignment(assignment, 'en')?.formats.outputs ?? [];
     for (const language of languages)
-      this.checkers.set(language, findAssignment(assignment, language)?.createChecker(this.ids));
+      this.checkers.set(language, findAssignment(assignment, language)?.createChecker(this.ids, true));
   }
 
   add(note: Note): void {

@@ -112,7 +112,7 @@ export class ProgramNode {
     for (const language of languages) {
       const { createRules, canResumeRules = false } = requireAssignment(assignment, language);
       if (this.incarnation === 1 || canResumeRules)
-        this.rules.set(language, createRules?.(this.id, this.ids, init.run));
+        this.rules.set(language, createRules?.(this.id, this.ids, true, init.run));
     }
   }
 

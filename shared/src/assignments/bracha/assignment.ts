@@ -38,8 +38,8 @@ export function createBrachaAssignment(texts: AssignmentsText): Assignment {
     hints,
     formats,
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
-    createChecker: (nodes) => new BrachaChecker(nodes, texts),
-    createRules: (node, nodes) => new BrachaRules(node, nodes, texts),
+    createChecker: (nodes, isLive) => new BrachaChecker(nodes, texts, isLive),
+    createRules: (node, nodes, isLive) => new BrachaRules(node, nodes, texts, isLive),
     tests: tests.map(({ drive, ...test }) => ({
       ...test,
       title: texts.bracha.tests[test.id],

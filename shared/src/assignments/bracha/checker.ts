@@ -21,14 +21,16 @@ export class BrachaChecker implements Checker<BrachaStep> {
    * For each node and message, the nodes from which it has received that message. A node that sent the
    * message itself is included.
    */
-  private readonly senders = new History();
+  private readonly senders: History;
   private readonly text: AssignmentsText['bracha'];
 
   constructor(
     private readonly nodes: readonly string[],
     { bracha, broadcast }: AssignmentsText,
+    isLive: boolean,
   ) {
-    this.deliveries = new Deliveries(broadcast);
+    this.senders = new History(isLive);
+    this.deliveries = new Deliveries(broadcast, isLive);
     this.text = bracha;
   }
 

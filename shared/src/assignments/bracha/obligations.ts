@@ -19,7 +19,7 @@ import {
 export class Obligations {
   /** The nodes whose messages require no reaction. A program may ignore a node that is provably Byzantine. */
   suspects: readonly string[] = [];
-  private readonly history = new History();
+  private readonly history = new History(false);
   /** The broadcasts and values that each node has handled since the last check. */
   private readonly unchecked = new Map<string, readonly [node: string, name: string, value: string]>();
 

@@ -17,13 +17,16 @@ type EmittedType = BrachaMessage['type'] | 'deliver';
  * itself, so its own Echo and Ready count as soon as it may send them, unless it has sent another value.
  */
 export class BrachaRules implements NodeRules<BrachaStep> {
-  private readonly history = new NodeHistory();
+  private readonly history: NodeHistory;
 
   constructor(
     private readonly node: string,
     private readonly nodes: readonly string[],
     private readonly texts: AssignmentsText,
-  ) {}
+    isLive: boolean,
+  ) {
+    this.history = new NodeHistory(isLive);
+  }
 
   afterStep(step: BrachaStep): Violation | null {
     this.history.beginStep(step);

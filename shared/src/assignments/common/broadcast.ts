@@ -34,11 +34,15 @@ function listReceived<Message>({ input }: BroadcastStep<Message>, options: Broad
 /** Checks validity and agreement. */
 export class BroadcastChecker<Message> implements Checker<BroadcastStep<Message>> {
   private readonly deliveries: Deliveries;
-  private readonly history = new History();
+  private readonly history: History;
   private readonly incarnations = new Map<string, number>();
 
-  constructor(private readonly options: BroadcastOptions<Message>) {
-    this.deliveries = new Deliveries(options.text);
+  constructor(
+    private readonly options: BroadcastOptions<Message>,
+    isLive: boolean,
+  ) {
+    this.deliveries = new Deliveries(options.text, isLive);
+    this.history = new History(isLive);
   }
 
   afterStep(step: BroadcastStep<Message>): Violation | null {
@@ -82,12 +86,15 @@ const isDelivery = (emitted: Tagged): emitted is Delivery => emitted.type === 'd
 
 /** Checks that a node sends and delivers only what it has received, and delivers nothing twice. */
 export class BroadcastRules<Message extends Tagged> implements NodeRules<BroadcastStep<Message>> {
-  private readonly history = new NodeHistory();
+  private readonly history: NodeHistory;
 
   constructor(
     private readonly node: string,
     private readonly options: BroadcastOptions<Message>,
-  ) {}
+    isLive: boolean,
+  ) {
+    this.history = new NodeHistory(isLive);
+  }
 
   afterStep(step: BroadcastStep<Message>): Violation | null {
     this.history.beginStep(step);

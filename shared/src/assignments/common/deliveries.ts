@@ -33,7 +33,10 @@ const maxBroadcasts = 1_000;
 export class Deliveries {
   private readonly broadcasts = new Map<string, Broadcast>();
 
-  constructor(private readonly text: AssignmentsText['broadcast']) {}
+  constructor(
+    private readonly text: AssignmentsText['broadcast'],
+    private readonly isLive: boolean,
+  ) {}
 
   /**
    * Records a request or a delivery of a broadcast. Returns a violation if the value differs from the one
@@ -47,7 +50,7 @@ export class Deliveries {
       deliveredBy: new Set(),
     };
     this.broadcasts.set(name, broadcast);
-    evictOldest(this.broadcasts, maxBroadcasts);
+    if (this.isLive) evictOldest(this.broadcasts, maxBroadcasts);
     if (kind === 'request') broadcast.origin = node;
     else broadcast.deliveredBy.add(node);
     if (value === broadcast.value) return null;

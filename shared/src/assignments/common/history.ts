@@ -6,16 +6,18 @@ const maxCharacters = 2_000_000;
 const empty: ReadonlySet<string> = new Set();
 
 /**
- * A map from keys to sets of strings, in which assignment checkers record past events. It is cleared when it
- * exceeds its size limit.
+ * A map from keys to sets of strings, in which assignment checkers record past events. In a live cluster, it is
+ * cleared when it exceeds its size limit.
  */
 export class History {
   private readonly sets = new Map<string, Set<string>>();
   private characters = 0;
   protected hasGaps = false;
 
+  constructor(private readonly isLive: boolean) {}
+
   add(key: Key, member: string): void {
-    if (this.characters > maxCharacters) {
+    if (this.isLive && this.characters > maxCharacters) {
       this.sets.clear();
       this.characters = 0;
       this.hasGaps = true;

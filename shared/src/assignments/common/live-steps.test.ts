@@ -108,7 +108,10 @@ describe('a correct node among faulty peers', () => {
       const steps = runAmongFaultyPeers(sandbox, assignment, seed);
       const later = steps.slice(steps.findIndex(({ input }, i) => i > 30 && input.kind !== 'start'));
       for (const observed of [steps, later]) {
-        const [rules, checker] = [assignment.createRules?.('n1', nodes), assignment.createChecker(nodes)];
+        const [rules, checker] = [
+          assignment.createRules?.('n1', nodes, true),
+          assignment.createChecker(nodes, true),
+        ];
         const violations = observed.map((step) => {
           checker.afterStep(step);
           checker.findPending(nodes);
@@ -126,7 +129,7 @@ describe('a correct node among faulty peers', () => {
 it.each(['reliable-broadcast', 'gossip', 'bracha'])(
   '%s compares a delivery with a request that is reported later',
   (id) => {
-    const checker = getAssignment(id).createChecker(nodes);
+    const checker = getAssignment(id).createChecker(nodes, true);
     const output = { type: 'deliver', origin: 'n1', id: 'r1', value: 'sushi' };
     const request = { type: 'broadcast', id: 'r1', value: 'pizza' };
     const delivery: Step = {
@@ -142,8 +145,27 @@ it.each(['reliable-broadcast', 'gossip', 'bracha'])(
   },
 );
 
-it('discards a full history and marks it as incomplete', () => {
-  const history = new NodeHistory();
+it('discards a live node’s full history and marks it as incomplete', () => {
+  const history = new NodeHistory(true);
   for (let i = 0; i < 100; i++) history.add([i], 'x'.repeat(30_000));
   expect([history.get([0]).size, history.get([99]).size, history.isComplete]).toEqual([0, 1, false]);
+});
+
+it.each([
+  ['paxos', 'propose', { type: 'decide' }],
+  ['gossip', 'broadcast', { type: 'deliver', id: 'r0' }],
+  ['bracha', 'broadcast', { type: 'deliver', id: 'r0', origin: 'n1' }],
+])('%s reports an invented value in a test, however long the history is', (id, type, output) => {
+  const rules = getAssignment(id).createRules?.('n1', nodes, false);
+  const step = (input: Step['input'], ...actions: Step['actions']) =>
+    rules?.afterStep({ node: 'n1', timeMs: 0, input, actions });
+  step({ kind: 'start' });
+  for (let i = 0; i < 100; i++) {
+    const request = { type, id: `r${i}`, value: String(i).padEnd(30_000) };
+    step({ kind: 'request', request });
+  }
+  const invented = { ...output, value: 'invented' };
+  expect(step({ kind: 'timer', name: 'flush' }, { kind: 'output', output: invented })).toMatchObject({
+    nodes: ['n1'],
+  });
 });

@@ -61,7 +61,7 @@ export function createElectionAssignment({ election: text, harness }: Assignment
     hints,
     formats,
     sampleRequests: [],
-    createChecker: (nodes) => new ElectionChecker(nodes, text),
+    createChecker: (nodes, isLive) => new ElectionChecker(nodes, text, isLive),
     createRules: (_node, nodes) => new ElectionRules(nodes, text),
     canResumeRules: true,
     tests: [...createElectionTests(text, peerMessages, createDriver), ...randomTests],

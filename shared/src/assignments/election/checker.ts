@@ -1,7 +1,7 @@
 import type { Checker, Violation } from '../harness/types.js';
 import { type ElectionStep, type ElectionText, getMajority, isFromLeader } from './rules.js';
 
-/** Maximum number of terms whose leader is remembered. */
+/** Maximum number of terms whose leader is remembered in a live cluster. */
 const maxTerms = 1_000;
 /** A node that has not requested votes for this long is no longer counted as a candidate. */
 const candidacyMs = 1_500;
@@ -35,6 +35,7 @@ export class ElectionChecker implements Checker<ElectionStep> {
   constructor(
     private readonly nodes: readonly string[],
     private readonly text: ElectionText,
+    private readonly isLive: boolean,
   ) {}
 
   afterStep(step: ElectionStep): Violation | null {
@@ -51,7 +52,7 @@ export class ElectionChecker implements Checker<ElectionStep> {
         return { ...this.text.twoLeaders(other, node, term), nodes: [other, node], line: action.line };
       this.leaders.set(term, node);
       const [oldest = term] = this.leaders.keys();
-      if (this.leaders.size > maxTerms) this.leaders.delete(oldest);
+      if (this.isLive && this.leaders.size > maxTerms) this.leaders.delete(oldest);
       this.lastLeaderTerm = Math.max(this.lastLeaderTerm, term);
       record.term = term;
       record.isLeader = true;

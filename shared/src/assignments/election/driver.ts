@@ -43,7 +43,7 @@ export class ElectionDriver<Message extends TermMessage = TermMessage> {
     readonly cluster: ElectionCluster<Message>,
     readonly electionText: ElectionText,
   ) {
-    this.elections = new ElectionChecker(cluster.nodes, electionText);
+    this.elections = new ElectionChecker(cluster.nodes, electionText, false);
     for (const node of cluster.nodes) cluster.addRules(node, new VoterRules(electionText));
     cluster.onStep((step) => {
       const { node, input, actions } = step;

@@ -44,8 +44,8 @@ export function createGossipAssignment({ gossip: text, broadcast, harness }: Ass
     hints,
     formats,
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
-    createChecker: () => new BroadcastChecker(options),
-    createRules: (node) => new BroadcastRules(node, options),
+    createChecker: (_nodes, isLive) => new BroadcastChecker(options, isLive),
+    createRules: (node, _nodes, isLive) => new BroadcastRules(node, options, isLive),
     tests: [
       test('no-faults', 4, [5], (cluster) => runRandomly(cluster, [])),
       test('anti-entropy', 16, [5], answerDigests),

@@ -26,12 +26,20 @@ import type {
   Violation,
 } from './types.js';
 
-/** What an assignment requires of an implementation. */
+/**
+ * What an assignment requires of an implementation. A check may discard history only if `isLive`. In a test, that
+ * would let a program evade it, so the `RunBudget` bounds the history instead.
+ */
 export type Specification<F extends Formats> = {
   readonly formats: F;
-  createChecker(nodes: readonly string[]): Checker<StepOf<F>>;
+  createChecker(nodes: readonly string[], isLive: boolean): Checker<StepOf<F>>;
   /** A live cluster passes the `secret` of its `Signatures`. */
-  createRules?(node: string, nodes: readonly string[], secret?: string): NodeRules<StepOf<F>>;
+  createRules?(
+    node: string,
+    nodes: readonly string[],
+    isLive: boolean,
+    secret?: string,
+  ): NodeRules<StepOf<F>>;
 };
 
 export type TestClusterOptions<F extends Formats> = {
@@ -117,14 +125,14 @@ export class TestCluster<F extends Formats = Formats> {
     this.random = seedRandom(spec.seed, spec.test);
     this.recorder = new RunRecorder(spec, recordsEvents, this.scheduler);
     this.network = new TestNetwork(this.scheduler, this.recorder);
-    this.checker = specification.createChecker(this.nodes);
+    this.checker = specification.createChecker(this.nodes, false);
     for (const [i, id] of this.nodes.entries()) {
       const sandbox = sandboxes[i];
       if (sandbox === undefined) throw new RangeError(`there is no sandbox for ${id}`);
       const blank = { isRunning: false, clockOffsetMs: 0, durable: null, state: null, lastStep: null };
       const random = seedRandom(spec.seed, `${spec.test}/${id}`);
       this.byId.set(id, { id, sandbox, random, timers: new Map(), requests: new Map(), ...blank });
-      this.rules.set(id, specification.createRules ? [specification.createRules(id, this.nodes)] : []);
+      this.rules.set(id, specification.createRules ? [specification.createRules(id, this.nodes, false)] : []);
     }
   }
 

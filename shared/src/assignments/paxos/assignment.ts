@@ -46,7 +46,7 @@ export function createPaxosAssignment({ paxos: text, harness }: AssignmentsText)
       { type: 'propose', value: 'bulgogi' },
     ],
     createChecker: (nodes) => new PaxosChecker(nodes, text),
-    createRules: (node, nodes) => new PaxosRules(node, nodes, text),
+    createRules: (node, nodes, isLive) => new PaxosRules(node, nodes, text, isLive),
     tests: [
       script('one-proposer', 18, [2, 3, 4, 5, 6, 7], (cluster) => proposeWithoutFaults(cluster, text, 1)),
       script('acceptor', 120, [3, 5], (cluster) => testAcceptor(cluster, text, { restarts: false })),

@@ -6,8 +6,8 @@ import type { AssignmentsText } from '../languages.js';
 import { getMajority, getOwner, type PaxosMessage, type PaxosStep, type Proposal } from './formats.js';
 
 /**
- * The highest ballot that is checked strictly. Above it, even a correct proposer may make rounding errors.
- * Nodes in a live cluster reject higher ballots.
+ * The highest ballot that is checked strictly in a live cluster, whose nodes reject higher ones. Above it, even a
+ * correct proposer may make rounding errors.
  */
 const maxExactBallot = 2 ** 52;
 const maxRememberedBallots = 200;
@@ -18,7 +18,7 @@ const maxRememberedBallots = 200;
  * repeat messages, so no rule depends on their order between restarts.
  */
 export class PaxosRules implements NodeRules<PaxosStep> {
-  private readonly history = new NodeHistory();
+  private readonly history: NodeHistory;
   /** The promises sent, by ballot. `reported` is the ballot of the reported proposal, or 0. */
   private readonly promises = new Map<number, { reported: number; incarnation: number }>();
   /** The incarnation in which each ballot was accepted. */
@@ -35,7 +35,9 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     private readonly node: string,
     private readonly nodes: readonly string[],
     private readonly text: AssignmentsText['paxos'],
+    private readonly isLive: boolean,
   ) {
+    this.history = new NodeHistory(isLive);
     this.majority = getMajority(nodes);
   }
 
@@ -101,8 +103,12 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     return [...this.history.get(key)].map(Number);
   }
 
+  private isExact(ballot: number): boolean {
+    return !this.isLive || ballot <= maxExactBallot;
+  }
+
   private mayOwn(ballot: number): boolean {
-    return ballot > maxExactBallot || getOwner(ballot, this.nodes) === this.node;
+    return !this.isExact(ballot) || getOwner(ballot, this.nodes) === this.node;
   }
 
   private checkOwner(ballot: number): ViolationText | null {
@@ -135,7 +141,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     const { incarnation } = this.history;
     const reported = accepted?.ballot ?? 0;
     if (!this.promises.has(ballot)) this.promises.set(ballot, { reported, incarnation });
-    evictOldest(this.promises, maxRememberedBallots);
+    if (this.isLive) evictOldest(this.promises, maxRememberedBallots);
     for (const [omitted, acceptedIn] of this.acceptances)
       if (reported < omitted && omitted < ballot)
         return this.text.omittedProposal(this.node, omitted, ballot, acceptedIn < incarnation);
@@ -151,7 +157,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
   private checkAccepted(proposal: Proposal): ViolationText | null {
     const { ballot } = proposal;
     this.acceptances.set(ballot, this.history.incarnation);
-    evictOldest(this.acceptances, maxRememberedBallots);
+    if (this.isLive) evictOldest(this.acceptances, maxRememberedBallots);
     for (const [promised, { reported, incarnation }] of this.promises)
       if (reported < ballot && ballot < promised)
         return this.text.brokenPromise(this.node, promised, ballot, incarnation < this.history.incarnation);
@@ -186,7 +192,7 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     this.history.add(['proposed', ballot], value);
     this.highestProposed.now = Math.max(this.highestProposed.now, ballot);
     this.addProposal(proposal);
-    return ballot > maxExactBallot ? null : report;
+    return this.isExact(ballot) ? report : null;
   }
 
   /**
@@ -210,8 +216,8 @@ export class PaxosRules implements NodeRules<PaxosStep> {
     );
     const support = voters.length - ignored.length;
     if (support < majority) return text.wrongValue(node, ballot, quote(value), ignored.join(', '));
-    if (support === majority && ballot <= maxExactBallot) this.ownPromises.set(ballot, known);
-    evictOldest(this.ownPromises, maxRememberedBallots);
+    if (support === majority && this.isExact(ballot)) this.ownPromises.set(ballot, known);
+    if (this.isLive) evictOldest(this.ownPromises, maxRememberedBallots);
     return this.checkOwnPromises();
   }
 

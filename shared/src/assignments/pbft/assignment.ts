@@ -62,8 +62,8 @@ export function createPbftAssignment({ pbft: text }: AssignmentsText): Assignmen
     stages: Object.entries(stages).map(([id, stage]) => ({ id, ...stage })),
     sampleRequests: [{ type: 'submit', operation: 'pizza' }],
     createChecker: (nodes) => new PbftChecker(new ReplicaGroup(nodes), text),
-    createRules: (node, nodes, secret) =>
-      new PbftRules(new ReplicaLog(node, new ReplicaGroup(nodes, secret), text), text, secret !== undefined),
+    createRules: (node, nodes, isLive, secret) =>
+      new PbftRules(new ReplicaLog(node, new ReplicaGroup(nodes, secret), text), text, isLive),
     tests: tests.map((test) => ({
       ...test,
       title: text.tests[test.id],

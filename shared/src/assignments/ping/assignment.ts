@@ -30,9 +30,9 @@ export function createPingAssignment({ ping: text }: AssignmentsText): Assignmen
     formats,
     sampleRequests: [{ type: 'ping', to: 'n2' }],
     acceptsRequest: ({ to }, nodes) => nodes.includes(to),
-    createChecker: () => new PingChecker(text),
+    createChecker: (_nodes, isLive) => new PingChecker(text, isLive),
     // The checker's safety properties depend only on the node that received the request.
-    createRules: () => new PingChecker(text, true),
+    createRules: (_node, _nodes, isLive) => new PingChecker(text, isLive, true),
     canResumeRules: true,
     tests: [
       {
@@ -93,6 +93,7 @@ class PingChecker implements Checker<PingStep> {
 
   constructor(
     private readonly text: Text,
+    private readonly isLive: boolean,
     /**
      * If true, a node may reply after a Pong from any peer, not only the pinged one. Otherwise a faulty peer
      * could make a correct node appear faulty by sending a Pong with a guessed request id.
@@ -103,7 +104,7 @@ class PingChecker implements Checker<PingStep> {
   afterStep({ node, input, actions }: PingStep): Violation | null {
     if (input.kind === 'request')
       this.pending.set(input.request.id, { node, to: input.request.to, status: 'noPing' });
-    evictOldest(this.pending, maxPendingPings);
+    if (this.isLive) evictOldest(this.pending, maxPendingPings);
     if (input.kind === 'message') {
       const { type, id } = input.message;
       const ping = this.pending.get(id);

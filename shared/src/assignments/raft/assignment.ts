@@ -42,7 +42,7 @@ export function createRaftAssignment(text: AssignmentsText): Assignment {
       { type: 'put', key: 'lunch', value: 'pizza' },
       { type: 'get', key: 'lunch' },
     ],
-    createChecker: (nodes) => new RaftChecker(nodes, text),
+    createChecker: (nodes, isLive) => new RaftChecker(nodes, text, isLive),
     createRules: (_node, nodes) => new ElectionRules(nodes, text.election),
     canResumeRules: true,
     tests: createTests(text),

@@ -8,8 +8,8 @@ import type { AssignmentsText } from '../languages.js';
 import { type Command, isSameCommand, type RaftStep, replySchema, type Value } from './formats.js';
 import type { RaftText } from './text.js';
 
-/** Maximum number of log indexes and of requests that are checked. No node's disk can hold more entries. */
-const maxRecords = 10_000;
+/** Maximum number of log indexes and of requests that are checked in a live cluster. */
+const maxLiveRecords = 10_000;
 
 /** The history of one key. A version is a position in `values`. */
 type Register = {
@@ -50,19 +50,22 @@ export class RaftChecker implements Checker<RaftStep> {
   /** The nodes that have applied entries, restarted, and not applied those entries again. */
   private readonly resumed = new Set<string>();
   private readonly text: RaftText;
+  private readonly maxRecords: number;
 
   constructor(
     private readonly nodes: readonly string[],
     text: AssignmentsText,
+    isLive: boolean,
   ) {
-    this.elections = new ElectionChecker(nodes, text.election);
+    this.maxRecords = isLive ? maxLiveRecords : Infinity;
+    this.elections = new ElectionChecker(nodes, text.election, isLive);
     this.text = text.raft;
   }
 
   afterStep(step: RaftStep): Violation | null {
     const { node, input } = step;
     if (input.kind === 'start') this.recordStart(node);
-    if (input.kind === 'request' && this.operations.size < maxRecords)
+    if (input.kind === 'request' && this.operations.size < this.maxRecords)
       this.recordRequest(node, input.request);
     this.recordSends(step);
     const violations = [this.elections.afterStep(step), this.checkCommits(step), this.checkReplies(step)];
@@ -155,7 +158,7 @@ export class RaftChecker implements Checker<RaftStep> {
 
   private checkCommits({ node, actions }: RaftStep): Violation | null {
     for (const { output, line } of actions.filter((action) => action.kind === 'output')) {
-      if (output.type !== 'committed' || output.index > maxRecords) continue;
+      if (output.type !== 'committed' || output.index > this.maxRecords) continue;
       const { index, term, command } = output;
       this.applied.set(node, index);
       this.appliedTerms.set(node, term);

@@ -59,8 +59,8 @@ export function createReliableBroadcastAssignment({
     hints,
     formats,
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
-    createChecker: () => new BroadcastChecker(options),
-    createRules: (node) => new BroadcastRules(node, options),
+    createChecker: (_nodes, isLive) => new BroadcastChecker(options, isLive),
+    createRules: (node, _nodes, isLive) => new BroadcastRules(node, options, isLive),
     tests: [
       ...stages.slice(0, 1),
       test('one-missed', 10, [2, 3, 4, 5, 11], loseOneBroadcast),
