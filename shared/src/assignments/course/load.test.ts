@@ -10,7 +10,7 @@ import { isFull } from '../../../testing/suite.js';
 import { assignmentsText, listTests, loadCourseAssignment, Tester } from '../index.js';
 
 /** Tests a program, and resolves to the first result that is not a pass. */
-async function run(file: string, source = exampleSolution, stage?: string) {
+async function run(file: string, source = exampleSolution, stage?: string, only?: string) {
   const engine = await loadEngine();
   const assignment = loadCourseAssignment(
     await engine.instantiate(),
@@ -19,6 +19,7 @@ async function run(file: string, source = exampleSolution, stage?: string) {
   );
   const tester = await Tester.create({ engine, assignment, source, text: assignmentsText.en.harness });
   for (const test of listTests(assignment, stage)) {
+    if (only !== undefined && test.id !== only) continue;
     const result = await tester.runTest(test);
     if (result.verdict !== 'passed') return { ...result, tester };
   }
@@ -116,6 +117,39 @@ it('adds a test to a built-in assignment, under that assignment’s checker', as
     failure: { kind: 'liveness' },
   });
 });
+
+it('applies Raft’s log rules in the tests of a course that extends it', async () => {
+  const file = `export default { id: 'more', extends: 'raft', title: '', summary: '', statement: [], starter: '',
+    tests: [{ id: 'own', title: '', runs: 1, nodeCounts: [2], run(cluster) {
+      cluster.start(); cluster.runFor(500);
+      for (const node of cluster.nodes) cluster.request(node, { type: 'put', key: 'a', value: 1 });
+      cluster.expectProgress(500);
+    } }] }`;
+  const correct = readExample('raft.ts');
+  const wrong = correct.replace('isMajority(node, replicas)', 'true');
+  expect(await run(file, correct, undefined, 'own')).toBeNull();
+  expect((await run(file, wrong, undefined, 'own'))?.failure?.kind).toBe('safety');
+});
+
+if (isFull)
+  it.each([
+    [30, /One handler of n1/],
+    [5, /ran out of memory/],
+  ])(
+    'blames a program that fills the file’s memory with %i large messages per step',
+    async (count, explanation) => {
+      const body =
+        'const steps = []; cluster.onStep((step) => steps.push(step)); cluster.start(); cluster.runFor(900);';
+      const source = `function send(node) {
+      for (let i = 0; i < ${count}; i++) node.send('n2', { type: 'Max', value: Array(10_000).fill({}) });
+      node.setTimer('again', 100);
+    }
+    export default { onStart: send, onTimer: send, onMessage() {} };`;
+      expect((await run(createAssignmentFile(body), source))?.failure?.violation.explanation).toMatch(
+        explanation,
+      );
+    },
+  );
 
 const attacks = Object.entries(hostileAssignments).slice(0, isFull ? undefined : 4);
 

@@ -7,8 +7,9 @@ import {
   listTests,
 } from '../harness/assignment.js';
 import type { Checker } from '../harness/types.js';
-import type { AssignmentLanguage } from '../languages.js';
+import { type AssignmentLanguage, assignmentsText } from '../languages.js';
 import { ClusterApi, createViolationSchema, methodNames, toVisibleStep } from './cluster-api.js';
+import { DataLimit } from './data-limit.js';
 import {
   type Callback,
   type CourseDefinition,
@@ -37,7 +38,7 @@ export function loadCourseAssignment(
   const { definition } = sandbox;
   const description = describeCourseAssignment(definition, language);
   checkIds(description, (reason, ...landmarks) => sandbox.fail(reason, findLine(file.source, landmarks)));
-  const base: Pick<Assignment, 'createChecker' | 'tests' | 'sampleRequests'> =
+  const base: Pick<Assignment, 'createChecker' | 'createTestRules' | 'tests' | 'sampleRequests'> =
     'extends' in definition
       ? getBase(definition, language)
       : {
@@ -49,6 +50,11 @@ export function loadCourseAssignment(
     (test): AssignmentTest => ({
       ...test,
       run(cluster) {
+        const limit = new DataLimit(assignmentsText[language].harness);
+        sandbox.onOutOfMemory = () => cluster.check(limit.explainOutOfMemory());
+        for (const node of cluster.nodes)
+          for (const rules of [limit, ...(base.createTestRules?.(node, cluster.nodes) ?? [])])
+            cluster.addRules(node, rules);
         const api = new ClusterApi(cluster, description.formats, sandbox);
         sandbox.host = api.handle;
         sandbox.call('test', test.run, v.null());

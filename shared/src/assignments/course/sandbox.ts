@@ -23,6 +23,7 @@ const runLimits = { fuel: 200_000_000, calls: 50_000, characters: 5_000_000 };
 const maxJsonLength = 200_000;
 const maxNesting = 12;
 const maxStackBytes = 96 * 1024;
+const outOfMemory = 'InternalError: out of memory';
 const tooMuchWork = 'The code computes for too long. Look for an endless loop.';
 
 const hostCallSchema = v.tuple([v.string(), v.array(v.unknown())]);
@@ -38,6 +39,8 @@ export class AssignmentSandbox {
   readonly definition: CourseDefinition;
   /** Handles the file's calls to the cluster. */
   host: HostFunction | null = null;
+  /** Called before a lack of memory is reported as the file's mistake. It may throw another error instead. */
+  onOutOfMemory: (() => void) | null = null;
   readonly #dispatch: QuickJSHandle;
   readonly #module: QuickJSHandle;
   readonly #restore: () => void;
@@ -83,6 +86,7 @@ export class AssignmentSandbox {
   reset(nodeCount: number): void {
     this.#restore();
     this.host = null;
+    this.onOutOfMemory = null;
     this.#escaping = null;
     const { fuel, calls, characters } = runLimits;
     this.#remaining = {
@@ -184,12 +188,11 @@ export class AssignmentSandbox {
       return enter();
     } catch (caught) {
       const { error } = this.#escaping ?? { error: caught };
+      const reason = error instanceof Error ? error.message : String(error);
+      if (this.#escaping === null && reason.endsWith(outOfMemory)) this.onOutOfMemory?.();
       if (error instanceof AssignmentError) this.fail(error.reason, error.line ?? line);
       if (this.#escaping !== null) throw error;
-      return this.fail(
-        fuel.value < 0 ? tooMuchWork : error instanceof Error ? error.message : String(error),
-        line,
-      );
+      return this.fail(fuel.value < 0 ? tooMuchWork : reason, line);
     } finally {
       this.#nesting -= 1;
       this.#remaining.fuel -= fuelPerCall - fuel.value;
@@ -202,7 +205,7 @@ export class AssignmentSandbox {
     if (result.error === undefined) return result.value;
     const thrown: unknown = this.instance.context.dump(result.error);
     // QuickJS throws null if it cannot allocate the error, and returns no text if it cannot format it.
-    if (thrown === null || thrown === '') this.fail('InternalError: out of memory', fallbackLine);
+    if (thrown === null || thrown === '') this.fail(outOfMemory, fallbackLine);
     const error = v.safeParse(thrownSchema, thrown);
     if (!error.success) this.fail(`The code threw ${JSON.stringify(thrown)}.`, fallbackLine);
     const { name, message, stack } = error.output;

@@ -10,6 +10,7 @@ import { ElectionDriver } from './driver.js';
 import { ElectionRules } from './rules.js';
 import type { PeerMessages } from './scripted-peers.js';
 import { createElectionTests, scheduleElections } from './tests.js';
+import { VoterRules } from './voter-rules.js';
 
 const term = naturalNumber;
 const formats = {
@@ -63,6 +64,7 @@ export function createElectionAssignment({ election: text, harness }: Assignment
     sampleRequests: [],
     createChecker: (nodes, isLive) => new ElectionChecker(nodes, text, isLive),
     createRules: (_node, nodes) => new ElectionRules(nodes, text),
+    createTestRules: () => [new VoterRules(text)],
     canResumeRules: true,
     tests: [...createElectionTests(text, peerMessages, createDriver), ...randomTests],
   });

@@ -1,6 +1,6 @@
-import type { Formats, RequestOf } from './formats.js';
+import type { Formats, RequestOf, StepOf } from './formats.js';
 import type { Specification, TestCluster } from './test-cluster.js';
-import type { Schedule } from './types.js';
+import type { NodeRules, Schedule } from './types.js';
 
 export type AssignmentTest<F extends Formats = Formats> = {
   readonly id: string;
@@ -49,6 +49,11 @@ export type Assignment<F extends Formats = Formats> = Specification<F> & {
    * until its first crash.
    */
   readonly canResumeRules?: boolean;
+  /**
+   * Creates the rules that need a complete history and correct peers, for the tests of a course that extends this
+   * assignment. The built-in tests get them from their driver.
+   */
+  createTestRules?(node: string, nodes: readonly string[]): readonly NodeRules<StepOf<F>>[];
   readonly tests: readonly AssignmentTest<F>[];
 };
 

@@ -50,6 +50,14 @@ export const harness: HarnessText = {
     title: '연산량 초과',
     explanation: `한 번의 실행에 허용된 연산량을 ${timeMs} ms 만에 모두 썼습니다. 느린 핸들러나 끝없이 서로를 유발하는 메시지가 있는지 확인하세요.`,
   }),
+  largeStep: (node, limit) => ({
+    title: '데이터 한도 초과',
+    explanation: `${node}의 핸들러가 한 번에 만든 메시지, 출력, 응답이 ${limit}자를 넘었습니다. 값의 개수나 크기를 줄이세요.`,
+  }),
+  largeRun: (length) => ({
+    title: '데이터 한도 초과',
+    explanation: `노드가 만든 메시지, 출력, 응답이 ${length}자에 달해 과제를 검사할 메모리가 부족합니다. 값의 개수나 크기를 줄이세요.`,
+  }),
   ownInvariant: (name, node) => ({
     title: '직접 정의한 불변식 위반',
     explanation: `${node}의 핸들러가 실행된 뒤 \`${name}\` 함수가 false를 반환했습니다.`,

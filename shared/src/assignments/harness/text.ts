@@ -50,6 +50,14 @@ export const harness = {
     title: 'Too much computation',
     explanation: `The nodes used up a whole run's computation in ${timeMs} ms. Look for a slow handler, or for messages that trigger each other without end.`,
   }),
+  largeStep: (node: string, limit: number) => ({
+    title: 'Too much data',
+    explanation: `One handler of ${node} produced more than ${limit} characters of messages, outputs and replies. Send fewer or smaller values.`,
+  }),
+  largeRun: (length: number) => ({
+    title: 'Too much data',
+    explanation: `The nodes produced ${length} characters of messages, outputs and replies, and the assignment's checks ran out of memory. Send fewer or smaller values.`,
+  }),
   ownInvariant: (name: string, node: string) => ({
     title: 'Your own invariant was violated',
     explanation: `\`${name}\` returned false after a step of ${node}.`,

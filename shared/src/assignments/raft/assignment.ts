@@ -1,6 +1,7 @@
 import { nextInt } from '../../core/index.js';
 import { ElectionRules } from '../election/rules.js';
 import { createElectionTests, scheduleElections } from '../election/tests.js';
+import { VoterRules } from '../election/voter-rules.js';
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
 import { faultStages, runWithFaults } from '../harness/faults.js';
 import type { TestCluster } from '../harness/test-cluster.js';
@@ -10,6 +11,7 @@ import { runBareMajority, runKeysAndValues, runLongLog, runRequests } from './cl
 import { RaftDriver } from './driver.js';
 import { formats } from './formats.js';
 import { runLeaderChanges } from './leader-changes.js';
+import { LogRules } from './log-rules.js';
 import { peerMessages, runLogComparison, runLogTimers, ScriptedLeaders } from './one-node.js';
 import {
   runFigure8,
@@ -44,6 +46,9 @@ export function createRaftAssignment(text: AssignmentsText): Assignment {
     ],
     createChecker: (nodes, isLive) => new RaftChecker(nodes, text, isLive),
     createRules: (_node, nodes) => new ElectionRules(nodes, text.election),
+    // The log rules infer commits from followers' replies, which a single node never receives.
+    createTestRules: (node, nodes) =>
+      nodes.length === 1 ? [] : [new VoterRules(text.election), new LogRules(node, nodes, text.raft)],
     canResumeRules: true,
     tests: createTests(text),
   });
