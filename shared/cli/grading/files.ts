@@ -1,8 +1,8 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { unzipSync } from 'fflate';
 import { getErrorMessage } from '../assignments/load.js';
 import { decodeText, maxProgramBytes } from '../assignments/program-file.js';
+import { listArchivedFiles } from './zip.js';
 
 /** A file or folder. `location` is its path as bytes, because a name on disk need not be valid UTF-8. */
 export type Entry = { readonly name: string; readonly location: Buffer };
@@ -72,37 +72,19 @@ class SubmissionReader {
   }
 
   private readArchive(archive: Entry): SubmittedFile[] {
-    const bytes = readFileSync(archive.location);
-    const getName = (name: string) => `${archive.name}/${decodeArchivedName(name)}`;
-    const skipped: SubmittedFile[] = [];
-    let count = 0;
-    const contents = unzipSync(bytes, {
-      filter: (file) => {
-        // A forged header can claim billions of entries. A real entry takes at least 46 bytes.
-        if (++count > bytes.length / 46) throw new Error('invalid zip data');
-        const name = getName(file.name);
-        if (this.isOverLimit || name.endsWith('/') || isIgnored(name)) return false;
-        if (file.name.length > limits.archivedNameLength)
-          throw new Error('a name in the archive is too long');
-        const size = Math.max(file.size, file.originalSize);
-        const reason = findReasonToSkip(name, size);
-        this.entries += 1;
-        if (reason === null) this.readBytes += size;
-        else skipped.push({ name, reason });
-        return reason === null;
-      },
-    });
-    return [
-      ...Object.entries(contents).map(([name, data]) => ({ name: getName(name), source: decodeText(data) })),
-      ...skipped,
-    ];
+    const files: SubmittedFile[] = [];
+    for (const file of listArchivedFiles(readFileSync(archive.location))) {
+      if (this.isOverLimit) break;
+      const name = `${archive.name}/${decodeText(file.name).replaceAll('\\', '/').normalize()}`;
+      if (name.endsWith('/') || isIgnored(name)) continue;
+      if (file.name.length > limits.archivedNameLength) throw new Error('a name in the archive is too long');
+      const reason = findReasonToSkip(name, file.size);
+      this.entries += 1;
+      if (reason === null) this.readBytes += file.size;
+      files.push(reason === null ? { name, source: decodeText(file.read()) } : { name, reason });
+    }
+    return files;
   }
-}
-
-/** fflate decodes a name as Latin-1 unless the archive declares UTF-8. */
-function decodeArchivedName(name: string): string {
-  const decoded = /[\u0100-\uffff]/.test(name) ? name : decodeText(Buffer.from(name, 'latin1'));
-  return decoded.replaceAll('\\', '/').normalize();
 }
 
 function findReasonToSkip(name: string, size: number): string | null {

@@ -55,6 +55,26 @@ it('reads ZIP archives', () => {
   ]);
 });
 
+it.each([0, 10, 2_000])('refuses an archive that declares %i bytes for a file of another size', (size) => {
+  const archive = Buffer.from(zipSync({ 'ping.js': Buffer.from(source.padEnd(1_000)) }));
+  archive.writeUInt32LE(size, archive.indexOf('PK\x01\x02') + 24);
+  write('ada.zip', archive);
+  expect(list()).toEqual([['ada.zip', undefined, expect.stringContaining('unreadable')]]);
+});
+
+it('prefers a program outside a backup folder, and flags the choice', () => {
+  for (const student of ['ada', 'bob', 'cy']) write(`${student}/old/ping.js`);
+  for (const file of ['ada/mine.js', 'cy/ping.jsx', 'jo old/ping.js']) write(file);
+  write('bob/ping.js', 'function onStart() {}');
+  expect(list()).toEqual([
+    ['ada', 'ada/mine.js', 'Graded ada/mine.js, but not ada/old/ping.js.'],
+    ['bob', 'bob/ping.js', 'Graded bob/ping.js, but not bob/old/ping.js.'],
+    ['cy', 'cy/old/ping.js', expect.stringContaining('cy/ping.jsx')],
+    ['jo old', 'jo old/ping.js'],
+  ]);
+  expect(list('ping.js')[0]).toEqual(['ada', 'ada/old/ping.js', expect.stringContaining('ada/mine.js')]);
+});
+
 it('gives a reason for each submission without a program', () => {
   mkdirSync(path.join(folder, 'a'));
   write('b/report.pdf');

@@ -35,6 +35,9 @@ export type SubmissionList = {
   readonly ignored: readonly string[];
 };
 
+/** Matches a path through a folder or archive with a name such as `old`, `lab2_backup` or `old (2).zip`. */
+const backupFolder = /[/_. -](old|bak|backups?|prev|previous|drafts?|백업|이전)([\d_. (-][^/]*)?\//i;
+
 /** Finds one submission for each file or subfolder of `target`. If `target` is a file, it is the only submission. */
 export function findSubmissions(target: string, options: SearchOptions): SubmissionList {
   if (!existsSync(target)) throw new Error(`there is no folder or file ${target}`);
@@ -64,9 +67,13 @@ function readSubmission(entry: Entry, { assignmentId, file: wanted }: SearchOpti
   const sources = files.filter((file) => 'source' in file);
   const programs = prefer(
     sources.filter((file) => programExtension.test(file.name) || hasHandlers(file)),
-    hasHandlers,
+    // A broken program may lack its export.
+    (file) => hasHandlers(file) || hasName(file.name.replace(programExtension, ''), assignmentId),
   );
-  const named = prefer(programs, ({ name }) => hasName(name.replace(/(\.\w+)+$/, ''), assignmentId));
+  const isCurrent = ({ name }: SourceFile) => !backupFolder.test(name.slice(entry.name.length));
+  const named = prefer(prefer(prefer(programs, isCurrent), hasHandlers), ({ name }) =>
+    hasName(name.replace(/(\.\w+)+$/, ''), assignmentId),
+  );
   const [program] = named;
   if (program === undefined) return skip(`There is no program. Found ${formatFiles(files)}.`);
   if (named.length > 1)
@@ -78,6 +85,8 @@ function readSubmission(entry: Entry, { assignmentId, file: wanted }: SearchOpti
   const alternatives = hasHandlers(program) ? [...programs, ...unread] : files;
   const others = alternatives.filter((file) => file !== program);
   const warnings = others.length === 0 ? [] : [`Graded ${program.name}, but not ${formatFiles(others)}.`];
+  if (!isCurrent(program) && !backupFolder.test(`/${wanted ?? ''}`))
+    warnings.push(`${program.name} may be an earlier version. Found ${formatFiles(all)}.`);
   return { name: entry.name, program, warnings };
 }
 
