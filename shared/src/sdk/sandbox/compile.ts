@@ -18,11 +18,24 @@ const maxScriptLength = 4 * programLimits.sourceLength;
 export function compileProgram(source: string): string {
   if (source.length > programLimits.sourceLength)
     throw new ProgramError('limit', `The file may have at most ${programLimits.sourceLength} characters.`);
+  rejectMarkdown(source);
   const script = transpile(source);
   if (script.length > maxScriptLength)
     throw new ProgramError('limit', `The compiled file may have at most ${maxScriptLength} characters.`);
   rejectAsyncCode(script);
   return script;
+}
+
+/** Throws at a Markdown fence outside a comment. JavaScript would parse the fenced code as a template literal. */
+function rejectMarkdown(source: string): void {
+  const code = source.replace(/\/\*[\s\S]*?(?:\*\/|$)/g, (comment) => comment.replace(/.+/g, ''));
+  const index = code.split('\n').findIndex((line) => /^(?:```+|~~~+)\w*$/.test(line.trim()));
+  if (index >= 0)
+    throw new ProgramError(
+      'syntax',
+      'This line is a Markdown code fence. Remove the fences, and any text outside them.',
+      index + 1,
+    );
 }
 
 /** `async` or `await` where it could be a keyword, after the character that precedes it. */

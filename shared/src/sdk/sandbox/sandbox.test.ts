@@ -281,3 +281,10 @@ describe('debugging in a sandbox', () => {
     expect(message).toContain('cannot be async');
   });
 });
+
+it('names a Markdown fence, unless it is in a comment', () => {
+  const fenced = '```js\r\nexport default {};\r\n```\r\n';
+  for (const source of [fenced, `My solution:\n${fenced}`])
+    expect(() => compileProgram(source)).toThrow(/Markdown/);
+  expect(() => compileProgram(`/*\n${fenced}*/`)).not.toThrow();
+});
