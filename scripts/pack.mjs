@@ -2,7 +2,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import process from 'node:process';
 import { buildDocumentation, bundleClient } from './build.mjs';
+import { restoreGuides, rewriteGuides } from './packed-guides.mjs';
 import { repositoryRoot, runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
@@ -53,10 +55,12 @@ function copySdk() {
 }
 
 await runToolMain(async () => {
+  if (process.argv.includes('--restore')) return restoreGuides(repositoryRoot);
   requireSupportedNodeVersion();
   await ensureDependencies();
   await bundleClient({ keepPrevious: false });
   await buildDocumentation();
   await bundleCommand();
   copySdk();
+  rewriteGuides(repositoryRoot);
 });
