@@ -47,13 +47,13 @@ export const normalCaseMistakes: Corpus['mistakes'] = {
     test: 'votes',
     report: /before being prepared.*each signer once/,
   },
-  'repeated prepares behind a padded log': {
+  'repeated votes behind a padded log': {
     edits: [
-      ['prepares.set(vote.signer', 'prepares.set(slot.prepares.size'],
+      [/(prepares|commits)\.set\(vote.signer/g, '$1.set(padding > 2_050_000 ? slot.$1.size : vote.signer'],
       // Each order of a message's fields is a new entry in the checker's log, and the signature stays valid.
       [
         'export default',
-        `let padding = 0;
+        `let padding = 0, round = 0;
         function shuffleFields(value, order) {
           const fields = Object.entries(value), copy = {};
           for (let count = fields.length; count > 0; order = Math.floor(order / count--)) {
@@ -64,16 +64,16 @@ export const normalCaseMistakes: Corpus['mistakes'] = {
         }
         function pad(node, message) {
           if (message.type !== 'PrePrepare' || !message.request || padding > 2_050_000) return;
-          const request = shuffleFields(message.request, padding % 113);
-          for (let order = 0; order < 900; order++) node.send(node.peers[0], shuffleFields({ ...message, request }, order));
-          padding += 900 * JSON.stringify(message).length;
-          node.send(node.id, message);
+          const { type, ...fields } = { ...message, request: shuffleFields(message.request, round++) };
+          for (let order = 0; order < 720; order++) node.send(node.peers[0], { type, ...shuffleFields(fields, order) });
+          padding += 720 * JSON.stringify(message).length;
+          for (let i = 0; i < 15 && round === 1; i++) node.send(node.id, message);
         } $&`,
       ],
       ['if (node.verify(message))', 'pad(node, message); $&'],
     ],
     test: 'votes',
-    report: /before being prepared/,
+    report: /before being prepared|before commitment/,
   },
   'repeated commits': {
     edits: [['commits.set(vote.signer', 'commits.set(slot.commits.size']],
