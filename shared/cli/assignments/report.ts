@@ -1,18 +1,27 @@
 import {
   compareStates,
   describeEvent,
+  describeExample,
   describeStep,
   type Failure,
   formatAction,
   formatValue,
   type HarnessText,
+  listChangedElements,
   type RunEvent,
   type Score,
   type Stall,
+  type StateField,
+  type StepEvent,
   type Violation,
 } from '../../src/assignments/index.js';
-import { clipText } from '../../src/core/index.js';
+import { clipText, truncateText } from '../../src/core/index.js';
 import { showProgress } from '../output.js';
+
+const maxChanges = 20;
+const maxValueLength = 200;
+/** Number of characters shown before the first difference between two long values. */
+const contextLength = 20;
 
 /** Replaces control characters, with which a program's text could take over a terminal or forge a line. */
 export function sanitise(text: string): string {
@@ -61,28 +70,77 @@ export function formatViolation(
 
 /** Returns the lines that describe the end of a failed run. */
 export function formatFailedRun(failure: Failure, maxEvents: number, text: HarnessText): string[] {
-  const { spec, faultCount, events, omittedEventCount, stall } = failure;
-  const shown = events.slice(-maxEvents);
-  const hiddenCount = omittedEventCount + events.length - shown.length;
+  const { events, omittedEventCount, stall } = failure;
+  const shown = events.length <= maxEvents ? events : omitIdleTicks(events).slice(-maxEvents);
+  const start = shown[0] === undefined ? 0 : events.indexOf(shown[0]);
+  const hiddenCount = omittedEventCount + start;
+  const idleCount = events.length - start - shown.length;
   return [
-    text.reduced(spec.nodeCount, faultCount),
+    describeExample(failure, text),
     '',
     ...(hiddenCount > 0 ? [`  … ${hiddenCount} earlier events (see --events)`] : []),
+    ...(idleCount > 0
+      ? [`  Idle timer events omitted below: ${idleCount} (--events ${events.length} shows them)`]
+      : []),
     ...shown.flatMap((event) => formatEvent(event, text)),
     ...(stall === null ? [] : ['', ...formatStall(stall, text)]),
   ];
 }
 
+/**
+ * Omits the steps in which a timer only set itself again, except for the last event. Such a step may also count ticks:
+ * it changes only volatile numbers that the timer's previous step changed too.
+ */
+function omitIdleTicks(events: readonly RunEvent[]): RunEvent[] {
+  const counters = new Map<string, string[]>();
+  return events.filter((event, index) => {
+    if (event.kind !== 'step' || event.input.kind !== 'timer' || index === events.length - 1) return true;
+    const { node, input, actions } = event;
+    const changes = listChanges(event);
+    const timer = `${node}/${input.name}`;
+    const previous = counters.get(timer) ?? [];
+    counters.set(
+      timer,
+      changes.map(({ name }) => name),
+    );
+    const isIdle =
+      actions.length > 0 &&
+      actions.every((action) => action.kind === 'setTimer' && action.name === input.name) &&
+      changes.every(
+        ({ name, after }) =>
+          name.startsWith('volatile') && typeof after === 'number' && previous.includes(name),
+      );
+    return !isIdle;
+  });
+}
+
+function listChanges({ before, after }: StepEvent): StateField[] {
+  return compareStates(before, after)
+    .filter(({ hasChanged }) => hasChanged)
+    .flatMap((field) => listChangedElements(field));
+}
+
+/** Writes a field's old and new value. Long values start shortly before their first difference. */
+function formatChange({ name, before, after }: StateField): string {
+  const [old, current] = [[...formatValue(before, Infinity)], [...formatValue(after, Infinity)]];
+  const difference = old.findIndex((character, i) => character !== current[i]);
+  const isLong = Math.max(old.length, current.length) > maxValueLength;
+  const start = isLong ? Math.max(0, difference - contextLength) : 0;
+  const shorten = (value: string[]) =>
+    (start > 0 ? '…' : '') + truncateText(value.slice(start).join(''), maxValueLength);
+  return `${truncateText(name, maxValueLength)}: ${shorten(old)} → ${shorten(current)}`;
+}
+
 function formatEvent(event: RunEvent, text: HarnessText): string[] {
   const heading = `${String(event.timeMs).padStart(6)} ms  ${describeEvent(event, text)}`;
   if (event.kind !== 'step') return [heading];
-  const { input, actions, before, after } = event;
+  const { input, actions } = event;
+  const changes = listChanges(event);
   const details = [
     ...(input.kind === 'message' ? [formatValue(input.message)] : []),
     ...(input.kind === 'request' ? [formatValue(input.request)] : []),
-    ...compareStates(before, after)
-      .filter(({ hasChanged }) => hasChanged)
-      .map((field) => `${field.name}: ${formatValue(field.before)} → ${formatValue(field.after)}`),
+    ...changes.slice(0, maxChanges).map(formatChange),
+    ...(changes.length > maxChanges ? [`… and ${changes.length - maxChanges} more`] : []),
     ...actions.map((action) => `line ${action.line ?? '?'}: ${formatAction(action)}`),
   ];
   return [heading, ...details.map((detail) => `${' '.repeat(13)}${detail}`)];

@@ -1,7 +1,7 @@
 import { truncateText } from '../../core/index.js';
-import type { NodeAction, NodeState, ProgramError } from '../../sdk/index.js';
+import { listNodeIds, type NodeAction, type NodeState, type ProgramError } from '../../sdk/index.js';
 import type { HarnessText } from './text.js';
-import type { RunEvent, Step, Violation } from './types.js';
+import type { Failure, RunEvent, Step, Violation } from './types.js';
 
 /** Describes an event in a short phrase, such as "n2 receives Vote from n1". */
 export function describeEvent(event: RunEvent, text: HarnessText): string {
@@ -35,6 +35,20 @@ export function describeStep({ node, input }: Step, { events }: HarnessText): st
     case 'request':
       return events.request(node, input.request.type);
   }
+}
+
+/** Describes the size of a shrunk run, and names the nodes whose messages the test controls. */
+export function describeExample(
+  { spec, faultCount, scriptedNodes, events }: Failure,
+  text: HarnessText,
+): string {
+  const senders = events.flatMap((event) => (event.kind === 'scripted' ? event.from : []));
+  const scripted = listNodeIds(spec.nodeCount).filter(
+    (id) => scriptedNodes.includes(id) || senders.includes(id),
+  );
+  return scripted.length === 0
+    ? text.reduced(spec.nodeCount, faultCount)
+    : text.reducedWithScript(spec.nodeCount, faultCount, scripted.join(', '));
 }
 
 /** Describes an error that occurred while a program was being loaded. */
@@ -72,13 +86,42 @@ export type StateField = {
 
 /** Pairs the top-level fields of a node's state before and after a step. */
 export function compareStates(before: NodeState | null, after: NodeState | null): StateField[] {
-  const [old, current] = [listFields(before ?? after), listFields(after ?? before)];
+  return pairFields(listFields(before ?? after), listFields(after ?? before));
+}
+
+function pairFields(old: Map<string, unknown>, current: Map<string, unknown>): StateField[] {
   return [...new Set([...current.keys(), ...old.keys()])].map((name) => ({
     name,
     before: old.get(name),
     after: current.get(name),
     hasChanged: JSON.stringify(old.get(name)) !== JSON.stringify(current.get(name)),
   }));
+}
+
+const shortValueLength = 60;
+/** Limits the depth of the comparison. */
+const maxPathLength = 80;
+
+/**
+ * Reduces a change in a long array or object to the nested elements that changed. It does not split the values
+ * for which `isShownWhole` returns true.
+ */
+export function listChangedElements(
+  field: StateField,
+  isShownWhole?: (part: StateField) => boolean,
+): StateField[] {
+  const { name, before, after, hasChanged } = field;
+  if (!hasChanged || !(before instanceof Object && after instanceof Object)) return [field];
+  if (name.length > maxPathLength || isShownWhole?.(field)) return [field];
+  if ([before, after].every((value) => formatValue(value).length <= shortValueLength)) return [field];
+  const changes = pairFields(new Map(Object.entries(before)), new Map(Object.entries(after)))
+    .filter((part) => part.hasChanged)
+    .map((part) => ({
+      ...part,
+      name: Array.isArray(after) ? `${name}[${part.name}]` : `${name}.${part.name}`,
+    }))
+    .flatMap((part) => listChangedElements(part, isShownWhole));
+  return changes.length > 0 ? changes : [field];
 }
 
 function listFields(state: NodeState | null): Map<string, unknown> {

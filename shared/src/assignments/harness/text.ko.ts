@@ -75,6 +75,8 @@ export const harness: HarnessText = {
     `\`${field}\` 필드의 값이 \`${value}\`입니다. 올바른 형식은 \`${format}\`입니다.`,
   reduced: (nodes, faults) =>
     `찾아낸 가장 작은 반례: 노드 ${nodes}개, 장애 ${faults === 0 ? '없음' : `${faults}건`}.`,
+  reducedWithScript: (nodes, faults, scripted) =>
+    `찾아낸 가장 작은 반례: 노드 ${nodes}개${faults === 0 ? '' : `, 장애 ${faults}건`}. ${scripted}의 메시지는 테스트가 조종합니다.`,
   events: {
     start: (node) => `${node} 시작`,
     restart: (node) => `${node} 재시작`,

@@ -76,6 +76,8 @@ export const harness = {
     `a value whose \`${field}\` is \`${value}\`. The format is \`${format}\`.`,
   reduced: (nodes: number, faults: number) =>
     `Smallest example found: ${count(nodes, 'node')} and ${faults === 0 ? 'no faults' : count(faults, 'fault')}.`,
+  reducedWithScript: (nodes: number, faults: number, scripted: string) =>
+    `Smallest example found: ${count(nodes, 'node')}${faults === 0 ? '' : ` and ${count(faults, 'fault')}`}. The test controls the messages from ${scripted}.`,
   events: {
     start: (node: string) => `${node} starts`,
     restart: (node: string) => `${node} restarts`,

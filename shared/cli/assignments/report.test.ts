@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { assignmentsText, type Failure, type StepEvent } from '../../src/assignments/index.js';
+import type { NodeState } from '../../src/sdk/index.js';
+import { formatFailedRun } from './report.js';
+
+const tick = (before: NodeState['volatile'], after = before): StepEvent => ({
+  kind: 'step',
+  node: 'n1',
+  timeMs: 0,
+  input: { kind: 'timer', name: 'tick' },
+  actions: [{ kind: 'setTimer', name: 'tick', delayMs: 10 }],
+  sent: null,
+  before: { durable: {}, volatile: before, display: {} },
+  after: { durable: {}, volatile: after, display: {} },
+});
+const failure: Failure = {
+  kind: 'safety',
+  spec: { test: 'any', seed: 1, nodeCount: 4, only: null },
+  violation: { title: '', explanation: '', nodes: [] },
+  stall: null,
+  scriptedNodes: [],
+  events: [],
+  omittedEventCount: 0,
+  faultCount: 0,
+};
+const report = (fields: Partial<Failure>, maxEvents = 12) =>
+  formatFailedRun({ ...failure, ...fields }, maxEvents, assignmentsText.en.harness).join('\n');
+
+const log = Array.from({ length: 40 }, (_, term) => ({ term }));
+const long = 'x'.repeat(300);
+
+it.each([
+  ['a log', log, log.slice(0, -1), 'a[39]: { term: 39 } → undefined'],
+  ['a nested object', { b: { long, votes: 1 } }, { b: { long, votes: 2 } }, 'a.b.votes: 1 → 2'],
+  ['a string', `${long}old`, `${long}new`, /a: …x+old" → …x+new"/],
+  ['a cleared log', log, [], 'and 20 more'],
+])('shows the part of %s that changed', (_, before, after, expected) => {
+  expect(report({ events: [tick({ a: before }, { a: after })] })).toMatch(expected);
+});
+
+it.each<Partial<Failure>>([
+  { scriptedNodes: ['n2'] },
+  { events: [{ kind: 'scripted', timeMs: 0, from: 'n2', to: 'n1', message: { type: 'Echo' } }] },
+])('does not report "no faults" for a run with %j', (fields) => {
+  expect(report(fields)).toContain('4 nodes. The test controls the messages from n2.');
+});
+
+it('omits idle ticks, but keeps one that changes state or does not set its timer again', () => {
+  const events = [
+    tick({ commitIndex: 0 }, { commitIndex: 1 }),
+    { ...tick({}), node: 'n2', actions: [] },
+    ...log.map((_, i) => tick({ elapsed: i }, { elapsed: i + 1 })),
+    ...log.map(() => tick({})),
+  ];
+  expect(report({ events })).toMatch(/omitted below: 78 \(--events 82.*commitIndex: 0 → 1.*n2's tick/s);
+  expect(report({ events }, 82).match(/timer fires/g)).toHaveLength(82);
+});
