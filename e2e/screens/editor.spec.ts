@@ -96,6 +96,47 @@ test('an inconclusive test gives its reason and its replay, and does not count a
   await expect(page.getByRole('region', { name: 'Replay' })).toContainText(/No leader\..*n1 starts/);
 });
 
+test('a replay shows outputs and state on a laptop, and keeps its place after a resize @full', async ({
+  page,
+  server,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto(`${server.url}/editor/${encodeCourseFragment(readExample('course/maximum.mjs'))}`);
+  await runCode(
+    page,
+    `export default {
+      volatile: () => ({ ticks: 0 }),
+      onStart(node) { node.setTimer('tick', 1); },
+      onTimer(node) { if (++node.volatile.ticks < 50) node.setTimer('tick', 1); },
+      onRequest(node, { id }) { node.reply(id, { lunch: 'pizza' }); },
+    };`,
+  );
+  const list = page.getByRole('listbox', { name: 'Events' });
+  await list.waitFor();
+  await expect.soft(list).toContainText('reply { lunch: "pizza" }');
+  await expect.soft(page.getByRole('button', { name: /^volatile ?\.ticks/ })).toBeInViewport();
+  await expect.soft(page.locator('.lane-legend')).not.toContainText('leader');
+
+  const row = list.getByRole('option').nth(30);
+  await row.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  for (const width of [1366, 900, 1366]) {
+    await page.setViewportSize({ width, height: 768 });
+    await list.scrollIntoViewIfNeeded();
+    await expect(row).toBeInViewport();
+  }
+});
+
+test('the File menu restores a draft of a former fill-in starter @full', async ({ page, server }) => {
+  await page.addInitScript(() =>
+    localStorage.setItem('quorate.draft.raft/grantVote', JSON.stringify({ source: '// from 1.0' })),
+  );
+  await page.goto(`${server.url}/editor/?assignment=raft`);
+  await expect(page.getByText('You have a draft for another version')).toBeVisible();
+  await pasteCode(page, '// mine');
+  await chooseFromFileMenu(page, 'Restore grantVote');
+  await expect(getCodeEditor(page)).toHaveText('// from 1.0');
+});
+
 test('importing a file that was exported from another assignment keeps the draft @full', async ({
   page,
   server,

@@ -8,15 +8,32 @@ declare const localStorage: {
 
 const storedDraftSchema = v.pipe(v.string(), v.parseJson(), v.object({ source: v.string() }));
 
-/** The id appears twice because browsers already hold drafts under such keys. */
-const formatDraftKey = (assignment: string) => `quorate.draft.${assignment}/${assignment}`;
+const draftKeyPrefix = 'quorate.draft.';
+/** The second part named a starter file in version 1.0, and browsers still hold drafts under such keys. */
+const formatDraftKey = (assignment: string) => `${draftKeyPrefix}${assignment}/${assignment}`;
 const playedKeyPrefix = 'quorate.played.';
 
 /** Returns the user's code for an assignment. All tabs of a browser share it. */
 export function readDraft(assignment: string): string | null {
+  return readSource(formatDraftKey(assignment));
+}
+
+/**
+ * Returns the drafts for other versions of an assignment: a built-in assignment's former starter files, or a course's
+ * other files with the same id. A course's assignment is stored as `id.hash`, so it never matches a built-in one.
+ */
+export function listOtherDrafts(assignment: string): { readonly version: string; readonly source: string }[] {
+  const prefix = draftKeyPrefix + `${assignment}/`.replace(/\..*/, '.');
+  return (tryStorage(() => Object.keys(localStorage)) ?? []).sort().flatMap((key) => {
+    const source = key.startsWith(prefix) && key !== formatDraftKey(assignment) ? readSource(key) : null;
+    return source === null ? [] : { version: key.slice(key.indexOf('/') + 1), source };
+  });
+}
+
+function readSource(key: string): string | null {
   const draft = v.safeParse(
     storedDraftSchema,
-    tryStorage(() => localStorage.getItem(formatDraftKey(assignment))),
+    tryStorage(() => localStorage.getItem(key)),
   );
   return draft.success ? draft.output.source : null;
 }

@@ -7,7 +7,7 @@ import {
   type Violation,
 } from '@quorate/shared/assignments';
 import * as v from 'valibot';
-import { readDraft } from '../../browser/drafts.js';
+import { listOtherDrafts, readDraft } from '../../browser/drafts.js';
 import { loadPreference, savePreference } from '../../preferences.js';
 import { normaliseLineEndings } from './examples.js';
 import { runJob } from './runner/run-job.js';
@@ -63,10 +63,14 @@ export function listRecentCourses() {
   return v.parse(recentSchema, loadPreference(storageKey));
 }
 
-/** Returns the draft for another file with the same id, such as the version before a teacher's correction. */
-export function findEarlierDraft({ key, definition }: Course): string | null {
-  const others = listRecentCourses().filter((each) => each.id === definition.id && each.key !== key);
-  return others.map((each) => readDraft(each.key)).find((draft) => draft !== null) ?? null;
+/** Returns the drafts for other versions of an assignment. The most recently opened file comes first. */
+export function listEarlierDrafts(assignment: string) {
+  const oldestFirst = listRecentCourses()
+    .map(({ key }) => key)
+    .reverse();
+  return listOtherDrafts(assignment)
+    .sort((a, b) => oldestFirst.indexOf(b.version) - oldestFirst.indexOf(a.version))
+    .map(({ version, source }) => ({ name: version.replace(/\.(\w{6})\w*/, ' $1'), source }));
 }
 
 function remember({ key, fragment, definition: { id, title } }: Course): void {

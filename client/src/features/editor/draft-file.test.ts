@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { listOtherDrafts, writeDraft } from '../../browser/drafts.js';
 import { savePreference } from '../../preferences.js';
 import { DraftFile, maxVersions } from './draft-file.js';
 
@@ -50,4 +51,12 @@ it('does not let another tab replace unsaved code', () => {
   open().edit('other');
   draft.reload();
   expect([draft.isSaved.value, draft.source.value]).toEqual([false, 'unsaved']);
+});
+
+it('lists the drafts of former starters and of a course’s other files, but none of another assignment', () => {
+  localStorage.setItem('quorate.draft.raft/grantVote', JSON.stringify({ source: 'fill-in' }));
+  for (const key of ['raft', 'raft.a1', 'raft.b2', 'raft-2.c3']) writeDraft(key, key);
+  expect(listOtherDrafts('raft')).toEqual([{ version: 'grantVote', source: 'fill-in' }]);
+  expect(listOtherDrafts('raft.b2')).toEqual([{ version: 'raft.a1', source: 'raft.a1' }]);
+  expect(listOtherDrafts('raf.d4')).toEqual([]);
 });

@@ -20,7 +20,7 @@ import { writePlaygroundScript } from '../../browser/drafts.js';
 import { type EditorRoute, formatEditorUrl, standalonePageUrl } from '../../ui/platform/page-urls.js';
 import { readSolution } from '../../ui/platform/solutions.js';
 import { language } from '../../ui/text/language.js';
-import { type Course, findEarlierDraft, type LoadedCourse } from './course.js';
+import { type Course, type LoadedCourse, listEarlierDrafts } from './course.js';
 import { DraftFile } from './draft-file.js';
 import { normaliseLineEndings, readStarter } from './examples.js';
 import { hasPassed, markPassed } from './progress.js';
@@ -42,8 +42,8 @@ export class Workspace {
   readonly course: Course | null;
   /** Why the course's assignment in the URL could not be opened. */
   readonly courseError: Violation | null;
-  /** The draft for another version of the course's assignment, which the user may copy. */
-  readonly earlierDraft: string | null;
+  /** The drafts for other versions of the assignment. Tests run one only after the user has copied it. */
+  readonly earlierDrafts: ReturnType<typeof listEarlierDrafts>;
   /** The reference solution, if there is one. */
   readonly solution: string | null;
   /** Where the displayed code comes from. Only the draft can be edited. */
@@ -60,7 +60,6 @@ export class Workspace {
   constructor({ searchParams, hash }: URL, { course, error }: LoadedCourse) {
     this.course = course;
     this.courseError = error;
-    this.earlierDraft = course && findEarlierDraft(course);
     const hasLink = hash.startsWith(replayFragmentPrefix);
     const decoded = hasLink ? decodeReplayFragment(hash) : null;
     const id = course?.key ?? decoded?.assignment ?? searchParams.get('assignment');
@@ -80,6 +79,9 @@ export class Workspace {
     const stageId = searchParams.get('stage') ?? (unfinished ?? stages.at(-1))?.id ?? null;
     this.stage = computed(() => findOrFirst(listStages(this.assignment.value), stageId));
     this.draft = new DraftFile(assignment.id, course?.definition.starter ?? readStarter(assignment.id));
+    this.earlierDrafts = listEarlierDrafts(assignment.id).filter(
+      ({ source }) => source !== this.draft.starterCode,
+    );
     this.#link =
       decoded !== null && error === null && id === assignment.id && canReplay(assignment, decoded.spec)
         ? decoded

@@ -3,6 +3,7 @@ import {
   describeEvent,
   formatAction,
   formatValue,
+  listChangedElements,
   type RunEvent,
   type StateField,
   type StepEvent,
@@ -10,10 +11,11 @@ import {
 import { clipText } from '@quorate/shared/core';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
+import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { editorText, harnessText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import { describeNode } from './ClusterPicture.js';
-import { type ClusterState, listChangedElements } from './cluster-state.js';
+import type { ClusterState } from './cluster-state.js';
 import { EntryTable } from './EntryTable.js';
 import { formatMs } from './EventList.js';
 import { compareEntries } from './entry-rows.js';
@@ -30,8 +32,9 @@ const maxCellLength = 28;
 
 type Props<Event> = { readonly workspace: Workspace; readonly replay: RunReplay; readonly event: Event };
 
-/** Shows an event's input, the calls that its handler made, and the node's state before and after. */
+/** Shows an event's input and the calls that its handler made. On a phone, it also shows the node's state. */
 export function EventDetails({ workspace, replay, event }: Props<RunEvent>) {
+  const isNarrow = useIsNarrow();
   return (
     <section class="run-details" aria-label={editorText.value.selectedEvent}>
       <h3 aria-live="polite">
@@ -42,7 +45,7 @@ export function EventDetails({ workspace, replay, event }: Props<RunEvent>) {
         <>
           <StepInput {...{ workspace, replay, event }} />
           <LogLines actions={event.actions} />
-          <StateTable replay={replay} event={event} />
+          {isNarrow && <StateTable replay={replay} event={event} />}
           <StepCalls workspace={workspace} event={event} />
         </>
       )}
@@ -58,7 +61,8 @@ function StepInput({ workspace, replay, event }: Props<StepEvent>) {
   return (
     <div class="run-calls incoming">
       <p>
-        <Value value={input.message} />{' '}
+        <Value value={input.message} />
+        {' · '}
         <button type="button" class="run-jump" disabled={sender < 0} onClick={() => replay.select(sender)}>
           {editorText.value.sentAt(input.from, formatMs(sent.timeMs))}
         </button>
@@ -94,30 +98,58 @@ function StepCalls({ workspace, event }: Omit<Props<StepEvent>, 'replay'>) {
   );
 }
 
+/** Shows the selected event's state below the code, where it stays in view while the replay scrolls. */
+export function StatePanel({ replay }: { readonly replay: RunReplay }) {
+  const text = editorText.value;
+  const event = replay.event.value;
+  if (!replay.hasState) return null;
+  return (
+    <details class="run-states docked" open>
+      <summary>{text.stateAtEvent}</summary>
+      <section aria-label={text.stateAtEvent}>
+        {event?.kind === 'step' && (event.before ?? event.after) !== null ? (
+          <StateTable replay={replay} event={event} />
+        ) : (
+          <p class="muted">{text.noState}</p>
+        )}
+      </section>
+    </details>
+  );
+}
+
+export function TableHead({ titles }: { readonly titles: readonly string[] }) {
+  return (
+    <thead>
+      <tr>
+        {titles.map((title) => (
+          <th key={title} scope="col">
+            {title}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
+}
+
 function StateTable({ replay, event }: Omit<Props<StepEvent>, 'workspace'>) {
   const { node, before, after } = event;
   const text = editorText.value;
   const rows = compareStates(before, after)
     .flatMap((field) =>
-      (compareEntries(field.before, field.after) ? [field] : listChangedElements(field)).map((row) => ({
+      listChangedElements(field, (part) => compareEntries(part.before, part.after) !== null).map((row) => ({
         ...row,
         field: field.name,
       })),
     )
-    .sort((a, b) => Number(b.hasChanged) - Number(a.hasChanged));
+    .sort(
+      (a, b) =>
+        Number(b.hasChanged) - Number(a.hasChanged) || Number(hasWideValue(a)) - Number(hasWideValue(b)),
+    );
   if (rows.length === 0) return null;
   return (
     <>
       <table class="run-table">
-        <thead>
-          <tr>
-            {[text.stateOf(node), text.before, text.after].map((title) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead titles={[text.stateOf(node), text.before, text.after]} />
         <tbody>
           {rows.slice(0, maxRows).map((row) => (
             <StateRow key={row.name} {...{ replay, event, row }} />
@@ -129,6 +161,10 @@ function StateTable({ replay, event }: Omit<Props<StepEvent>, 'workspace'>) {
   );
 }
 
+function hasWideValue({ before, after }: StateField): boolean {
+  return [before, after].some((value) => formatValue(value).length > maxCellLength);
+}
+
 function StateRow({
   replay,
   event,
@@ -137,7 +173,7 @@ function StateRow({
   const text = editorText.value;
   const { name, before, after, hasChanged } = row;
   const isFirst = event.before === null;
-  const isWide = [before, after].some((value) => formatValue(value).length > maxCellLength);
+  const isWide = hasWideValue(row);
   const summary = event.after === null ? '–' : text.unchanged;
   const modifier = hasChanged ? 'modified' : '';
   return (

@@ -1,8 +1,9 @@
-import { describeEvent, type RunEvent } from '@quorate/shared/assignments';
+import { describeEvent, formatValue, type RunEvent } from '@quorate/shared/assignments';
 import { listNodeIds } from '@quorate/shared/sdk';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
+import { useSize } from '../../../ui/hooks/useSize.js';
 import { editorText, harnessText } from '../text/index.js';
 import type { RunReplay } from './run-replay.js';
 import '../../../ui/styles/select.css';
@@ -10,6 +11,7 @@ import './replay.css';
 
 type Props = { readonly replay: RunReplay };
 
+const maxOutcomeLength = 60;
 const listKeys: Readonly<Record<string, number>> = {
   ArrowUp: -1,
   ArrowDown: 1,
@@ -63,15 +65,34 @@ export function EventFilter({ replay }: Props) {
   );
 }
 
+/** Keeps the selected event in view. If the user has scrolled away from it, a resize keeps that place instead. */
+function useListScroll(replay: RunReplay) {
+  const { ref: list, size } = useSize<HTMLDivElement>();
+  const { ref: rows, size: rowsSize } = useSize<HTMLDivElement>();
+  const scrolledFraction = useRef<number | null>(null);
+  const findSelected = () => list.current?.querySelector<HTMLElement>('[aria-selected="true"]');
+  const selection = [replay.listed.value, replay.index.value];
+  useLayoutEffect(() => {
+    scrolledFraction.current = null;
+  }, selection);
+  useLayoutEffect(() => {
+    if (scrolledFraction.current === null) revealRow(list.current, findSelected());
+    else list.current?.scrollTo({ top: scrolledFraction.current * rowsSize.height });
+  }, [...selection, size.height, rowsSize.height]);
+  const onScroll = ({ currentTarget: box }: { readonly currentTarget: HTMLElement }): void => {
+    // A resize also causes a scroll event, before the new size is reported.
+    if (Math.abs((rows.current?.offsetHeight ?? 0) - rowsSize.height) > 1) return;
+    const top = (findSelected()?.offsetTop ?? 0) - box.scrollTop;
+    scrolledFraction.current = top >= 0 && top < box.clientHeight ? null : box.scrollTop / rowsSize.height;
+  };
+  return { list, rows, onScroll };
+}
+
 /** Lists the events of a replay. `children` is a diagram that scrolls with the rows, to their left. */
 export function EventList({ replay, children }: Props & { readonly children?: ComponentChildren }) {
-  const list = useRef<HTMLDivElement>(null);
+  const { list, rows, onScroll } = useListScroll(replay);
   const current = replay.index.value;
   const { failure } = replay.recording;
-  useLayoutEffect(
-    () => revealRow(list.current, list.current?.querySelector<HTMLElement>('[aria-selected="true"]')),
-    [replay.listed.value, current],
-  );
   return (
     <div
       ref={list}
@@ -80,9 +101,10 @@ export function EventList({ replay, children }: Props & { readonly children?: Co
       tabIndex={0}
       aria-label={editorText.value.events}
       aria-activedescendant={`event-${current}`}
+      onScroll={onScroll}
       onKeyDown={(event) => moveByKey(replay, listKeys, event)}
     >
-      <div class="run-events">
+      <div ref={rows} class="run-events">
         {children}
         {replay.listed.value.map(({ event, index }) => (
           // biome-ignore lint/a11y/useFocusableInteractive lint/a11y/useKeyWithClickEvents: the list has the focus and handles the keys
@@ -110,16 +132,21 @@ export function EventList({ replay, children }: Props & { readonly children?: Co
   );
 }
 
-/** Summarises the outcome of an event: the node's new role and the types of its outputs, as in "→ leader". */
+/** Summarises the outcome of an event: the node's new role, its outputs and its replies, as in "→ leader". */
 function describeOutcome(event: RunEvent): string {
   if (event.kind !== 'step') return '';
   const role = event.after?.display.role;
   const outcomes = new Set(role && event.before !== null && role !== event.before.display.role ? [role] : []);
   for (const action of event.actions) {
-    if (action.kind === 'output') outcomes.add(action.output.type);
-    if (action.kind === 'reply') outcomes.add(action.kind);
+    if (action.kind === 'reply') outcomes.add(`reply ${formatValue(action.result, maxOutcomeLength)}`);
+    if (action.kind !== 'output') continue;
+    const { type, ...fields } = action.output;
+    outcomes.add(
+      Object.keys(fields).length === 0 ? type : `${type} ${formatValue(fields, maxOutcomeLength)}`,
+    );
   }
-  return outcomes.size === 0 ? '' : `→\u00a0${[...outcomes].slice(0, 3).join(', ')}`;
+  const shown = [...[...outcomes].slice(0, 3), ...(outcomes.size > 3 ? ['…'] : [])];
+  return outcomes.size === 0 ? '' : `→\u00a0${shown.join(', ')}`;
 }
 
 /** The buttons and the slider that move through a replay. It also handles the left and right arrow keys. */

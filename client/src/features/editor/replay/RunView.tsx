@@ -1,6 +1,6 @@
-import { describeStep, formatValue, type Stall } from '@quorate/shared/assignments';
+import { describeExample, describeStep, formatValue, type Stall } from '@quorate/shared/assignments';
 import { clipText } from '@quorate/shared/core';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Tabs } from '../../../ui/Tabs.js';
 import { editorText, harnessText } from '../text/index.js';
 import { CopyLink } from '../views/CopyLink.js';
@@ -9,16 +9,15 @@ import type { Workspace } from '../workspace.js';
 import { ClusterPicture } from './ClusterPicture.js';
 import { ConsoleOutput } from './ConsoleOutput.js';
 import { getClusterState } from './cluster-state.js';
-import { EventDetails, LogLines, NodeStates } from './EventDetails.js';
+import { EventDetails, LogLines, NodeStates, TableHead } from './EventDetails.js';
 import { EventFilter, EventList, formatMs, StepControls } from './EventList.js';
-import type { RunReplay } from './run-replay.js';
+import { type RunReplay, replayViews } from './run-replay.js';
 import { SourceLine } from './SourceLine.js';
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.js';
 import './replay.css';
 
 const maxExplanationLength = 2_000;
 const maxListed = 5;
-const views = ['spaceTime', 'cluster', 'console'] as const;
 
 type Props = { readonly workspace: Workspace };
 
@@ -55,8 +54,8 @@ export function RunView({ workspace }: Props) {
 }
 
 function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay }) {
-  const { spec, faultCount, omittedEventCount, failure } = replay.recording;
-  const [view, setView] = useState<(typeof views)[number]>('spaceTime');
+  const { spec, omittedEventCount, failure } = replay.recording;
+  const view = replay.view.value;
   const event = replay.event.value;
   const test = workspace.assignment.value.tests.find(({ id }) => id === spec.test);
   const cluster = getClusterState(replay.recording, replay.index.value);
@@ -65,7 +64,7 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay 
       <div class="run-summary">
         <p class="muted">
           {test !== undefined && editorText.value.inTest(test.title)}{' '}
-          {failure !== null && harnessText.value.reduced(spec.nodeCount, faultCount)}{' '}
+          {failure !== null && describeExample(failure, harnessText.value)}{' '}
           {omittedEventCount > 0 && editorText.value.omittedEvents(omittedEventCount)}
         </p>
         <CopyLink
@@ -80,9 +79,11 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay 
           <div class="run-toolbar">
             <Tabs
               label={editorText.value.replay}
-              of={views.map((id) => [id, editorText.value.replayViews[id]])}
+              of={replayViews.map((id) => [id, editorText.value.replayViews[id]])}
               shown={view}
-              show={setView}
+              show={(id) => {
+                replay.view.value = id;
+              }}
             />
             <EventFilter replay={replay} />
           </div>
@@ -116,15 +117,7 @@ function StallReport({ stall: { unanswered, nodes } }: { readonly stall: Stall }
       ))}
       {unanswered.length > maxListed && <p>{text.more(unanswered.length - maxListed)}</p>}
       <table class="run-table stalled">
-        <thead>
-          <tr>
-            {[text.node, text.lastEvent, text.pendingTimers].map((title) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead titles={[text.node, text.lastEvent, text.pendingTimers]} />
         <tbody>
           {nodes.map(({ id, isRunning, lastStep, timers }) => (
             <tr key={id}>

@@ -21,6 +21,8 @@ type Props = { readonly replay: RunReplay; readonly axes: Axes };
 
 /** Maximum number of messages drawn, because a program can flood the network. */
 const maxPaths = 5_000;
+/** A message that spans more rows is drawn faintly, because many such lines would hide the nodes' own. */
+const maxNearRows = 6;
 const crossPath = 'm-4 -4l8 8m0 -8l-8 8';
 
 /**
@@ -35,7 +37,8 @@ export function SpaceTimeDiagram({ replay }: { readonly replay: RunReplay }) {
   const columnWidth = Math.max(isLarge ? 11 : 20, Math.floor((0.35 * size.width) / nodes.length));
   const width = columnWidth * nodes.length;
   // A narrow description needs up to three lines.
-  const rowHeight = size.width - width < 330 ? 44 : 28;
+  const rowLines = size.width - width < 330 ? 3 : 2;
+  const rowHeight = 15 * rowLines + 2;
   // Stepping redraws only the selection.
   const { axes, drawing } = useMemo(() => {
     const toRow = createRowScale(listed.map(({ index }) => index));
@@ -48,8 +51,11 @@ export function SpaceTimeDiagram({ replay }: { readonly replay: RunReplay }) {
     return { axes, drawing: <WholeRun replay={replay} axes={axes} /> };
   }, [listed, columnWidth, rowHeight]);
   return (
-    <div ref={ref} style={{ '--diagram-width': `${width}px`, '--row-height': `${rowHeight}px` }}>
-      <EventList key={rowHeight} replay={replay}>
+    <div
+      ref={ref}
+      style={{ '--diagram-width': `${width}px`, '--row-height': `${rowHeight}px`, '--row-lines': rowLines }}
+    >
+      <EventList replay={replay}>
         <div class="lane-names" aria-hidden="true">
           {nodes.map((id, i) => (
             <span key={id} style={{ width: `${columnWidth}px` }}>
@@ -67,7 +73,7 @@ export function SpaceTimeDiagram({ replay }: { readonly replay: RunReplay }) {
           <Selection replay={replay} axes={axes} />
         </svg>
       </EventList>
-      <Legend />
+      <Legend replay={replay} />
     </div>
   );
 }
@@ -133,9 +139,12 @@ function Lifeline({ replay: { recording }, axes: { x, y }, node }: Props & { rea
   );
 }
 
+function isCrash(event: RunEvent): boolean {
+  return event.kind === 'crash' || (event.kind === 'step' && event.after === null);
+}
+
 function EventMark({ event, x, y }: { readonly event: RunEvent; readonly x: number; readonly y: number }) {
-  if (event.kind === 'crash' || (event.kind === 'step' && event.after === null))
-    return <path class="lane-crash" d={`M${x} ${y}${crossPath}`} />;
+  if (isCrash(event)) return <path class="lane-crash" d={`M${x} ${y}${crossPath}`} />;
   if (event.kind !== 'step') return null;
   const { role, epoch = 1 } = event.after?.display ?? {};
   const style = { fill: getEpochColourCssVar(epoch) };
@@ -182,10 +191,11 @@ function MessageLine({
   const dy = endAt === null ? 0.7 * axes.rowHeight : axes.y(endAt) - y;
   const length = Math.hypot(dx, dy) - (receivedAt === null ? 0 : 6);
   const line = from === to ? `M0 0Q${length / 2} -18 ${length} -2` : `M0 0H${length}`;
+  const appearance = emphasis || (dy > maxNearRows * axes.rowHeight ? 'distant' : '');
   const target = endAt === null || (endAt === replay.index.peek() && emphasis !== '') ? sentAt : endAt;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the list's rows and keys select the same events
-    <g class={`lane-message ${fate} ${emphasis}`} onClick={() => replay.select(Math.max(0, target))}>
+    <g class={`lane-message ${fate} ${appearance}`} onClick={() => replay.select(Math.max(0, target))}>
       <g transform={`translate(${x} ${y}) rotate(${(Math.atan2(dy, dx) * 180) / Math.PI})`}>
         <path class="lane-line" d={line} />
         {arrives && <path d={`M${length - 6} -3l6 3l-6 3`} />}
@@ -196,29 +206,47 @@ function MessageLine({
   );
 }
 
-function Legend() {
-  const { legend } = editorText.value;
-  const samples = [
-    [legend.leader, <path key="" class="lane-life leading" d="M12 0V14" />],
-    ...(['lost', 'delayed', 'duplicated'] as const).map((fate) => [
-      legend[fate],
-      <g key={fate} class={`lane-message ${fate}`}>
-        <path class="lane-line" d={fate === 'lost' ? `M0 7H18${crossPath}` : 'M0 7H24'} />
-      </g>,
-    ]),
-    [legend.crashed, <path key="" class="lane-crash" d={`M12 7${crossPath}`} />],
-    [legend.partitioned, <rect key="" class="lane-partition" width={24} height={14} />],
-  ];
+/** Explains the marks that occur in a run. */
+function Legend({ replay: { recording, messages } }: Pick<Props, 'replay'>) {
+  const { events } = recording;
+  const marks = [
+    {
+      name: 'leader',
+      occurs: events.some((event) => event.kind === 'step' && event.after?.display.role === 'leader'),
+      sample: <path class="lane-life leading" d="M12 0V14" />,
+    },
+    ...(['lost', 'delayed', 'duplicated'] as const).map((fate) => ({
+      name: fate,
+      occurs: messages.some((path) => path.fate === fate),
+      sample: (
+        <g class={`lane-message ${fate}`}>
+          <path class="lane-line" d={fate === 'lost' ? `M0 7H18${crossPath}` : 'M0 7H24'} />
+        </g>
+      ),
+    })),
+    {
+      name: 'crashed',
+      occurs: events.some(isCrash),
+      sample: <path class="lane-crash" d={`M12 7${crossPath}`} />,
+    },
+    {
+      name: 'partitioned',
+      occurs: events.some(({ kind }) => kind === 'partition'),
+      sample: <rect class="lane-partition" width={24} height={14} />,
+    },
+  ] as const;
   return (
     <p class="lane-legend" aria-hidden="true">
-      {samples.map(([label, sample], i) => (
-        <span key={i}>
-          <svg width={24} height={14} aria-hidden="true">
-            {sample}
-          </svg>{' '}
-          {label}
-        </span>
-      ))}
+      {marks
+        .filter(({ occurs }) => occurs)
+        .map(({ name, sample }) => (
+          <span key={name}>
+            <svg width={24} height={14} aria-hidden="true">
+              {sample}
+            </svg>{' '}
+            {editorText.value.legend[name]}
+          </span>
+        ))}
     </p>
   );
 }

@@ -1,4 +1,4 @@
-import { formatValue, type Recording, type StateField, type StepEvent } from '@quorate/shared/assignments';
+import type { Recording, StepEvent } from '@quorate/shared/assignments';
 import { listNodeIds, type NodeState } from '@quorate/shared/sdk';
 
 export type ReplayedNode = {
@@ -52,23 +52,4 @@ function crash(node: ReplayedNode): void {
   node.status = 'crashed';
   node.state &&= { durable: node.state.durable, volatile: {}, display: {} };
   node.timers.clear();
-}
-
-const shortValueLength = 60;
-
-/** Reduces a change in a long array or object, such as a store, to the elements that changed. */
-export function listChangedElements(field: StateField): StateField[] {
-  const { name, before, after, hasChanged } = field;
-  if (!hasChanged || !(before instanceof Object && after instanceof Object)) return [field];
-  if ([before, after].every((value) => formatValue(value).length <= shortValueLength)) return [field];
-  const [old, current] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
-  const changes = [...new Set([...old.keys(), ...current.keys()])]
-    .filter((key) => JSON.stringify(old.get(key)) !== JSON.stringify(current.get(key)))
-    .map((key) => ({
-      name: Array.isArray(after) ? `${name}[${key}]` : `${name}.${key}`,
-      before: old.get(key),
-      after: current.get(key),
-      hasChanged,
-    }));
-  return changes.length > 0 ? changes : [field];
 }

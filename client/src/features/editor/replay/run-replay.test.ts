@@ -1,6 +1,6 @@
 import type { Recording, StepEvent } from '@quorate/shared/assignments';
 import { expect, it } from 'vitest';
-import { getClusterState, listChangedElements } from './cluster-state.js';
+import { getClusterState } from './cluster-state.js';
 import { compareEntries } from './entry-rows.js';
 import { RunReplay } from './run-replay.js';
 import { createRowScale, listNodeSpans, traceMessages } from './space-time.js';
@@ -74,13 +74,6 @@ it('discards the timers and the volatile state of a crashed node', () => {
     state: { ...state(1), volatile: {} },
     timers: new Map(),
   });
-});
-
-it('shows only the entry that was removed from a long log', () => {
-  const log = Array.from({ length: 9 }, (_, term) => ({ term }));
-  expect(listChangedElements({ name: 'log', before: log, after: log.slice(0, 8), hasChanged: true })).toEqual(
-    [{ name: 'log[8]', before: { term: 8 }, after: undefined, hasChanged: true }],
-  );
 });
 
 it('distinguishes lost, delayed and duplicated copies of identical messages', () => {

@@ -5,9 +5,12 @@ import { type MessagePath, traceMessages } from './space-time.js';
 /** A source line that made a call in the current step, or that sent the message which the step handles. */
 export type LineMark = { readonly line: number; readonly kind: 'call' | 'cause' };
 
+export const replayViews = ['spaceTime', 'cluster', 'console'] as const;
+
 /** A position within the recorded events of a run. It starts at the last event. */
 export class RunReplay {
   readonly index = signal(0);
+  readonly view = signal<(typeof replayViews)[number]>('spaceTime');
   /**
    * Which events to list and step through: `all`, `key` (omits routine steps such as heartbeats), or a node
    * ID.
@@ -51,10 +54,15 @@ export class RunReplay {
     return event.sent?.line === undefined ? marks : [...marks, { line: event.sent.line, kind: 'cause' }];
   });
   readonly messages: readonly MessagePath[];
+  /** False if the program keeps no state. */
+  readonly hasState: boolean;
 
   constructor(readonly recording: Recording) {
     this.index.value = recording.events.length - 1;
     this.messages = traceMessages(recording.events);
+    this.hasState = recording.events.some(
+      (event) => event.kind === 'step' && compareStates(null, event.after).length > 0,
+    );
   }
 
   select(index: number): void {

@@ -28,8 +28,6 @@ export const en = {
     link: 'Assignment link',
     linkHasFile: 'The link contains the assignment and its tests, but not your draft.',
     otherVersion: 'Another version',
-    hasEarlierDraft: 'You have a draft for another version of this assignment.',
-    copyDraft: 'Copy it here',
     notOpened: 'The first built-in assignment is shown instead.',
     mistake: (reason: string, line: number | null) => ({
       title: 'The assignment has a mistake',
@@ -47,7 +45,15 @@ export const en = {
   copyToDraft: 'Copy to my draft',
   openDraft: 'Open my draft',
   versions: 'Earlier versions',
-  restore: (time: string, lines: number) => `Restore ${time} (${formatCount(lines, 'line')})`,
+  earlierDrafts: {
+    title: 'From other versions of the assignment',
+    notice: (count: number): string =>
+      count === 1
+        ? 'You have a draft for another version of this assignment.'
+        : `The File menu has ${count} drafts for other versions of this assignment.`,
+    copy: (count: number): string => (count === 1 ? 'Copy it here' : 'Copy the first'),
+  },
+  restore: (version: string, lines: number) => `Restore ${version} (${formatCount(lines, 'line')})`,
   origins: {
     reference: 'This is the reference solution, which is read-only. Your draft is unchanged.',
     link: 'This code is from a link and is read-only. Press “Run replay” to run it in a sandbox. Your draft is unchanged.',
@@ -151,6 +157,8 @@ export const en = {
   sentAt: (node: string, time: string) => `Sent by ${node} at ${time}`,
   handlerFailed: 'The handler failed, so its messages, timers and changes of state were discarded.',
   noCalls: 'The handler sent nothing and set no timer.',
+  stateAtEvent: 'State at the selected event',
+  noState: 'This event has no node state to show.',
   stateOf: (node: string) => `State of ${node}`,
   before: 'Before',
   after: 'After',

@@ -28,8 +28,6 @@ export const ko: EditorText = {
     link: '과제 링크',
     linkHasFile: '링크에는 과제와 테스트만 담기고, 작성한 코드는 담기지 않습니다.',
     otherVersion: '다른 버전',
-    hasEarlierDraft: '이 과제의 다른 버전에서 작성하던 코드가 있습니다.',
-    copyDraft: '가져오기',
     notOpened: '대신 첫 번째 기본 과제를 열었습니다.',
     mistake: (reason, line) => ({
       title: '과제 파일에 오류가 있습니다',
@@ -62,7 +60,13 @@ export const ko: EditorText = {
   copyToDraft: '내 코드로 복사',
   openDraft: '내 코드 열기',
   versions: '이전 버전',
-  restore: (time, lines) => `${time} 버전 복원 (${lines}줄)`,
+  earlierDrafts: {
+    title: '과제의 다른 버전에서 작성한 코드',
+    notice: (count) =>
+      `이 과제의 다른 버전에서 작성하던 코드가 ${count === 1 ? '' : `파일 메뉴에 ${count}개 `}있습니다.`,
+    copy: (count) => (count === 1 ? '가져오기' : '첫 번째 가져오기'),
+  },
+  restore: (version, lines) => `${version} 버전 복원 (${lines}줄)`,
   origins: {
     reference: '읽기 전용 모범 답안입니다. 작성하던 코드는 그대로 남아 있습니다.',
     link: '링크에 담긴 읽기 전용 코드입니다. “재현하기”를 누르면 샌드박스에서 실행됩니다. 작성하던 코드는 그대로 남아 있습니다.',
@@ -165,6 +169,8 @@ export const ko: EditorText = {
   sentAt: (node, time) => `${node}에서 ${time}에 전송`,
   handlerFailed: '핸들러가 실패해 메시지, 타이머, 상태 변경이 모두 취소되었습니다.',
   noCalls: '보낸 메시지도, 설정한 타이머도 없습니다.',
+  stateAtEvent: '선택한 이벤트의 노드 상태',
+  noState: '이 이벤트에는 표시할 노드 상태가 없습니다.',
   stateOf: (node) => `${node}의 상태`,
   before: '실행 전',
   after: '실행 후',

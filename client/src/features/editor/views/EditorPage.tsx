@@ -8,6 +8,7 @@ import { isOfflineFile, standalonePageUrl } from '../../../ui/platform/page-urls
 import { Tabs } from '../../../ui/Tabs.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { CodeEditor } from '../code/CodeEditor.js';
+import { StatePanel } from '../replay/EventDetails.js';
 import { editorText } from '../text/index.js';
 import type { Pane, Workspace } from '../workspace.js';
 import { AssignmentHeading } from './AssignmentHeading.js';
@@ -25,7 +26,9 @@ export function EditorPage({ workspace }: Props) {
   const panes: readonly Pane[] = isNarrow
     ? ['statement', 'code', 'tests', 'api']
     : ['statement', 'tests', 'api'];
-  const pane = panes.includes(workspace.pane.value) ? workspace.pane.value : 'statement';
+  const replay = workspace.testRun.replay.value;
+  const besideCode = replay === null ? 'statement' : 'tests';
+  const pane = panes.includes(workspace.pane.value) ? workspace.pane.value : besideCode;
   const { title } = workspace.assignment.value;
   useEffect(() => {
     document.title = `${title} · Quorate`;
@@ -52,6 +55,7 @@ export function EditorPage({ workspace }: Props) {
           <Notices workspace={workspace} />
         </div>
         <CodeEditor workspace={workspace} isHidden={isNarrow && pane !== 'code'} />
+        {!isNarrow && pane === 'tests' && replay !== null && <StatePanel replay={replay} />}
         <div class="buttons editor-toolbar">
           <Toolbar workspace={workspace} />
         </div>
@@ -78,7 +82,8 @@ export function EditorPage({ workspace }: Props) {
 }
 
 function Notices({ workspace }: Props) {
-  const { origin, notice, draft, courseError, earlierDraft } = workspace;
+  const { origin, notice, draft, courseError, earlierDrafts } = workspace;
+  const [earlierDraft] = earlierDrafts;
   const text = editorText.value;
   return (
     <>
@@ -91,15 +96,14 @@ function Notices({ workspace }: Props) {
           </p>
         </div>
       )}
-      {earlierDraft !== null &&
-        earlierDraft !== draft.starterCode &&
-        origin.value === 'draft' &&
-        draft.source.value === draft.starterCode && (
-          <div class="editor-notice">
-            <p>{text.course.hasEarlierDraft}</p>
-            <Button onClick={() => workspace.replaceDraft(earlierDraft)}>{text.course.copyDraft}</Button>
-          </div>
-        )}
+      {earlierDraft !== undefined && origin.value === 'draft' && draft.source.value === draft.starterCode && (
+        <div class="editor-notice">
+          <p>{text.earlierDrafts.notice(earlierDrafts.length)}</p>
+          <Button onClick={() => workspace.replaceDraft(earlierDraft.source)}>
+            {text.earlierDrafts.copy(earlierDrafts.length)}
+          </Button>
+        </div>
+      )}
       {!draft.isSaved.value && (
         <p class="editor-notice error" role="alert">
           {text.notSaved}

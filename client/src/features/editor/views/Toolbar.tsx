@@ -69,6 +69,7 @@ function FileMenu({ workspace }: Props) {
   const { draft, source } = workspace;
   const isDraft = workspace.origin.value === 'draft';
   const versions = isDraft ? draft.versions.value : [];
+  const earlierDrafts = isDraft ? workspace.earlierDrafts : [];
   const extension = isDraft ? 'js' : 'ts';
   return (
     <Menu title={`${text.file} ▾`}>
@@ -88,6 +89,17 @@ function FileMenu({ workspace }: Props) {
       </Button>
       <hr />
       <FileButton label={text.course.open} onFile={(file) => workspace.importFile(file, true)} />
+      {earlierDrafts.length > 0 && (
+        <>
+          <hr />
+          <p class="hint">{text.earlierDrafts.title}</p>
+        </>
+      )}
+      {earlierDrafts.map((earlier) => (
+        <Button key={earlier.name} onClick={() => workspace.replaceDraft(earlier.source)}>
+          {text.restore(earlier.name, earlier.source.split('\n').length)}
+        </Button>
+      ))}
       {versions.length > 0 && (
         <>
           <hr />
