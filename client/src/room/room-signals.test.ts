@@ -64,3 +64,22 @@ test('stops updating the reactive signals while the page is hidden, and catches 
   sim.advanceUntil(() => traceBatches.length > 0);
   expect(signals.status.value).toMatchObject({ protocol: 'raft', leader: tab.quorate.status().leader });
 });
+
+test('a page that displays the safety report stops decoding traces when it is hidden', async () => {
+  const sim = createSimulatedRoom(3, 1);
+  const { room, quorate } = sim.host;
+  const signals = new RoomSignals(quorate);
+  signals.setTraceScope('run');
+  signals.follow(room);
+  signals.status.subscribe(() => void quorate.safety());
+  await sim.waitFor(quorate.start({ protocol: 'raft' }));
+  sim.advance(1_000);
+  // A status update is pending after a batch of events.
+  const { buffer } = room.trace;
+  const before = buffer.totalCount;
+  sim.advanceUntil(() => buffer.totalCount > before);
+  sim.host.setHidden(true);
+  const decoded = buffer.totalCount;
+  sim.advance(2_000);
+  expect(buffer.totalCount).toBe(decoded);
+});

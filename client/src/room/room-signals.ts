@@ -26,6 +26,8 @@ const statusEveryMs = 250;
  * cause about a hundred updates per second.
  */
 const refreshEveryMs = (): number => 200;
+/** Number of consecutive updates about a lesson's or a lab's progress that need not wait for that interval. */
+const progressBurst = (): number => 16;
 
 /**
  * How long a node stays highlighted after its user asks to locate it. It is long enough to switch to the
@@ -107,22 +109,32 @@ export class RoomSignals {
   /** Starts updating the signals from `room`. `api` must already be attached to the same room. */
   follow(room: Room): void {
     const { scheduler } = room.page;
-    const refreshing = new Throttle(() => this.#refresh(room), refreshEveryMs, scheduler);
+    // A hidden page skips even the updates that were already scheduled. Rendering reads the safety report, which
+    // subscribes to the traces, whose events would cause the next update.
+    const ifVisible = (run: () => void) => () =>
+      room.page.isHidden() && !mayRunLesson(room) ? undefined : run();
+    const refresh = ifVisible(() => this.#refresh(room));
+    const refreshing = new Throttle(refresh, refreshEveryMs, scheduler);
+    const advancing = new Throttle(refresh, refreshEveryMs, scheduler, progressBurst);
     const isNewRun = (): boolean => (room.runInView?.id ?? null) !== this.status.peek().run;
     // Refresh the tabs together with a new run. Otherwise a node that Start has just restarted appears to
     // crash in that run.
     const read = (): void => (isNewRun() ? this.#refresh(room) : this.#readStatus(room));
     let busyUntilMs = 0;
     const readEveryMs = (): number => (scheduler.now() < busyUntilMs ? maxTraceDelayMs : statusEveryMs);
-    const reading = new Throttle(read, readEveryMs, scheduler);
+    const reading = new Throttle(ifVisible(read), readEveryMs, scheduler);
     const { buffer, summaries } = room.trace;
-    // Skip updates while the page is hidden. It refreshes when it becomes visible again.
-    const ifVisible = (run: () => void) => () =>
-      room.page.isHidden() && !mayRunLesson(room) ? undefined : run();
-    room.onChange(ifVisible(() => refreshing.request()));
+    let progress = '';
+    room.onChange(
+      ifVisible(() => {
+        const previous = progress;
+        progress = identifyProgress(room);
+        (progress === previous ? refreshing : advancing).request();
+      }),
+    );
     summaries.on(ifVisible(() => reading.request()));
-    room.page.onVisibility(ifVisible(() => refreshing.request()));
-    // No trace events arrive while the page is hidden.
+    room.page.onVisibility(() => refreshing.request());
+    // No trace events arrive while the page is hidden, unless a script has asked for them.
     buffer.on((events) => {
       if (events.some(indicatesBusyNode)) busyUntilMs = scheduler.now() + maxTraceDelayMs;
       // Switch to the new run first, because the views record events only for the current run.
@@ -166,6 +178,15 @@ export class RoomSignals {
         }));
     });
   }
+}
+
+/** Returns a value that changes whenever a lesson or a lab has something new to display. */
+function identifyProgress({ document }: Room): string {
+  const { lesson, group, poll, speed } = document ?? {};
+  return JSON.stringify([
+    lesson && [lesson.status, lesson.scenes.length, lesson.view, lesson.request, poll?.phase, speed],
+    group?.lab?.revision,
+  ]);
 }
 
 /** Returns whether this page runs a lesson or may have to. The script needs the signals even while hidden. */

@@ -3,7 +3,7 @@ import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { StartOptions } from '../../api/types.js';
 import { getSuspects } from '../../protocols/reliable/view.js';
-import { closeUpSpeed, startRun } from '../common/start.js';
+import { areConnected, closeUpSpeed, startRun } from '../common/start.js';
 import { broadcastPartially } from '../scenarios/mid-broadcast-crash/script.js';
 import { type Nodes, takeNodes, without } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
@@ -14,7 +14,7 @@ export const textbookReliableBroadcast = { syncEveryMs: 0 };
 /** Matches the messages that carry a broadcast, as opposed to acknowledgements and other control messages. */
 export const dataMessages = { event: 'send', minEntries: 1 } as const;
 
-/** How long to wait for the nodes of a new run to connect to each other, in cluster time. */
+/** Maximum time for the nodes of a new run to connect to each other. */
 const connectMs = 1_000;
 /**
  * How long a lesson waits for a non-voter that makes no progress: `realMs` of real time plus `clusterMs` of
@@ -35,7 +35,8 @@ export async function startBroadcastRun<Count extends number>(
 ): Promise<Nodes<Count>> {
   const voters = await startRun(stage, protocol, count, options);
   await untilStarted(stage);
-  await stage.runFor(connectMs);
+  await stage.waitAtMost(connectMs, () => areConnected(stage, stage.nodes));
+  await stage.pause();
   return voters;
 }
 

@@ -1,3 +1,4 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { Menu } from '../../ui/Menu.js';
@@ -8,9 +9,11 @@ import {
   createRepeatAction,
   createRerunAction,
   createSkipAction,
+  hasJustAdvanced,
   leaveLessonAction,
 } from './actions.js';
 import { type ClassLesson, getShownLesson, isLastStep } from './class-lesson.js';
+import { minPressIntervalMs } from './teaching-session.js';
 import { classroomText } from './text.js';
 import './classroom.css';
 
@@ -19,6 +22,7 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
   const stores = useStores();
   const text = classroomText.value;
   const isLed = lesson.group === undefined;
+  useDoublePressGuard(lesson);
   return (
     <>
       <Menu title={isLed ? '⋯' : text.menuTitle} label={text.menu}>
@@ -37,4 +41,19 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
       <ActionButton action={createPrimaryAction(stores, lesson)} />
     </>
   );
+}
+
+/** Sets `hasJustAdvanced` for a moment after each update of a group's lesson. */
+function useDoublePressGuard({ group }: ClassLesson): void {
+  const first = useRef(group?.revision);
+  useLayoutEffect(() => {
+    if (group?.revision === first.current) return undefined;
+    hasJustAdvanced.value = true;
+    const end = (): void => {
+      clearTimeout(timer);
+      hasJustAdvanced.value = false;
+    };
+    const timer = setTimeout(end, minPressIntervalMs);
+    return end;
+  }, [group?.revision]);
 }

@@ -32,6 +32,9 @@ import { classroomText } from './text.js';
 /** The teaching session that this page started most recently. It does not survive a reload. */
 export const latestTeachingSession = signal<TeachingSession | null>(null);
 
+/** True just after a group's lesson has advanced. A press of Next was then meant for the previous step. */
+export const hasJustAdvanced = signal(false);
+
 /** Returns whether this tab is the teacher's that published the lesson. */
 export function isTeaching({ room }: Stores<'room'>, { by, group }: ClassLesson): boolean {
   return group === undefined && getTabs(room).some(({ id, self }) => self && id === by);
@@ -249,7 +252,7 @@ function createGroupNextAction(lesson: ClassLesson): Action {
     isAvailable: ({ room }) =>
       getRoomInfo(room)?.canControl === true && scene !== undefined && !isLastStep(lesson),
     disabledReason: (stores) => {
-      if (request !== undefined) return playerText.value.isRunning;
+      if (request !== undefined || hasJustAdvanced.value) return playerText.value.isRunning;
       return (
         getGroupPauseReason(stores) ??
         (mustAnswer(stores) ? text.answerFirst : getBlockedReason(stores, lesson))

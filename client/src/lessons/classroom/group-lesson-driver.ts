@@ -43,6 +43,7 @@ export class GroupLessonDriver {
 
   /** Follows the group's lesson until `stop` is called. */
   async run(): Promise<void> {
+    let interval: Promise<void> | void = Promise.resolve();
     while (!this.#isStopped) {
       const info = this.#room.api.room();
       const entry = findAssignedLesson(info);
@@ -52,8 +53,22 @@ export class GroupLessonDriver {
         if (self === responsible) this.#check(info, entry);
         else if (self === deputy && responsible !== undefined) this.#standBy(info, entry, responsible);
       }
-      await this.#clock.advance(checkIntervalMs);
+      // A request brings one check forward. It adds none, so a modified tab cannot raise their rate.
+      await interval;
+      interval = this.#clock.advance(checkIntervalMs);
+      await this.#waitForRequest(interval);
     }
+  }
+
+  /** Waits until a member has sent a request, or until `timeout` resolves. */
+  async #waitForRequest(timeout: Promise<void> | void): Promise<void> {
+    let unsubscribe = (): void => undefined;
+    const requested = new Promise<void>((resolve) => {
+      unsubscribe = this.#room.info.subscribe((info) => {
+        if (info?.lesson?.request !== undefined) resolve();
+      });
+    });
+    await Promise.race([requested, timeout]).finally(unsubscribe);
   }
 
   stop(): void {

@@ -33,7 +33,7 @@ import {
 import { ClassStage } from './class-stage.js';
 
 /** Least time between two presses of Next, in ms. Without it, a double click would skip a step or a poll. */
-const minPressIntervalMs = 500;
+export const minPressIntervalMs = 500;
 /** Time for the pages to see that a simulated lesson starts again, and to replace their simulations, in ms. */
 const simulationResetMs = 1_000;
 /** How long a running step tolerates a voter that has crashed or is silent, in real ms. */
@@ -161,8 +161,6 @@ export class TeachingSession {
   next(): Promise<void> {
     return this.#perform(async () => {
       const interval = this.#clock.advance(minPressIntervalMs);
-      // A group waits first, because its buttons are disabled only until the next step is published.
-      if (this.#group !== undefined) await interval;
       await Promise.all([this.#makeNextMove(), interval]);
     });
   }

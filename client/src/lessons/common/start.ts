@@ -49,6 +49,12 @@ export async function startRun<Count extends number>(
   return voters;
 }
 
+/** Returns whether the running ones among these nodes have started in this run and have links to each other. */
+export function areConnected(stage: Stage, nodes: readonly NodeId[]): boolean {
+  const hasStarted = (node: NodeId): boolean => !stage.isUp(node) || stage.observe(node) !== undefined;
+  return nodes.every(hasStarted) && areLinked(stage.cluster, nodes);
+}
+
 /** Returns whether the available ones among these nodes all have links to each other. */
 function areLinked(cluster: Cluster, nodes: readonly NodeId[]): boolean {
   const tabs = listAvailableTabs(cluster).filter(({ id }) => nodes.includes(id));

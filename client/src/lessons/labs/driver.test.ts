@@ -138,12 +138,14 @@ describe('a lab in a group', () => {
 
   it('repeats the set-up in the visible tab if the others are hidden meanwhile', () =>
     withGroup(3, async (group, sim) => {
+      // The first round's set-up would end before the coordinator's next tick.
+      await group.driverOf().open(2);
       await group.driverOf().start();
       const first = await group.until(() => group.driverOf().cluster.readStatus().run ?? false);
       const coordinator = await group.until(() => findCoordinator(group));
       const visible = group.progress.players.find((node) => node !== coordinator);
       for (const tab of sim.openTabs) tab.setHidden(tab.id !== visible);
-      expect((await group.untilStep('atLeader')).run).not.toBe(first);
+      expect((await group.untilStep('close')).run).not.toBe(first);
     }));
 
   it('continues when the leader’s phone sleeps instead of closing its tab', () =>

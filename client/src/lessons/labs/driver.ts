@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import { type NodeId, Throttle } from '@quorate/shared/core';
 import type { GroupAnswer } from '../../api/groups.js';
 import type { LabProgress } from '../../api/labs.js';
 import { type Cluster, requireControl } from '../../cluster/cluster.js';
@@ -42,6 +42,8 @@ export type LabState = {
 /** Holds the state of a lab: in the group document, or in memory for a learner who plays alone. */
 export type LabStore = {
   read(): LabState;
+  /** Calls `listener` when the progress may have changed. Returns an unsubscribe function. */
+  subscribe(listener: () => void): () => void;
   /** Does nothing unless the revision is one more than the recorded one. */
   record(progress: LabProgress): Promise<void>;
   answer(answer: GroupAnswer): Promise<void>;
@@ -53,6 +55,8 @@ export type LabScheduler = Pick<Scheduler, 'now' | 'after'>;
 type Task = (stage: Stage) => Promise<LabProgress | null>;
 
 export const tickMs = 250;
+/** Number of consecutive changes to which a page reacts at once. It limits the work that a modified tab can cause. */
+const reactionBurst = 8;
 /** How long a failure must last before it is recorded. A page that has just opened sees an incomplete cluster. */
 const confirmFailureMs = 2_000;
 /** How long a set-up waits for an absent player, who may only be reloading. */
@@ -99,15 +103,33 @@ export class LabDriver {
     this.#scheduler = scheduler;
   }
 
-  /** Starts checking the lab's state periodically. Returns a function that stops doing so. */
+  /** Starts checking the lab's state after each change, and periodically. Returns a function that stops doing so. */
   run(): () => void {
     let cancelTimer: () => void;
+    let isStopped = false;
     const tick = (): void => {
       cancelTimer = this.#scheduler.after(tickMs, tick);
-      this.#tick();
+      this.#tick(true);
     };
     cancelTimer = this.#scheduler.after(0, tick);
+    // The check is deferred, because the store is still applying the change.
+    const react = () => this.#scheduler.after(0, () => isStopped || this.#tick(false));
+    const reacting = new Throttle(
+      react,
+      () => tickMs,
+      this.#scheduler,
+      () => reactionBurst,
+    );
+    let seen = '';
+    const unsubscribe = this.store.subscribe(() => {
+      const { progress, answers } = this.store.read();
+      const state = [progress.revision, getReadiness(progress, answers).awaited.length].join();
+      if (state !== seen) reacting.request();
+      seen = state;
+    });
     return () => {
+      isStopped = true;
+      unsubscribe();
       cancelTimer();
       this.#cancelTask();
     };
@@ -234,7 +256,7 @@ export class LabDriver {
 
   /* Coordination */
 
-  #tick(): void {
+  #tick(isPeriodic: boolean): void {
     const state = this.store.read();
     const { progress, isCoordinator, isPausedByTeacher } = state;
     this.#tickCount += 1;
@@ -245,7 +267,7 @@ export class LabDriver {
     const mayWork = isCoordinator && !isPausedByTeacher;
     if (!mayWork || override !== null || this.#task?.revision !== progress.revision) this.#cancelTask();
     try {
-      if (override === null) this.#updateWait(state);
+      if (override === null && isPeriodic) this.#updateWait(state);
       if (this.#task !== null || this.#scheduler.now() < this.#retryAtMs) return;
       const task = override === null ? mayWork && this.#findTask(progress) : async () => override;
       if (task !== false) void this.#perform(task, progress);

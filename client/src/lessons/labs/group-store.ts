@@ -12,7 +12,7 @@ export function identifyGroupWork({ group, groupWork }: RoomInfo): string {
 }
 
 /** Returns a store that keeps a lab in the document of the group that this tab displays now. */
-export function createGroupStore({ api }: RoomSignals): LabStore {
+export function createGroupStore({ api, info }: RoomSignals): LabStore {
   const work = identifyGroupWork(api.room());
   return {
     read: () => {
@@ -32,6 +32,7 @@ export function createGroupStore({ api }: RoomSignals): LabStore {
         move: assignment?.move ?? null,
       };
     },
+    subscribe: (listener) => info.subscribe(listener),
     record: async (progress) => {
       try {
         if (identifyGroupWork(api.room()) === work) await api.groups.setLab(progress);

@@ -36,6 +36,7 @@ export function startSoloLab(lab: Lab, scheduler: LabScheduler, options: SoloOpt
       isPausedByTeacher: isSuspended(),
       move: null,
     }),
+    subscribe: (listener) => progress.subscribe(listener),
     record: async (next) => {
       if (next.revision !== progress.peek().revision + 1) return;
       // The roles rotate with every attempt, and the first player has the first move.

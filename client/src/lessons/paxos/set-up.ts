@@ -2,14 +2,14 @@ import type { NodeId } from '@quorate/shared/core';
 import type { PaxosOptions } from '@quorate/shared/protocols/paxos';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { getPaxosNodeState, type PaxosNodeState } from '../../protocols/paxos/ballots.js';
-import { startRun } from '../common/start.js';
+import { areConnected, startRun } from '../common/start.js';
 import type { Nodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
 /** The timer after which a proposer resends its request or, after a rejection, starts a higher ballot. */
 export const retryTimer = 'ballot';
 
-/** Time for new nodes to notice their links. Before that, they drop the replies that they would send. */
+/** Maximum time for new nodes to notice their links. Before that, they drop the replies that they would send. */
 const linkSetUpMs = 200;
 
 /**
@@ -20,7 +20,7 @@ export async function startPaxos(stage: Stage, options: Partial<PaxosOptions> = 
   const voters = await startRun(stage, 'paxos', 5, { proposers: 2, ...options });
   for (const timer of [retryTimer, 'ask']) await stage.hold({ event: 'timeout', timer }, voters);
   await stage.until(() => voters.every((node) => stage.observe(node) !== undefined));
-  await stage.sleep(linkSetUpMs);
+  await stage.waitAtMost(linkSetUpMs, () => areConnected(stage, voters));
   return voters;
 }
 

@@ -1,7 +1,7 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { textbookRaft } from '../../protocols/raft/options.js';
-import { setUpSpeed, startRun } from '../common/start.js';
+import { areConnected, setUpSpeed, startRun } from '../common/start.js';
 import { type Nodes, takeNodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
@@ -13,7 +13,7 @@ const textbookLog = { implicitSessions: true, leaderNoOp: false };
 
 export const electionTimeout = { event: 'timeout', timer: 'election' } as const;
 
-/** Cluster time between two checks of an election's progress. */
+/** Maximum cluster time between two checks of an election's progress. */
 const electionCheckMs = 100;
 const maxElectionChecks = 200;
 /** Number of checks after which the missing messages of an election are considered lost. */
@@ -48,8 +48,15 @@ export async function startRaft<Count extends number>(
 export async function electLeader(stage: Stage, wanted: NodeId): Promise<void> {
   let retryAtCheck = checksPerElection;
   for (let check = 0; check < maxElectionChecks; check++) {
-    await stage.runFor(electionCheckMs);
-    const running = stage.status.voters.filter((node) => stage.isUp(node));
+    const { voters, speed } = stage.status;
+    await stage.resume();
+    await stage.waitAtMost(electionCheckMs / speed, () =>
+      check === 0
+        ? areConnected(stage, voters)
+        : voters.every((node) => stage.observe(node)?.leader === wanted),
+    );
+    await stage.pause();
+    const running = voters.filter((node) => stage.isUp(node));
     const states = running.flatMap((node) => {
       const state = stage.observe(node);
       return state === undefined ? [] : { node, ...state };

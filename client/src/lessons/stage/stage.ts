@@ -219,6 +219,13 @@ export class Stage {
     this.throwIfCancelled();
   }
 
+  /** Waits until `isDone`, but for at most `ms`. A simulation waits the whole time, which it can skip over. */
+  async waitAtMost(ms: number, isDone: () => boolean): Promise<void> {
+    if (this.cluster.hasSharedClock) return this.sleep(ms);
+    for (let waitedMs = 0; waitedMs < ms && !isDone(); waitedMs += pollIntervalMs)
+      await this.sleep(pollIntervalMs);
+  }
+
   /** Runs for `clusterMs` of cluster time, and pauses. The duration is exact only in virtual time. */
   async runFor(clusterMs: number): Promise<void> {
     await this.resume();

@@ -248,6 +248,9 @@ export class NodeWorker {
     if (this.#node === null) return;
     const { runtime, ended, crypto, trace } = this.#node;
     const { post } = this.#ports;
+    // Flushing cancels the timer of the current batch, which still has the long interval.
+    if (['run', 'speed', 'step', 'breakpoints'].includes(message.type) && trace.expedite())
+      runtime.flushTrace();
     switch (message.type) {
       case 'run':
         return this.#start(message.run, this.#node);

@@ -102,8 +102,10 @@ function createReporter() {
   };
 }
 
-test('a node sends a summary of its state only when the state changes, and at most five times per second', () => {
+test('a node sends a summary of its state only when the state changes, and at most five times per second after a burst', () => {
   const { reporter, time, briefSummaries, faultCounts } = createReporter();
+  for (let i = 0; i < 5; i += 1) reporter.addEvents([state(i % 2)]);
+  expect(briefSummaries.splice(0)).toHaveLength(5);
   reporter.addEvents([state(1), state(2)]);
   reporter.addEvents([state(3)]);
   reporter.addEvents([state(4)]);

@@ -12,6 +12,10 @@ import { TraceWriter } from './trace-writer.js';
 
 /** The minimum interval between the summaries that a node sends to all tabs, in real ms. */
 const summaryIntervalMs = 200;
+/** Number of summaries that may be sent without that interval, as when a run starts. */
+const summaryBurst = 6;
+/** The number of trace batches after a control command that are sent early, and their interval in ms. */
+const expedited = { batches: 8, everyMs: 10 } as const;
 /**
  * How often trace events are sent to the page in slow motion, in ms. About 30 batches per second make the
  * animation smooth.
@@ -68,6 +72,7 @@ export class TraceReporter {
   #isLive = false;
   #isSlowMotion = false;
   #consecutiveBusyBatches = 0;
+  #expeditedBatchesLeft = 0;
   #isFlushScheduled = false;
 
   constructor(context: TraceReporterDependencies) {
@@ -76,7 +81,8 @@ export class TraceReporter {
     this.#context = context;
     this.#writer = new TraceWriter(incarnation, encodeEvents);
     const intervalMs = (): number => (this.#isBusy ? maxTraceDelayMs : summaryIntervalMs);
-    this.#summaryUpdates = new Throttle(() => this.#sendSummaryIfChanged(), intervalMs, timers);
+    const burst = (): number => (this.#isBusy ? 1 : summaryBurst);
+    this.#summaryUpdates = new Throttle(() => this.#sendSummaryIfChanged(), intervalMs, timers, burst);
   }
 
   get #isBusy(): boolean {
@@ -90,9 +96,21 @@ export class TraceReporter {
     this.#configureTrace();
   }
 
+  /**
+   * Sends the next few batches early, because a user or a script is waiting for the effect of a command. Returns
+   * false if that was already the case.
+   */
+  expedite(): boolean {
+    const isNew = this.#expeditedBatchesLeft === 0;
+    this.#expeditedBatchesLeft = expedited.batches;
+    this.#configureTrace();
+    return isNew;
+  }
+
   addEvents(events: readonly TraceEvent[]): void {
     const wasBusy = this.#isBusy;
-    this.#measureLoad(events);
+    if (this.#expeditedBatchesLeft === 0) this.#measureLoad(events);
+    else if (--this.#expeditedBatchesLeft === 0) this.#configureTrace();
     for (const event of events) {
       this.#events.push(event.type === 'gap' && this.#isBusy ? { ...event, isBusy: true } : event);
       if (event.instance !== serverInstanceName) continue;
@@ -143,8 +161,10 @@ export class TraceReporter {
 
   #configureTrace(): void {
     const { traceEveryMs, traceLimits } = realTimeTraceOptions;
-    if (this.#isSlowMotion) this.#context.configureTrace(slowTraceEveryMs, slowTraceLimits);
-    else this.#context.configureTrace(traceEveryMs, this.#isBusy ? busyTraceLimits : traceLimits);
+    const [everyMs, limits] = this.#isSlowMotion
+      ? [slowTraceEveryMs, slowTraceLimits]
+      : [traceEveryMs, this.#isBusy ? busyTraceLimits : traceLimits];
+    this.#context.configureTrace(this.#expeditedBatchesLeft > 0 ? expedited.everyMs : everyMs, limits);
   }
 
   #flushLater(): void {

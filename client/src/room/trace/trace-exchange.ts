@@ -41,6 +41,8 @@ const maxSummariesWeight = 512;
 const backlogThresholdMs = 2_000;
 /** A node's summary is overdue after this many real ms. During a run, it is repeated every five seconds. */
 const summaryOverdueMs = 6_500;
+/** Number of summaries that a group's member may broadcast without an interval. A lab's set-up waits for them. */
+const groupSummaryBurst = 6;
 /** The delay between trace requests, in real ms, for a page that is not showing those traces. */
 const backgroundPollDelayMs = 1_000;
 /**
@@ -166,6 +168,7 @@ export class TraceExchange {
       () => this.#summary !== null && controlPlane.broadcast(this.#isSecret ? emptySummary : this.#summary),
       () => getSummaryIntervals(context).changeMs,
       scheduler,
+      () => (document.group === null ? 1 : groupSummaryBurst),
     );
     this.#summaryRepeat = new Throttle(
       () => this.#summaryBroadcast.request(),

@@ -61,7 +61,7 @@ type Subscription = {
 /** This tab's request to a neighbour, with the number of responses to expect before it is renewed. */
 type OutgoingRequest = {
   readonly nodes: ReadonlySet<NodeId>;
-  readonly requestedAtMs: number;
+  requestedAtMs: number;
   credit: number;
 };
 
@@ -103,11 +103,15 @@ export class TraceFetcher {
    * needed traces change.
    */
   follow(): void {
-    this.#asking.request();
+    // An interval from before this page began to display the traces may still be running.
+    if (this.#context.pollDelayMs() === 0) this.#requestAll();
+    else this.#asking.request();
   }
 
   /** Sends the needed trace requests immediately instead of scheduling them, for when a user is waiting. */
   followNow(): void {
+    // The open requests state the previous poll delay, from which a node decides how often to flush its trace.
+    for (const request of this.#requests.values()) request.requestedAtMs = Number.NEGATIVE_INFINITY;
     this.#requestAll();
   }
 
@@ -166,7 +170,7 @@ export class TraceFetcher {
 
   repeatRequest(peer: NodeId): void {
     this.#requests.delete(peer);
-    this.followNow();
+    this.#requestAll();
   }
 
   linkLost(peer: NodeId): void {

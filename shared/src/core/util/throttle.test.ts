@@ -43,3 +43,21 @@ test('defers a call that is requested from inside the throttled callback', () =>
   throttle.request();
   expect(runs).toBe(3);
 });
+
+test('allows a burst after a quiet period, but no higher sustained rate', () => {
+  const run = vi.fn();
+  const throttle = new Throttle(
+    run,
+    () => 200,
+    timers,
+    () => 3,
+  );
+  for (let ms = 0; ms < 1_000; ms += 1) {
+    throttle.request();
+    vi.advanceTimersByTime(1);
+  }
+  expect(run).toHaveBeenCalledTimes(3 + 5);
+  vi.advanceTimersByTime(600);
+  for (let i = 0; i < 50; i += 1) throttle.request();
+  expect(run).toHaveBeenCalledTimes(3 + 5 + 3);
+});

@@ -8,28 +8,38 @@ export class Throttle {
   readonly #run: () => void;
   readonly #everyMs: () => number;
   readonly #scheduler: Timers;
-  #isCoolingDown = false;
+  readonly #burst: () => number;
+  /** The part of the burst that is used up. It falls by one per interval. */
+  #used = 0;
   #isPending = false;
 
   /**
    * `everyMs` returns the minimum interval between calls. If it returns 0, every request runs immediately.
+   * `burst` returns how many calls may run without that interval after a quiet period, as in a token bucket.
    */
-  constructor(run: () => void, everyMs: () => number, scheduler: Timers) {
+  constructor(run: () => void, everyMs: () => number, scheduler: Timers, burst = () => 1) {
+    this.#burst = burst;
     this.#run = run;
     this.#everyMs = everyMs;
     this.#scheduler = scheduler;
   }
 
   request(): void {
-    this.#isPending = this.#isCoolingDown;
-    if (this.#isCoolingDown) return;
+    this.#isPending = this.#used >= this.#burst();
+    if (this.#isPending) return;
+    this.#used += 1;
+    if (this.#used === 1) this.#coolDown();
+    this.#run();
+  }
+
+  #coolDown(): void {
     const cooldownMs = this.#everyMs();
-    this.#isCoolingDown = cooldownMs > 0;
-    if (this.#isCoolingDown)
+    if (cooldownMs > 0)
       this.#scheduler.after(cooldownMs, () => {
-        this.#isCoolingDown = false;
+        this.#used -= 1;
+        if (this.#used > 0) this.#coolDown();
         if (this.#isPending) this.request();
       });
-    this.#run();
+    else this.#used = 0;
   }
 }

@@ -1,7 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { NodeSummary } from '../../../api/types.js';
 import { textbookRaft } from '../../../protocols/raft/options.js';
+import { areConnected } from '../../common/start.js';
 import type { Facts } from '../../lesson.js';
+import { electionTimeout } from '../../raft/set-up.js';
+import { takeNodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 
 /* The queries here read the nodes' summaries. Unlike the trace, those are complete on a page that has just opened. */
@@ -12,6 +15,31 @@ export const labSpeed = 1 / 10;
 /** Clients retry without backoff, which would make a group wait for up to 20 seconds. */
 const clientOptions = { retryMinMs: 250, retryMaxMs: 250 };
 
+/** Maximum duration of each shortcut in a set-up, in real ms. The set-up then continues at `labSpeed`. */
+const shortcutMs = 1_000;
+
+/** Runs real tabs at full speed until `isDone`. Election timeouts must be held, because a phone may be too slow. */
+export async function fastForward(stage: Stage, isDone: () => boolean): Promise<void> {
+  if (stage.cluster.hasSharedClock) return;
+  await stage.setSpeed(1);
+  await stage.resume();
+  await stage.waitAtMost(shortcutMs, isDone);
+  await stage.setSpeed(labSpeed);
+}
+
+/** Makes the first player a candidate without waiting for an election timeout. If it loses, Raft retries as usual. */
+async function startFirstElection(stage: Stage, players: readonly NodeId[]): Promise<void> {
+  const [first] = takeNodes(1, players);
+  const hold = await stage.hold(electionTimeout);
+  await stage.waitAtMost(shortcutMs, () => areConnected(stage, players));
+  if (players.every((node) => stage.observe(node)?.epoch === 0)) {
+    await stage.pause();
+    await stage.fireTimer(first, electionTimeout.timer);
+    await fastForward(stage, () => players.every((node) => stage.observe(node)?.leader === first));
+  }
+  await hold.release();
+}
+
 /** Starts Raft on the players' nodes, and returns the leader once all of them follow it. */
 export async function startRaftRun(
   stage: Stage,
@@ -20,6 +48,7 @@ export async function startRaftRun(
 ): Promise<NodeId> {
   await stage.setSpeed(labSpeed);
   await stage.start({ protocol: 'raft', voters: players, options: { ...options, ...clientOptions } });
+  if (!stage.cluster.hasSharedClock) await startFirstElection(stage, players);
   return stage.until(() =>
     players.find((leader) =>
       players.every((node) => findSummary(stage, node)?.observation.leader === leader),

@@ -5,6 +5,7 @@ import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import {
   clearBreakpoints,
+  fastForward,
   findSummary,
   haveAllDecided,
   listDecided,
@@ -50,7 +51,9 @@ async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   const { leader, term } = await stage.until(() => findLeader(stage));
   // This opens the leader's client session, without which it could append nothing while it is partitioned.
   stage.beginSubmit(leader, facts.pizza);
-  await stage.until(() => haveAllDecided(stage, facts.pizza));
+  const isCommitted = (): boolean => haveAllDecided(stage, facts.pizza);
+  await fastForward(stage, isCommitted);
+  await stage.until(isCommitted);
   return { ...facts, leader, oldLeader: leader, oldTerm: term };
 }
 

@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Json } from '../../../api/types.js';
 import { requireControl } from '../../../cluster/cluster.js';
 import { dataMessages, textbookReliableBroadcast, untilStarted } from '../../broadcast/set-up.js';
+import { areConnected } from '../../common/start.js';
 import { takeNodes, without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
@@ -25,7 +26,7 @@ type Step = LabStep<BroadcastFacts>;
 const watchMs = 8_000;
 /** Time for the copies that were released just before the crash to be delivered and reported. */
 const inFlightMs = 1_500;
-/** Time for the nodes of a new run to connect to each other. */
+/** Maximum time for the nodes of a new run to connect to each other. */
 const connectMs = 1_000;
 /** Gossip to ⌈ln N⌉ random voters, which is two in a group of three to seven. */
 const fanOutGossip = { variant: 'fan-out', fanOutAmong: 'voters', fanOutExtra: 0 };
@@ -34,7 +35,7 @@ async function startBroadcast(stage: Stage, players: readonly NodeId[], protocol
   await stage.setSpeed(labSpeed);
   await stage.start({ protocol, voters: players, options });
   await untilStarted(stage);
-  await stage.sleep(connectMs);
+  await stage.waitAtMost(connectMs, () => areConnected(stage, players));
 }
 
 /* Rounds 1 to 3: the sender crashes. */
