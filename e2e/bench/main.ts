@@ -1,15 +1,31 @@
 import process from 'node:process';
 import { Command } from 'commander';
 import { benchmarkSoak } from './class/soak.js';
-import { addBenchCommands, type BenchOptions } from './options.js';
+import { addBenchCommands, type BenchOptions, type TargetCommandOptions } from './options.js';
 import type { BenchReport } from './report-parts.js';
 import { benchmarkServerCluster } from './server-cluster/report.js';
 import { benchmarkTargets } from './targets/targets.js';
+import { benchmarkWaits } from './waits/report.js';
+
+async function benchmarkTargetsAndWaits(options: TargetCommandOptions): Promise<BenchReport> {
+  const only = options.only.filter((part) => part !== 'waits');
+  const reports: BenchReport[] = [];
+  if (only.length > 0) reports.push(await benchmarkTargets({ ...options, only }));
+  if (options.only.includes('waits')) reports.push(await benchmarkWaits(options));
+  return {
+    text: reports.map(({ text }) => text).join('\n\n'),
+    json: JSON.stringify(
+      reports.flatMap(({ json }) => JSON.parse(json)),
+      null,
+      2,
+    ),
+  };
+}
 
 function runBenchmark(options: BenchOptions): Promise<BenchReport> {
   switch (options.what) {
     case 'targets':
-      return benchmarkTargets(options);
+      return benchmarkTargetsAndWaits(options);
     case 'soak':
       return benchmarkSoak(options.minutes);
     case 'server-cluster':

@@ -12,8 +12,15 @@ export type TargetOptions = ClusterOptions<'targets'> & {
   readonly save: boolean;
 };
 
+/** The waits in class have a table of their own. */
+const targetParts = [...targetGroups, 'waits'] as const;
+export type TargetCommandOptions = Omit<TargetOptions, 'only'> & {
+  readonly only: readonly (typeof targetParts)[number][];
+  readonly baseline?: string;
+};
+
 export type BenchOptions =
-  | TargetOptions
+  | TargetCommandOptions
   | (ClusterOptions<'server-cluster'> & { readonly rooms: number; readonly minutes: number })
   | (Options<'soak'> & { readonly minutes: number });
 
@@ -69,9 +76,10 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
   add('targets', 'Prints the table of performance targets. The group peers needs etcd and ZooKeeper.')
     .option('--quick', 'take fewer samples')
     .addOption(
-      new Option('--only <groups...>', 'the rows to measure').choices(targetGroups).default(targetGroups),
+      new Option('--only <groups...>', 'the rows to measure').choices(targetParts).default(targetParts),
     )
     .option('--tabs <n>', 'number of tabs in the group lesson', integerFrom(6, 256), 60)
+    .option('--baseline <dir>', 'another built checkout with which to compare the waits')
     .option('--save', 'save the results in docs/results.json', false)
     .option('--runs <n>', 'number of alternating runs', integerFrom(1, 100), 5);
   add('soak', 'Samples the memory and disk use of five tabs under a steady load.').option(

@@ -19,8 +19,17 @@ export type RunningServer = {
  * Starts the real signaling server in a child process and resolves once it is listening. Port 0 selects a
  * free port.
  */
-export async function startServer(port = 0, ...options: readonly string[]): Promise<RunningServer> {
-  const main = path.join(repositoryRoot, 'signaling-server/dist/src/main.js');
+export function startServer(port = 0, ...options: readonly string[]): Promise<RunningServer> {
+  return startServerIn(repositoryRoot, port, ...options);
+}
+
+/** Starts the signaling server of a built checkout, which serves that checkout's client. */
+export async function startServerIn(
+  root: string,
+  port = 0,
+  ...options: readonly string[]
+): Promise<RunningServer> {
+  const main = path.resolve(root, 'signaling-server/dist/src/main.js');
   const args = [main, '--port', String(port), '--host', '0.0.0.0', '--log-level', 'error', ...options];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   const listening = await readServerPort(child);
