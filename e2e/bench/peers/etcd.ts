@@ -33,6 +33,10 @@ export async function startEtcd(
       return metrics.includes('\netcd_server_has_leader 1');
     }, `${name} has a leader`);
   }
+  await processes.until(
+    async () => (await fetchText(`${leader}/health`)).includes('"true"'),
+    'etcd is healthy',
+  );
   const { etcdserver } = JSON.parse(await fetchText(`${leader}/version`));
   const session = http2.connect(leader);
   await once(session, 'connect');

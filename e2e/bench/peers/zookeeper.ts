@@ -55,6 +55,8 @@ export async function startZookeeper(
       return state.includes('Mode: ');
     }, `server ${id} of ZooKeeper has a leader`);
   }
+  // Opening a session is a write, so it shows that the ensemble commits.
+  await processes.until(() => acceptsSessions(leader.port), 'ZooKeeper accepts sessions');
   return { name: `ZooKeeper ${leader.version}`, ...(await writerTo(leader.port)) };
 }
 
@@ -78,6 +80,16 @@ async function writerTo(port: number): Promise<Pick<ComparedSystem, 'put' | 'clo
       for (const session of sessions) session.close();
     },
   };
+}
+
+function acceptsSessions(port: number): Promise<boolean> {
+  return ZookeeperClient.connect(port).then(
+    (client) => {
+      client.close();
+      return true;
+    },
+    () => false,
+  );
 }
 
 /** Returns a server's response to the `srvr` command, or an empty string if it is not listening yet. */

@@ -64,6 +64,8 @@ export type ProcessEvent<Message> =
       readonly operation: Uint8Array;
       /** True if another request follows immediately, so that the two can be sent in one message. */
       readonly hasMore?: boolean;
+      /** True if the command may share a log entry with other waiting commands. */
+      readonly mayBatch?: boolean;
     }
   | {
       readonly type: 'read';

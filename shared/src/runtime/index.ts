@@ -15,4 +15,4 @@ export { Runtime } from './runtime.js';
 export { ClusterClock } from './time/cluster-clock.js';
 export { type MessageStepKind, messageStepDelayMs, messageStepKinds } from './time/message-steps.js';
 export type { ManualStep, ManualStepError } from './time/stepping.js';
-export type { RequestResult } from './user-requests.js';
+export type { RequestHints, RequestResult } from './user-requests.js';

@@ -11,7 +11,7 @@ import type { FrameCostClass } from './quotas.js';
 import { Run } from './run.js';
 import type { RunSpec } from './run-spec.js';
 import type { ManualStep, ManualStepError } from './time/stepping.js';
-import type { RequestCallback } from './user-requests.js';
+import type { RequestCallback, RequestHints } from './user-requests.js';
 
 /**
  * Runs protocol processes on one node, and provides their timers, disk and network. It also applies pauses,
@@ -79,16 +79,15 @@ export class Runtime implements NodeControl {
 
   /**
    * Submits a local user's request and calls `done` exactly once with the result. Returns the request's id.
-   * Set `hasMore` if another request follows immediately. A write may then wait for that request.
    */
   request(
     id: RunId,
     kind: 'propose' | 'read',
     operation: Uint8Array,
     done: RequestCallback,
-    hasMore = false,
+    hints?: RequestHints,
   ): RequestId | null {
-    return this.findRunOrFail(id, done)?.requests.request(kind, operation, done, hasMore) ?? null;
+    return this.findRunOrFail(id, done)?.requests.request(kind, operation, done, hints) ?? null;
   }
 
   /** Submits an administrator's request to change the voters or the leader. Calls `done` exactly once. */

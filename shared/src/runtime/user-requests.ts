@@ -16,6 +16,14 @@ export type RequestResult =
 /** Receives the result of a request, exactly once. */
 export type RequestCallback = (answer: RequestResult) => void;
 
+/** How a write may be sent together with other writes. */
+export type RequestHints = {
+  /** Another request follows immediately, so the write may wait for it. */
+  readonly hasMore?: boolean;
+  /** The write may share a log entry with others. Ignored in slow motion, where a class watches each entry. */
+  readonly mayBatch?: boolean;
+};
+
 /** Tracks the pending requests that this node's users have submitted to a run. */
 export class UserRequests {
   private readonly run: RunServices;
@@ -32,13 +40,15 @@ export class UserRequests {
     kind: 'propose' | 'read',
     operation: Uint8Array,
     done: RequestCallback,
-    hasMore = false,
+    { hasMore, mayBatch }: RequestHints = {},
   ): RequestId | null {
     const { spec, node } = this.run;
     if (spec.protocol.kind === 'broadcast' && node.quotas?.admitOwnBroadcast(operation.length) === false)
       return refuse(done, 'busy');
+    const isFullSpeed = node.clock.speed >= 1 && !node.clock.paused;
+    const hints = { ...(hasMore && { hasMore }), ...(mayBatch && isFullSpeed && { mayBatch }) };
     return this.submit(done, (target, request) =>
-      target.request({ type: kind, request, operation, ...(hasMore && { hasMore }) }),
+      target.request({ type: kind, request, operation, ...hints }),
     );
   }
 

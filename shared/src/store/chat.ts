@@ -49,7 +49,7 @@ export function extractChatMessageFromEntry(
   answer: Uint8Array,
 ): ChatMessage | null {
   // Most entries are not broadcasts, and decoding them would cost more than applying them.
-  if (!containsBytes(command, needle)) return null;
+  if (!mentionsChatPath(command)) return null;
   // Check the answer first. The log may hold arbitrary bytes, but a command that the store executed at this
   // index is safe to decode.
   const result = parseResult(answer);
@@ -94,8 +94,9 @@ function parseResult(answer: Uint8Array): CommandResult | null {
   }
 }
 
-function containsBytes(bytes: Uint8Array, part: Uint8Array): boolean {
-  for (let at = bytes.indexOf(part[0] ?? 0); at >= 0; at = bytes.indexOf(part[0] ?? 0, at + 1))
-    if (part.every((byte, i) => bytes[at + i] === byte)) return true;
+/** Returns whether the bytes contain the start of a chat path anywhere. */
+export function mentionsChatPath(bytes: Uint8Array): boolean {
+  for (let at = bytes.indexOf(needle[0] ?? 0); at >= 0; at = bytes.indexOf(needle[0] ?? 0, at + 1))
+    if (needle.every((byte, i) => bytes[at + i] === byte)) return true;
   return false;
 }

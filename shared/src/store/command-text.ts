@@ -1,4 +1,5 @@
 import type { NodeId } from '../core/index.js';
+import { listEntryOperations, splitBatch } from './batch.js';
 import { extractChatMessageFromCommand } from './chat.js';
 import { type Command, type Json, tryDecodeOperation } from './command.js';
 import { decodeLogCommand } from './envelope.js';
@@ -56,7 +57,7 @@ export type EntryDescription = { readonly author: NodeId; readonly text: string;
 export function describeEntry(entry: Uint8Array): EntryDescription | null {
   const command = decodeLogCommand(entry);
   if (command?.kind !== 'command') return null;
-  const operation = tryDecodeOperation(command.operation);
+  const operation = tryDecodeOperation(splitBatch(command.operation)?.[0] ?? command.operation);
   if (operation === null || operation.op === 'watch') return null;
   if (operation.op === 'create' && operation.ephemeral === true) return null;
   const text = formatLogEntryText(entry);
@@ -65,13 +66,16 @@ export function describeEntry(entry: Uint8Array): EntryDescription | null {
 }
 
 /**
- * Formats a log entry's command as a user would type it. A chat message is shown as just its value. Returns
- * null if the entry holds no user command.
+ * Formats a log entry's command as a user would type it. A chat message is shown as just its value, and a batch
+ * as `[32] put /a 1, …`. Returns null if the entry holds no user command.
  */
 export function formatLogEntryText(entry: Uint8Array): string | null {
-  const command = decodeLogCommand(entry);
-  const operation = command?.kind === 'command' ? tryDecodeOperation(command.operation) : null;
-  return operation === null ? null : formatCommandForDisplay(operation);
+  const operations = listEntryOperations(entry);
+  const first = operations[0] === undefined ? null : tryDecodeOperation(operations[0]);
+  if (first === null) return null;
+  return operations.length === 1
+    ? formatCommandForDisplay(first)
+    : `[${operations.length}] ${formatCommandText(first)}, …`;
 }
 
 /** Formats a command as a user would type it, and a chat message as just its value. */

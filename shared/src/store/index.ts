@@ -1,3 +1,11 @@
+export {
+  batchOverheadBytes,
+  decodeBatchResults,
+  encodeBatch,
+  isBatchable,
+  listEntryOperations,
+  maxCommandsPerBatch,
+} from './batch.js';
 export { maxCachedAnswersPerSession, maxStoreSnapshotBytes } from './bounds.js';
 export {
   type ChatValueCounts,

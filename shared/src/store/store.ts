@@ -2,6 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { assert, type Index, type NodeId } from '../core/index.js';
 import { WireError } from '../wire/index.js';
+import { decodeBatchedCommand, encodeBatchResults, splitBatch } from './batch.js';
 import { type ChatValueCounts, chatPath, countEqualValues } from './chat.js';
 import {
   CommandError,
@@ -228,12 +229,25 @@ class TreeStore implements Store {
 
   private resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
     if (isSessionRenewal(operation)) return noAnswer;
+    const batch = splitBatch(operation);
+    if (batch !== null) return encodeBatchResults(batch.map((each) => this.executeInBatch(each, origin)));
     if (!isSessionExpiryClaim(operation)) return this.contents.execute(decodeOperation(operation), origin);
     const claim = decodeSessionExpiryClaim(operation);
     const { resources } = this.contents;
     if (claim !== null && resources.claim(claim, origin.client, this.claimsToExpire))
       this.sessions.end(claim.session);
     return noAnswer;
+  }
+
+  /** Returns null for a rejected command, which does not affect the rest of its batch. */
+  private executeInBatch(operation: Uint8Array, origin: CommandOrigin): Uint8Array | null {
+    const command = decodeBatchedCommand(operation);
+    try {
+      return command && this.contents.execute(command, origin);
+    } catch (error) {
+      if (error instanceof CommandError) return null;
+      throw error;
+    }
   }
 
   /**

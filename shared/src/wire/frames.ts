@@ -12,8 +12,9 @@ import { WireError } from './wire-error.js';
  * - 5: only its owner can write a client's entry under a reserved path.
  * - 6: a leader announces its speed.
  * - 7: message fields, the path of the lock queue and the store's error texts, which its digest covers, were renamed.
+ * - 8: a log entry may hold a batch of commands.
  */
-export const frameVersion = 7;
+export const frameVersion = 8;
 /**
  * Maximum size of a frame. It fits the largest protocol message (1 MiB of entries) and is within what a link
  * between tabs accepts.

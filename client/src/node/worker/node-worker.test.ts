@@ -197,27 +197,29 @@ describe('links', () => {
 });
 
 describe('requests', () => {
-  test('a burst of writes is sent in full batches, and the remainder is not held back', () => {
+  test('a burst of writes is batched except in slow motion, and the remainder is not held back', () => {
     const { clock, ada } = startPair('raft', { hasChannel: true, loadMs: 3_000 });
     const operation = encodeOperation({ op: 'put', path: '/lunch', value: 'pizza' });
-    const batchSizes = () =>
+    const entriesPerMessage = () =>
       ada
         .events('sent')
         .flatMap(({ instance, info }) => (instance === clientInstanceName ? [info.entries] : []));
     const submit = (count: number): readonly number[] => {
-      const before = batchSizes().length;
+      const before = entriesPerMessage().length;
       const requests = Array.from(
         { length: count },
         (_, id) => ({ id, run, kind: 'propose', operation }) as const,
       );
       ada.send({ type: 'requests', requests });
       clock.advance(6_000);
-      return batchSizes().slice(before);
+      return entriesPerMessage().slice(before);
     };
     // The first write waits for the election and opens the session.
     submit(1);
-    expect(submit(300)).toEqual([128, 128, 44]);
+    expect(submit(300)).toEqual([4, 4, 2]);
     expect(submit(1)).toEqual([1]);
+    ada.send({ type: 'speed', speed: 0.9, paused: false });
+    expect(submit(300)).toEqual([128, 128, 44]);
   });
 
   test('posts each reply once, and the replies of one turn together', () => {

@@ -19,10 +19,10 @@ import { WorkerChannels } from './worker-channels.js';
 import { WorkerNetwork } from './worker-network.js';
 
 /**
- * Maximum number of client requests in one batch. Longer bursts are split, so that one batch is replicated
+ * Maximum number of client requests in one message. Longer bursts are split, so that one part is replicated
  * while the next is being prepared.
  */
-const requestsPerBatch = 128;
+const requestsPerMessage = 128;
 
 type Open = Extract<ToWorkerMessage, { type: 'open' }>;
 type Frame = Extract<ToWorkerMessage, { type: 'frame' }>;
@@ -315,8 +315,11 @@ export class NodeWorker {
 
   #submitRequests(runtime: Runtime, requests: readonly WorkerRequest[]): void {
     requests.forEach(({ id, run, kind, operation }, at) => {
-      const hasMore = requests[at + 1]?.run === run && (at + 1) % requestsPerBatch !== 0;
-      runtime.request(run, kind, operation, (answer) => this.#answerLater(id, answer), hasMore);
+      const hasMore = requests[at + 1]?.run === run && (at + 1) % requestsPerMessage !== 0;
+      runtime.request(run, kind, operation, (answer) => this.#answerLater(id, answer), {
+        hasMore,
+        mayBatch: true,
+      });
     });
   }
 

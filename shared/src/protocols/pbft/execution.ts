@@ -1,5 +1,5 @@
 import { type ApplyResult, assert } from '../../core/index.js';
-import { mayClientSubmitCommand } from '../../store/index.js';
+import { listEntryOperations, mayClientSubmitCommand } from '../../store/index.js';
 import {
   type Batch,
   type CheckpointStateMetadata,
@@ -90,8 +90,10 @@ function entriesOf(
     const isPast = !recordRequestIfNotStale(newest, request);
     for (const operation of request.body.operations) {
       const mayClaim = group.replicas.includes(request.signer);
+      // A request already holds many operations. Batches inside it would multiply the size of its reply.
+      const isBatch = listEntryOperations(operation).length > 1;
       const command =
-        isPast || !mayClientSubmitCommand(request.signer, operation, mayClaim) ? null : operation;
+        isPast || isBatch || !mayClientSubmitCommand(request.signer, operation, mayClaim) ? null : operation;
       entries.push({ index: first + entries.length, epoch: view, command });
     }
   }

@@ -3,8 +3,8 @@ import {
   type Command,
   type CommandResult,
   createStore,
-  decodeLogCommand,
   isReadCommand,
+  listEntryOperations,
   type ReadCommand,
   tryDecodeOperation,
 } from '../../store/index.js';
@@ -33,9 +33,7 @@ export class SequentialConsistencyChecker {
     for (const { index, command } of entries) {
       if (index !== this.store.appliedIndex + 1) continue;
       this.store.apply(index, command);
-      const path = pathIn(command);
-      if (path === null) continue;
-      for (const read of readsAffectedBy(path))
+      for (const read of pathsIn(command).flatMap(readsAffectedBy))
         this.states(read).push({ from: index, result: this.query(read) });
     }
   }
@@ -90,10 +88,11 @@ function indexOf(result: CommandResult): Index {
   return result.ok && 'index' in result ? result.index : 0;
 }
 
-/** Returns the store path that a log entry may have changed, or null if there is none. */
-function pathIn(entry: Uint8Array | null): string | null {
-  const command = entry === null ? null : decodeLogCommand(entry);
-  return command?.kind === 'command' ? (tryDecodeOperation(command.operation)?.path ?? null) : null;
+/** Returns the store paths that a log entry may have changed. */
+function pathsIn(entry: Uint8Array | null): readonly string[] {
+  return entry === null
+    ? []
+    : listEntryOperations(entry).flatMap((each) => tryDecodeOperation(each)?.path ?? []);
 }
 
 /** Returns the reads that a change of this path can affect: its `get`, and the `list` of each ancestor. */

@@ -1,4 +1,5 @@
 import type { AdminAction, NodeId, Scheduler } from '../../core/index.js';
+import type { RequestHints } from '../../runtime/index.js';
 import {
   type ClusterClock,
   DiskError,
@@ -189,12 +190,13 @@ export class VirtualNode {
     operation: Uint8Array,
     run: string,
     done: (answer: RequestResult) => void,
+    hints?: RequestHints,
   ): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
     if (this.liveRuntime === null) return stopped();
     this.machine.turn(() => {
       if (this.liveRuntime === null) stopped();
-      else this.liveRuntime.request(run, kind, operation, done);
+      else this.liveRuntime.request(run, kind, operation, done, hints);
     }, stopped);
   }
 

@@ -304,7 +304,9 @@ function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sa
   const users = seedRandom(options.seed, 'workload');
   if (kind === 'log') {
     const owners = seedRandom(options.seed, 'owners');
-    if (!nextBoolean(owners, sessionClientsChance)) return new LogWorkload(cluster, load, users);
+    // PBFT's client does not form batches of commands.
+    const clients = faultModel.maxByzantineNodes === undefined ? load : { ...load, hasBacklogs: false };
+    if (!nextBoolean(owners, sessionClientsChance)) return new LogWorkload(cluster, clients, users);
     // Raft dissertation, section 4.2.3: a removed server that is unaware of its removal may depose one leader
     // after another.
     const expectsExpiry =
@@ -312,7 +314,7 @@ function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sa
       faultModel.links?.(protocolOptions).toleratesPartialConnectivity !== false;
     return new LogWorkload(
       cluster,
-      load,
+      clients,
       users,
       new WatchAndEphemeralClients(cluster, owners, expectsExpiry),
     );

@@ -25,6 +25,8 @@ export type FaultAndLoadPlan = {
    */
   readonly readers: number;
   readonly readerThinkMs: number;
+  /** Whether one more client submits bursts of writes, which form batches. */
+  readonly hasBacklogs?: boolean;
 };
 
 /**
@@ -71,5 +73,6 @@ function sampleLoad(random: RandomState): Omit<FaultAndLoadPlan, 'network' | 'di
     usesHomeNode: nextBoolean(random, 0.5),
     readers: hasReaders ? nextInt(random, 1, 3) : 0,
     readerThinkMs: sampleUniform(random, 5, 80),
+    hasBacklogs: nextBoolean(random, 0.25),
   };
 }

@@ -1,5 +1,6 @@
 import type { HistoryLine } from '../../check/index.js';
 import { nextBoolean, nextInt, pickRandom, type RandomState } from '../../core/index.js';
+import type { RequestHints, RequestResult } from '../../runtime/index.js';
 import {
   type BasicStoreCommand,
   CommandError,
@@ -33,6 +34,9 @@ const syncChance = 0.1;
 /** Number of most recently written paths that are read back at the end. */
 const maxReadBackPaths = 40;
 
+/** Mean time between the last result of one backlog and the next backlog. */
+const backlogThinkMs = 300;
+
 export type ClientLoad = Omit<FaultAndLoadPlan, 'network' | 'diskLatencyMaxMs'>;
 
 /**
@@ -56,6 +60,7 @@ export class StoreClients {
     this.plan = plan;
     this.random = random;
     for (let client = 0; client < plan.clients + plan.readers; client++) this.scheduleNext(client);
+    if (plan.hasBacklogs) this.scheduleBacklog();
   }
 
   /** Number of writes that were answered. */
@@ -154,6 +159,35 @@ export class StoreClients {
     );
   }
 
+  /** Submits a burst of writes at one node. Its keys are new, because concurrent writes make a history hard to check. */
+  private scheduleBacklog(): void {
+    this.cluster.scheduler.schedule(sampleExponential(this.random, backlogThinkMs), () => {
+      if (!this.active) return;
+      const node = this.nodeOf(0, false);
+      if (node === null) return this.scheduleBacklog();
+      const paths = Array.from({ length: nextInt(this.random, 3, 12) }, (_, i) => `/b${this.nextOp}/k${i}`);
+      const commands = paths.flatMap((path): BasicStoreCommand[] => {
+        const value = this.nextValue++;
+        // A second execution would fail the first command's condition.
+        return [
+          { op: 'put', path, value, ifVersion: 0 },
+          { op: 'cas', path, from: nextBoolean(this.random, 0.5) ? value : 0, to: this.nextValue++ },
+          this.sampleWrite(path),
+        ];
+      });
+      let waiting = commands.length;
+      const done = (): void => {
+        if (--waiting > 0) return;
+        this.submit(node, { op: 'get', path: pickRandom(this.random, paths) }, () => this.scheduleBacklog());
+      };
+      // `WatchAndEphemeralClients` checks the watches that this write fires.
+      const watched = encodeOperation({ op: 'put', path: '/watched/1', value: 0 });
+      node.request('propose', watched, simulatedRunId, () => undefined, { mayBatch: true, hasMore: true });
+      for (const command of commands)
+        this.submit(node, command, done, { mayBatch: true, hasMore: command !== commands.at(-1) });
+    });
+  }
+
   /** Returns the node at which a client submits its next command, or null if there is none. */
   private nodeOf(client: number, isReader: boolean): VirtualNode | null {
     const { nodes } = this.cluster;
@@ -176,6 +210,10 @@ export class StoreClients {
       return { op: 'sync', path: '/' };
     if (nextBoolean(this.random, listedChance)) return this.sampleListOperation();
     if (nextBoolean(this.random, this.plan.readChance)) return { op: 'get', path };
+    return this.sampleWrite(path);
+  }
+
+  private sampleWrite(path: string): BasicStoreCommand {
     const value = this.nextValue++;
     switch (nextInt(this.random, 0, 5)) {
       case 0:
@@ -216,7 +254,12 @@ export class StoreClients {
     }
   }
 
-  private submit(node: VirtualNode, command: BasicStoreCommand, done: (ok: boolean) => void): void {
+  private submit(
+    node: VirtualNode,
+    command: BasicStoreCommand,
+    done: (ok: boolean) => void,
+    hints?: RequestHints,
+  ): void {
     const op = this.nextOp++;
     const what = `${command.op} ${command.path} (operation ${op})`;
     const written =
@@ -240,7 +283,7 @@ export class StoreClients {
     if (!isReadCommand(command)) this.noteChanged(command.path);
     const checkAnswer = this.cluster.consistencyChecker?.onRequest(node.id, command);
     const kind = isReadCommand(command) ? 'read' : 'propose';
-    node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
+    const onAnswer = (answer: RequestResult): void => {
       if (!answer.ok) {
         line('info', written);
         return done(false);
@@ -272,7 +315,8 @@ export class StoreClients {
         line('ok', written);
       }
       done(true);
-    });
+    };
+    node.request(kind, encodeOperation(command), simulatedRunId, onAnswer, hints);
   }
 
   private noteChanged(path: string): void {

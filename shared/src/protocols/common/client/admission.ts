@@ -1,6 +1,11 @@
 import { type Index, maxQuotaMembers, type NodeId } from '../../../core/index.js';
 import { encodeAnswer } from '../../../store/index.js';
-import { type ClientRequest, maxRequestBytesPerMessage, maxRequestsPerMessage } from './messages.js';
+import {
+  type ClientRequest,
+  countCommands,
+  maxRequestBytesPerMessage,
+  maxRequestsPerMessage,
+} from './messages.js';
 import {
   countUnansweredRequests,
   type PendingRead,
@@ -33,10 +38,10 @@ export type AdmissionResult = {
 };
 
 /**
- * The most that one client may have pending. By default a correct client has at most 1,024 requests, and four
+ * The most that one client may have pending. By default a correct client has at most 1,024 commands, and four
  * messages in flight.
  */
-const clientQuota = { requests: 3 * maxRequestsPerMessage, bytes: 16 * maxRequestBytesPerMessage } as const;
+const clientQuota = { commands: 3 * maxRequestsPerMessage, bytes: 16 * maxRequestBytesPerMessage } as const;
 /** The fraction of each of a leader's limits that is reserved for the members in equal shares. */
 const reservedFraction = 1 / 4;
 
@@ -74,8 +79,10 @@ export function selectRequestsWithinCapacity(
   const ownBytes = sumBytes(uncommitted);
   const [maxWrites, maxBytes] = [writes + allUncommitted.length, bytes + sumBytes(allUncommitted)];
   let [taken, entries, bytesTaken, isOverQuota] = [0, 0, 0, false];
+  let commands = ownWrites.reduce((sum, write) => sum + write.commands, own.length - ownWrites.length);
   for (const { mode, body } of fresh) {
-    isOverQuota = own.length + taken >= clientQuota.requests || ownBytes + bytesTaken >= clientQuota.bytes;
+    commands += mode === 'read' ? 1 : countCommands(body);
+    isOverQuota = commands > clientQuota.commands || ownBytes + bytesTaken >= clientQuota.bytes;
     if (isOverQuota || !mayTakeMore(own.length + taken, freeSlots - taken, maxPending)) break;
     if (mode !== 'read') {
       const fits =

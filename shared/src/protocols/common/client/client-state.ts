@@ -22,6 +22,10 @@ export type PendingClientRequest = {
   readonly request: RequestId | null;
   mode: 'write' | 'read' | 'localRead' | 'openSession' | 'control';
   readonly operation: Uint8Array;
+  /** Whether this command may share a log entry with others. */
+  mayBatch: boolean;
+  /** If `operation` is a batch, the user's id for each of its commands. Otherwise null. */
+  readonly batchedRequests: readonly RequestId[] | null;
   /** The administrative action to perform, such as a change of leader. It is null for reads and writes. */
   readonly action: AdminAction | null;
   /** The sequence number within the session, or 0 if none has been assigned. */
@@ -35,10 +39,10 @@ export type PendingClientRequest = {
    */
   timeouts: number;
   /**
-   * The number of the outgoing batch (one message) in which this request was sent, or 0 if the request is not
+   * The number of the message in which this request was sent, or 0 if the request is not
    * in flight.
    */
-  batch: number;
+  messageId: number;
 };
 
 /**
@@ -83,15 +87,15 @@ export type ClientState = CounterJumpGuard & {
   seen: Index;
   /** True if this node also runs a server. */
   hasLocalServer: boolean;
-  /** The server to which the latest batch was sent. The rotation does not show it once the links have changed. */
+  /** The server to which the latest message was sent. The rotation does not show it once the links have changed. */
   lastAsked: NodeId | null;
   /** The nodes to which this node currently has a link. */
   readonly connectedPeers: NodeId[];
   /** All unanswered requests, in ascending id order. */
   readonly requests: PendingClientRequest[];
-  /** The batches in flight, each with its number of unanswered requests. */
-  readonly batches: { readonly batch: number; open: number }[];
-  nextBatch: number;
+  /** The messages in flight, each with its number of unanswered requests. */
+  readonly messagesInFlight: { readonly messageId: number; open: number }[];
+  nextMessageId: number;
   /** The time at which the retry timer is due, or null if it is not set. */
   wakeAt: number | null;
 };

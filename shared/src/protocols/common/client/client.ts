@@ -10,7 +10,12 @@ import {
   type ProcessInit,
   type RequestId,
 } from '../../../core/index.js';
-import { getImplicitSessionId, isSessionExpiryClaim } from '../../../store/index.js';
+import {
+  getImplicitSessionId,
+  isBatchable,
+  isSessionExpiryClaim,
+  maxCommandsPerBatch,
+} from '../../../store/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 import { initialClusterConfigurationId } from './configuration-id.js';
 import { chooseReadMode, convertToLeaderRead } from './local-reads.js';
@@ -20,7 +25,7 @@ import {
   enqueueRequest,
   failRequest,
   isReadMode,
-  removeFromInFlightBatch,
+  removeFromInFlightMessage,
   removeRequest,
   replyToUser,
   reportRequestError,
@@ -83,8 +88,8 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     lastAsked: null,
     connectedPeers: [],
     requests: [],
-    batches: [],
-    nextBatch: 1,
+    messagesInFlight: [],
+    nextMessageId: 1,
     wakeAt: null,
   };
 }
@@ -99,7 +104,7 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
       if (!state.hasLocalServer) openSessionIfEager(step);
       break;
     case 'propose':
-      add(step, event.request, 'write', event.operation);
+      add(step, event.request, 'write', event.operation, event.mayBatch);
       if (event.hasMore) return step.effects;
       break;
     case 'read':
@@ -163,6 +168,7 @@ function add(
   request: RequestId,
   mode: 'write' | 'read' | 'localRead',
   operation: Uint8Array,
+  mayBatch = false,
 ): void {
   const { state } = step;
   const { options } = state;
@@ -176,6 +182,7 @@ function add(
   }
   if (mode === 'write') updateSessionRenewalForCommand(step, operation);
   const added = enqueueRequest(step, request, mode, operation);
+  added.mayBatch = mayBatch && isBatchable(operation);
   if (mode === 'localRead') sendLocalRead(step, added);
 }
 
@@ -203,9 +210,11 @@ function quotaOf({ action, operation }: Pick<PendingClientRequest, 'action' | 'o
  * such as renewals, are not counted.
  */
 function isFull({ requests, options }: ClientState, quota: Quota): boolean {
-  if (requests.length < options.clientRequestsMax) return false;
-  const counted = requests.filter((each) => each.request !== null && quotaOf(each) === quota);
-  return counted.length >= options.clientRequestsMax;
+  if (requests.length * maxCommandsPerBatch < options.clientRequestsMax) return false;
+  let count = 0;
+  for (const each of requests)
+    if (each.request !== null && quotaOf(each) === quota) count += each.batchedRequests?.length ?? 1;
+  return count >= options.clientRequestsMax;
 }
 
 function onResponse(step: ClientStepContext, response: ClientResponse, applied: Index): void {
@@ -217,8 +226,7 @@ function onResponse(step: ClientStepContext, response: ClientResponse, applied: 
     // Only control requests can be refused. Keep retrying the client's own requests, because commands wait
     // for the session.
     if (request.request === null) return;
-    removeRequest(state, request);
-    return reportRequestError(step, request.request, response.reason);
+    return failRequest(step, request, response.reason);
   }
   if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
   state.seen = Math.max(state.seen, applied);
@@ -246,9 +254,9 @@ function scheduleRetry(
   status: 'retry' | 'busy',
 ): void {
   const { state, now } = step;
-  if (request.batch === 0) return;
+  if (request.messageId === 0) return;
   if (request.mode === 'localRead') convertToLeaderRead(request);
-  removeFromInFlightBatch(state, request);
+  removeFromInFlightMessage(state, request);
   request.resendAt = now;
   if (status === 'retry' && state.leader !== null && request.attempts < maxImmediateRetries) return;
   const soonMs = Math.ceil(state.options.retryMinMs / 5);
@@ -262,7 +270,7 @@ function scheduleRetry(
  */
 function expediteRetry({ state, now }: ClientStepContext): void {
   const delayed = state.requests.find(
-    ({ action, batch, resendAt }) => action === null && batch === 0 && resendAt > now,
+    ({ action, messageId, resendAt }) => action === null && messageId === 0 && resendAt > now,
   );
   if (delayed !== undefined) delayed.resendAt = now;
 }
@@ -277,7 +285,7 @@ function onRetryTimeout(step: ClientStepContext): void {
   // server by commands if there are any.
   const commands = state.requests.filter(({ action }) => action === null);
   const isSilent = (commands.length > 0 ? commands : state.requests).some(
-    ({ batch, resendAt, deadlineAt }) => batch !== 0 && Math.min(resendAt, deadlineAt) <= now,
+    ({ messageId, resendAt, deadlineAt }) => messageId !== 0 && Math.min(resendAt, deadlineAt) <= now,
   );
   // Iterate in reverse, so that commands expire before the request that opens their session.
   for (const request of state.requests.filter(({ deadlineAt }) => deadlineAt <= now).reverse()) {
@@ -287,9 +295,9 @@ function onRetryTimeout(step: ClientStepContext): void {
   const isRefused = state.requests.some(({ resendAt, attempts }) => attempts > 0 && resendAt <= now);
   if (isSilent || (isRefused && state.leader === null)) rotateServer(state);
   for (const request of state.requests) {
-    if (request.batch === 0 || request.resendAt > now) continue;
+    if (request.messageId === 0 || request.resendAt > now) continue;
     request.timeouts += 1;
-    removeFromInFlightBatch(state, request);
+    removeFromInFlightMessage(state, request);
   }
   scheduleNextWake(step);
 }
@@ -322,7 +330,7 @@ function onPeerUp(step: ClientStepContext, peer: NodeId): void {
   if (connectedPeers.includes(peer)) return;
   const wasIsolated = !servers.some((server) => server === self || connectedPeers.includes(server));
   connectedPeers.push(peer);
-  // A batch is lost if it was sent without a link, or to this node although it runs no server.
+  // A message is lost if it was sent without a link, or to this node although it runs no server.
   const isLost = state.lastAsked === peer || (state.lastAsked === self && !state.hasLocalServer);
   if (isLost && servers.includes(peer)) {
     state.rotation = getServersToTry(state).indexOf(peer);
@@ -349,7 +357,7 @@ function onPeerDown(step: ClientStepContext, peer: NodeId): void {
 function resendInFlight(step: ClientStepContext): void {
   scheduleImmediateResend(
     step,
-    step.state.requests.filter(({ batch }) => batch !== 0),
+    step.state.requests.filter(({ messageId }) => messageId !== 0),
   );
 }
 
@@ -365,6 +373,10 @@ function observe(state: ClientState): Observation {
     ...emptyLogObservation,
     role: 'client',
     leader: state.leader,
-    detail: { session: state.session, requests: state.requests.length, messages: state.batches.length },
+    detail: {
+      session: state.session,
+      requests: state.requests.length,
+      messages: state.messagesInFlight.length,
+    },
   };
 }

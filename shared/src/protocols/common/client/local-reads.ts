@@ -35,6 +35,6 @@ export function chooseLocalReadServer({
  */
 export function convertToLeaderRead(request: PendingClientRequest): void {
   request.mode = 'read';
-  request.batch = 0;
+  request.messageId = 0;
   request.attempts = 0;
 }

@@ -8,7 +8,7 @@ import {
   type PermittedSenderTable,
   ReceivedNodeIdSchema,
 } from '../../../core/index.js';
-import { mayClientSubmitCommand } from '../../../store/index.js';
+import { listEntryOperations, mayClientSubmitCommand } from '../../../store/index.js';
 import { type ClusterConfigurationId, maxVoters } from './configuration-id.js';
 
 /**
@@ -123,6 +123,11 @@ export function isAuthorizedRequest(
     message.type === 'controlRequest' ||
     message.requests.every(({ mode, body }) => mayClientSubmitCommand(client, body, mode !== 'write'))
   );
+}
+
+/** Returns how many commands a request's body counts as in its client's quota. */
+export function countCommands(body: Uint8Array): number {
+  return Math.max(1, listEntryOperations(body).length);
 }
 
 /** Returns whether a message is a request that a server has received from its client and forwards. */

@@ -1,4 +1,5 @@
 import type { AdminAction, RequestError, RequestId } from '../../../core/index.js';
+import { decodeBatchResults } from '../../../store/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 
 /* Manages a client's queue of unanswered requests. */
@@ -24,13 +25,15 @@ export function enqueueRequest(
     request,
     mode,
     operation,
+    mayBatch: false,
+    batchedRequests: null,
     action,
     sequence: 0,
     deadlineAt,
     resendAt: now,
     attempts: 0,
     timeouts: 0,
-    batch: 0,
+    messageId: 0,
   };
   state.requests.push(added);
   scheduleRetryTimerNoLaterThan(step, deadlineAt);
@@ -47,10 +50,25 @@ export function reportRequestError(step: ClientStepContext, request: RequestId, 
  */
 export function replyToUser(
   step: ClientStepContext,
-  { request }: PendingClientRequest,
+  { request, batchedRequests }: PendingClientRequest,
   result: Uint8Array,
 ): void {
-  if (request !== null) step.effects.push({ type: 'reply', request, result });
+  if (request === null) return;
+  const results = batchedRequests === null ? [result] : decodeBatchResults(result);
+  for (const [at, id] of (batchedRequests ?? [request]).entries()) {
+    const own = results[at];
+    if (own) step.effects.push({ type: 'reply', request: id, result: own });
+    else reportRequestError(step, id, 'bad-command');
+  }
+}
+
+/** Reports `error` for each user command in a request. */
+export function failUserCommands(
+  step: ClientStepContext,
+  { request, batchedRequests }: PendingClientRequest,
+  error: RequestError,
+): void {
+  if (request !== null) for (const id of batchedRequests ?? [request]) reportRequestError(step, id, error);
 }
 
 /** Requeues a read for the leader under a new id, so that responses to earlier attempts are ignored. */
@@ -70,7 +88,7 @@ export function scheduleImmediateResend(
   requests: readonly PendingClientRequest[],
 ): void {
   for (const request of requests) {
-    if (request.batch !== 0) removeFromInFlightBatch(state, request);
+    if (request.messageId !== 0) removeFromInFlightMessage(state, request);
     request.resendAt = now;
   }
 }
@@ -79,19 +97,19 @@ export function scheduleImmediateResend(
  * Marks a request as no longer in flight. Once that is true of every request that was sent in the same
  * message, the client may send another message.
  */
-export function removeFromInFlightBatch(state: ClientState, request: PendingClientRequest): void {
-  const at = state.batches.findIndex(({ batch }) => batch === request.batch);
-  const left = state.batches[at];
-  request.batch = 0;
+export function removeFromInFlightMessage(state: ClientState, request: PendingClientRequest): void {
+  const at = state.messagesInFlight.findIndex(({ messageId }) => messageId === request.messageId);
+  const left = state.messagesInFlight[at];
+  request.messageId = 0;
   if (left === undefined) return;
   left.open -= 1;
-  if (left.open === 0) state.batches.splice(at, 1);
+  if (left.open === 0) state.messagesInFlight.splice(at, 1);
 }
 
-/** Removes a request from the queue and from its batch. */
+/** Removes a request from the queue and from its message. */
 export function removeRequest(state: ClientState, request: PendingClientRequest): void {
   state.requests.splice(state.requests.indexOf(request), 1);
-  removeFromInFlightBatch(state, request);
+  removeFromInFlightMessage(state, request);
 }
 
 /** Removes a request and reports `error` to the user who submitted it. */
@@ -102,7 +120,7 @@ export function failRequest(
 ): void {
   removeRequest(step.state, request);
   if (request.mode === 'openSession') step.state.opening = false;
-  else if (request.request !== null) reportRequestError(step, request.request, error);
+  else failUserCommands(step, request, error);
 }
 
 /** Ensures that the retry timer fires no later than the time `at`. All requests share this one timer. */

@@ -9,6 +9,7 @@ import {
   type ClientRequest,
   type ClientResponse,
   type ClientResponses,
+  countCommands,
   maxRequestBytesPerMessage,
   maxRequestsPerMessage,
 } from './messages.js';
@@ -19,6 +20,8 @@ export type PendingWrite = {
   readonly client: NodeId;
   readonly request: number;
   readonly bytes: number;
+  /** Number of commands in the entry. */
+  readonly commands: number;
 };
 export type PendingRead = {
   readonly client: NodeId;
@@ -194,6 +197,12 @@ export function recordPendingWrites(
   firstIndex: Index,
 ): void {
   requests.forEach(({ request, body }, i) => {
-    writes.push({ index: firstIndex + i, client, request, bytes: body.length });
+    writes.push({
+      index: firstIndex + i,
+      client,
+      request,
+      bytes: body.length,
+      commands: countCommands(body),
+    });
   });
 }

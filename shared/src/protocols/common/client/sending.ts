@@ -1,5 +1,6 @@
 import { type AdminAction, type NodeId, serverInstanceName, type WriteId } from '../../../core/index.js';
 import { isSessionExpiryClaim, maxCachedAnswersPerSession } from '../../../store/index.js';
+import { batchWaitingCommands } from './batching.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 import { chooseLocalReadServer } from './local-reads.js';
 import {
@@ -17,16 +18,17 @@ export const incarnationWrite: WriteId = 1;
  * Maximum number of request messages that may await a response. Further requests wait and are then sent
  * together in one message.
  */
-const maxBatchesInFlight = 4;
+const maxMessagesInFlight = 4;
 
-function isDue({ now }: ClientStepContext, { batch, resendAt }: PendingClientRequest): boolean {
-  return batch === 0 && resendAt <= now;
+function isDue({ now }: ClientStepContext, { messageId, resendAt }: PendingClientRequest): boolean {
+  return messageId === 0 && resendAt <= now;
 }
 
 /** Sends the reads and writes that are due, until the maximum number of messages is in flight. */
 export function sendCommands(step: ClientStepContext): void {
   const { state } = step;
-  if (state.batches.length >= maxBatchesInFlight) return;
+  if (state.messagesInFlight.length >= maxMessagesInFlight) return;
+  if (state.session !== null) batchWaitingCommands(state);
   // The store retains at most `maxCachedAnswersPerSession` results from the first unanswered command onwards, and ends a
   // session that needs more.
   let sequencesLeft =
@@ -40,24 +42,24 @@ export function sendCommands(step: ClientStepContext): void {
       request.mode !== 'localRead' &&
       (request.mode !== 'write' || request.sequence > 0 || sequencesLeft-- > 0),
   );
-  for (let from = 0; from < waiting.length && state.batches.length < maxBatchesInFlight; ) {
-    from += sendBatch(step, waiting.slice(from, from + maxRequestsPerMessage));
+  for (let from = 0; from < waiting.length && state.messagesInFlight.length < maxMessagesInFlight; ) {
+    from += sendRequests(step, waiting.slice(from, from + maxRequestsPerMessage));
   }
 }
 
 /** Sends as many of `requests` as fit in one message, and returns how many that is. */
-function sendBatch(step: ClientStepContext, requests: readonly PendingClientRequest[]): number {
+function sendRequests(step: ClientStepContext, requests: readonly PendingClientRequest[]): number {
   const { state } = step;
-  const batch = state.nextBatch++;
+  const messageId = state.nextMessageId++;
   const sent: ClientRequest[] = [];
   let bytes = 0;
   for (const request of requests) {
     bytes += request.operation.length;
     if (bytes > maxRequestBytesPerMessage && sent.length > 0) break;
-    sent.push(toMessage(step, request, batch));
+    sent.push(toMessage(step, request, messageId));
   }
   state.lastAsked = targetServer(state);
-  state.batches.push({ batch, open: sent.length });
+  state.messagesInFlight.push({ messageId, open: sent.length });
   const { self: client, configuration } = state;
   sendToServer(step, { type: 'clientRequests', client, hops: 0, configuration, requests: sent });
   return sent.length;
@@ -73,10 +75,10 @@ export function sendAdminRequests(step: ClientStepContext): void {
   const controls = state.requests.filter(
     (each): each is PendingClientRequest & { action: AdminAction } => each.action !== null,
   );
-  const inFlight = controls.filter(({ batch }) => batch !== 0).length;
+  const inFlight = controls.filter(({ messageId }) => messageId !== 0).length;
   const due = controls.filter((control) => isDue(step, control)).sort((a, b) => a.resendAt - b.resendAt);
-  for (const control of due.slice(0, maxBatchesInFlight - inFlight)) {
-    markSent(step, control, state.nextBatch++);
+  for (const control of due.slice(0, maxMessagesInFlight - inFlight)) {
+    markSent(step, control, state.nextMessageId++);
     const { id: request, action } = control;
     sendToServer(step, { type: 'controlRequest', client, hops: 0, configuration, request, action });
   }
@@ -88,7 +90,7 @@ export function sendAdminRequests(step: ClientStepContext): void {
  */
 export function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
   const { state } = step;
-  markSent(step, read, state.nextBatch++);
+  markSent(step, read, state.nextMessageId++);
   const { self: client, configuration, seen } = state;
   const requests = [{ request: read.id, mode: 'read', body: encodeRequestBody(state, read) }] as const;
   const message: ClientMessage = { type: 'clientRequests', client, hops: 0, configuration, seen, requests };
@@ -99,10 +101,10 @@ function sendToServer(step: ClientStepContext, message: ClientMessage, to = targ
   step.effects.push({ type: 'send', to, instance: serverInstanceName, message, after: incarnationWrite });
 }
 
-function toMessage(step: ClientStepContext, request: PendingClientRequest, batch: number): ClientRequest {
+function toMessage(step: ClientStepContext, request: PendingClientRequest, messageId: number): ClientRequest {
   const { state } = step;
   if (request.mode === 'write' && request.sequence === 0) request.sequence = state.nextSequence++;
-  markSent(step, request, batch);
+  markSent(step, request, messageId);
   const asked = request.mode === 'read' ? 'read' : 'write';
   return {
     request: request.id,
@@ -111,9 +113,9 @@ function toMessage(step: ClientStepContext, request: PendingClientRequest, batch
   };
 }
 
-function markSent(step: ClientStepContext, request: PendingClientRequest, batch: number): void {
+function markSent(step: ClientStepContext, request: PendingClientRequest, messageId: number): void {
   const { retryMinMs, retryMaxMs } = step.state.options;
-  request.batch = batch;
+  request.messageId = messageId;
   request.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** request.timeouts);
   request.attempts += 1;
   scheduleRetryTimerNoLaterThan(step, request.resendAt);

@@ -11,11 +11,11 @@ import type { ClientState, ClientStepContext, PendingClientRequest } from './cli
 import {
   enqueueRequest,
   failRequest,
+  failUserCommands,
   isReadMode,
   reissueRead,
   removeRequest,
   replyToUser,
-  reportRequestError,
   scheduleRetryTimerNoLaterThan,
 } from './requests.js';
 import {
@@ -107,8 +107,7 @@ export function onWriteResult(
   // result for a pending command: a faulty server has used up the session's sequence numbers.
   const isExpired =
     answer?.kind === 'session-expired' || request.request === null || isResultDiscarded(answer);
-  if (request.request !== null)
-    reportRequestError(step, request.request, isExpired ? 'session-expired' : 'bad-command');
+  failUserCommands(step, request, isExpired ? 'session-expired' : 'bad-command');
   if (isExpired) expireSession(step);
 }
 

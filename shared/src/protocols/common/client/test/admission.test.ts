@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../../../core/index.js';
-import { decodeAnswer } from '../../../../store/index.js';
+import { decodeAnswer, encodeBatch, encodeEnvelope } from '../../../../store/index.js';
 import { acceptClientRequests, type LeaderCapacity, selectRequestsWithinCapacity } from '../admission.js';
 import type { ClientResponses } from '../messages.js';
-import type { UnansweredRequests } from '../responses.js';
+import { recordPendingWrites, type UnansweredRequests } from '../responses.js';
 
 const none: UnansweredRequests = { writes: [], waiting: [], confirming: [], queries: [] };
 const capacity: LeaderCapacity = { maxPending: 64, writes: 64, bytes: 64, commitIndex: -1 };
@@ -13,7 +13,13 @@ const requestsOf = (mode: 'write' | 'read', count: number) =>
 const countAdmitted = (...given: Parameters<typeof selectRequestsWithinCapacity>): number =>
   selectRequestsWithinCapacity(...given).taken.length;
 const written = (client: string, count: number) =>
-  Array.from({ length: count }, (_, index) => ({ index, client, request: 1_000 + index, bytes: 0 }));
+  Array.from({ length: count }, (_, index) => ({
+    index,
+    client,
+    request: 1_000 + index,
+    bytes: 0,
+    commands: 1,
+  }));
 const read = { request: 1_000, operation: body };
 
 test('a leader lets each new client use at most half of the remaining request capacity', () => {
@@ -140,4 +146,14 @@ test('a leader rejects another node’s request to expire a session, but accepts
 test('a leader responds `busy` to the requests that exceed its capacity', () => {
   const responses = [0, 1, 2].map((request) => ({ request, status: 'busy' }));
   expect(take('s1', { ...capacity, writes: 0 })).toEqual({ writes: [], reads: [], responses });
+});
+
+test('the quota counts each command of a batch', () => {
+  const operation = encodeBatch(Array(32).fill(body));
+  const batch = encodeEnvelope({ client: 'a', session: 1, sequence: 1, firstUnanswered: 1, operation });
+  const flood = requestsOf('write', 100).map((each) => ({ ...each, body: batch }));
+  const open = { ...none, writes: [] };
+  recordPendingWrites(open, 'a', flood.slice(0, 40), 1);
+  const large = { maxPending: 4_096, writes: 4_096, bytes: 2 ** 24, commitIndex: 0 };
+  expect(countAdmitted(open, 'a', flood, large)).toBe(1_536 / 32 - 40);
 });

@@ -19,9 +19,9 @@ const result = Uint8Array.of(1);
 function open(): UnansweredRequests {
   return {
     writes: [
-      { index: 5, client: 'a', request: 1, bytes: 0 },
-      { index: 7, client: 'b', request: 2, bytes: 0 },
-      { index: 8, client: 'a', request: 3, bytes: 0 },
+      { index: 5, client: 'a', request: 1, bytes: 0, commands: 1 },
+      { index: 7, client: 'b', request: 2, bytes: 0, commands: 1 },
+      { index: 8, client: 'a', request: 3, bytes: 0, commands: 1 },
     ],
     waiting: [{ client: 'a', request: 4, operation }],
     confirming: [
@@ -59,7 +59,7 @@ test('a leader responds to a pending write when its log entry is applied', () =>
     'a: 1 ok',
     'b: 2 ok',
   ]);
-  expect(requests.writes).toEqual([{ index: 8, client: 'a', request: 3, bytes: 0 }]);
+  expect(requests.writes).toEqual([{ index: 8, client: 'a', request: 3, bytes: 0, commands: 1 }]);
 });
 
 test('a leader responds to a read exactly once, when the store returns the result', () => {
@@ -112,8 +112,8 @@ test('a leader records a batch of pending writes at consecutive log indexes', ()
   }));
   recordPendingWrites(requests, 'a', writes, 12);
   expect(requests.writes).toEqual([
-    { index: 12, client: 'a', request: 4, bytes: 4 },
-    { index: 13, client: 'a', request: 7, bytes: 7 },
+    { index: 12, client: 'a', request: 4, bytes: 4, commands: 1 },
+    { index: 13, client: 'a', request: 7, bytes: 7, commands: 1 },
   ]);
 });
 

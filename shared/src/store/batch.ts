@@ -1,0 +1,73 @@
+import { encodeValue } from '../wire/index.js';
+import { chatPath, mentionsChatPath } from './chat.js';
+import { type Command, tryDecodeOperation } from './command.js';
+import { decodeLogCommand } from './envelope.js';
+import { tryDecodeValue } from './session-operations.js';
+
+/*
+ * A batch is one operation that holds several commands of one client. It takes one sequence number and one log entry,
+ * so it is executed exactly once as a whole. It is not a transaction: each command has its own result.
+ */
+
+/** Maximum number of commands in a batch. Their results fit in one frame even if each holds a value. */
+export const maxCommandsPerBatch = 32;
+/** Upper bounds on the bytes that `encodeBatch` adds to its commands. */
+export const batchOverheadBytes = { header: 10, perCommand: 5 } as const;
+
+/** Watches, sequential paths and chat messages are identified by their log index, so they cannot share one. */
+const batchableOps: readonly Command['op'][] = ['put', 'cas', 'delete'];
+const batchablePrefixes = batchableOps.map((op) => encodeValue({ op }).subarray(1));
+
+/**
+ * Returns whether an encoded command may be part of a batch. It does not decode the command, so it is reliable only
+ * for commands that this tab encoded.
+ */
+export function isBatchable(operation: Uint8Array): boolean {
+  const startsWith = (prefix: Uint8Array): boolean => prefix.every((byte, at) => operation[at + 1] === byte);
+  return batchablePrefixes.some(startsWith) && !mentionsChatPath(operation);
+}
+
+export function encodeBatch(operations: readonly Uint8Array[]): Uint8Array {
+  return encodeValue(['batch', operations]);
+}
+
+const [batchPrefix] = encodeBatch([]);
+
+/** Returns the encoded commands of a batch, or null for any other bytes. */
+export function splitBatch(operation: Uint8Array): readonly Uint8Array[] | null {
+  const fields = operation[0] === batchPrefix ? tryDecodeValue(operation) : null;
+  if (!Array.isArray(fields)) return null;
+  const [tag, operations] = fields as readonly unknown[];
+  if (tag !== 'batch' || !Array.isArray(operations)) return null;
+  const hasValidLength = operations.length > 1 && operations.length <= maxCommandsPerBatch;
+  return hasValidLength && operations.every((each) => each instanceof Uint8Array) ? operations : null;
+}
+
+/** Returns the encoded operations in a log entry: several for a batch, and none if it opens a session or is invalid. */
+export function listEntryOperations(entry: Uint8Array): readonly Uint8Array[] {
+  const command = decodeLogCommand(entry);
+  return command?.kind === 'command' ? (splitBatch(command.operation) ?? [command.operation]) : [];
+}
+
+/** Decodes one command of a batch. Returns null if it is invalid or needs a log entry of its own. */
+export function decodeBatchedCommand(operation: Uint8Array): Command | null {
+  const command = tryDecodeOperation(operation);
+  if (command === null || !batchableOps.includes(command.op)) return null;
+  return command.path.startsWith(`${chatPath}/`) ? null : command;
+}
+
+/** The encoded result of each command of a batch, or null for a command that the store rejected. */
+export type BatchResults = readonly (Uint8Array | null)[];
+
+export function encodeBatchResults(results: BatchResults): Uint8Array {
+  return encodeValue(results);
+}
+
+/** Decodes untrusted bytes as the results of a batch. The list is empty if they are invalid. */
+export function decodeBatchResults(bytes: Uint8Array): BatchResults {
+  const results = tryDecodeValue(bytes);
+  // A view would make every result carry the whole response when it is posted to the page.
+  return Array.isArray(results)
+    ? results.map((each) => (each instanceof Uint8Array ? each.slice() : null))
+    : [];
+}
