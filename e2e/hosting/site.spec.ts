@@ -82,7 +82,7 @@ test('the static site runs lessons and the editor under a sub-path, and explains
   await page.getByRole('link', { name: 'Host a class' }).click();
   await expect(page.locator(':target')).toContainText('Host a class');
   await page.getByRole('link', { name: 'Take a lesson' }).click();
-  await page.locator('.disc').first().waitFor();
+  await page.locator('.figure').first().waitFor();
   await page.goBack();
   await page.getByRole('main').getByRole('link', { name: 'Write a protocol' }).click();
   await runCode(page, readExample('ping.ts'));

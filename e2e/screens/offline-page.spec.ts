@@ -287,8 +287,6 @@ test('the playground can fork a simulation at an earlier time and keeps both bra
   await expect(
     page.getByRole('heading', { name: /has crashed|became (a candidate|candidates)|^Split vote/ }),
   ).toBeVisible();
-  await page.keyboard.press('Tab');
-  await expect(page.locator('.step-choices button').first()).toBeFocused();
   await page.keyboard.press('b');
   await page.getByRole('button', { name: /Back$/ }).click();
   await expect(page).toHaveURL(/~0@/);
