@@ -46,7 +46,7 @@ const stages = {
     getCountsFromExitCode(await runPackageCommand('typescript', 'tsc', ['-b'], { timeLimitMs: 5 * minute })),
   lint: async () => {
     const args = ['check', '--error-on-warnings', '--max-diagnostics=50', '.'];
-    const limit = { timeLimitMs: 2 * minute };
+    const limit = { timeLimitMs: 5 * minute };
     const codes = await Promise.all([
       runPackageCommand('@biomejs/biome', 'biome', args, limit),
       runPackageCommand('knip', 'knip', ['--no-progress'], limit),
@@ -58,7 +58,8 @@ const stages = {
     const report = clearReport('unit.json');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
     const args = ['run', ...reporters];
-    const code = await runPackageCommand('vitest', 'vitest', args, { timeLimitMs: full ? 0 : 10 * minute });
+    // This limit only catches a hung process.
+    const code = await runPackageCommand('vitest', 'vitest', args, { timeLimitMs: full ? 0 : 30 * minute });
     return getCountsFromVitestReport(readReport(report), code);
   },
   e2e: async (full) => {

@@ -58,7 +58,9 @@ test('the on-screen headline keeps reporting an agreement violation after later 
     );
   expect(marked()).toEqual([]);
   stores.commands.sendMessage('pizza');
-  await advanceTimeUntilFound('both are proven Byzantine', () => headline(stores).includes('(2 of 4).'));
+  await advanceTimeUntilFound('both requests commit, and both nodes are proven Byzantine', () =>
+    / but .*\(2 of 4\)/.test(headline(stores)),
+  );
   const shown = headline(stores);
   expect(shown).toMatch(
     /^Agreement violated\. At sequence number \d+, \S.* has “pizza” but .+ has a null request/,

@@ -159,6 +159,8 @@ describe('a PBFT replica that was partitioned for a few seconds', () => {
     await sim.waitFor(pending);
     sim.advanceUntil(() => left() === primary.id);
     for (let value = 10; value < 15; value++) await put(primary, value);
+    // The first call starts decoding the trace, which takes several turns.
+    away.quorate.trace();
     sim.advance(2_000);
     const { appliedIndex, digest } = primary.quorate.status();
     expect(away.quorate.status()).toMatchObject({ role: 'view-change', appliedIndex, digest });
