@@ -1,8 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import {
+  createSeedOptions,
   type FaultKind,
   faultKinds,
+  formsBatches,
   listSimulatedProtocolNames,
   maxFaultPhaseMs,
   maxSeed,
@@ -32,6 +34,7 @@ type Given = {
   readonly byzantine: SimulationTask['byzantineNodes'];
   readonly actions?: ReadonlySet<string>;
   readonly checkpoints: boolean;
+  readonly batches?: boolean;
   readonly workers?: number;
   readonly json: boolean;
   readonly shrink: boolean;
@@ -64,7 +67,7 @@ export const defaultTask: SimulationTask = {
 /** Returns the options of a parsed `sim` command. Prints a message and exits if they contradict each other. */
 export function readSimOptions(program: Command): SimOptions {
   const given = program.opts<Given>();
-  const { seed, from, seeds: count, actions = null, byzantine: byzantineNodes, checkpoints, ...rest } = given;
+  const { seed, from, seeds: count, actions = null, byzantine: byzantineNodes, batches, ...rest } = given;
   if (seed === undefined) {
     for (const name of ['transcript', 'actions'] as const) {
       if (given[name]) program.error(`error: --${name} applies to a single run and requires --seed.`);
@@ -73,9 +76,12 @@ export function readSimOptions(program: Command): SimOptions {
       program.error(`error: the largest seed is ${maxSeed}: use a smaller --from or fewer --seeds.`);
     }
   }
-  const seeds = seed === undefined ? listSeeds(from, count) : [seed];
-  const workers = given.workers ?? chooseThreadCount(seeds.length);
-  return { ...rest, seeds, actions, byzantineNodes, checkpoints, workers };
+  const task = { ...rest, actions, byzantineNodes };
+  const range = seed === undefined ? listSeeds(from, count) : [seed];
+  const seeds = batches ? range.filter((each) => formsBatches(createSeedOptions(task, each))) : range;
+  if (seeds.length === 0)
+    program.error('error: none of these seeds forms batches. Use more seeds, and raft, multi-paxos or zab.');
+  return { ...task, seeds, workers: given.workers ?? chooseThreadCount(seeds.length) };
 }
 
 /** Returns the command line that reproduces one seed with these options. */
@@ -108,6 +114,7 @@ export function addSimOptions(command: Command): Command {
     )
     .option('--nodes <n>', 'number of nodes; in many seeds, not all are voters', nodeCount, defaultTask.nodes)
     .option('--seeds <n>', 'number of seeds', createIntegerOptionParser(1, 10_000_000), 200)
+    .option('--batches', 'run only those of the seeds whose clients form full batches, about one in twelve')
     .option('--from <seed>', 'the first seed', seedNumber, 1)
     .addOption(
       new Option('--seed <seed>', 'run only this seed').argParser(seedNumber).conflicts(['seeds', 'from']),

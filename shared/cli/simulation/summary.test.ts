@@ -15,6 +15,7 @@ function report(verdict: SeedVerdict): SeedSimulationReport {
     faultyMs: 9_000,
     operations: 80,
     acknowledged: 30,
+    batched: 0,
     schedule: [],
     byzantineNodes: {},
     provenByzantine: [],

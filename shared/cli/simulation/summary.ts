@@ -13,6 +13,7 @@ export class SimulationBatchSummary {
   #seeds = 0;
   #steps = 0;
   #acknowledged = 0;
+  #batched = 0;
   #virtualMs = 0;
   #changes = 0;
   #checkpoints = 0;
@@ -32,6 +33,7 @@ export class SimulationBatchSummary {
     violatedInvariants,
     steps,
     acknowledged,
+    batched,
     virtualMs,
     changes,
     checkpoints,
@@ -42,6 +44,7 @@ export class SimulationBatchSummary {
     this.#seeds += 1;
     this.#steps += steps;
     this.#acknowledged += acknowledged;
+    this.#batched += batched;
     this.#virtualMs += virtualMs;
     this.#changes += changes;
     this.#checkpoints += checkpoints;
@@ -65,6 +68,7 @@ export class SimulationBatchSummary {
         : `, ${beyondFaultBound} with too many Byzantine nodes, ${this.#violatedBeyondBound} of them with a violation${this.#formatViolations()}`) +
       `; ${this.#steps} steps, ${perSecond} per second${threads === 1 ? '' : ` on each of ${threads} threads`}, ` +
       `${this.#acknowledged} writes acknowledged, ` +
+      (this.#batched === 0 ? '' : `${this.#batched} log entries saved by batching, `) +
       (this.#changes === 0 ? '' : `${this.#changes} changes of voters or leader, `) +
       (this.#checkpoints === 0 ? '' : `${this.#checkpoints} checkpoints restored, `) +
       `${(this.#virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s`

@@ -99,7 +99,7 @@ export const raftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'store/store',
-        find: 'return known.answer ?? encodeAnswer(resultDiscardedAnswer);',
+        find: 'return repeatAnswer(known.answer, envelope);',
         replace: 'return encodeAnswer(this.execute(index, envelope));',
       },
     ],

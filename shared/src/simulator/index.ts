@@ -21,6 +21,7 @@ export { measureCommandCostUnderLoad } from './scripted/load-cost.js';
 export { ImpossibleStepError, type MessageFilter } from './scripted/message-router.js';
 export * from './scripted/scripted-cluster.js';
 export {
+  formsBatches,
   runSeedSimulation,
   type SeedSimulationOptions,
   type SeedSimulationReport,

@@ -31,6 +31,7 @@ test.each([
     true,
   ]);
   expect(extractChatMessageFromEntry(1, entry, bytes)).toBeNull();
+  expect(describeEntry(toEntry(encodeBatch([operation, put])))?.text).toBe('[2] put /a 1, …');
 });
 
 test.each([[[]], [[put, 1]], ['put'], [Array(maxCommandsPerBatch + 1).fill(put)]])(
@@ -57,4 +58,15 @@ test('a batch is displayed as its size and its first command', () => {
     author: 'ada',
     text: '[2] put /a 1, …',
   });
+});
+
+test('repeats the large answer of a batch for a retry, but not for a small command with its sequence number', () => {
+  const store = createStore();
+  store.apply(1, toEntry(encodeValue({ op: 'put', path: '/a', value: 'x'.repeat(16_380) })));
+  const failing = encodeValue({ op: 'cas', path: '/a', from: 0, to: 1 });
+  const batch = toEntry(encodeBatch(Array(maxCommandsPerBatch).fill(failing)), 2);
+  const answer = store.apply(2, batch);
+  expect(answer.length).toBeGreaterThan(500_000);
+  expect(store.apply(3, batch)).toEqual(answer);
+  expect(decodeAnswer(store.apply(4, toEntry(put, 2))).kind).toBe('bad-command');
 });

@@ -1,6 +1,7 @@
 import { encodeValue } from '../wire/index.js';
+import { maxWatchBytesPerSession } from './bounds.js';
 import { chatPath, mentionsChatPath } from './chat.js';
-import { type Command, tryDecodeOperation } from './command.js';
+import { type Command, storeLimits, tryDecodeOperation } from './command.js';
 import { decodeLogCommand } from './envelope.js';
 import { tryDecodeValue } from './session-operations.js';
 
@@ -54,6 +55,16 @@ export function decodeBatchedCommand(operation: Uint8Array): Command | null {
   const command = tryDecodeOperation(operation);
   if (command === null || !batchableOps.includes(command.op)) return null;
   return command.path.startsWith(`${chatPath}/`) ? null : command;
+}
+
+/**
+ * Returns an upper bound on the size of the store's answer to an operation, in bytes. A batch's answer can be far larger
+ * than a command's, so a client could otherwise flood the replicas by reusing a batch's sequence number for tiny commands.
+ */
+export function getMaxAnswerBytes(operation: Uint8Array): number {
+  const { maxListBytes, maxValueBytes, maxPathBytes } = storeLimits;
+  const commands = splitBatch(operation)?.length ?? 1;
+  return maxListBytes + maxWatchBytesPerSession + commands * (maxValueBytes + maxPathBytes);
 }
 
 /** The encoded result of each command of a batch, or null for a command that the store rejected. */

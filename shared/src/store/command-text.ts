@@ -1,5 +1,5 @@
 import type { NodeId } from '../core/index.js';
-import { listEntryOperations, splitBatch } from './batch.js';
+import { decodeBatchedCommand, listEntryOperations, splitBatch } from './batch.js';
 import { extractChatMessageFromCommand } from './chat.js';
 import { type Command, type Json, tryDecodeOperation } from './command.js';
 import { decodeLogCommand } from './envelope.js';
@@ -57,7 +57,7 @@ export type EntryDescription = { readonly author: NodeId; readonly text: string;
 export function describeEntry(entry: Uint8Array): EntryDescription | null {
   const command = decodeLogCommand(entry);
   if (command?.kind !== 'command') return null;
-  const operation = tryDecodeOperation(splitBatch(command.operation)?.[0] ?? command.operation);
+  const operation = findFirstCommand(splitBatch(command.operation) ?? [command.operation]);
   if (operation === null || operation.op === 'watch') return null;
   if (operation.op === 'create' && operation.ephemeral === true) return null;
   const text = formatLogEntryText(entry);
@@ -71,11 +71,21 @@ export function describeEntry(entry: Uint8Array): EntryDescription | null {
  */
 export function formatLogEntryText(entry: Uint8Array): string | null {
   const operations = listEntryOperations(entry);
-  const first = operations[0] === undefined ? null : tryDecodeOperation(operations[0]);
+  const first = findFirstCommand(operations);
   if (first === null) return null;
   return operations.length === 1
     ? formatCommandForDisplay(first)
     : `[${operations.length}] ${formatCommandText(first)}, …`;
+}
+
+/** Returns the first valid command of a log entry, so that an invalid one cannot hide the rest of its batch. */
+function findFirstCommand(operations: readonly Uint8Array[]): Command | null {
+  const decode = operations.length > 1 ? decodeBatchedCommand : tryDecodeOperation;
+  for (const operation of operations) {
+    const command = decode(operation);
+    if (command !== null) return command;
+  }
+  return null;
 }
 
 /** Formats a command as a user would type it, and a chat message as just its value. */

@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { assert, type Index, type NodeId } from '../core/index.js';
 import { WireError } from '../wire/index.js';
-import { decodeBatchedCommand, encodeBatchResults, splitBatch } from './batch.js';
+import { decodeBatchedCommand, encodeBatchResults, getMaxAnswerBytes, splitBatch } from './batch.js';
 import { type ChatValueCounts, chatPath, countEqualValues } from './chat.js';
 import {
   CommandError,
@@ -209,7 +209,7 @@ class TreeStore implements Store {
       case 'unknown':
         return encodeAnswer({ kind: 'session-expired' });
       case 'duplicate':
-        return known.answer ?? encodeAnswer(resultDiscardedAnswer);
+        return repeatAnswer(known.answer, envelope);
       case 'new': {
         const answer = encodeAnswer(this.execute(index, envelope));
         this.sessions.cacheAnswer(session, sequence, answer);
@@ -272,6 +272,13 @@ class TreeStore implements Store {
       return encodeCommandRejection(rejectionMessage(error));
     }
   }
+}
+
+/** Returns the cached answer, unless it was discarded or is too large to belong to this command. */
+function repeatAnswer(cached: Uint8Array | null, { operation }: CommandEnvelope): Uint8Array {
+  return cached && cached.length <= getMaxAnswerBytes(operation)
+    ? cached
+    : encodeAnswer(resultDiscardedAnswer);
 }
 
 function withUpdate(result: Uint8Array, update: SessionUpdate | null): StoreAnswer {

@@ -61,3 +61,12 @@ test('allows a burst after a quiet period, but no higher sustained rate', () => 
   for (let i = 0; i < 50; i += 1) throttle.request();
   expect(run).toHaveBeenCalledTimes(3 + 5 + 3);
 });
+
+test('waits only one interval after the burst has shrunk', () => {
+  const [run, burst] = [vi.fn(), vi.fn(() => 6)];
+  const throttle = new Throttle(run, () => 200, timers, burst);
+  for (let i = 0; i < 7; i += 1) throttle.request();
+  burst.mockReturnValue(1);
+  vi.advanceTimersByTime(200);
+  expect(run).toHaveBeenCalledTimes(7);
+});

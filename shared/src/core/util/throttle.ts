@@ -36,7 +36,7 @@ export class Throttle {
     const cooldownMs = this.#everyMs();
     if (cooldownMs > 0)
       this.#scheduler.after(cooldownMs, () => {
-        this.#used -= 1;
+        this.#used = Math.min(this.#used, this.#burst()) - 1;
         if (this.#used > 0) this.#coolDown();
         if (this.#isPending) this.request();
       });

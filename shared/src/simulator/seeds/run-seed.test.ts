@@ -8,7 +8,7 @@ import { decodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { sampleFaultBudget } from '../faults/budget.js';
 import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
-import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
+import { formsBatches, runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 import { createSimulatedNodeIds } from './seed-cluster.js';
 import { TranscriptLog } from './transcript-log.js';
 
@@ -38,6 +38,22 @@ function firstViolation(protocol: AnyProtocol, maxSeeds: number): SeedSimulation
 }
 
 describe('runSeedSimulation', () => {
+  test.each(['raft', 'multi-paxos', 'zab'] as const)(
+    'commits batches under %s in a seed with backlogs',
+    (name) => {
+      const options = Array.from({ length: 200 }, (_, seed) => ({
+        protocol: protocols[name],
+        nodes: 3,
+        seed,
+        steps,
+        faults: none,
+      })).find(formsBatches);
+      const report = options && runSeedSimulation(options);
+      expect(report?.verdict).toBe('clean');
+      expect(report?.batched).toBeGreaterThan(0);
+    },
+  );
+
   if (isFull)
     test('is deterministic under every kind of fault', () => {
       const kinds = new Set<string>();

@@ -9,6 +9,7 @@ import {
   seedRandom,
 } from '../../core/index.js';
 import type { ByzantineBehaviourName } from '../../faults/index.js';
+import { maxCommandsPerBatch } from '../../store/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { Checkpoint } from '../checkpoint.js';
 import type { SimulationViolation } from '../checks/invariant-monitor.js';
@@ -117,6 +118,8 @@ export type SeedSimulationReport = {
   readonly operations: number;
   /** Number of writes that were answered, or of broadcasts that were accepted. */
   readonly acknowledged: number;
+  /** Number of answered writes that shared a log entry with the previous one. */
+  readonly batched: number;
   /** The scheduled faults that were injected, in order. */
   readonly schedule: readonly ScheduledFault[];
   /** The Byzantine nodes and their strategies. */
@@ -229,6 +232,7 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
     faultyMs,
     operations: workload.operations,
     acknowledged: workload.acknowledged,
+    batched: workload.batched ?? 0,
     schedule: nemesis.done,
     byzantineNodes: Object.fromEntries(
       [...byzantineNodes].map(([node, { strategies }]) => [node, strategies]),
@@ -295,6 +299,16 @@ function sampleRun(options: SeedSimulationOptions) {
     membership,
   };
   return { ...sampledRun, load, isHostile, diskLatencyMaxMs };
+}
+
+/** Returns whether a seed has backlogs, and clients whose queues are long enough for a full batch. */
+export function formsBatches({ protocol: { faultModel }, seed, faults }: SeedSimulationOptions): boolean {
+  if (faultModel.maxByzantineNodes !== undefined || !sampleFaultAndLoadPlan(seed, faults).hasBacklogs)
+    return false;
+  const { clientRequestsMax }: { clientRequestsMax?: number } = Object(
+    faultModel.sampleOptions(seedRandom(seed, 'options')),
+  );
+  return (clientRequestsMax ?? 0) >= maxCommandsPerBatch;
 }
 
 function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sampleRun>): Workload {

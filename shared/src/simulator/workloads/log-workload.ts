@@ -48,6 +48,10 @@ export class LogWorkload implements Workload {
     return this.clients.lines.length;
   }
 
+  get batched(): number {
+    return this.clients.batched;
+  }
+
   get acknowledged(): number {
     return this.clients.acknowledged;
   }

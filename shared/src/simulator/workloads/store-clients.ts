@@ -54,6 +54,9 @@ export class StoreClients {
   private nextOp = 1;
   private nextValue = 1;
   private acknowledgedWrites = 0;
+  private lastAcknowledgedIndex = 0;
+  /** Number of answered writes that shared a log entry with the previous one. */
+  batched = 0;
 
   constructor(cluster: SeedCluster, plan: ClientLoad, random: RandomState) {
     this.cluster = cluster;
@@ -311,12 +314,18 @@ export class StoreClients {
       else if (result.op === 'list') line('ok', result.paths);
       else if (result.op === 'sync') line('ok', null);
       else {
-        this.acknowledgedWrites += 1;
+        this.countAcknowledged(result.index);
         line('ok', written);
       }
       done(true);
     };
     node.request(kind, encodeOperation(command), simulatedRunId, onAnswer, hints);
+  }
+
+  private countAcknowledged(index: number): void {
+    this.acknowledgedWrites += 1;
+    if (index === this.lastAcknowledgedIndex) this.batched += 1;
+    this.lastAcknowledgedIndex = index;
   }
 
   private noteChanged(path: string): void {

@@ -35,6 +35,8 @@ export interface Workload {
   readonly operations: number;
   /** Number of writes that were answered, or of broadcasts that were accepted. */
   readonly acknowledged: number;
+  /** Number of answered writes that shared a log entry with the previous one. */
+  readonly batched?: number;
   /**
    * Submits a write and a read at this node, retrying while `isWanted` returns true. Calls `answered` once
    * both succeed. Absent if the protocol takes no requests.

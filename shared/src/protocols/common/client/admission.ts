@@ -54,6 +54,11 @@ function mayTakeMore(own: number, free: number, total: number, amount = 1): bool
   return own === 0 || own + amount <= reserve / maxQuotaMembers ? free > 0 : free > Math.max(own, reserve);
 }
 
+/** Returns how many more commands than requests these writes hold, because some are batches. */
+function countExtraCommands(writes: readonly PendingWrite[]): number {
+  return writes.reduce((sum, { commands }) => sum + commands - 1, 0);
+}
+
 function sumBytes(writes: readonly PendingWrite[]): number {
   return writes.reduce((sum, { bytes }) => sum + bytes, 0);
 }
@@ -73,17 +78,19 @@ export function selectRequestsWithinCapacity(
   const own = [...ownWrites, ...[...open.confirming, ...open.waiting, ...open.queries].filter(isOwn)];
   const known = new Set(ownWrites.map(({ request }) => request));
   const fresh = requests.filter(({ request }) => !known.has(request));
-  const freeSlots = maxPending - countUnansweredRequests(open);
+  let freeSlots = maxPending - countUnansweredRequests(open) - countExtraCommands(open.writes);
   const allUncommitted = open.writes.filter(({ index }) => index > commitIndex);
   const uncommitted = allUncommitted.filter(isOwn);
   const ownBytes = sumBytes(uncommitted);
   const [maxWrites, maxBytes] = [writes + allUncommitted.length, bytes + sumBytes(allUncommitted)];
   let [taken, entries, bytesTaken, isOverQuota] = [0, 0, 0, false];
-  let commands = ownWrites.reduce((sum, write) => sum + write.commands, own.length - ownWrites.length);
+  let commands = own.length + countExtraCommands(ownWrites);
   for (const { mode, body } of fresh) {
-    commands += mode === 'read' ? 1 : countCommands(body);
-    isOverQuota = commands > clientQuota.commands || ownBytes + bytesTaken >= clientQuota.bytes;
-    if (isOverQuota || !mayTakeMore(own.length + taken, freeSlots - taken, maxPending)) break;
+    const added = mode === 'read' ? 1 : countCommands(body);
+    isOverQuota = commands + added > clientQuota.commands || ownBytes + bytesTaken >= clientQuota.bytes;
+    if (isOverQuota || !mayTakeMore(commands, freeSlots, maxPending, added)) break;
+    commands += added;
+    freeSlots -= added;
     if (mode !== 'read') {
       const fits =
         mayTakeMore(uncommitted.length + entries, writes - entries, maxWrites) &&
