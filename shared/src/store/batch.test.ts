@@ -22,10 +22,11 @@ test.each([
   ['a batch', encodeBatch([put, put])],
   ['garbage', Uint8Array.of(0xc1)],
 ])('rejects %s inside a batch, and executes the other commands', (_, operation) => {
-  const entry = toEntry(encodeBatch([put, operation, put]));
+  const batch = encodeBatch([put, operation, put]);
+  const entry = toEntry(batch);
   const bytes = createStore().apply(1, entry);
   const answer = decodeAnswer(bytes);
-  expect(answer.kind === 'result' && decodeBatchResults(answer.result).map(Boolean)).toEqual([
+  expect(answer.kind === 'result' && decodeBatchResults(batch, answer.result).map(Boolean)).toEqual([
     true,
     false,
     true,

@@ -1,7 +1,14 @@
-import { encodeValue } from '../wire/index.js';
+import type { Index } from '../core/index.js';
+import { decodeTrustedValue, encodeValue } from '../wire/index.js';
 import { maxWatchBytesPerSession } from './bounds.js';
 import { chatPath, mentionsChatPath } from './chat.js';
-import { type Command, storeLimits, tryDecodeOperation } from './command.js';
+import {
+  type Command,
+  type CommandResult,
+  encodeResult,
+  storeLimits,
+  tryDecodeOperation,
+} from './command.js';
 import { decodeLogCommand } from './envelope.js';
 import { tryDecodeValue } from './session-operations.js';
 
@@ -16,7 +23,8 @@ export const maxCommandsPerBatch = 32;
 export const batchOverheadBytes = { header: 10, perCommand: 5 } as const;
 
 /** Watches, sequential paths and chat messages are identified by their log index, so they cannot share one. */
-const batchableOps: readonly Command['op'][] = ['put', 'cas', 'delete'];
+const batchableOps = ['put', 'cas', 'delete'] as const;
+type BatchedCommand = Extract<Command, { op: (typeof batchableOps)[number] }>;
 const batchablePrefixes = batchableOps.map((op) => encodeValue({ op }).subarray(1));
 
 /**
@@ -50,10 +58,14 @@ export function listEntryOperations(entry: Uint8Array): readonly Uint8Array[] {
   return command?.kind === 'command' ? (splitBatch(command.operation) ?? [command.operation]) : [];
 }
 
+function hasBatchableOp(command: Command): command is BatchedCommand {
+  return batchableOps.some((op) => op === command.op);
+}
+
 /** Decodes one command of a batch. Returns null if it is invalid or needs a log entry of its own. */
-export function decodeBatchedCommand(operation: Uint8Array): Command | null {
+export function decodeBatchedCommand(operation: Uint8Array): BatchedCommand | null {
   const command = tryDecodeOperation(operation);
-  if (command === null || !batchableOps.includes(command.op)) return null;
+  if (command === null || !hasBatchableOp(command)) return null;
   return command.path.startsWith(`${chatPath}/`) ? null : command;
 }
 
@@ -67,18 +79,32 @@ export function getMaxAnswerBytes(operation: Uint8Array): number {
   return maxListBytes + maxWatchBytesPerSession + commands * (maxValueBytes + maxPathBytes);
 }
 
-/** The encoded result of each command of a batch, or null for a command that the store rejected. */
-export type BatchResults = readonly (Uint8Array | null)[];
-
-export function encodeBatchResults(results: BatchResults): Uint8Array {
-  return encodeValue(results);
+/**
+ * Encodes the results of the batch at `index`, with null for a rejected command. Every replica encodes, hashes and caches
+ * them, so a successful `put` or `cas` is reduced to its version. Its client knows the rest.
+ */
+export function encodeBatchResults(index: Index, results: readonly (CommandResult | null)[]): Uint8Array {
+  return encodeValue([
+    index,
+    ...results.map((result) =>
+      result?.ok && 'version' in result ? result.version : result && encodeResult(result),
+    ),
+  ]);
 }
 
-/** Decodes untrusted bytes as the results of a batch. The list is empty if they are invalid. */
-export function decodeBatchResults(bytes: Uint8Array): BatchResults {
-  const results = tryDecodeValue(bytes);
-  // A view would make every result carry the whole response when it is posted to the page.
-  return Array.isArray(results)
-    ? results.map((each) => (each instanceof Uint8Array ? each.slice() : null))
-    : [];
+/**
+ * Returns the encoded result of each command in this tab's own `batch`, or null where the untrusted `bytes` have none.
+ * `decodeResult` validates each.
+ */
+export function decodeBatchResults(batch: Uint8Array, bytes: Uint8Array): readonly (Uint8Array | null)[] {
+  const fields = tryDecodeValue(bytes);
+  const [index, ...results]: readonly unknown[] = Array.isArray(fields) ? fields : [];
+  return (splitBatch(batch) ?? []).map((operation, at) => {
+    const result = results[at];
+    // A view would make every result carry the whole response when it is posted to the page.
+    if (result instanceof Uint8Array) return result.slice();
+    if (typeof result !== 'number' || typeof index !== 'number') return null;
+    const { op, path } = decodeTrustedValue(operation) as BatchedCommand;
+    return encodeValue({ ok: true, op, path, version: result, index });
+  });
 }

@@ -41,11 +41,16 @@ export class StoreContents {
   execute(command: Command, origin: CommandOrigin): Uint8Array {
     if (isReadCommand(command)) return this.read(command);
     if (command.op === 'watch') return this.watch(command, origin);
+    return encodeResult(this.write(command, origin));
+  }
+
+  /** Executes a change and returns its result. Throws a `CommandError` if it is not permitted. */
+  write(command: Change, origin: CommandOrigin): CommandResult {
     const refused = checkWritePermission(command, origin.client, this.ownerOf(command.path));
     if (refused !== null) throw new CommandError(refused);
     const result = this.change(command, origin);
     if (!result.ok && result.reason === 'quota-exceeded') this.clientOverQuota = origin.client;
-    return encodeResult(result);
+    return result;
   }
 
   /** Executes a read-only command and returns its encoded result. */

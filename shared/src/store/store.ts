@@ -6,6 +6,7 @@ import { decodeBatchedCommand, encodeBatchResults, getMaxAnswerBytes, splitBatch
 import { type ChatValueCounts, chatPath, countEqualValues } from './chat.js';
 import {
   CommandError,
+  type CommandResult,
   decodeOperation,
   type EphemeralOwner,
   encodeCommandRejection,
@@ -230,7 +231,11 @@ class TreeStore implements Store {
   private resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
     if (isSessionRenewal(operation)) return noAnswer;
     const batch = splitBatch(operation);
-    if (batch !== null) return encodeBatchResults(batch.map((each) => this.executeInBatch(each, origin)));
+    if (batch !== null)
+      return encodeBatchResults(
+        origin.index,
+        batch.map((each) => this.executeInBatch(each, origin)),
+      );
     if (!isSessionExpiryClaim(operation)) return this.contents.execute(decodeOperation(operation), origin);
     const claim = decodeSessionExpiryClaim(operation);
     const { resources } = this.contents;
@@ -240,10 +245,10 @@ class TreeStore implements Store {
   }
 
   /** Returns null for a rejected command, which does not affect the rest of its batch. */
-  private executeInBatch(operation: Uint8Array, origin: CommandOrigin): Uint8Array | null {
+  private executeInBatch(operation: Uint8Array, origin: CommandOrigin): CommandResult | null {
     const command = decodeBatchedCommand(operation);
     try {
-      return command && this.contents.execute(command, origin);
+      return command && this.contents.write(command, origin);
     } catch (error) {
       if (error instanceof CommandError) return null;
       throw error;

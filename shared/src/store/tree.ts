@@ -44,9 +44,14 @@ function segmentsOf(path: string): string[] {
   return path === '/' ? [] : path.slice(1).split('/');
 }
 
-/** Returns an upper bound on the bytes that an entry takes in a snapshot. */
-function bytesOf(path: string, { value, writer, owner }: Omit<KeyValueEntry, 'version'>): number {
-  return computeEncodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, writer, owner }]);
+/** The bytes of an entry's headers, field names and version in a snapshot. */
+const entryOverheadBytes = 32;
+
+/** Returns an upper bound on the bytes that an entry takes in a snapshot. Every write calls it, so it adds up the parts. */
+function bytesOf(path: string, { value, writer, owner }: KeyValueEntry): number {
+  let bytes = entryOverheadBytes;
+  if (owner !== undefined) bytes += computeEncodedLength('owner') + computeEncodedLength(owner);
+  return bytes + computeEncodedLength(path) + computeEncodedLength(value) + computeEncodedLength(writer);
 }
 
 /**

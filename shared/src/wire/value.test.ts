@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
+  computeEncodedLength,
   decodeValue,
   encodeCanonical,
   encodedValueLimits,
@@ -153,4 +154,9 @@ describe('decoding hostile input', () => {
   ])('rejects invalid input: %s', (_, bytes, code) => {
     expect(errorOf(new Uint8Array(bytes))).toBe(code);
   });
+});
+
+it.each(['a', '한', '🍕', '\ud800'])('computes the encoded length of any number of %j', (character) => {
+  const texts = Array.from({ length: 300 }, (_, count) => character.repeat(count));
+  expect(texts.map(computeEncodedLength)).toEqual(texts.map((text) => encodeValue(text).length));
 });

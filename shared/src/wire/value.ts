@@ -1,4 +1,5 @@
 import { Decoder, Encoder } from '@msgpack/msgpack';
+import { isWellFormed, utf8Length } from '../core/index.js';
 import { encodedValueLimits, type SizeLimits, validateMessagePackStructure } from './validate-structure.js';
 import { WireError } from './wire-error.js';
 
@@ -26,6 +27,11 @@ export function encodeValue(value: unknown): Uint8Array<ArrayBuffer> {
 
 /** Returns the number of bytes that `encodeValue` would produce. */
 export function computeEncodedLength(value: unknown): number {
+  if (typeof value === 'string' && isWellFormed(value)) {
+    // MessagePack's fixstr and str 8 formats. The store measures three strings in each write.
+    const bytes = utf8Length(value);
+    if (bytes < 256) return bytes + (bytes < 32 ? 1 : 2);
+  }
   const { length } = encoder.encodeSharedRef(value);
   if (length > maxRetainedBufferBytes) encoder = new Encoder(encoderOptions);
   return length;

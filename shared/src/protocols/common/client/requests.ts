@@ -50,11 +50,11 @@ export function reportRequestError(step: ClientStepContext, request: RequestId, 
  */
 export function replyToUser(
   step: ClientStepContext,
-  { request, batchedRequests }: PendingClientRequest,
+  { request, batchedRequests, operation }: PendingClientRequest,
   result: Uint8Array,
 ): void {
   if (request === null) return;
-  const results = batchedRequests === null ? [result] : decodeBatchResults(result);
+  const results = batchedRequests === null ? [result] : decodeBatchResults(operation, result);
   for (const [at, id] of (batchedRequests ?? [request]).entries()) {
     const own = results[at];
     if (own) step.effects.push({ type: 'reply', request: id, result: own });
