@@ -31,6 +31,16 @@ export const corpus: Corpus = {
     classes: { file: 'classes.js' },
   },
   mistakes: {
+    'only one follower gets heartbeats after a while': {
+      edits: [
+        [
+          "node.broadcast({ type: 'Heartbeat',",
+          "node.volatile.beats = (node.volatile.beats ?? 0) + 1; for (const peer of node.peers.slice(node.volatile.beats < 300 ? 0 : -1)) node.send(peer, { type: 'Heartbeat',",
+        ],
+      ],
+      test: 'absent-follower',
+      report: /gave up/,
+    },
     'too few votes, rather than a duplicate, if a candidate sends its vote to itself': {
       edits: [
         [

@@ -200,8 +200,8 @@ export const corpus: Corpus = {
       test: 'long-outage',
       report: /not random/,
     },
-    'giving up after 100 ballots': {
-      edits: [['node.setTimer', 'if ((volatile.tries = (volatile.tries ?? 0) + 1) < 100) $&']],
+    'giving up after 600 ballots': {
+      edits: [['node.setTimer', 'if ((volatile.tries = (volatile.tries ?? 0) + 1) < 600) $&']],
       test: 'long-outage',
       report: /Termination/,
     },

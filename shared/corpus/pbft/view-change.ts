@@ -137,6 +137,17 @@ export const viewChangeMistakes: Corpus['mistakes'] = {
     test: 'new-primary',
     report: /and needs/,
   },
+  'an early Prepare of the next primary counts': {
+    edits: [
+      [
+        'node.volatile.early.push(message)',
+        "node.volatile.early.push(message.type === 'Prepare' ? { ...message, isEarly: true } : message)",
+      ],
+      ['if (vote.signer !== primaryOf', 'if (vote.isEarly || vote.signer !== primaryOf'],
+    ],
+    test: 'overtaken-views',
+    report: /whose vote is its/,
+  },
   'the primary’s Prepare in a certificate': {
     style: 'a polled message log',
     edits: [['seen = [p.signer]', 'seen = []']],

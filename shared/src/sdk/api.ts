@@ -19,7 +19,7 @@ export interface Node<Durable = object, Volatile = object, Message extends Tagge
   durable: Durable;
   /** State that is lost in a crash. It may contain a `Set` or a `Map`. */
   volatile: Volatile;
-  /** Sends a copy of a message to one node, which may be this node. */
+  /** Sends a copy of a message to one node. A message to this node itself is lost only in a crash. */
   send(to: string, message: Message): void;
   /** Sends a message to every peer, but not to this node. */
   broadcast(message: Message): void;

@@ -1,4 +1,6 @@
 import { nextInt, shuffled } from '../../core/index.js';
+import { listSends } from '../common/rules.js';
+import { allowWork, longOutageMs } from '../common/workload.js';
 import type { AssignmentTest } from '../harness/assignment.js';
 import type { ElectionDriver } from './driver.js';
 import {
@@ -9,7 +11,7 @@ import {
   runTwoCandidates,
   runVoteCounting,
 } from './one-node.js';
-import { type ElectionText, getMajority, type TermMessage } from './rules.js';
+import { type ElectionText, getMajority, isFromLeader, type TermMessage } from './rules.js';
 import { type PeerMessages, ScriptedPeers } from './scripted-peers.js';
 
 /** Returns the tests that the election and Raft assignments share. */
@@ -40,6 +42,7 @@ export function createElectionTests<Message extends TermMessage, Cluster>(
     define('timer-resets', 1, [5], onOneNode(runTimerResets)),
     define('stepping-down', 2, [3, 5], onOneNode(runSteppingDown)),
     define('long-outage', 1, [5], onOneNode(runLongOutage)),
+    define('absent-follower', 1, [3], runAbsentFollower),
     define('random-votes', 24, [3, 4, 5], onOneNode(runRandomVotes)),
   ];
 }
@@ -83,4 +86,23 @@ function runFailover<Message extends TermMessage>(driver: ElectionDriver<Message
   for (const node of cluster.nodes) cluster.crash(node);
   cluster.start();
   driver.expectLeader();
+}
+
+/** Keeps one follower down for a long time, after which the leader must still send it heartbeats. */
+function runAbsentFollower<Message extends TermMessage>(driver: ElectionDriver<Message>): void {
+  const { cluster, electionText } = driver;
+  cluster.start();
+  const leader = driver.expectLeader();
+  const absent = cluster.nodes.find((node) => node !== leader) ?? leader;
+  cluster.crash(absent);
+  cluster.runUntil(longOutageMs, allowWork(cluster, 3_000));
+  let isContacted = false;
+  cluster.onStep(({ actions }) => {
+    isContacted ||= listSends(actions).some(({ to, message }) => to === absent && isFromLeader(message));
+  });
+  driver.expectStableLeader();
+  cluster.expectProgress(5_000, () =>
+    isContacted ? null : { ...electionText.abandoned(absent), nodes: [absent] },
+  );
+  cluster.start();
 }

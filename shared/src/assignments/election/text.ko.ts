@@ -23,6 +23,7 @@ export const election: typeof english = {
     'timer-resets': '선거 타이머를 다시 설정하는 조건',
     'stepping-down': '팔로워로 물러나기',
     'long-outage': '오래 지속되는 파티션',
+    'absent-follower': '오래 다운된 팔로워',
     'vote-counting': '지연·중복·거절된 표',
     'random-votes': '무작위 순서의 선거 메시지',
   },
@@ -116,6 +117,10 @@ export const election: typeof english = {
     `${nodes} 노드가 임기 ${term}까지 선거를 했지만 과반수를 얻는 후보가 없습니다. \`RequestVote\`에 답하는지, 임기가 올라갈 때 투표 기록을 지우는지 확인하세요.`,
   unclaimedVictory: (node, term) =>
     `${node} 노드가 임기 ${term}에 자신의 표를 포함해 과반수를 얻었지만 \`leader\`를 출력하지 않았습니다. 표를 세는 부분을 확인하세요.`,
+  abandoned: (node) => ({
+    title: '리더가 팔로워를 포기했습니다',
+    explanation: `리더가 ${node} 노드에 더 이상 하트비트를 보내지 않습니다. 팔로워는 언제든 재시작할 수 있으므로, 아무리 오래 다운되어 있어도 계속 보내야 합니다.`,
+  }),
   unstable: '리더가 안정되지 않음',
   noHeartbeats: (node, term) =>
     `장애가 없는데도 하트비트가 끊겨 ${node} 노드가 임기 ${term}의 선거를 시작했습니다. 리더는 \`heartbeat\` 타이머가 만료될 때마다 다시 설정해야 합니다.`,

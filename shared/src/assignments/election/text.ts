@@ -24,6 +24,7 @@ export const election = {
     'timer-resets': 'What resets the election timer',
     'stepping-down': 'Stepping down',
     'long-outage': 'A long partition',
+    'absent-follower': 'A follower stays down',
     'vote-counting': 'Late, duplicated and refused votes',
     'random-votes': 'Election messages in random order',
   },
@@ -117,6 +118,10 @@ export const election = {
     `${nodes} have held elections up to term ${term}, but no candidate receives a majority. Check that a node answers \`RequestVote\`, and clears its vote when its term increases.`,
   unclaimedVictory: (node: string, term: number) =>
     `${node} had the votes of a majority in term ${term}, including its own, but did not output \`leader\`. Check how it counts votes.`,
+  abandoned: (node: string) => ({
+    title: 'The leader gave up on a follower',
+    explanation: `The leader no longer sends heartbeats to ${node}. It must keep trying however long a follower is down, because the follower may restart at any time.`,
+  }),
   unstable: 'No stable leader',
   noHeartbeats: (node: string, term: number) =>
     `Although there were no faults, ${node} started an election for term ${term}, because no heartbeat had reached it recently. The leader must set its \`heartbeat\` timer again each time that it fires.`,

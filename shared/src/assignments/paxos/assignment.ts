@@ -55,7 +55,7 @@ export function createPaxosAssignment({ paxos: text, harness }: AssignmentsText)
       script('competition', 100, [3], interleaveProposers),
       script('proposer-crash', 24, [3, 5], crashProposer),
       ...stages.slice(0, -1),
-      script('long-outage', 3, [3], (cluster) => isolateProposers(cluster, text)),
+      script('long-outage', 2, [3], (cluster) => isolateProposers(cluster, text)),
       script('acceptor-restart', 120, [3, 5], (cluster) => testAcceptor(cluster, text, { restarts: true })),
       script('proposer-restart', 600, roleSizes, (cluster) =>
         testProposer(cluster, text, { restarts: true }),

@@ -118,7 +118,7 @@ export function isolateProposers(cluster: PaxosCluster, text: AssignmentsText['p
   network.route = () => 'drop';
   cluster.start();
   for (const node of nodes) propose(node);
-  cluster.runUntil(longOutageMs, allowWork(cluster, 8_000));
+  cluster.runUntil(longOutageMs, allowWork(cluster, 12_000));
   const [first = [], ...others] = [...retryTimes.values()].map((times) => [...times].slice(0, 20));
   if (first.length === 20 && others.every((times) => times.join() === first.join()))
     cluster.check({ ...text.fixedTimeout, kind: 'liveness', nodes });

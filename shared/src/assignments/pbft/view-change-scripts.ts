@@ -255,7 +255,10 @@ export function runOvertakenViews(cluster: Cluster): void {
   const last = peers.findView(middle, 'backup');
   const createNewView = (view: number) => peers.newView(view, peers.listViewChanges(view, quorum));
   peers.deliver(shuffled(random, peers.listPhases(peers.prePrepare(last, 1))));
-  peers.deliver([peers.prePrepare(middle, 1)]);
+  const early = peers.prePrepare(middle, 1);
+  // It stays one vote short, unless the subject checks early votes against the wrong view's primary.
+  peers.deliver([early, ...peers.listVotes('Prepare', early).slice(1)]);
+  peers.inject([peers.vote('Prepare', early.signer, early)]);
   peers.expectReaction(peers.listViewChanges(middle, f + 1));
   peers.inject([createNewView(skipped)]);
   peers.inject([peers.prePrepare(skipped, 1), peers.prePrepare(0, 1)]);
