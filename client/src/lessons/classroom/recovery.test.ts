@@ -153,6 +153,11 @@ describe('a step', () => {
     expect(slow.read().scenes).toEqual(fast.read().scenes);
   });
 
+  it('has no duplicate log entries on a very slow network', async () => {
+    const { sim } = await teach('election-restriction', { step: 1, latencyMs: 300 });
+    expect(Math.max(...sim.tabs.map(({ quorate }) => quorate.status().commitIndex))).toBe(2);
+  });
+
   it('is simulated if too few tabs remain without the awaited one', async () => {
     const group = await LessonGroup.start('three-phases', 4);
     await group.sim.waitFor(

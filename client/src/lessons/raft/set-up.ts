@@ -5,11 +5,8 @@ import { areConnected, setUpSpeed, startRun } from '../common/start.js';
 import { type Nodes, takeNodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 
-/** Client options with a retry delay so long that no client retries during a slow-motion lesson. */
-export const longRetryDelayOptions = { retryMinMs: 5_000, retryMaxMs: 5_000 };
-
-/** Options with which a log contains only commands. */
-const textbookLog = { implicitSessions: true, leaderNoOp: false };
+/** Options with which a log contains only commands, and each only once: no client retries, even on a slow network. */
+const textbookLog = { implicitSessions: true, leaderNoOp: false, retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 export const electionTimeout = { event: 'timeout', timer: 'election' } as const;
 
@@ -35,8 +32,10 @@ export async function startRaft<Count extends number>(
   await stage.hold(electionTimeout);
   if (speed !== 1) await stage.setSpeed(1);
   await electLeader(stage, leader);
+  const knowsLeader = (node: NodeId): boolean => stage.observe(node)?.leader === leader;
+  if (stage.status.voters.every(knowsLeader)) return voters;
   await stage.resume();
-  await stage.untilEach(stage.status.voters, (node) => stage.observe(node)?.leader === leader);
+  await stage.untilEach(stage.status.voters, knowsLeader);
   await stage.pause();
   return voters;
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
-import { longRetryDelayOptions, startRaft, untilAppended } from '../../raft/set-up.js';
+import { startRaft, untilAppended } from '../../raft/set-up.js';
 import type { Nodes } from '../../stage/nodes.js';
 import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
@@ -55,7 +55,7 @@ export const atomicBroadcast = defineLesson({
     await deliverAll(stage, messages, holds);
     yield { step: 'different', facts: {} };
 
-    const voters = await startRaft(stage, 3, longRetryDelayOptions);
+    const voters = await startRaft(stage, 3);
     const [leader, first] = voters;
     const facts = getFacts(voters);
     await broadcastThroughLeader(stage, voters, messages, first);
@@ -80,7 +80,7 @@ export const atomicBroadcast = defineLesson({
     async *run(stage, choice) {
       const messages = [exampleValues.value.pizza, exampleValues.value.tea] as const;
       const isTotal = choice.startsWith('total');
-      const voters = await (isTotal ? startRaft(stage, 3, longRetryDelayOptions) : startFifoBroadcast(stage));
+      const voters = await (isTotal ? startRaft(stage, 3) : startFifoBroadcast(stage));
       const slow = voters[choice.endsWith('first') ? 1 : 2];
       yield;
 

@@ -2,14 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { dataMessages, listDeliveries, startBroadcastRun } from '../../broadcast/set-up.js';
 import { closeUpSpeed, watchingSpeed } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
-import {
-  commit,
-  longRetryDelayOptions,
-  startRaft,
-  untilAppended,
-  untilApplied,
-  untilStored,
-} from '../../raft/set-up.js';
+import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../../raft/set-up.js';
 import { type Nodes, takeNodes } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
@@ -49,7 +42,7 @@ export const whyConsensus = defineLesson({
     yield { step: 'diverged', facts: { left, right, tea, soup } };
     yield { step: 'explore', facts: {} };
 
-    const voters = await startRaft(stage, 3, longRetryDelayOptions);
+    const voters = await startRaft(stage, 3);
     const [leader, crashed, slow] = voters;
     await stage.setSpeed(watchingSpeed);
     await stage.resume();

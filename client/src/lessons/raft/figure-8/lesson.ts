@@ -6,7 +6,7 @@ import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { campaign, getTerm, hasResponses } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';
-import { commit, longRetryDelayOptions, startRaft, untilAppended, untilStored } from '../set-up.js';
+import { commit, startRaft, untilAppended, untilStored } from '../set-up.js';
 import { drawTerms } from './figures.js';
 import { text } from './text.js';
 
@@ -77,7 +77,7 @@ export const figure8 = defineLesson({
 
 /** Plays part (a) of the figure. The three nodes correspond to its S1, S3 and S5. */
 async function startWithUnsentEntry(stage: Stage, options = {}): Promise<Nodes<3>> {
-  const nodes = await startRaft(stage, 3, { ...longRetryDelayOptions, ...options });
+  const nodes = await startRaft(stage, 3, options);
   await appendUnsent(stage, nodes[0], exampleValues.value.pizza);
   return nodes;
 }

@@ -5,14 +5,7 @@ import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { campaign } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';
-import {
-  commit,
-  longRetryDelayOptions,
-  startRaft,
-  untilAppended,
-  untilApplied,
-  untilStored,
-} from '../set-up.js';
+import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../set-up.js';
 import { drawChecks, drawDivergence, drawIsolatedLeader, drawStates } from './figures.js';
 import { text } from './text.js';
 
@@ -86,7 +79,7 @@ export const logRepair = defineLesson({
 /** Commits one entry, and leaves a second one only in the leader's log. Returns the nodes in the order in which they lead. */
 async function startWithUnreplicatedEntry(stage: Stage, options = {}): Promise<Nodes<3>> {
   const { pizza, tea } = exampleValues.value;
-  const nodes = await startRaft(stage, 3, { ...longRetryDelayOptions, ...options });
+  const nodes = await startRaft(stage, 3, options);
   const [first] = nodes;
   await commit(stage, first, pizza, nodes);
   await stage.setFaults(stage.isolationFaults(first));

@@ -5,7 +5,7 @@ import { without } from '../../stage/nodes.js';
 import { exampleValues } from '../../text.js';
 import { countdownSpeed } from '../election-timers.js';
 import { campaign } from '../elections.js';
-import { commit, longRetryDelayOptions, startRaft, untilApplied, untilStored } from '../set-up.js';
+import { commit, startRaft, untilApplied, untilStored } from '../set-up.js';
 import { drawCatchUp, drawCommitNotice, drawTrial, drawWrite, entryIndex } from './figures.js';
 import { text } from './text.js';
 
@@ -29,7 +29,7 @@ export const logReplication = defineLesson({
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
-    const voters = await startRaft(stage, 3, longRetryDelayOptions);
+    const voters = await startRaft(stage, 3);
     const [leader, follower, lagging] = voters;
     const facts = { leader, follower, lagging, pizza, tea };
     await commit(stage, leader, pizza, voters);
@@ -75,7 +75,7 @@ export const logReplication = defineLesson({
     figure: drawTrial,
     async *run(stage, crashPoint) {
       const { pizza, tea, soup } = exampleValues.value;
-      const voters = await startRaft(stage, 3, longRetryDelayOptions);
+      const voters = await startRaft(stage, 3);
       const [leader, successor, lagging] = voters;
       await commit(stage, leader, pizza, voters);
       yield;

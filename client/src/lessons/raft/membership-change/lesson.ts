@@ -7,14 +7,7 @@ import type { Hold, Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { campaign } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';
-import {
-  commit,
-  longRetryDelayOptions,
-  startRaft,
-  untilAppended,
-  untilApplied,
-  untilStored,
-} from '../set-up.js';
+import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../set-up.js';
 import {
   changeIndex,
   drawChange,
@@ -92,7 +85,7 @@ export const membershipChange = defineLesson({
 
 /** Commits one command, because a leader changes the configuration only after a commit in its term. */
 async function startCluster(stage: Stage, options = {}): Promise<Nodes<5>> {
-  const nodes = await startRaft(stage, 5, { ...longRetryDelayOptions, ...options });
+  const nodes = await startRaft(stage, 5, options);
   await commit(stage, nodes[0], exampleValues.value.pizza, nodes);
   return nodes;
 }

@@ -5,7 +5,7 @@ import { without } from '../../stage/nodes.js';
 import { exampleValues } from '../../text.js';
 import { countdownSpeed, timeoutRange } from '../election-timers.js';
 import { campaign } from '../elections.js';
-import { commit, longRetryDelayOptions, startRaft, untilApplied, untilStored } from '../set-up.js';
+import { commit, startRaft, untilApplied, untilStored } from '../set-up.js';
 import { drawElection, drawMajority, drawMinority, drawRepair, drawRetry, drawTrial } from './figures.js';
 import { text } from './text.js';
 
@@ -34,7 +34,7 @@ export const networkPartition = defineLesson({
   },
   async *play(stage) {
     const { tea, soup } = exampleValues.value;
-    const voters = await startRaft(stage, 3, longRetryDelayOptions);
+    const voters = await startRaft(stage, 3);
     const [oldLeader, newLeader, follower] = voters;
     const facts = { oldLeader, newLeader, tea, soup };
     await stage.setFaults(createLinkCutFaults([oldLeader], [newLeader, follower]));
@@ -73,7 +73,7 @@ export const networkPartition = defineLesson({
     figure: drawTrial,
     async *run(stage, target) {
       const { tea, soup } = exampleValues.value;
-      const voters = await startRaft(stage, 3, longRetryDelayOptions);
+      const voters = await startRaft(stage, 3);
       yield;
 
       for (const node of voters.filter((_, i) => target === 'all' || target === i))

@@ -6,7 +6,7 @@ import type { Stage } from '../../stage/stage.js';
 import { exampleValues } from '../../text.js';
 import { campaign } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';
-import { commit, longRetryDelayOptions, startRaft, untilAppended, untilApplied } from '../set-up.js';
+import { commit, startRaft, untilAppended, untilApplied } from '../set-up.js';
 import { drawRecovery, drawRetry, drawStorage } from './figures.js';
 import { text } from './text.js';
 
@@ -85,7 +85,7 @@ export const recoveryAndDuplicates = defineLesson({
 
 /** Commits the first order. The client runs in the last voter's tab, which never crashes. */
 async function startWithOrder(stage: Stage, options = {}): Promise<Nodes<3>> {
-  const nodes = await startRaft(stage, 3, { ...longRetryDelayOptions, ...options });
+  const nodes = await startRaft(stage, 3, options);
   await commit(stage, nodes[2], exampleValues.value.pizza, nodes);
   return nodes;
 }
