@@ -229,3 +229,14 @@ test('dates a crash by the trace if the page has never seen the node running', a
     { kind: 'crashed', seenMs: expect.closeTo(lastEventMs, -2) },
   ]);
 });
+
+test('draws for a new callback without waiting for a postponed frame', async () => {
+  const { store, draw, emit } = makeStore();
+  await draw();
+  emit({ ...envelope, seq: 1, type: 'gap', missing: 1, reports: 0 });
+  expect(frames).toHaveLength(0);
+  store.onFrame(() => undefined);
+  expect(frames).toHaveLength(1);
+  vi.advanceTimersByTime(1_000);
+  expect(frames).toHaveLength(1);
+});

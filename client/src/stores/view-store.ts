@@ -101,6 +101,8 @@ export class ViewStore {
   readonly #frameLimiter = new FrameRateLimiter(() => this.#drawn());
   readonly #guard: ErrorGuard;
   #isFrameScheduled = false;
+  /** The timer that postpones the scheduled frame, if any. */
+  #frameDelay: ReturnType<typeof setTimeout> | null = null;
   /** Whether another frame was requested while the current one is being drawn. */
   #isNextDue = false;
   #panelsAtMs = 0;
@@ -167,6 +169,8 @@ export class ViewStore {
   onFrame(painter: (frame: RenderFrame) => void): () => void {
     this.#painters.add(painter);
     this.#scheduleFrame();
+    // A new picture, such as a lesson's next step, does not wait for the limit on the frame rate.
+    if (this.#frameDelay !== null) this.#requestFrame();
     return () => {
       this.#painters.delete(painter);
       this.#guard.forget(painter);
@@ -217,13 +221,18 @@ export class ViewStore {
       return;
     }
     this.#isFrameScheduled = true;
-    const paint = (): number => requestAnimationFrame(() => this.#paint());
     const { speed } = this.#view.clock;
     // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
     const waitMs =
       speed >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#frameLimiter.waitMs(speed);
-    if (waitMs > 0) setTimeout(paint, waitMs);
-    else paint();
+    if (waitMs > 0) this.#frameDelay = setTimeout(() => this.#requestFrame(), waitMs);
+    else this.#requestFrame();
+  }
+
+  #requestFrame(): void {
+    if (this.#frameDelay !== null) clearTimeout(this.#frameDelay);
+    this.#frameDelay = null;
+    requestAnimationFrame(() => this.#paint());
   }
 
   #drawn(): void {

@@ -1,5 +1,7 @@
+import { computed } from '@preact/signals';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
+import type { ClusterStatus } from '../../api/types.js';
 import { useStores } from '../../stores/index.js';
 import { useSize } from '../../ui/hooks/useSize.js';
 import { drawFigure, type Figure, fitCanvas } from './figure.js';
@@ -22,13 +24,10 @@ type Props = {
 export function FigureView({ getFigure, label, canInspect }: Props) {
   const { cluster, selection } = useStores();
   const { ref, size } = useSize<HTMLElement>();
-  const { speed, paused } = cluster.status.value;
   const remPx = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
   const canvas = fitCanvas(size, (maxFontSizeRem * remPx) / fontSize);
-  const style = {
-    '--transit': `${slowMotionTransitMs / speed}ms`,
-    '--play-state': paused ? 'paused' : 'running',
-  };
+  // As a signal, the style follows each pause without redrawing the figure.
+  const style = useMemo(() => computed(() => formatPlaybackStyle(cluster.status.value)), [cluster]);
   const shapes = useShapes(() => {
     const figure = size.width > 0 && size.height > 0 ? getFigure() : null;
     return figure === null
@@ -51,6 +50,10 @@ export function FigureView({ getFigure, label, canInspect }: Props) {
       )}
     </figure>
   );
+}
+
+function formatPlaybackStyle({ speed, paused }: ClusterStatus): string {
+  return `--transit: ${slowMotionTransitMs / speed}ms; --play-state: ${paused ? 'paused' : 'running'}`;
 }
 
 /** Returns the result of `draw`, or null if it throws. Only the first failure is logged. */

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useCallback, useLayoutEffect, useMemo } from 'preact/hooks';
 import { withoutControl } from '../../cluster/cluster.js';
 import { Inspector } from '../../screens/cluster/inspector/Inspector.js';
 import { StoresProvider, useStores } from '../../stores/index.js';
@@ -32,6 +32,7 @@ export function SceneView({ headline, snapshot, experiment, note, isPast = false
   // An action in the inspector would make the lesson's text untrue.
   const observing = useMemo(() => ({ ...stores, cluster: withoutControl(stores.cluster) }), [stores]);
   useLayoutEffect(() => selection.clear(), [selection, stores, snapshot?.key]);
+  const getFigure = useCallback(() => snapshot?.draw(snapshot.run) ?? null, [snapshot]);
   const outcome = experiment?.outcome;
   const title = experiment?.isPlaying === true ? text.running : (outcome?.headline ?? headline ?? '');
   const canInspect = !isPast && !page.navigation.isProjector;
@@ -45,11 +46,7 @@ export function SceneView({ headline, snapshot, experiment, note, isPast = false
         <h2 class={`scene-title ${outcome?.isViolation === true ? 'violated' : ''}`} aria-live="polite">
           <Sentence text={title} />
         </h2>
-        <FigureView
-          getFigure={() => snapshot?.draw(snapshot.run) ?? null}
-          label={text.figure}
-          canInspect={canInspect}
-        />
+        <FigureView getFigure={getFigure} label={text.figure} canInspect={canInspect} />
         <p class="scene-status">
           {warning !== undefined && <strong class="scene-warning">{warning}</strong>}
           {warning === undefined && canInspect && <span class="scene-hint">{text.inspect}</span>}
