@@ -15,15 +15,14 @@ export class ChildProcesses {
   readonly #log: string;
   #running: readonly ChildProcess[] = [];
   #extraPaths: readonly string[] = [];
+  readonly #onExit = (): void => this.end();
 
   /** Creates the temporary folder inside `within`. */
   constructor(within: string) {
     this.folder = mkdtempSync(path.join(within, 'quorate-peers-'));
     this.#log = path.join(this.folder, 'log');
-    process.once('exit', () => this.end());
-    // Without these handlers, a signal would terminate this process without an `exit` event.
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-      process.once(signal, () => process.exit(1));
+    process.once('exit', this.#onExit);
+    for (const signal of signals) process.once(signal, exitOnSignal);
   }
 
   start(command: string, args: readonly string[]): void {
@@ -58,6 +57,8 @@ export class ChildProcesses {
 
   /** Synchronously kills all child processes and deletes their data. */
   end(): void {
+    process.off('exit', this.#onExit);
+    for (const signal of signals) process.off(signal, exitOnSignal);
     this.#kill();
     for (const place of [this.folder, ...this.#extraPaths])
       rmSync(place, { recursive: true, force: true, maxRetries: 5 });
@@ -69,6 +70,10 @@ export class ChildProcesses {
     this.#running = [];
   }
 }
+
+/** Without a handler, these signals would terminate this process without an `exit` event. */
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const exitOnSignal = (): never => process.exit(1);
 
 const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean =>
   exitCode === null && signalCode === null;

@@ -1,4 +1,4 @@
-import { chromium, type Locator, type Page } from '@playwright/test';
+import { type Browser, type BrowserContext, chromium, type Locator, type Page } from '@playwright/test';
 import { getItemOrThrow, openTab } from '../../support/tabs.js';
 import { browserOptions } from '../browser.js';
 import { measureWait, timeoutMs, type Wait } from './stopwatch.js';
@@ -12,22 +12,19 @@ const lab = { groups: 3, size: 3 };
 export async function* measureWaits(url: string): Waits {
   const browser = await chromium.launch(browserOptions());
   try {
-    const context = await browser.newContext({
-      viewport: { width: 390, height: 664 },
-      reducedMotion: 'reduce',
-    });
-    context.setDefaultTimeout(timeoutMs);
-    const host = await openTab(context, `${url}/?host=1&name=Prof`);
+    const host = await openTab(await openDevice(browser), `${url}/?host=1&name=Prof`);
     const teacher = host.page;
     await teacher.setViewportSize({ width: 1366, height: 768 });
     const joinUrl = `${url}/?room=${await host.code()}`;
     const phones: Page[] = [];
     const fillRoom = async (count: number): Promise<void> => {
       while (phones.length < count)
-        phones.push((await openTab(context, `${joinUrl}&name=Student${phones.length}`)).page);
+        phones.push(
+          (await openTab(await openDevice(browser), `${joinUrl}&name=Student${phones.length}`)).page,
+        );
     };
     await fillRoom(lessonPhones - 1);
-    const phone = await context.newPage();
+    const phone = await (await openDevice(browser)).newPage();
     await phone.goto(joinUrl);
     await phone.locator('#join-name').fill('Jun');
     const join = phone.locator('form:has(#join-name) [type=submit]');
@@ -41,12 +38,22 @@ export async function* measureWaits(url: string): Waits {
   }
 }
 
+/** Opens a window of its own. A still page behind another tab gets only one animation frame per second. */
+async function openDevice(browser: Browser): Promise<BrowserContext> {
+  const context = await browser.newContext({
+    viewport: { width: 390, height: 664 },
+    reducedMotion: 'reduce',
+  });
+  context.setDefaultTimeout(timeoutMs);
+  return context;
+}
+
 async function* measureLessonWaits(teacher: Page, phones: readonly Page[]): Waits {
   const reach = (step: number, button: Locator): Promise<Wait> => {
     // The hint is missing during a replay.
     const scene = '.scene[aria-busy=false][data-running=false] .scene-hint';
     const selector = `body:has([aria-label^="Step ${step} of"]) ${scene}`;
-    return measureWait([button], phones, { selector, picture: '.scene' }, teacher);
+    return measureWait([button], phones, { selector, picture: '.figure svg' }, teacher);
   };
   const getButton = (name: string | RegExp): Locator => teacher.getByRole('button', { name });
   const next = teacher.locator('.lesson-buttons > .button:last-child');
