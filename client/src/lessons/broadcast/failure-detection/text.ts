@@ -47,7 +47,7 @@ export const text = defineText('failureDetectionLesson', {
     }),
     conclusion: ({ crashed, slow }: Facts) => ({
       headline: `${slow} answers the suspicion and is trusted again. ${crashed} never answers.`,
-      body: 'If delays have no known limit, any timeout can be wrong. An [eventually perfect](eventuallyPerfect) detector ends up suspecting every crashed node, and eventually stops suspecting [correct nodes](correctNode). A protocol must stay safe until then.',
+      body: 'If delays have no known limit, any timeout can be wrong. An [eventually perfect](eventuallyPerfect) detector ends up suspecting every crashed node, and eventually stops suspecting [correct nodes](correctNode). Protocols must be safe even before then.',
     }),
   },
   experiment: () => ({

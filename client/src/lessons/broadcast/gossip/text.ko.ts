@@ -4,7 +4,8 @@ import type { text } from './text.js';
 export const gossipLesson: typeof text.value = {
   title: '가십',
   summary: '무작위 팬아웃으로 퍼지는 가십(gossip)과 그 중복 비용, 그리고 안티 엔트로피.',
-  source: 'Demers 외 (1987) 1절, Cachin, Guerraoui, Rodrigues (2011) 3.8절',
+  source:
+    'Demers 외 (1987) 1절, Cachin, Guerraoui, Rodrigues (2011) 3.8절. ln N + c는 Kermarrec, Massoulié, Ganesh (2003)',
   keyTerms: {
     spread: ['가십', '신장 트리'],
     conclusion: ['안티 엔트로피'],
@@ -12,7 +13,7 @@ export const gossipLesson: typeof text.value = {
   steps: {
     firstRound: ({ sender, pizza, fanOut }) => ({
       headline: `새 메시지는 무작위 피어 ${fanOut}개에 보냅니다. 시작은 ${sender}의 ${pizza}입니다.`,
-      body: `클러스터가 크면 모든 노드에 직접 보내는 비용이 큽니다. [가십(gossip)](gossip)에서는 새 메시지를 알게 된 노드가 피어 몇 개를 무작위로 골라 중계합니다. 그 수가 [팬아웃(fan-out)](fanOut)입니다. 이제 ${josa(sender, '이/가')} 다운됩니다.`,
+      body: `[가십(gossip)](gossip)은 모두에게 직접 보낼 때보다 메시지는 많지만 송신자의 부하가 작습니다. 각 노드가 새 메시지를 무작위 피어 몇 개에 중계하며, 그 수가 [팬아웃(fan-out)](fanOut)입니다. 이제 ${josa(sender, '이/가')} 다운됩니다.`,
     }),
     predict: ({ sender, pizza, fanOut }) => ({
       headline: `${josa(sender, '이/가')} 다운되어 나머지는 수신자들의 몫입니다.`,

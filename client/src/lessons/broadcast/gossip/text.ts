@@ -9,7 +9,8 @@ type FirstRound = NamedFacts<'sender' | 'pizza', 'fanOut'>;
 export const text = defineText('gossipLesson', {
   title: 'Gossip',
   summary: 'Epidemic broadcast: a random fan-out, its duplicates, and anti-entropy.',
-  source: 'Demers et al. (1987), section 1; Cachin, Guerraoui and Rodrigues (2011), section 3.8',
+  source:
+    'Demers et al. (1987), section 1; Cachin, Guerraoui and Rodrigues (2011), section 3.8; for ln N + c, Kermarrec, Massoulié and Ganesh (2003)',
   keyTerms: {
     spread: ['Gossip', 'Spanning tree'],
     conclusion: ['Anti-entropy'],
@@ -17,7 +18,7 @@ export const text = defineText('gossipLesson', {
   steps: {
     firstRound: ({ sender, pizza, fanOut }: FirstRound) => ({
       headline: `Nodes send what is new to ${fanOut} random ${fanOut === 1 ? 'peer' : 'peers'}. ${sender} starts with ${pizza}.`,
-      body: `In a large cluster, sending to every node is expensive. In [gossip](gossip), a node that learns something new forwards it to a few random peers. Their number is the [fan-out](fanOut). Next, ${sender} crashes.`,
+      body: `Sending to everyone burdens one sender. [Gossip](gossip) needs more messages, but spreads that load: each node forwards what is new to a few random peers. Their number is the [fan-out](fanOut). Next, ${sender} crashes.`,
     }),
     predict: ({ sender, pizza, fanOut }: FirstRound) => ({
       headline: `${sender} has crashed, so the rest is up to the receivers.`,

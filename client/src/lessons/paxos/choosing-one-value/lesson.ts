@@ -7,7 +7,7 @@ import { listChosenValues, sendPrepare, startPaxos, untilEachStateMatches } from
 import { drawPhase1, drawPhase2 } from './figures.js';
 import { text } from './text.js';
 
-/** Each phase needs a majority of the acceptors, but not the same one (Paxos Made Simple, section 2.2). */
+/** Each phase needs a majority of the acceptors, and the two may differ (Paxos Made Simple, section 2.2). */
 export const choosingOneValue = defineLesson({
   text,
   nodeCount: 5,

@@ -59,7 +59,7 @@ export const text = defineText('choosingOneValueLesson', {
     }),
     chosen: ({ both, late, pizza }: NamedFacts<'both' | 'late' | 'pizza'>) => ({
       headline: `A majority has accepted, so ${pizza} is chosen.`,
-      body: `${both} and ${late} wrote the proposal to disk, which also counts as promising its number. That makes ${pizza} [chosen](chosen), although no node knows it yet. Each phase needs a majority, but not the same one.`,
+      body: `${both} and ${late} wrote the proposal to disk, which also counts as promising its number. That makes ${pizza} [chosen](chosen), although no node knows it yet. Each phase needs a majority; the two may differ.`,
     }),
     explore: () => ({
       headline: 'Which crashes keep a value from being chosen?',

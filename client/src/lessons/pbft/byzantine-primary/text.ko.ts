@@ -51,7 +51,7 @@ export const byzantinePrimaryLesson: typeof text.value = {
     }),
     conclusion: ({ successor, pizza, tea }) => ({
       headline: `새 프라이머리 ${josa(successor, '이/가')} 다시 제안한 ${josa(pizza, '이/가')} 1번으로 실행됩니다.`,
-      body: `${josa(successor, '이/가')} VIEW-CHANGE 3개로 뷰 1을 시작합니다. 여기에 prepared 증명이 담긴 ${josa(pizza, '은/는')} 이미 실행되었을 수 있어 다시 제안해야 합니다. ${josa(tea, '은/는')} 그다음입니다. 뷰 0의 PRE-PREPARE는 이제 거절됩니다. 공격은 실행을 늦췄을 뿐입니다.`,
+      body: `${josa(successor, '이/가')} VIEW-CHANGE 3개로 뷰 1을 시작합니다. 여기에 prepared 증명이 담긴 ${josa(pizza, '은/는')} 이미 실행되었을 수 있어 다시 제안해야 합니다. ${josa(tea, '은/는')} 그다음입니다. 백업은 NEW-VIEW를 VIEW-CHANGE와 대조합니다. 공격은 실행을 늦췄을 뿐입니다.`,
     }),
   },
   experiment: ([, ...backups]) => ({

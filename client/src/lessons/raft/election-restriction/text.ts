@@ -52,7 +52,7 @@ export const text = defineText('electionRestrictionLesson', {
     }),
     conclusion: ({ successor, behind, tea }: NamedFacts<'successor' | 'behind' | 'tea'>) => ({
       headline: `With the rule, ${successor} wins and sends ${tea} to ${behind}.`,
-      body: 'A committed entry is stored on a majority, and a leader needs a majority’s votes. Some voter is in both and compares logs, so every new leader already has every committed entry. Raft calls this Leader Completeness.',
+      body: `A majority stored ${tea} during the entry’s own term, and leaders need a majority’s votes. Some voter is in both and compares logs, so later leaders have ${tea}, like every committed entry. This is Leader Completeness.`,
     }),
   },
   experiment: ([, , behind]: readonly string[]) => ({

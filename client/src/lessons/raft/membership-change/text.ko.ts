@@ -51,7 +51,7 @@ export const membershipChangeLesson: typeof text.value = {
         },
         neither: {
           label: '양쪽 다 불가능',
-          reply: `${rival} 쪽도 “기존+신규”를 받았다면 그렇게 됩니다. 그쪽은 아직 기존 구성을 따릅니다.`,
+          reply: `${rival} 쪽도 “기존+신규”를 받았다면 그럴 수 있습니다. 그쪽은 아직 기존 구성을 따릅니다.`,
         },
       },
     }),

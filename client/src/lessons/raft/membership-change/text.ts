@@ -51,7 +51,7 @@ export const text = defineText('membershipChangeLesson', {
         },
         neither: {
           label: 'Neither',
-          reply: `That would happen if ${rival}’s side had received “old+new”. It still uses the old configuration.`,
+          reply: `That could happen if ${rival}’s side had received “old+new”. It still uses the old configuration.`,
         },
       },
     }),
