@@ -1,6 +1,7 @@
 import { type NodeId, serverInstanceName } from '@quorate/shared/core';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
-import { watchingSpeed } from '../common/start.js';
+import { textbookRaft } from '../../protocols/raft/options.js';
+import { setUpSpeed, startRun, watchingSpeed } from '../common/start.js';
 import { type Nodes, takeNodes } from '../stage/nodes.js';
 import type { Stage } from '../stage/stage.js';
 import { hasTimedOut, startElection } from './elections.js';
@@ -14,10 +15,11 @@ export const timeoutRange = { minMs: 150, maxMs: 300 };
 export const countdownSpeed = 1 / 15;
 
 const heartbeat = { event: 'send', kind: 'AppendEntries' } as const;
-const maxHeartbeatRounds = 10;
+/** Maximum number of times to sample new timeouts. More than half of all samples are far enough apart. */
+const maxSamples = 10;
 
 /** Sorts paused nodes by the time left on their election timers, shortest first. */
-export function sortByTimeLeft(stage: Stage, nodes: readonly NodeId[]): readonly NodeId[] {
+function sortByTimeLeft(stage: Stage, nodes: readonly NodeId[]): readonly NodeId[] {
   return nodes.toSorted((a, b) => getTimeLeftMs(stage, a) - getTimeLeftMs(stage, b));
 }
 
@@ -27,6 +29,27 @@ function getTimeLeftMs(stage: Stage, node: NodeId): number {
     .filter((event) => event.type === 'state' || event.type === 'keyframe')
     .findLast(({ instance }) => instance === serverInstanceName)?.timers[electionTimeout.timer];
   return timer === undefined ? 0 : timer.dueAtMs - (events.at(-1)?.atMs ?? 0);
+}
+
+/** Returns whether the RequestVote of `early` would arrive before `late` times out. */
+function canRequestVoteInTime(stage: Stage, early: NodeId, late: NodeId): boolean {
+  // Figures show whole milliseconds.
+  return Math.floor(getTimeLeftMs(stage, late) - getTimeLeftMs(stage, early)) > slowMotionTransitMs;
+}
+
+/**
+ * Starts three followers with their timeouts held, and starts again until the first two timers are more than a
+ * message delay apart. Pauses, and returns the nodes in the order in which they would time out.
+ */
+export async function startWithDifferentTimers(stage: Stage): Promise<Nodes<3>> {
+  for (let attempt = 1; ; attempt++) {
+    const voters = await startRun(stage, 'raft', 3, { ...textbookRaft, leaderNoOp: false }, setUpSpeed);
+    await stage.hold(electionTimeout);
+    await stage.untilEach(voters, (node) => stage.observe(node) !== undefined);
+    await stage.pause();
+    const sorted = takeNodes(3, sortByTimeLeft(stage, voters));
+    if (canRequestVoteInTime(stage, sorted[0], sorted[1]) || attempt === maxSamples) return sorted;
+  }
 }
 
 /** Pauses just before the node's next heartbeat. A candidate sends its first one when it wins. */
@@ -48,8 +71,7 @@ export async function runUntilTimersDiffer(
     await stage.runFor(slowMotionTransitMs);
     await runToHeartbeat(stage, leader);
     const [early, late] = takeNodes(2, sortByTimeLeft(stage, followers));
-    const gapMs = getTimeLeftMs(stage, late) - getTimeLeftMs(stage, early);
-    if (gapMs > slowMotionTransitMs || round === maxHeartbeatRounds) return [early, late];
+    if (canRequestVoteInTime(stage, early, late) || round === maxSamples) return [early, late];
   }
 }
 

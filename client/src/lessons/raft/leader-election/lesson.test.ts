@@ -1,11 +1,18 @@
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { leaderElection } from './lesson.js';
+
+function listTimesLeft(labels: readonly string[]): readonly number[] {
+  return labels.flatMap((label) => (label.endsWith('ms left') ? Number.parseInt(label, 10) : []));
+}
 
 testLesson('the follower that times out first wins with its own vote and one more', leaderElection, (at) => {
   const { leader, early, late } = at('predict').facts;
   for (const node of [leader, early, late])
     expect(at('followers').observe(node)).toMatchObject({ role: 'follower', epoch: 0 });
+  const [first = 0, second = 0] = listTimesLeft(at('followers').labels).toSorted((a, b) => a - b);
+  expect(second - first).toBeGreaterThanOrEqual(slowMotionTransitMs);
   expect(at('candidate').labels).toEqual(
     expect.arrayContaining(['candidate, term 1', 'RequestVote', '1 of 3']),
   );
@@ -14,7 +21,7 @@ testLesson('the follower that times out first wins with its own vote and one mor
   // The question is asked while the leader's tab is still open.
   const { observe, labels } = at('predict');
   expect(observe(leader)?.role).toBe('leader');
-  const timesLeft = labels.flatMap((label) => (label.endsWith('ms left') ? Number.parseInt(label, 10) : []));
+  const timesLeft = listTimesLeft(labels);
   const followers = observe(leader)?.voters?.filter((node) => node !== leader) ?? [];
   expect(timesLeft[followers.indexOf(early)]).toBe(Math.min(...timesLeft));
 

@@ -1,17 +1,14 @@
-import { textbookRaft } from '../../../protocols/raft/options.js';
-import { setUpSpeed, startRun } from '../../common/start.js';
 import { defineLesson } from '../../lesson.js';
-import { takeNodes } from '../../stage/nodes.js';
 import {
   countdownSpeed,
   runToHeartbeat,
   runToTimeout,
   runUntilTimersDiffer,
-  sortByTimeLeft,
+  startWithDifferentTimers,
   timeoutRange,
 } from '../election-timers.js';
 import { getTerm } from '../elections.js';
-import { electionTimeout, startRaft } from '../set-up.js';
+import { startRaft } from '../set-up.js';
 import { drawFirstElection, drawNextElection, drawWaiting } from './figures.js';
 import { text } from './text.js';
 
@@ -37,11 +34,8 @@ export const leaderElection = defineLesson({
     conclusion: { figure: drawWaiting },
   },
   async *play(stage) {
-    const voters = await startRun(stage, 'raft', 3, { ...textbookRaft, leaderNoOp: false }, setUpSpeed);
-    await stage.hold(electionTimeout);
-    await stage.untilEach(voters, (node) => stage.observe(node) !== undefined);
-    await stage.pause();
-    const [leader, ...followers] = takeNodes(3, sortByTimeLeft(stage, voters));
+    const voters = await startWithDifferentTimers(stage);
+    const [leader, ...followers] = voters;
     yield { step: 'followers', facts: {} };
 
     const term = await runToTimeout(stage, leader);
