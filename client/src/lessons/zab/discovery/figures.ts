@@ -88,13 +88,18 @@ export function drawDiscovery(run: TracedRun): Figure {
   ]);
 }
 
-/** Draws the old leader's offer of its epoch to a follower that has accepted a higher one. */
+/** Draws the late ACK that makes the old leader offer its epoch to a follower that has accepted a higher one. */
 export function drawLowerEpoch(run: TracedRun): Figure {
   const { former, elected, follower } = getRoles(run);
   const promisedAt = run.notes('epoch-promised', follower).at(-1)?.clock ?? 0;
   const offers = run
     .messages('LeaderInfo')
     .filter(({ from, to, clock }) => from === former && to === follower && clock > promisedAt);
+  const lateAcks = listTransactions(run)
+    .slice(0, 1)
+    .flatMap((first) => describeMessages(run, 'Ack', first))
+    .filter(({ from, fate }) => from === follower && fate !== 'held')
+    .map((ack) => ({ ...ack, label: figureText.value.late(ack.label ?? '') }));
   const refusals = run.notes('epoch-refused', follower).map(({ data }) => ({
     at: follower,
     text: text.value.figure.rejected(Number(data['epoch']), Number(data['accepted'])),
@@ -104,6 +109,7 @@ export function drawLowerEpoch(run: TracedRun): Figure {
     describeNewEpoch(run),
     describePromises(run),
     run.isCut(elected, follower) ? [{ at: elected, text: zabFigureText.value.isolated, tone: 'fault' }] : [],
+    lateAcks,
     {
       tone: 'muted',
       rows: [labelMessages(offers, ({ epoch }) => `NEWEPOCH ${epoch}`), refusals.slice(0, 1)],
@@ -126,7 +132,7 @@ function describePromises(run: TracedRun): Row {
   const { elected } = getRoles(run);
   return run.notes('epoch-promised').flatMap(({ node, data }) => {
     const epoch = Number(data['term']);
-    return data['to'] === elected ? { ...disk(text.value.figure.accepted(epoch), epoch), at: node } : [];
+    return data['to'] === elected ? { ...disk(zabFigureText.value.accepted(epoch), epoch), at: node } : [];
   });
 }
 

@@ -10,6 +10,7 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
   expect(at('report').labels).toEqual(
     expect.arrayContaining(['CEPOCH 1', 'ACK-E 1, (1, 1)', 'first, current epoch: 1 vs 1']),
   );
+  expect(at('report').labels).not.toContain('epoch 2');
 
   const countReceivers = (step: 'predict' | 'rejected') =>
     at(step).events.filter(
@@ -28,7 +29,7 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     node: follower,
     data: { from: former, epoch: 1, accepted: 2 },
   });
-  expect(labels).toEqual(expect.arrayContaining(['NEWEPOCH 1', '1 < 2: reject']));
+  expect(labels).toEqual(expect.arrayContaining(['ACK pizza (late)', 'NEWEPOCH 1', '1 < 2: reject']));
 
   const phases = (['delayed', 'newEpoch'] as const).map((step) =>
     zabView.phase?.ofCluster(nodes.flatMap((node) => at(step).observe(node) ?? [])),

@@ -13,7 +13,6 @@ export const text = defineText('zabDiscoveryLesson', {
   },
   figure: {
     rejected: (epoch: number, accepted: number) => `${epoch} < ${accepted}: reject`,
-    accepted: (epoch: number) => `accepted ${epoch}`,
     currentEpochs: (reported: string, own: string) => `first, current epoch: ${reported} vs ${own}`,
     lastZxids: (reported: string, own: string) => `then, last zxid: ${reported} vs ${own}`,
   },
@@ -65,7 +64,7 @@ export const text = defineText('zabDiscoveryLesson', {
       oldEpoch,
     }: NamedFacts<'former' | 'elected' | 'follower', 'oldEpoch'>) => ({
       headline: `Even without ${elected}, ${follower} refuses to return to epoch ${oldEpoch}.`,
-      body: `${follower} can now reach only ${former}, and rejects its lower NEWEPOCH too. Any two quorums overlap, so once a quorum has accepted a new epoch, no earlier epoch can commit a new proposal.`,
+      body: `A late ACK makes ${former} resend its stale NEWEPOCH, which ${follower} rejects. Any two quorums overlap, so once a quorum accepts a new epoch, no earlier epoch can commit a new proposal.`,
     }),
   },
   experiment: () => ({

@@ -92,11 +92,19 @@ export function drawSnapshot(run: TracedRun): Figure {
       label: `SNAP ${data['keep']}`,
       tone: missed?.epoch,
     }));
+  const request = missed === undefined ? [] : describeClientExchange(run, leader, missed).request;
+  const broadcast = (['Propose', 'Ack', 'Commit'] as const).map((kind) =>
+    missed === undefined
+      ? []
+      : describeMessages(run, kind, missed).filter(({ from, to }) => from !== behind && to !== behind),
+  );
   const rows: Sequence['rows'] = [
-    [{ at: behind, text: zabFigureText.value.isolated, tone: 'fault' }],
-    missed === undefined ? [] : describeClientExchange(run, leader, missed).request,
-    describeSnapshot(leader),
-    reports.length === 0 ? [] : [{ at: behind, text: labels.reconnected }],
+    [...request, { at: behind, text: zabFigureText.value.isolated, tone: 'fault' }],
+    ...broadcast,
+    [
+      ...describeSnapshot(leader),
+      ...(reports.length === 0 ? [] : [{ at: behind, text: labels.reconnected }]),
+    ],
     describeReport(reports),
     {
       tone: 'muted',
@@ -139,7 +147,11 @@ function describeBroadcast(run: TracedRun, leader: NodeId, transaction: Transact
   const proposals = describeMessages(run, 'Propose', transaction).map((arrow) =>
     arrow.fate === 'unsent' ? { ...arrow, fate: 'held' as const } : arrow,
   );
-  return [request, proposals, describeMessages(run, 'Ack', transaction), reply];
+  const acks = describeMessages(run, 'Ack', transaction);
+  const commits = describeMessages(run, 'Commit', transaction).filter(({ to }) =>
+    acks.some(({ from }) => from === to),
+  );
+  return [request, proposals, acks, [...reply, ...commits]];
 }
 
 function describeReport(reports: readonly TracedMessage[]): Row {

@@ -14,6 +14,8 @@ testLesson('a new ZAB leader synchronizes followers with DIFF, TRUNC and SNAP', 
   expect(findLastSynchronization('diff')).toMatchObject({ to: behind, mode: 'DIFF', lacks: 1 });
   expect(at('diff').observe(leader)?.detail['phase']).toBe('synchronization');
   expect(at('established').observe(leader)).toMatchObject({ role: 'leading', epoch: 2 });
+  expect(at('crash').labels).toContain('COMMIT pizza');
+  expect(at('established').labels).toContain('COMMIT soup');
 
   expect(getLastZxids('predict')).toEqual(['(1, 2)', '(2, 1)', '(2, 1)']);
   expect(findLastSynchronization('trunc')).toMatchObject({ to: former, mode: 'TRUNC', keep: '(1, 1)' });
@@ -23,7 +25,9 @@ testLesson('a new ZAB leader synchronizes followers with DIFF, TRUNC and SNAP', 
   );
 
   expect(findLastSynchronization('conclusion')).toMatchObject({ to: behind, mode: 'SNAP' });
-  expect(at('conclusion').labels).toContain('SNAP (2, 2)');
+  expect(at('conclusion').labels).toEqual(
+    expect.arrayContaining(['PROPOSAL kimbap', 'ACK kimbap', 'COMMIT kimbap', 'SNAP (2, 2)']),
+  );
   expect(getLastZxids('conclusion')).toEqual(Array(3).fill('(2, 2)'));
 });
 
