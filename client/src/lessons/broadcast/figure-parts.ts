@@ -4,7 +4,7 @@ import { getSuspects } from '../../protocols/reliable/view.js';
 import { redact } from '../../ui/redaction/redact.js';
 import type { Figure } from '../figure/figure.js';
 import type { Actor } from '../figure/parts/actor.js';
-import type { Arrow } from '../figure/parts/arrow.js';
+import { type Arrow, markIfNotSentYet } from '../figure/parts/arrow.js';
 import { network, type Place } from '../figure/parts/network.js';
 import { type Box, drawText, lineHeight, truncate } from '../figure/shapes.js';
 import { keepFirst, type TracedMessage } from '../figure/traced-messages.js';
@@ -68,7 +68,7 @@ export function describeCopies(run: TracedRun, broadcast: TracedBroadcast): read
   const { value, sequence } = broadcast;
   return keepFirst(listCopies(run, broadcast)).map((copy) =>
     copy.fate === 'held'
-      ? { ...copy, fate: 'ready', label: `${value}\n${broadcastFigureText.value.notSentYet}` }
+      ? markIfNotSentYet({ ...copy, label: value })
       : { ...copy, label: value, tone: copy.fate === 'lost' || copy.fate === 'unsent' ? 'muted' : sequence },
   );
 }

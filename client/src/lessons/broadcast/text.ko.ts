@@ -4,7 +4,6 @@ export const broadcastFigure: typeof broadcastFigureText.value = {
   sender: '송신자',
   delivered: '전달됨',
   missed: '전달 안 됨',
-  notSentYet: '(보내기 전)',
   resent: '재전송',
   relay: (value) => `${value} 중계`,
   duplicate: '중복',

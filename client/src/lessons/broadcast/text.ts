@@ -4,7 +4,6 @@ export const broadcastFigureText = defineText('broadcastFigure', {
   sender: 'sender',
   delivered: 'delivered',
   missed: 'not delivered',
-  notSentYet: '(not sent yet)',
   resent: 'sent again',
   relay: (value: string) => `relay ${value}`,
   duplicate: 'duplicate',

@@ -22,5 +22,6 @@ export const figureText = defineText('figure', {
   },
   internalEntries: { 'no-op': 'no-op', session: 'session', configuration: 'config' },
   late: (label: string) => `${label} (late)`,
+  notSentYet: '(not sent yet)',
   fates: { held: 'delayed', lost: 'lost', unsent: 'never sent' },
 });

@@ -1,3 +1,4 @@
+import { getSuspects } from '../../../protocols/reliable/view.js';
 import type { Figure } from '../../figure/figure.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import { sequence } from '../../figure/parts/sequence.js';
@@ -22,7 +23,7 @@ export function drawRelays(run: TracedRun, isOver = false): Figure {
 /** Draws the whole broadcast in order. */
 export function drawHistory(run: TracedRun): Figure {
   const text = broadcastFigureText.value;
-  const [sender = '', holder = ''] = run.voters;
+  const [sender = '', ...receivers] = run.voters;
   const broadcast = findBroadcast(run, sender);
   const copies = describeCopies(run, broadcast).filter(({ fate }) => fate === 'delivered');
   const { useful, duplicates } = describeRelays(run, broadcast);
@@ -34,10 +35,9 @@ export function drawHistory(run: TracedRun): Figure {
     copies,
     describeDeliveries(copies),
     run.isUp(sender) ? [] : [{ at: sender, text: figureText.value.crashed, tone: 'fault' as const }],
-    run
-      .notes('relays-for-suspected', holder)
-      .slice(0, 1)
-      .map(() => ({ at: holder, text: text.suspects(run.nameOf(sender)), isBold: true })),
+    receivers
+      .filter((node) => run.history(node).some((state) => getSuspects(state).includes(sender)))
+      .map((at) => ({ at, text: text.suspects(run.nameOf(sender)) })),
     useful,
     describeDeliveries(useful),
     duplicates,

@@ -34,6 +34,7 @@ export type Actor = {
 
 export const nodeRadius = 25;
 export const crownHeight = 14;
+export const crownWidth = 16;
 
 /** Returns the lines of an actor's caption: its name, its faults and its details. */
 export function listCaptionLines({ name, isCrashed, isByzantine, details = [] }: Actor): readonly Detail[] {

@@ -44,6 +44,12 @@ export function drawArrow({ id, fate, tone = 'muted' }: Arrow, from: Point, to: 
   ];
 }
 
+/** Labels a waiting message as not sent yet. Use it where the sender may crash before the message leaves. */
+export function markIfNotSentYet(arrow: Arrow): Arrow {
+  if (arrow.fate !== 'held' && arrow.fate !== 'ready') return arrow;
+  return { ...arrow, fate: 'ready', label: `${arrow.label ?? ''}\n${figureText.value.notSentYet}` };
+}
+
 /** Returns the lines of a message's label. The last one says so if the message was lost or delayed. */
 export function listLabelLines({ label, fate }: Arrow): readonly string[] {
   if (label === undefined) return [];

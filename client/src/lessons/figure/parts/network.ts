@@ -18,7 +18,7 @@ import {
   type Tone,
 } from '../shapes.js';
 import { figureText } from '../text.js';
-import { type Actor, crownHeight, drawActor, listCaptionLines, nodeRadius } from './actor.js';
+import { type Actor, crownHeight, crownWidth, drawActor, listCaptionLines, nodeRadius } from './actor.js';
 import { type Arrow, drawArrow } from './arrow.js';
 import { type Detail, drawDetail, measureDetail } from './details.js';
 import { drawLabels, type Route } from './label-placement.js';
@@ -168,7 +168,7 @@ function getLaneOffset(arrow: Arrow, all: readonly Arrow[]): number {
   return (parallel[0]?.from === arrow.from ? lane : -lane) * laneWidth;
 }
 
-/** Returns the part of the line between two actors that is clear of their circles and captions. */
+/** Returns the part of the line between two actors that is clear of their circles, crowns and captions. */
 function connect(a: PlacedActor, b: PlacedActor, offset: number, radius: number): Pick<Route, 'from' | 'to'> {
   const direction = getDirection(a.centre, b.centre);
   const shift = ({ x, y }: Point): Point => ({ x: x - direction.y * offset, y: y + direction.x * offset });
@@ -183,9 +183,11 @@ function connect(a: PlacedActor, b: PlacedActor, offset: number, radius: number)
       const stroke = centreBox(pointAt(ahead), { width: 1, height: 1 });
       if (lines.some((line) => measureOverlap(stroke, line) > 0)) distance = ahead;
     }
+    const crown = { x: own.centre.x - crownWidth / 2, y: own.body.y, width: crownWidth, height: crownHeight };
+    const obstacles = own.actor.isLeader ? [own.caption, crown] : [own.caption];
     while (
       distance < length / 2 &&
-      measureOverlap(centreBox(pointAt(distance), { width: 14, height: 8 }), own.caption) > 0
+      obstacles.some((box) => measureOverlap(centreBox(pointAt(distance), { width: 14, height: 8 }), box) > 0)
     )
       distance += 2;
     return pointAt(distance);

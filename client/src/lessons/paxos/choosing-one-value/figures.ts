@@ -1,5 +1,6 @@
 import { majority } from '@quorate/shared/core';
 import type { Figure } from '../../figure/figure.js';
+import { markIfNotSentYet } from '../../figure/parts/arrow.js';
 import { voteCount } from '../../figure/parts/details.js';
 import { network } from '../../figure/parts/network.js';
 import type { TracedMessage } from '../../figure/traced-messages.js';
@@ -68,5 +69,9 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     tone: 1,
     isLabelBelow: true,
   }));
-  return [network({ actors, regions, arrows: messages.map((message) => describeMessage(run, message)) })];
+  const arrows = messages.map((message) => {
+    const arrow = describeMessage(run, message);
+    return message.kind === 'Accept' ? markIfNotSentYet(arrow) : arrow;
+  });
+  return [network({ actors, regions, arrows })];
 }

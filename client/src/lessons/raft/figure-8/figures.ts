@@ -1,11 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import { getEpochAtIndex, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { Figure } from '../../figure/figure.js';
+import { markIfNotSentYet } from '../../figure/parts/arrow.js';
 import { logs } from '../../figure/parts/logs.js';
 import { type Row, type Sequence, sequence } from '../../figure/parts/sequence.js';
 import { figureText } from '../../figure/text.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import { describeClient, describeCommand, flagConflicts, markEntries, showAsReady } from '../entry-parts.js';
+import { describeClient, describeCommand, flagConflicts, markEntries } from '../entry-parts.js';
 import { describeNode } from '../figure-parts.js';
 import { raftFigureText } from '../text.js';
 import { labels } from './text.js';
@@ -93,7 +94,7 @@ function describeReplication(run: TracedRun, { node, state }: Candidacy, voter: 
   const label = `Append t${term} ${run.getCommand(index, term) ?? '…'}`;
   return [
     describeCommand(run, node, index, state.epoch),
-    append ? [{ ...showAsReady(append), tone: term, label }] : [],
+    append ? [markIfNotSentYet({ ...append, tone: term, label })] : [],
   ];
 }
 

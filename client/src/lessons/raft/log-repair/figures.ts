@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Figure } from '../../figure/figure.js';
+import type { Figure, Panel } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import { logs } from '../../figure/parts/logs.js';
@@ -8,6 +8,7 @@ import { sequence } from '../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import {
+  clearCommitsIfCrashed,
   describeClient,
   describeLastCommand,
   flagConflicts,
@@ -19,7 +20,6 @@ import { labels } from './text.js';
 
 const places = [triangle.top, triangle.left, triangle.right];
 const clientPlace = { x: 0.08, y: 0.18, side: 'above' } as const;
-const logLayout = { columns: 3, hasHistory: true };
 /** The index at which the first two leaders append different entries. */
 const conflictIndex = 2;
 
@@ -69,24 +69,28 @@ export function drawChecks(run: TracedRun): Figure {
     ];
   });
   const checked = appends.at(-1)?.summary['prevLogIndex'];
-  const marked = markEntries(run, (node, index) => [follower, leader].includes(node) && index === checked);
   return [
     sequence({ actors: [follower, leader].map((node) => describeState(run, node)), rows, rowCount: 6 }),
-    logs({ ...logLayout, rows: flagConflicts(marked) }),
+    drawLogs(run, (node, index) => [follower, leader].includes(node) && index === checked),
   ];
 }
 
 export function drawStates(run: TracedRun): Figure {
   const actors = places.map((place, i) => ({ ...describeState(run, run.voters[i] ?? ''), ...place }));
-  return [network({ actors }), logs({ ...logLayout, rows: markEntries(run, () => false) })];
+  return [network({ actors }), drawLogs(run, () => false)];
 }
 
 function drawCluster(run: TracedRun, links: Pick<Network, 'arrows' | 'cuts'>): Figure {
   const nodes = places.map((place, i) => ({ ...describeNode(run, run.voters[i] ?? ''), ...place }));
   return [
     network({ ...links, actors: [...nodes, { ...describeClient(), ...clientPlace }], isNumbered: true }),
-    logs({ ...logLayout, rows: markEntries(run, (_, index) => index === conflictIndex) }),
+    drawLogs(run, (_, index) => index === conflictIndex),
   ];
+}
+
+function drawLogs(run: TracedRun, isMarked: (node: NodeId, index: number) => boolean): Panel {
+  const rows = flagConflicts(markEntries(run, isMarked)).map(clearCommitsIfCrashed);
+  return logs({ rows, columns: 3, hasHistory: true });
 }
 
 function describeResponse(response: TracedMessage, index: number): Arrow {

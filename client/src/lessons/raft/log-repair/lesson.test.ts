@@ -1,6 +1,8 @@
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { drawFigure, minCanvases } from '../../figure/figure.js';
 import { listExecutedCommands } from '../executed-commands.js';
+import { drawDivergence } from './figures.js';
 import { logRepair } from './lesson.js';
 
 testLesson('a leader backs up twice, and overwrites the conflicting entry', logRepair, (at) => {
@@ -34,4 +36,10 @@ testExperiment(logRepair, ({ value, result, run, labels }) => {
     isCommitted: true,
   });
   expect(labels.includes('state: pizza, tea, rice')).toBe(isOff);
+
+  // The second node has crashed, so its cell is not filled.
+  const areFilled = drawFigure(drawDivergence(run), minCanvases.tall).flatMap((shape) =>
+    shape.type === 'text' && shape.text === 't1 pizza' ? shape.tone === 'inverse' : [],
+  );
+  expect(areFilled).toEqual([true, false, true]);
 });

@@ -8,6 +8,7 @@ import { logs } from '../../figure/parts/logs.js';
 import { network, triangle } from '../../figure/parts/network.js';
 import { type LocalEvent, type Sequence, sequence } from '../../figure/parts/sequence.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { clearCommitsIfCrashed } from '../entry-parts.js';
 import { describeNode } from '../figure-parts.js';
 import { labels } from './text.js';
 
@@ -94,13 +95,11 @@ function drawSequence(run: TracedRun, rows: Sequence['rows']): Figure {
 
 function drawLogs(run: TracedRun): Panel {
   const rows = run.voters.map((node) => {
-    const row = run.log(node);
+    const row = clearCommitsIfCrashed(run.log(node));
     const cells = row.cells.map((cell, i): LogCell => {
       const outcome = getOutcome(run, node, i + 1);
       const tone = outcome === 'repeated' ? 'fault' : cell.tone;
-      // The commit index is not on disk.
-      const isCommitted = cell.isCommitted === true && run.isUp(node);
-      return { ...cell, text: formatOrder(run, i + 1), tone, isCommitted, isSkipped: outcome === 'skipped' };
+      return { ...cell, text: formatOrder(run, i + 1), tone, isSkipped: outcome === 'skipped' };
     });
     return { ...row, cells };
   });
