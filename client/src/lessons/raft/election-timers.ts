@@ -15,8 +15,9 @@ export const timeoutRange = { minMs: 150, maxMs: 300 };
 export const countdownSpeed = 1 / 15;
 
 const heartbeat = { event: 'send', kind: 'AppendEntries' } as const;
-/** Maximum number of times to sample new timeouts. More than half of all samples are far enough apart. */
-const maxSamples = 10;
+const maxHeartbeatRounds = 10;
+/** Maximum number of runs to start. In more than half of all runs, the first two timeouts are far enough apart. */
+const maxStarts = 20;
 
 /** Sorts paused nodes by the time left on their election timers, shortest first. */
 function sortByTimeLeft(stage: Stage, nodes: readonly NodeId[]): readonly NodeId[] {
@@ -48,7 +49,7 @@ export async function startWithDifferentTimers(stage: Stage): Promise<Nodes<3>> 
     await stage.untilEach(voters, (node) => stage.observe(node) !== undefined);
     await stage.pause();
     const sorted = takeNodes(3, sortByTimeLeft(stage, voters));
-    if (canRequestVoteInTime(stage, sorted[0], sorted[1]) || attempt === maxSamples) return sorted;
+    if (canRequestVoteInTime(stage, sorted[0], sorted[1]) || attempt === maxStarts) return sorted;
   }
 }
 
@@ -71,7 +72,7 @@ export async function runUntilTimersDiffer(
     await stage.runFor(slowMotionTransitMs);
     await runToHeartbeat(stage, leader);
     const [early, late] = takeNodes(2, sortByTimeLeft(stage, followers));
-    if (canRequestVoteInTime(stage, early, late) || round === maxSamples) return [early, late];
+    if (canRequestVoteInTime(stage, early, late) || round === maxHeartbeatRounds) return [early, late];
   }
 }
 

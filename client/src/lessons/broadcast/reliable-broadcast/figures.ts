@@ -31,13 +31,15 @@ export function drawHistory(run: TracedRun): Figure {
     arrows.flatMap(({ to }) =>
       hasDelivered(broadcast, to) ? { at: to, text: text.delivered, tone: broadcast.sequence } : [],
     );
+  const suspicions = receivers
+    .filter((node) => run.history(node).some((state) => getSuspects(state).includes(sender)))
+    .map((at) => ({ at, text: text.suspects(run.nameOf(sender)) }));
   const rows = [
     copies,
     describeDeliveries(copies),
     run.isUp(sender) ? [] : [{ at: sender, text: figureText.value.crashed, tone: 'fault' as const }],
-    receivers
-      .filter((node) => run.history(node).some((state) => getSuspects(state).includes(sender)))
-      .map((at) => ({ at, text: text.suspects(run.nameOf(sender)) })),
+    // With a long name, three labels do not fit in one row.
+    ...[0, 1].map((row) => suspicions.filter((_, i) => i % 2 === row)),
     useful,
     describeDeliveries(useful),
     duplicates,
