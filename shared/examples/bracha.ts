@@ -19,7 +19,7 @@ function sendToAll(node: BrachaNode, message: Message) {
 }
 
 function getInstance(node: BrachaNode, origin: string, id: string): Instance {
-  const key = `${origin}/${id}`;
+  const key = JSON.stringify([origin, id]);
   const instance = node.volatile.instances.get(key) ?? {
     sentEcho: false,
     sentReady: false,

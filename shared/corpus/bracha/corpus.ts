@@ -158,6 +158,11 @@ export const corpus: Corpus = {
       test: 'values',
       report: /Equivocation/,
     },
+    'joining the origin and the id without a separator': {
+      edits: [['JSON.stringify([origin, id])', 'origin + id']],
+      test: 'values',
+      report: /without a|Missing step/,
+    },
     'joining the id and the value into one key': {
       style: 'classes',
       edits: [

@@ -108,6 +108,7 @@ export function confuseBroadcasts(cluster: BrachaCluster, obligations: Obligatio
     { ...own, value: other },
     { origin, id, value: third },
     { origin: 'n99', id, value },
+    { origin: own.origin + own.id, id: '', value },
   ];
   if (nextBoolean(random, 0.7))
     world.deliver(
