@@ -3,7 +3,14 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { repositoryRoot } from './process.mjs';
-import { findTranslation, getAnchor, getLanguage, protocolGuides, sidebarFiles } from './site/contents.mjs';
+import {
+  findTranslation,
+  getAnchor,
+  getLanguage,
+  isClassPlan,
+  protocolGuides,
+  sidebarFiles,
+} from './site/contents.mjs';
 
 const all = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
   cwd: repositoryRoot,
@@ -79,7 +86,7 @@ it('every file and folder mentioned in the documentation exists', () => {
 
 it('the site lists every page in docs and every protocol guide', () => {
   const pages = files.filter((file) => /^docs\/(?!ko\/)|^shared\/src\/protocols\/[^/]+\/README/.test(file));
-  expect(pages.filter((file) => !sidebarFiles.includes(file))).toEqual([]);
+  expect(pages.filter((file) => !sidebarFiles.includes(file) && !isClassPlan(file))).toEqual([]);
   expect(sidebarFiles.filter((file) => !files.includes(file))).toEqual([]);
 });
 

@@ -76,6 +76,9 @@ export function findTranslation(file, language) {
   return getLanguage(translation) === language && fileExists(translation) ? translation : undefined;
 }
 
+/** @param {string} file */
+export const isClassPlan = (file) => /^docs\/(?:ko\/)?plans\//.test(file);
+
 /**
  * Returns the path of a file within the site's sources. Anything but a page or a picture is served as plain text.
  * @param {string} file
@@ -85,7 +88,7 @@ export function getSitePath(file) {
     .replace(/\/README\.md$/, '/index.md')
     .replace(/^(?:docs|shared\/src)\//, '')
     .toLowerCase();
-  return /\.(?:md|png|svg)$/.test(name) ? name : `${name}.txt`;
+  return /\.(?:md|png|svg)$/.test(name) && !isClassPlan(file) ? name : `${name}.txt`;
 }
 
 /**

@@ -1,11 +1,11 @@
 import type { LabProgress } from './labs.js';
-import type { LessonProgress, LessonRequest } from './lessons.js';
+import type { LessonProgress, LessonRequest, LessonWording } from './lessons.js';
 
 /* Group work: the seating, the activity that the teacher assigns, and what each group reports. */
 
 /** What every group works on: a lab, a guided lesson, or free experiments with a protocol. */
 export type GroupActivity =
-  | { readonly kind: 'lab' | 'lesson'; readonly id: string }
+  | { readonly kind: 'lab' | 'lesson'; readonly id: string; readonly wording?: LessonWording }
   | { readonly kind: 'protocol'; readonly protocol: string; readonly options?: unknown };
 
 /** An activity that the groups have started. */

@@ -22,7 +22,13 @@ export type Scene<Name = string, StepFacts = Facts> = {
   readonly task?: StudentTask;
 };
 
-/** The progress of a room's current lesson. It contains no text, because each tab uses its own language. */
+/**
+ * A teacher's replacements for a lesson's text, in which `{name}` stands for a fact. The keys are `STEP.headline`,
+ * `STEP.body`, `STEP.question`, `STEP.CHOICE.label` and `STEP.CHOICE.reply`.
+ */
+export type LessonWording = { readonly [key: string]: string };
+
+/** The progress of a room's current lesson. Each tab supplies the built-in text in its own language. */
 export type LessonProgress = {
   /** The lesson's id, as in `playground/?lesson=ID`. */
   readonly id: string;
@@ -30,6 +36,8 @@ export type LessonProgress = {
   readonly status: 'running' | 'waiting' | 'interrupted';
   /** The steps reached so far, in order. */
   readonly scenes: readonly Scene[];
+  /** Ignored in a group, which uses the wording of the assigned activity. */
+  readonly wording?: LessonWording;
   /** True if every page runs the lesson in a simulated cluster, instead of showing the room's tabs. */
   readonly isSimulated?: boolean;
   /** The number of the step to which a new run is being brought. Until then, `scenes` are those of the old run. */

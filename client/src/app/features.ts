@@ -11,6 +11,7 @@ import { recordings } from '../features/recordings/feature.js';
 import { classroom } from '../lessons/classroom/feature.js';
 import { groups } from '../lessons/groups/feature.js';
 import { groupLabs } from '../lessons/labs/feature.js';
+import { plans } from '../lessons/plans/feature.js';
 import { scenarios } from '../lessons/scenarios/feature.js';
 import type { Feature } from '../screens/feature.js';
 import { runScreensFeature } from '../screens/run-screens.js';
@@ -32,4 +33,5 @@ export const allFeatures: readonly Feature[] = [
   coordination,
   classroom,
   groupLabs,
+  plans,
 ];

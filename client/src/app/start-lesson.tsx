@@ -1,9 +1,11 @@
 import { effect } from '@preact/signals';
 import { withoutControl } from '../cluster/cluster.js';
 import type { CourseEntry } from '../lessons/curriculum.js';
+import { findRehearsal } from '../lessons/plans/plan.js';
 import { chooseByKey, createLessonActions } from '../lessons/player/actions.js';
 import { LessonPage } from '../lessons/player/LessonPage.js';
 import { type LessonPosition, LessonSession } from '../lessons/player/lesson-session.js';
+import { RehearsedWording } from '../lessons/player/wording.js';
 import { saveBookmark } from '../lessons/progress.js';
 import { formatLessonQuery } from '../lessons/routes.js';
 import { createStores } from '../stores/index.js';
@@ -26,6 +28,7 @@ export async function startLesson(
 ): Promise<void> {
   // The lesson's example commands depend on the language.
   await restoreLanguage();
+  const rehearsal = findRehearsal(entry.id, location.search);
   let close = (): void => undefined;
   const open = async (position: LessonPosition): Promise<void> => {
     const session = new LessonSession(entry);
@@ -37,11 +40,22 @@ export async function startLesson(
     );
     close();
     const unmount = mountCluster(stores, element, {
-      page: { name: 'lesson', content: <LessonPage session={session} actions={actions} /> },
+      page: {
+        name: 'lesson',
+        content: (
+          <RehearsedWording.Provider value={rehearsal?.wording}>
+            <LessonPage session={session} actions={actions} />
+          </RehearsedWording.Provider>
+        ),
+      },
       actions: [...Object.values(actions), chooseByKey],
     });
     const stopSavingPosition = effect(() => {
-      history.replaceState(null, '', formatLessonQuery(entry.id, session.position));
+      history.replaceState(
+        null,
+        '',
+        formatLessonQuery(entry.id, session.position) + (rehearsal?.suffix ?? ''),
+      );
       // Merely opening a lesson at its first step must not discard the step that the learner reached earlier.
       if (session.position.step > 1 || position !== first)
         saveBookmark({ lesson: entry.id, ...session.position });

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { SafetyReport } from '../../src/api/types.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../src/features/playground/example-nodes.js';
+import { findLesson } from '../../src/lessons/curriculum.js';
 import { drawFigure, type Figure, minCanvases } from '../../src/lessons/figure/figure.js';
 import { estimateWidth } from '../../src/lessons/figure/shapes.js';
 import type { TracedRun } from '../../src/lessons/figure/traced-run.js';
@@ -19,6 +20,7 @@ import type {
   LessonText,
   Scene,
 } from '../../src/lessons/lesson.js';
+import { getStepTemplate } from '../../src/lessons/plans/file/step-template.js';
 import { ExperimentTrial } from '../../src/lessons/player/experiment-trial.js';
 import { LessonRunner } from '../../src/lessons/player/lesson-runner.js';
 import { PlaybackClock } from '../../src/lessons/player/playback-clock.js';
@@ -189,11 +191,24 @@ function recordStep(lesson: Lesson, stage: Stage, scene: Scene): StepRecord<unkn
   };
 }
 
+/** Checks that the step, as a class plan saves it, reads like the built-in text once its facts are filled in. */
+function checkTemplate(lesson: Lesson, scene: Scene, nodes: readonly NodeId[]): void {
+  const wording = { ...getStepTemplate(lesson, scene.step).wording };
+  // Gossip's headlines depend on the outcome, and a plan gets their general form.
+  if (lesson === findLesson('gossip')?.lesson) delete wording[`${scene.step}.headline`];
+  // These names take different Korean particles.
+  for (const name of ['Ada', 'Jun']) {
+    const findName = (id: string) => (nodes.includes(id) ? name : undefined);
+    expect.soft(getStepText(lesson, scene, findName, wording)).toEqual(getStepText(lesson, scene, findName));
+  }
+}
+
 async function checkText(lesson: Lesson, scenes: readonly Scene[], nodes: readonly NodeId[]): Promise<void> {
   await inEachLanguage((language) => {
     for (const scene of scenes) {
       const where = `${scene.step} in ${language}`;
       const text = getStepText(lesson, scene, (id) => (nodes.includes(id) ? 'Ada' : undefined));
+      checkTemplate(lesson, scene, nodes);
       const pieces = parseTerms(text.body);
       const body = pieces.map((piece) => piece.text).join('');
       expect(JSON.stringify(text), where).not.toMatch(/undefined|NaN|\[object/);

@@ -5,6 +5,7 @@ import { useStores } from '../../stores/index.js';
 import { Button, type ButtonKind } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { findCorrectChoice } from './correct-choice.js';
 import { getPoll, isPollOwner } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
@@ -44,14 +45,12 @@ export const startDiscussion: Action = {
   perform: controlRoom(({ polls }) => polls.discuss()),
 };
 
-/** Closes a poll and publishes the response counts. Only the warm-up poll has a correct choice. */
-function closePoll({ topic, choices, about }: PollInfo): Action {
+/** Closes a poll and publishes the response counts, with the correct choice if there is one. */
+function closePoll(poll: PollInfo): Action {
   return {
     label: () => pollsText.value.close,
     kind: () => 'main',
-    perform: controlRoom(({ polls }) =>
-      polls.reveal(topic === 'warm-up' ? choices.indexOf(about[0] ?? '') : null),
-    ),
+    perform: controlRoom(({ polls }) => polls.reveal(findCorrectChoice(poll))),
   };
 }
 

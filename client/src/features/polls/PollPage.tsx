@@ -136,12 +136,15 @@ function PollResult({ question, texts }: Props) {
   );
 }
 
-/** Shows an open poll in the projector view, in type that is large enough for the back row. */
+/** Shows a poll in the projector view, in type that is large enough for the back row. */
 function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: PollText }) {
   const { question, texts } = props;
   const text = pollsText.value;
   const invite = useInvite();
   const showsRun = question.run !== null;
+  // The poll's owner has the counts all along, and may be using the projector view.
+  const counts = question.phase === 'revealed' ? question.counts : null;
+  const total = Math.max(1, counts?.last.reduce((sum, count) => sum + count, 0) ?? 0);
   return (
     <main class={showsRun ? 'projector-poll with-run' : 'projector-poll'}>
       <header>
@@ -159,9 +162,19 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
         )}
         {showsRun && <ProjectorPanes />}
         <ol>
-          {texts.choices.map(({ letter, text: choice }) => (
-            <li key={letter}>
-              <span class="key">{letter}</span> {choice}
+          {texts.choices.map(({ letter, text: choice }, i) => (
+            <li
+              key={letter}
+              class={`projected-choice ${i === question.correctChoice ? 'correct' : ''}`}
+              style={{ '--fraction': (counts?.last[i] ?? 0) / total }}
+            >
+              <span class="key">{i === question.correctChoice ? '✓' : letter}</span> {choice}
+              {counts !== null && (
+                <strong>
+                  {counts.first !== null && `${counts.first[i] ?? 0} → `}
+                  {counts.last[i] ?? 0}
+                </strong>
+              )}
             </li>
           ))}
         </ol>

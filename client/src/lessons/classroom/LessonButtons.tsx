@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { Menu } from '../../ui/Menu.js';
+import { createContinueAction } from '../plans/actions.js';
 import {
   chooseLesson,
   createBackAction,
@@ -22,6 +23,7 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
   const stores = useStores();
   const text = classroomText.value;
   const isLed = lesson.group === undefined;
+  const planned = isLed && isLastStep(getShownLesson(lesson)) ? createContinueAction(stores) : undefined;
   useDoublePressGuard(lesson);
   return (
     <>
@@ -38,7 +40,7 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
           {text.finished}
         </p>
       )}
-      <ActionButton action={createPrimaryAction(stores, lesson)} />
+      <ActionButton action={planned ?? createPrimaryAction(stores, lesson)} />
     </>
   );
 }

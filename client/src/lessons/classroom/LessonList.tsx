@@ -1,6 +1,7 @@
 import { ActionButton } from '../../screens/actions/action.js';
 import { useCluster } from '../../stores/index.js';
 import { course, unitNames } from '../curriculum.js';
+import { showPlan } from '../plans/actions.js';
 import { unitsText } from '../text.js';
 import { createStartAction } from './actions.js';
 import { countMissingTabs } from './class-lesson.js';
@@ -13,7 +14,10 @@ export function LessonList() {
   const text = classroomText.value;
   return (
     <div class="teach-list">
-      <h2>{text.listTitle}</h2>
+      <div class="buttons">
+        <h2 class="space">{text.listTitle}</h2>
+        <ActionButton action={showPlan} />
+      </div>
       <p class="muted">{text.listIntro}</p>
       <div class="teach-units">
         {unitNames.map((unit) => (

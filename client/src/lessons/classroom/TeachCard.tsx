@@ -1,4 +1,5 @@
 import { ActionButton } from '../../screens/actions/action.js';
+import { showPlan } from '../plans/actions.js';
 import { chooseLesson } from './actions.js';
 import { classroomText } from './text.js';
 import '../../screens/lobby/start-card.css';
@@ -10,7 +11,10 @@ export function TeachCard() {
     <section class="panel start-card" aria-label={text.cardTitle}>
       <h2>{text.cardTitle}</h2>
       <p class="muted">{text.cardIntro}</p>
-      <ActionButton action={chooseLesson} />
+      <div class="buttons">
+        <ActionButton action={chooseLesson} />
+        <ActionButton action={showPlan} />
+      </div>
     </section>
   );
 }

@@ -112,7 +112,7 @@ export function createRerunAction(
   label: () => string,
   options?: Partial<LessonReplay>,
 ): Action {
-  const { entry, group } = lesson;
+  const { entry, group, wording } = lesson;
   const replay = { step: getTargetStep(lesson), ...options };
   if (group !== undefined) return createRequestAction(replay, label);
   return {
@@ -121,7 +121,7 @@ export function createRerunAction(
       // A simulated lesson returns to the room's tabs if there are enough of them by now.
       const lacksTabs = countMissingTabs(new LiveCluster(requireRoom(stores.room)), entry.lesson) > 0;
       const isSimulated = lesson.isSimulated === true && lacksTabs;
-      return createStartAction(entry, label, { isSimulated, ...replay }).perform(stores, key);
+      return createStartAction(entry, label, { isSimulated, wording, ...replay }).perform(stores, key);
     },
   };
 }

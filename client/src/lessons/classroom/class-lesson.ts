@@ -66,7 +66,7 @@ export function recordLessonPoll(roomCode: string, cluster: Cluster, lesson: Cla
   const { entry, scene, result } = lesson;
   const { asked, poll } = result ?? { asked: scene, poll: lesson.poll };
   if (asked === undefined || poll === null) return;
-  const text = getStepText(entry.lesson, asked, (id) => getAnonymousName(cluster, id));
+  const text = getStepText(entry.lesson, asked, (id) => getAnonymousName(cluster, id), lesson.wording);
   recordPollResult(roomCode, poll, {
     lesson: entry.lesson.text.peek().title,
     question: text.question ?? '',

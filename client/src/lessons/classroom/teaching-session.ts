@@ -3,7 +3,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { LessonReplay } from '../../api/lessons.js';
 import { maxVoters } from '../../api/limits.js';
-import type { LessonProgress, QuorateApi } from '../../api/types.js';
+import type { LessonProgress, LessonWording, QuorateApi } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { CourseEntry } from '../curriculum.js';
@@ -46,6 +46,7 @@ const rejoinMs = 1_500;
 const maxReplays = 2;
 
 export type TeachingOptions = Partial<LessonReplay> & {
+  readonly wording?: LessonWording | undefined;
   /** For a group's lesson: its current revision, and the teacher's latest move. */
   readonly group?: { readonly revision: number; readonly move: number };
 };
@@ -78,6 +79,7 @@ export class TeachingSession {
   #isSimulated = false;
   #playback: PlaybackClock | null = null;
   #group: TeachingOptions['group'];
+  #wording: TeachingOptions['wording'];
   #stopWatching: (() => void) | null = null;
 
   constructor(room: RoomSignals, cluster: Cluster, entry: CourseEntry, clock = realTimeClock) {
@@ -106,7 +108,7 @@ export class TeachingSession {
   }
 
   /** Replaces whatever the room is doing with the lesson. Runs to the step if there are enough tabs. */
-  start({ step = 1, isSimulated = false, without, group }: TeachingOptions = {}): Promise<void> {
+  start({ step = 1, isSimulated = false, without, group, wording }: TeachingOptions = {}): Promise<void> {
     const shown = resolveClassLesson(this.#api.room());
     const isContinued =
       shown?.entry === this.#entry &&
@@ -114,6 +116,7 @@ export class TeachingSession {
       (step > 1 || without !== undefined);
     this.#step = step;
     this.#group = group;
+    this.#wording = wording;
     this.#isReplaying = isContinued || step > 1;
     this.#scenes = isContinued ? shown.scenes.slice(0, step) : [];
     if (isContinued) this.#formerVoters = shown.formerVoters ?? this.#api.status().voters;
@@ -142,6 +145,7 @@ export class TeachingSession {
     this.#isScriptLost = true;
     this.#step = getTargetStep(lesson);
     this.#scenes = lesson.scenes;
+    this.#wording = lesson.wording;
     this.#isReplaying = lesson.replayTo !== undefined;
     this.#isSimulated = lesson.isSimulated === true;
     this.#excluded = lesson.excluded ?? [];
@@ -387,6 +391,7 @@ export class TeachingSession {
       ...((this.#isSimulated || this.#isReplaying) && { formerVoters: this.#formerVoters }),
       ...(this.#isReplaying && { replayTo: this.#step }),
       ...(this.#awaited && { awaited: this.#awaited.slice(0, maxVoters) }),
+      ...(this.#wording && { wording: this.#wording }),
       ...group,
     });
   }

@@ -1,11 +1,14 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { defaultTabCount } from '../../features/playground/playground-url.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { formatEditorUrl, isOfflineFile } from '../../ui/platform/page-urls.js';
 import { type CourseEntry, course, type UnitName, unitNames } from '../curriculum.js';
 import { labs } from '../labs/all.js';
+import { currentPlan } from '../plans/plan.js';
+import { Rehearsal } from '../plans/Rehearsal.js';
+import { plansText } from '../plans/text.js';
 import { type CourseItem, isCompleted, listBookmarks, listCompleted, reloadProgress } from '../progress.js';
 import { formatLabQuery, formatLessonQuery } from '../routes.js';
 import { unitsText } from '../text.js';
@@ -29,6 +32,7 @@ export function TableOfContents({ base }: Props) {
     return () => removeEventListener('pageshow', reloadProgress);
   }, []);
   const text = contentsText.value;
+  const [showsPlan, setShowsPlan] = useState(currentPlan.peek() !== null);
   const playgroundUrl = `${base}?tabs=${defaultTabCount}`;
   return (
     <section class="contents" aria-label={text.title}>
@@ -51,8 +55,19 @@ export function TableOfContents({ base }: Props) {
             </a>
           ))}
         </nav>
-        <ResetProgress />
+        <div class="buttons">
+          <ResetProgress />
+          <button
+            type="button"
+            class="button quiet"
+            aria-expanded={showsPlan}
+            onClick={() => setShowsPlan(!showsPlan)}
+          >
+            {plansText.value.show}
+          </button>
+        </div>
       </div>
+      {showsPlan && <Rehearsal base={base} />}
       <LabsSection base={base} />
       {unitNames.map((unit) => (
         <UnitSection key={unit} unit={unit} base={base} />

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { navigateTo } from '../../features/playground/playground-url.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { ContentsLink } from '../../screens/frame/ContentsLink.js';
@@ -20,6 +20,7 @@ import { extractFunction } from './source-code.js';
 import { getStepSource } from './step-source.js';
 import { playerText } from './text.js';
 import { useSnapshot } from './use-snapshot.js';
+import { RehearsedWording } from './wording.js';
 import './lesson-page.css';
 
 type Props = { readonly session: LessonSession; readonly actions: LessonActions };
@@ -82,7 +83,7 @@ export function LessonPage({ session, actions }: Props) {
           <div class="lesson-buttons">
             <ActionButton action={actions.back} />
             <ActionButton action={isUntried ? { ...actions.next, kind: () => 'plain' } : actions.next} />
-            {isLast && <NextLink after={`lesson:${entry.id}`} />}
+            {isLast && <ContinueLink session={session} />}
           </div>
         </div>
         <SoloScene {...{ session, scene, experiment }} />
@@ -124,6 +125,15 @@ function SoloScene(
       headline={isRunning && upcoming === undefined ? question : headline}
       {...{ snapshot, experiment, note }}
     />
+  );
+}
+
+function ContinueLink({ session }: SessionProps) {
+  if (useContext(RehearsedWording) === undefined) return <NextLink after={`lesson:${session.entry.id}`} />;
+  return (
+    <a class="button main" href="?">
+      {playerText.value.backToPlan}
+    </a>
   );
 }
 

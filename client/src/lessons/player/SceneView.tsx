@@ -3,12 +3,16 @@ import { withoutControl } from '../../cluster/cluster.js';
 import { Inspector } from '../../screens/cluster/inspector/Inspector.js';
 import { StoresProvider, useStores } from '../../stores/index.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { formatNumber } from '../../ui/text/sentence.js';
+import { formatNumber, stripMarkup } from '../../ui/text/sentence.js';
 import { FigureView } from '../figure/FigureView.js';
+import { estimateWidth } from '../figure/shapes.js';
 import type { ExperimentSession } from './experiment-session.js';
 import { playerText } from './text.js';
 import type { Snapshot } from './use-snapshot.js';
 import './scene.css';
+
+/** The width up to which a headline keeps its fixed row, in the units of a figure. A class plan's may be wider. */
+const maxTitleWidth = 560;
 
 type Props = {
   readonly headline: string | undefined;
@@ -41,6 +45,7 @@ export function SceneView({ headline, snapshot, experiment, note, isPast = false
       <div
         class={`panel scene ${warning === undefined ? '' : 'unsafe'}`}
         aria-busy={isBusy || snapshot === null}
+        data-long-title={estimateWidth(stripMarkup(title)) > maxTitleWidth}
         data-running={snapshot?.isRunning}
       >
         <h2 class={`scene-title ${outcome?.isViolation === true ? 'violated' : ''}`} aria-live="polite">

@@ -1,6 +1,7 @@
 import { getOwn } from '@quorate/shared/core';
+import { useContext } from 'preact/hooks';
 import { useStores } from '../../stores/index.js';
-import { getTabs } from '../../stores/room.js';
+import { getRoomInfo, getTabs } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { type CourseEntry, units } from '../curriculum.js';
 import { TextWithTerms } from '../glossary/TextWithTerms.js';
@@ -8,6 +9,7 @@ import type { Lesson, Scene, StepText } from '../lesson.js';
 import { unitsText } from '../text.js';
 import { getStepText } from './step-text.js';
 import { playerText } from './text.js';
+import { getRoomWording, RehearsedWording } from './wording.js';
 import './step.css';
 
 /** Returns a function that gives the text of a lesson's scene, with the names of this page's nodes. */
@@ -16,7 +18,8 @@ export function useStepText(lesson: Lesson): (scene: Scene) => StepText {
   // A lesson that has moved to a simulation still shows the result of a question about the room's tabs.
   const findName = (id: string) =>
     roster.tab(id) ? roster.nameOf(id) : getTabs(room).find((tab) => tab.id === id)?.name;
-  return (scene) => getStepText(lesson, scene, findName);
+  const wording = useContext(RehearsedWording) ?? getRoomWording(getRoomInfo(room));
+  return (scene) => getStepText(lesson, scene, findName, wording);
 }
 
 /** Shows a lesson's place in the course, its title and the current step's number. */

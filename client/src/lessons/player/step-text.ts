@@ -1,19 +1,28 @@
+import type { LessonWording } from '../../api/types.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { experimentStep, type Facts, type Lesson, type Scene, type StepText } from '../lesson.js';
 import { exampleValues } from '../text.js';
+import { fillTemplate, mapStepText } from './wording.js';
 
 /** Returns the display name of a node, or undefined if the string is not a node's id. */
 export type FindNodeName = (id: string) => string | undefined;
 
-/** Returns a scene's text in the current language. Throws if the lesson has no such step. */
-export function getStepText(lesson: Lesson, { step, facts }: Scene, findName: FindNodeName): StepText {
+/** Returns a scene's text in the current language, or in the teacher's `wording`. Throws if the lesson has no such step. */
+export function getStepText(
+  lesson: Lesson,
+  { step, facts }: Scene,
+  findName: FindNodeName,
+  wording: LessonWording = {},
+): StepText {
   const render = lesson.text.value.steps[step] as ((facts: Facts) => StepText) | undefined;
   if (render === undefined) throw new Error(`The lesson has no step "${step}".`);
   // Each page runs the experiment with the example values of its own language, which may not be the teacher's.
-  return render(
-    markUpFacts(step === experimentStep ? { ...facts, ...exampleValues.value } : facts, findName),
-  );
+  const shown = markUpFacts(step === experimentStep ? { ...facts, ...exampleValues.value } : facts, findName);
+  return mapStepText(step, render(shown), (key, builtIn) => {
+    const template = wording[key];
+    return template === undefined ? builtIn : fillTemplate(template, shown);
+  });
 }
 
 /** Prepares facts for display: node ids become names, and all other strings are marked up as commands. */

@@ -40,5 +40,7 @@ export const lessonPlayer: typeof playerText.value = {
   writeIt: '직접 구현하기',
   tryIt: '직접 해 보기',
   openInPlayground: '자유 실험에서 열기',
+  backToPlan: '수업 계획으로',
+  joinList: (values) => values.join(', '),
   nextLesson: '다음 레슨',
 };

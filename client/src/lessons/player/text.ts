@@ -1,4 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
+import { joinNames } from '../../ui/text/names.en.js';
 
 export const playerText = defineText('lessonPlayer', {
   place: (unit: string, number: number, count: number) => `${unit} · lesson ${number} of ${count}`,
@@ -40,5 +41,7 @@ export const playerText = defineText('lessonPlayer', {
   writeIt: 'Write your own',
   tryIt: 'Try it yourself',
   openInPlayground: 'Open in the playground',
+  backToPlan: 'Back to the plan',
+  joinList: (values: readonly string[]) => joinNames(values),
   nextLesson: 'Next lesson',
 });

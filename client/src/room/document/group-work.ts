@@ -2,6 +2,7 @@ import { CounterSchema } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
+import { WordingSchema } from './lesson.js';
 
 /** Maximum number of answers that a group keeps. The oldest is dropped first. */
 export const maxGroupAnswers = 16 * maxGroupMembers;
@@ -36,7 +37,7 @@ export const SeatingSchema = v.object({
 });
 
 export const GroupActivitySchema = v.variant('kind', [
-  v.object({ kind: v.picklist(['lab', 'lesson']), id: NameSchema }),
+  v.object({ kind: v.picklist(['lab', 'lesson']), id: NameSchema, wording: v.exactOptional(WordingSchema) }),
   v.object({ kind: v.literal('protocol'), protocol: NameSchema, options: v.optional(v.unknown()) }),
 ]);
 

@@ -1,6 +1,6 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { byzantineStrategies } from '@quorate/shared/faults';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import { computeEncodedLength, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { LessonRequest } from '../../api/lessons.js';
@@ -12,6 +12,8 @@ const maxScenes = 7;
  * fits.
  */
 const maxFactsLength = 8_192;
+/** Maximum size of a `LessonWording`. Every version of the room document carries it to every tab. */
+const maxWordingBytes = 8_192;
 
 const StepNumberSchema = v.pipe(CounterSchema, v.minValue(1), v.maxValue(maxScenes));
 export const NameSchema = v.pipe(v.string(), v.maxLength(64));
@@ -20,6 +22,10 @@ export const OptionalNodesSchema = v.exactOptional(v.pipe(NodesSchema, v.readonl
 export const FactsSchema = v.pipe(
   v.record(NameSchema, v.union([v.string(), v.pipe(v.number(), v.finite()), v.array(v.string())])),
   v.check((facts) => JSON.stringify(facts).length <= maxFactsLength, 'are too large'),
+);
+export const WordingSchema = v.pipe(
+  v.record(NameSchema, v.string()),
+  v.check((wording) => computeEncodedLength(wording) <= maxWordingBytes, 'is too large'),
 );
 const TaskSchema = v.variant('action', [
   v.object({ action: v.picklist(['closeTab', 'reopenTab']), nodes: NodesSchema }),
@@ -43,6 +49,7 @@ export const LessonProgressSchema = v.object({
   id: NameSchema,
   status: v.picklist(['running', 'waiting', 'interrupted']),
   scenes: v.pipe(v.array(SceneSchema), v.maxLength(maxScenes)),
+  wording: v.exactOptional(WordingSchema),
   isSimulated: v.exactOptional(v.boolean()),
   replayTo: v.exactOptional(StepNumberSchema),
   awaited: OptionalNodesSchema,

@@ -31,14 +31,13 @@ function hasRieul(last: string): boolean {
   return ending === null ? digitsWithRieul.has(last) || /l/i.test(last) : ending === rieul;
 }
 
+export const particlePairs = ['은/는', '이/가', '을/를', '과/와', '으로/로'] as const;
+
 /**
  * Appends the form of a Korean particle (josa) that fits the word's final sound. For example, `민지` with `은/는`
  * gives `민지는`.
  */
-export function appendKoreanParticle(
-  word: string,
-  pair: '은/는' | '이/가' | '을/를' | '과/와' | '으로/로',
-): string {
+export function appendKoreanParticle(word: string, pair: (typeof particlePairs)[number]): string {
   const [withFinal = '', without = ''] = pair.split('/');
   const spoken = stripSilentCharacters(word);
   const isOpen = !hasFinal(spoken) || (pair === '으로/로' && hasRieul(spoken.slice(-1)));

@@ -1,4 +1,4 @@
-import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { loadPreference, savePreference } from '../../preferences.js';
 
 /*
@@ -116,6 +116,23 @@ export function completeTranslations(): Promise<void> {
 /** Downloads all translations. Call it early, so that the user can switch after the server has gone offline. */
 export function loadTranslations() {
   return import('./translations.js');
+}
+
+/** Returns the result of `read` in each language. The page's language does not change. */
+export async function readInEachLanguage<Result>(read: () => Result): Promise<readonly Result[]> {
+  const { getTranslations } = await loadTranslations();
+  const shown = current.peek();
+  return batch(() => {
+    try {
+      return languageCodes.map((code) => {
+        const translations = code === 'en' ? null : { tables: getTranslations(code), isPartial: false };
+        current.value = { code, translations };
+        return read();
+      });
+    } finally {
+      current.value = shown;
+    }
+  });
 }
 
 function loadJoiningTranslations() {

@@ -2,12 +2,12 @@ import { useLayoutEffect } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { useTransientText } from '../../../ui/hooks/useTransientText.js';
 import './editor-page.css';
+import { FileButton } from '../../../ui/FileButton.js';
 import { Menu } from '../../../ui/Menu.js';
 import { saveFile } from '../../../ui/platform/save.js';
 import { formatDateTime } from '../../../ui/text/format-time.js';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
-import { FileButton } from './FileButton.js';
 
 type Props = { readonly workspace: Workspace };
 

@@ -63,7 +63,7 @@ export const gossip = defineLesson({
     const forwarding = await runFirstRound(stage, sender, pizza);
     const facts = { sender, pizza, fanOut };
     yield { step: 'firstRound', facts, task: { action: 'closeTab', nodes: [sender] } };
-    yield { step: 'predict', facts };
+    yield { step: 'predict', facts: { ...facts, doubleFanOut: 2 * fanOut, tripleFanOut: 3 * fanOut } };
 
     await forwarding.release();
     const spread = await runUntilSpread(stage, pizza);

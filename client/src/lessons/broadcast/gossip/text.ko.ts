@@ -14,22 +14,22 @@ export const gossipLesson: typeof text.value = {
       headline: `새 메시지는 무작위 피어 ${fanOut}개에 보냅니다. 시작은 ${sender}의 ${pizza}입니다.`,
       body: `클러스터가 크면 모든 노드에 직접 보내는 비용이 큽니다. [가십(gossip)](gossip)에서는 새 메시지를 알게 된 노드가 피어 몇 개를 무작위로 골라 중계합니다. 그 수가 [팬아웃(fan-out)](fanOut)입니다. 이제 ${josa(sender, '이/가')} 다운됩니다.`,
     }),
-    predict: ({ sender, pizza, fanOut }) => ({
+    predict: ({ sender, pizza, fanOut, doubleFanOut, tripleFanOut }) => ({
       headline: `${josa(sender, '이/가')} 다운되어 나머지는 수신자들의 몫입니다.`,
       body: `누가 ${josa(pizza, '을/를')} 받았는지 서로 모르므로 여러 노드가 같은 피어를 고를 수 있습니다. 한 노드가 세 번 받는다고 합시다.`,
       question: `${josa(pizza, '을/를')} 세 번 받은 노드는 사본을 모두 몇 개 보낼까요?`,
       choices: {
         once: { label: `${fanOut}개`, reply: '처음 받았을 때만 중계합니다. 그래서 가십이 언젠가 끝납니다.' },
         twice: {
-          label: `${2 * fanOut}개`,
+          label: `${doubleFanOut}개`,
           reply: '중복이 나와도 계속하는 변형도 있지만 여기서는 새 메시지만 중계합니다.',
         },
-        always: { label: `${3 * fanOut}개`, reply: '중복까지 중계하면 사본이 끝없이 돌게 됩니다.' },
+        always: { label: `${tripleFanOut}개`, reply: '중복까지 중계하면 사본이 끝없이 돌게 됩니다.' },
       },
     }),
     spread: ({ pizza, reached, missed }) => ({
       headline:
-        missed > 0
+        missed !== 0
           ? `한 번씩 중계하자 노드 ${reached}개가 ${josa(pizza, '을/를')} 받고 ${missed}개는 누락됩니다.`
           : `한 번씩 중계하자 이번에는 노드 ${reached}개 모두 ${josa(pizza, '을/를')} 받습니다.`,
       body: '첫 사본이 지나간 길은 받은 노드들의 [신장 트리(spanning tree)](spanningTree)를 이룹니다. 그 밖의 사본은 중복이므로 버립니다. 가십은 송신자 없이도 퍼지지만 아무도 고르지 않은 노드는 누락됩니다.',

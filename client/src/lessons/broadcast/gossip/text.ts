@@ -19,7 +19,13 @@ export const text = defineText('gossipLesson', {
       headline: `Nodes send what is new to ${fanOut} random ${fanOut === 1 ? 'peer' : 'peers'}. ${sender} starts with ${pizza}.`,
       body: `In a large cluster, sending to every node is expensive. In [gossip](gossip), a node that learns something new forwards it to a few random peers. Their number is the [fan-out](fanOut). Next, ${sender} crashes.`,
     }),
-    predict: ({ sender, pizza, fanOut }: FirstRound) => ({
+    predict: ({
+      sender,
+      pizza,
+      fanOut,
+      doubleFanOut,
+      tripleFanOut,
+    }: FirstRound & NamedFacts<never, 'doubleFanOut' | 'tripleFanOut'>) => ({
       headline: `${sender} has crashed, so the rest is up to the receivers.`,
       body: `No node knows which others have ${pizza}, so several may pick the same peer. Suppose that one node receives it three times.`,
       question: `If a node gets ${pizza} three times, how many copies does it send?`,
@@ -29,18 +35,18 @@ export const text = defineText('gossipLesson', {
           reply: 'It forwards only after the first copy. That is why the gossip ends.',
         },
         twice: {
-          label: `${2 * fanOut}`,
+          label: `${doubleFanOut}`,
           reply: 'Some variants continue after a duplicate. This one forwards only what is new.',
         },
         always: {
-          label: `${3 * fanOut}`,
+          label: `${tripleFanOut}`,
           reply: 'If duplicates were forwarded too, the copies would circulate for ever.',
         },
       },
     }),
     spread: ({ pizza, reached, missed }: BroadcastSpread & NamedFacts<'pizza'>) => ({
       headline:
-        missed > 0
+        missed !== 0
           ? `Each receiver forwards once. ${pizza} reaches ${reached} nodes and misses ${missed}.`
           : `Each receiver forwards once. This time, ${pizza} reaches all ${reached} nodes.`,
       body: 'The first copies form a [spanning tree](spanningTree) of the nodes reached. Any other copy is a duplicate, and is dropped. Gossip outlives its sender, but misses a node that no peer happens to pick.',

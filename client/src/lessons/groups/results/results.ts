@@ -1,4 +1,4 @@
-import type { GroupActivity, GroupInfo } from '../../../api/types.js';
+import type { GroupActivity, GroupInfo, LessonWording } from '../../../api/types.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
 import { findLesson } from '../../curriculum.js';
 import type { Lab } from '../../labs/lab.js';
@@ -36,8 +36,9 @@ export function collectResults(
 ): readonly QuestionResults[] {
   const lab = findAssignedLab(activity);
   if (lab !== undefined) return collectLabResults(lab, groups);
-  const entry = activity.kind === 'lesson' ? findLesson(activity.id) : undefined;
-  return entry === undefined ? [] : collectLessonResults(entry.lesson, groups, findName);
+  if (activity.kind !== 'lesson') return [];
+  const entry = findLesson(activity.id);
+  return entry === undefined ? [] : collectLessonResults(entry.lesson, groups, findName, activity.wording);
 }
 
 function collectLabResults(lab: Lab, groups: readonly GroupInfo[]): readonly QuestionResults[] {
@@ -59,12 +60,13 @@ function collectLessonResults(
   lesson: Lesson,
   groups: readonly GroupInfo[],
   findName: FindNodeName,
+  wording?: LessonWording,
 ): readonly QuestionResults[] {
   return Object.entries(lesson.steps).flatMap(([step, { answer }], i) => {
     if (answer === undefined) return [];
     const [asked] = groups.flatMap(({ number, report }) => {
       const scene = report?.lesson?.scenes[i];
-      const text = scene?.step === step ? findStepText(lesson, scene, findName) : null;
+      const text = scene?.step === step ? findStepText(lesson, scene, findName, wording) : null;
       return text === null ? [] : { number, text };
     });
     if (asked === undefined) return [];
@@ -82,9 +84,14 @@ function collectLessonResults(
 }
 
 /** Returns null if the facts, which come from a student's tab, do not fit the step. */
-function findStepText(lesson: Lesson, scene: Scene, findName: FindNodeName): StepText | null {
+function findStepText(
+  lesson: Lesson,
+  scene: Scene,
+  findName: FindNodeName,
+  wording?: LessonWording,
+): StepText | null {
   try {
-    return getStepText(lesson, scene, findName);
+    return getStepText(lesson, scene, findName, wording);
   } catch (error) {
     console.warn(`A group reported malformed facts for the step ${scene.step}:`, error);
     return null;

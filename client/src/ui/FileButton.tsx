@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import { Button } from '../../../ui/Button.js';
+import { Button } from './Button.js';
 
 /** A button that lets the user choose a file. */
 export function FileButton({

@@ -1,0 +1,133 @@
+import { signal } from '@preact/signals';
+import { QuorateError } from '../../api/error.js';
+import type { GroupActivity } from '../../api/types.js';
+import { saveCorrectChoice } from '../../features/polls/correct-choice.js';
+import type { Action } from '../../screens/actions/action.js';
+import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
+import type { Stores } from '../../stores/index.js';
+import { canManageRoom, getAssignment, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
+import { createStartAction, latestTeachingSession, leaveLessonAction } from '../classroom/actions.js';
+import { leaveLesson } from '../classroom/teaching-session.js';
+import { findLesson } from '../curriculum.js';
+import { defaultGroupSize } from '../groups/actions.js';
+import { groupLobbyText } from '../groups/lobby/text.js';
+import { playerText } from '../player/text.js';
+import {
+  currentPlan,
+  getItemTitle,
+  getPosition,
+  type PlanItem,
+  type PlannedPoll,
+  setPosition,
+} from './plan.js';
+import { plansText } from './text.js';
+
+/** True while an item starts. Without it, a double click would skip an item. */
+const isStarting = signal(false);
+
+export const showPlan: Action = {
+  label: () => plansText.value.show,
+  kind: () => 'quiet',
+  isAvailable: ({ room, connection }) => canManageRoom(room) && connection !== null,
+  perform: ({ navigation }) => navigation.toggleOverlay('plan'),
+};
+
+export function getRoomPosition({ room }: Stores<'room'>): number {
+  return getPosition(getRoomInfo(room)?.code ?? '');
+}
+
+/** Returns the action that starts the plan's item at `index`, in place of the current lesson or poll. */
+export function createItemAction(item: PlanItem, index: number): Action {
+  return {
+    label: () => getItemTitle(item),
+    disabledReason: ({ room }) => {
+      // Ending the activity discards its results, so the teacher confirms that in its own dialog.
+      if (getAssignment(room) !== null) return plansText.value.groupsAreWorking;
+      if (item.kind === 'lesson' || item.kind === 'poll') return null;
+      const hasStudents = getTabs(room).some(
+        ({ host, coHost, watching, presence }) => !host && !coHost && !watching && presence === 'here',
+      );
+      return hasStudents ? null : groupLobbyText.value.needsStudents;
+    },
+    perform: async (stores) => {
+      const { code } = requireRoom(stores.room).api.room();
+      const previous = getPosition(code);
+      stores.navigation.overlay.value = null;
+      // A lesson takes seconds to start, and continues if the page is reloaded meanwhile.
+      setPosition(code, index);
+      isStarting.value = true;
+      try {
+        await startItem(item, stores);
+      } catch (error) {
+        setPosition(code, previous);
+        throw error;
+      } finally {
+        isStarting.value = false;
+      }
+    },
+  };
+}
+
+/** Returns the action that starts the plan's next item, or undefined if none remains. */
+export function createNextItemAction(stores: Stores): Action | undefined {
+  const index = getRoomPosition(stores) + 1;
+  const item = currentPlan.value?.items[index];
+  if (item === undefined) return undefined;
+  const action = createItemAction(item, index);
+  return {
+    ...action,
+    label: () => plansText.value.start[item.kind],
+    title: action.label,
+    kind: () => 'main',
+    disabledReason: () =>
+      isStarting.value ? playerText.value.isRunning : (action.disabledReason?.(stores) ?? null),
+  };
+}
+
+/** Returns the main action at the end of a lesson, or undefined if the room is not following a plan. */
+export function createContinueAction(stores: Stores): Action | undefined {
+  if (getRoomPosition(stores) === -1) return undefined;
+  const next = createNextItemAction(stores);
+  return next ? { ...next, label: () => plansText.value.next } : leaveLessonAction;
+}
+
+async function startItem(item: PlanItem, stores: Stores): Promise<unknown> {
+  switch (item.kind) {
+    case 'lesson': {
+      const entry = findLesson(item.id);
+      if (entry === undefined) throw new QuorateError('bad-options', `There is no lesson ${item.id}.`);
+      return createStartAction(entry, () => item.id, { wording: item.wording }).perform(stores, null);
+    }
+    case 'groupLesson':
+      return startGroups({ ...item, kind: 'lesson' }, stores);
+    case 'lab':
+      return startGroups(item, stores);
+    case 'poll':
+      return openPoll(item, stores);
+  }
+}
+
+async function startGroups(activity: GroupActivity, stores: Stores): Promise<void> {
+  const { api } = requireRoom(stores.room);
+  await endLesson(stores);
+  if (api.room().groupWork === null) await api.groups.split(defaultGroupSize);
+  await api.speed.set(chosenSpeed.peek());
+  await api.groups.start(activity);
+}
+
+async function openPoll({ question, choices, correctChoice }: PlannedPoll, stores: Stores): Promise<void> {
+  const poll = { topic: 'own', about: [question], choices };
+  await endLesson(stores);
+  saveCorrectChoice(poll, correctChoice);
+  await requireRoom(stores.room).api.polls.open(poll);
+}
+
+/** Ends the room's lesson, if any, together with its run. */
+async function endLesson({ room, navigation }: Stores): Promise<void> {
+  const { api } = requireRoom(room);
+  if (api.room().lesson === null) return;
+  latestTeachingSession.value?.end();
+  navigation.show('lobby');
+  if (api.status().run !== null) await api.stop();
+  await leaveLesson(api);
+}

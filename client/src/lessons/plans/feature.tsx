@@ -1,0 +1,67 @@
+import { ActionButton, isActionAvailable } from '../../screens/actions/action.js';
+import type { Feature } from '../../screens/feature.js';
+import { type Stores, useStores } from '../../stores/index.js';
+import { getAssignment, getRoomInfo } from '../../stores/room.js';
+import { confirmEnd } from '../groups/actions.js';
+import { createItemAction, createNextItemAction, getRoomPosition, showPlan } from './actions.js';
+import { ItemLabel, PlanPanel } from './PlanPanel.js';
+import { currentPlan, getItemTitle, type Plan } from './plan.js';
+import { plansText } from './text.js';
+import './plans.css';
+
+/** Takes a room through a class plan. */
+export const plans: Feature = {
+  slots: {
+    dialog: (_, { name }) => name === 'plan' && <PlanDialog />,
+    menuItems: () => <ActionButton action={{ ...showPlan, kind: () => 'plain' }} />,
+    notices: (stores) =>
+      currentPlan.value !== null && showsBar(stores) && <PlanBar plan={currentPlan.value} />,
+  },
+};
+
+/** Returns whether this is a teacher's screen on which no lesson, poll or group has controls of its own. */
+function showsBar(stores: Stores): boolean {
+  const info = getRoomInfo(stores.room);
+  if (info === null || stores.navigation.isProjector || !isActionAvailable(showPlan, stores)) return false;
+  return info.lesson === null && info.group === null && info.poll === null;
+}
+
+function PlanBar({ plan: { title, items } }: { readonly plan: Plan }) {
+  const stores = useStores();
+  const text = plansText.value;
+  const index = getRoomPosition(stores) + 1;
+  const item = items[index];
+  const action = getAssignment(stores.room) === null ? createNextItemAction(stores) : confirmEnd;
+  return (
+    <section class="plan-bar" aria-label={text.title}>
+      <ActionButton action={{ ...showPlan, title: () => text.show }}>
+        <span class="clip">{title}</span>
+      </ActionButton>
+      <p class="clip">
+        <span class="muted">{item === undefined ? text.finished : text.upNext(index + 1, items.length)}</span>{' '}
+        {item !== undefined && <strong>{getItemTitle(item)}</strong>}
+      </p>
+      {action !== undefined && <ActionButton action={action} />}
+    </section>
+  );
+}
+
+function PlanDialog() {
+  const stores = useStores();
+  const text = plansText.value;
+  const position = getRoomPosition(stores);
+  return (
+    <div class="plan-dialog">
+      <PlanPanel
+        hint={getAssignment(stores.room) === null ? text.teachHint : text.groupsAreWorking}
+        renderItem={(item, i) => (
+          <ActionButton
+            action={{ ...createItemAction(item, i), kind: () => (i === position + 1 ? 'main' : 'plain') }}
+          >
+            <ItemLabel item={item} index={i} />
+          </ActionButton>
+        )}
+      />
+    </div>
+  );
+}

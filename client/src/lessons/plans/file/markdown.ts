@@ -1,0 +1,103 @@
+import MarkdownIt from 'markdown-it';
+import { planFileText } from './text.js';
+
+/** A heading, a paragraph or a list item as plain text. Links keep the form `[label](target)`. */
+export type Block = {
+  readonly line: number;
+  /** `nested` is any text within a list item, apart from the item's first paragraph. */
+  readonly kind: 'heading' | 'paragraph' | 'quote' | 'item' | 'nested';
+  /** A heading's level, from 1. It is infinite for other blocks. */
+  readonly level: number;
+  readonly text: string;
+  readonly links: readonly string[];
+  /** Whether a task-list item is ticked. Undefined for other blocks. */
+  readonly isTicked: boolean | undefined;
+  /** False if the block has a mistake, which has been reported. */
+  readonly isValid: boolean;
+};
+export type Section = { readonly heading: Block; readonly blocks: Block[] };
+export type ReportProblem = (line: number, message: string) => void;
+
+/** Maximum length of a block's source. The time for parsing inline markup can grow faster than its length. */
+const maxBlockLength = 2_000;
+/** Matches a line with too much indentation or too many markers. Beyond `maxNesting`, the parser skips the rest of the file. */
+const deepNesting = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t]){17}/;
+
+// HTML is recognised only to be reported. Nothing is ever rendered as HTML.
+const blockParser = new MarkdownIt('commonmark', { maxNesting: 100 }).disable([
+  'inline',
+  'text_join',
+  'reference',
+]);
+const inlineParser = new MarkdownIt('commonmark');
+
+/** Parses Markdown into a flat list of blocks. It drops comments and emphasis, and reports HTML, images and code blocks. */
+export function readBlocks(lines: readonly string[], report: ReportProblem): readonly Block[] {
+  const text = planFileText.value;
+  const shallow = lines.map((line, i) => {
+    if (!deepNesting.test(line.trimEnd())) return line;
+    report(i + 1, text.tooDeep);
+    return '';
+  });
+  const tokens = blockParser.parse(shallow.join('\n'), {});
+  let listDepth = 0;
+  return tokens.flatMap(({ type, tag, nesting, content, map, level }, i): Block | [] => {
+    if (tag === 'li') listDepth += nesting;
+    const [start, end] = map ?? [0, 0];
+    const line = start + 1;
+    if (tag === 'code' || (type === 'html_block' && !isComment(content.trim())))
+      report(line, end > line ? `${text.notAllowed} ${text.ignoredUntil(end)}` : text.notAllowed);
+    if (type !== 'inline') return [];
+    const parent = tokens[i - 1];
+    const isHeading = parent?.type === 'heading_open';
+    const isItem = listDepth === 1 && tokens[i - 2]?.type === 'list_item_open';
+    const inList = isItem ? 'item' : 'nested';
+    const box = isItem ? /^\[ ?(x?) ?\](?!\()/i.exec(content) : null;
+    return {
+      line,
+      kind: isHeading ? 'heading' : listDepth > 0 ? inList : level > 1 ? 'quote' : 'paragraph',
+      level: isHeading ? Number(parent.tag.slice(1)) : Number.POSITIVE_INFINITY,
+      isTicked: box === null ? undefined : box[1] !== '',
+      ...readInline(content.slice(box?.[0].length), line, report),
+    };
+  });
+}
+
+function isComment(html: string): boolean {
+  return html.startsWith('<!--') && html.indexOf('-->') === html.length - '-->'.length;
+}
+
+function readInline(source: string, firstLine: number, report: ReportProblem) {
+  const links: string[] = [];
+  let [text, line, isValid] = ['', firstLine, true];
+  const reject = (message: string): void => {
+    if (isValid) report(line, message);
+    isValid = false;
+  };
+  if (source.length > maxBlockLength) reject(planFileText.value.tooLong(maxBlockLength));
+  for (const token of inlineParser.parseInline(source.slice(0, maxBlockLength), {})[0]?.children ?? []) {
+    const { type, content } = token;
+    if (type === 'text' || type === 'code_inline') text += content;
+    else if (type === 'softbreak' || type === 'hardbreak') {
+      text += ' ';
+      line++;
+    } else if (type === 'link_open') {
+      text += '[';
+      links.push(inlineParser.normalizeLinkText(String(token.attrGet('href'))));
+    } else if (type === 'link_close') text += `](${links.at(-1)})`;
+    else if (type === 'image' || (type === 'html_inline' && !isComment(content)))
+      reject(planFileText.value.notAllowed);
+  }
+  return { text: text.trim(), links, isValid };
+}
+
+/** Splits blocks at each heading that `isStart` accepts. `intro` holds the blocks before the first one. */
+export function splitSections(blocks: readonly Block[], isStart: (heading: Block) => boolean) {
+  const intro: Block[] = [];
+  const sections: Section[] = [];
+  for (const block of blocks) {
+    if (block.kind === 'heading' && isStart(block)) sections.push({ heading: block, blocks: [] });
+    else (sections.at(-1)?.blocks ?? intro).push(block);
+  }
+  return { intro, sections };
+}

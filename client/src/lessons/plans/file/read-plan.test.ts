@@ -1,0 +1,149 @@
+import { afterEach, describe, expect, test } from 'vitest';
+import { language, languageCodes, setLanguage } from '../../../ui/text/language.js';
+import { course } from '../../curriculum.js';
+import type { Plan, PlanItem } from '../plan.js';
+import { readPlan } from './read-plan.js';
+import { getStepTemplate } from './step-template.js';
+import { createStartingPlan, writePlan } from './write-plan.js';
+
+const read = (source: BlobPart) => readPlan(new File([source], 'plan.md'));
+const lab = { kind: 'lab', id: 'crash-raft' };
+const lesson = '## Lesson: Leader election\n';
+const step = `${lesson}### Step 3\n`;
+
+afterEach(() => setLanguage('en'));
+
+test('reads a handwritten plan from Windows, and leaves out its notes', async () => {
+  const source = `\ufeff# Week 3
+Bring the [slides](https://example.org).
+## lesson: leader-election
+A note.
+### Step 3: **{leader}** wins
+It has a [majority](majority)
+in term \`{term}\`. <!-- Pause here. -->
+
+So 2 < 3.
+### 4
+#### Who follows {leader}?
+## Poll 1: Quorum: how many?
+The answer is B.
+* [ ] Two
+* [X] Three
+## Group lab: Crash Raft
+## 그룹 레슨: 가십`;
+  const wording = {
+    'elected.headline': '{leader} wins',
+    'elected.body': 'It has a [majority](majority) in term {term}. So 2 < 3.',
+    'predict.question': 'Who follows {leader}?',
+  };
+  const items = [
+    { kind: 'lesson', id: 'leader-election', wording },
+    { kind: 'poll', question: 'Quorum: how many?', choices: ['Two', 'Three'], correctChoice: 1 },
+    lab,
+    { kind: 'groupLesson', id: 'gossip', wording: {} },
+  ];
+  expect(await read(source.replaceAll('\n', '\r\n'))).toEqual({
+    plan: { title: 'Week 3', items },
+    problems: [],
+  });
+});
+
+describe.each(languageCodes)('a plan saved in "%s"', (code) => {
+  test('opens in every language, and rewords nothing in any lesson', async () => {
+    await setLanguage(code);
+    const plan = createStartingPlan(course);
+    const source = writePlan(plan);
+    expect(source).not.toMatch(/undefined|NaN|\[object|\\/);
+    for (const other of languageCodes) {
+      await setLanguage(other);
+      expect(await read(source)).toEqual({ plan, problems: [] });
+      expect(language.value).toBe(other);
+    }
+  });
+
+  test('keeps an edit to every string of every lesson', async () => {
+    await setLanguage(code);
+    const items = course.map(({ id, lesson }): PlanItem => {
+      const strings = Object.keys(lesson.steps).flatMap((name) =>
+        Object.entries(getStepTemplate(lesson, name).wording),
+      );
+      return {
+        kind: 'lesson',
+        id,
+        wording: Object.fromEntries(strings.map(([key, text]) => [key, `1. ${text} *<b>*`])),
+      };
+    });
+    const plan: Plan = { title: 'Edited', items };
+    expect(await read(writePlan(plan))).toEqual({ plan, problems: [] });
+  });
+});
+
+test('the plans in the teacher’s guide have no mistakes, and cover the course in each language', async () => {
+  const files = import.meta.glob<string>('../../../../../docs/**/plans/*.md', {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  });
+  const taught: string[] = [];
+  for (const [name, source] of Object.entries(files)) {
+    const { plan, problems } = await read(source);
+    expect(problems, name).toEqual([]);
+    if (/class-\d/.test(name))
+      taught.push(...(plan?.items.flatMap((item) => (item.kind === 'lesson' ? item.id : [])) ?? []));
+  }
+  expect(taught).toEqual(languageCodes.flatMap(() => course.map(({ id }) => id)));
+});
+
+test.each([
+  ['a misspelt lesson', '## Lesson: Leeder elektion\n### Step 1: Hi', 1, '“Lesson: Leader election”?'],
+  ['part of a title', '## Lesson: Partition', 1, '“Lesson: Network partition”?'],
+  ['a lab that is called a lesson', '## Lesson: Break PBFT', 1, '“Lab: Break PBFT”?'],
+  ['a property of every object', '## Lab: __proto__', 1, 'was not found'],
+  ['an unknown kind of item', '## Coffee', 1, '“## Poll:”'],
+  ['an unknown step', `${lesson}### Step 8: Hi\nText`, 2, 'steps 1 to 7'],
+  ['a step without a number', `${lesson}### constructor`, 2, 'steps 1 to 7'],
+  ['a step outside a lesson', '### Step 1: Hi', 1, 'not used here'],
+  ['a misspelt placeholder', `${step}{leeder} wins.`, 3, 'Did you mean {leader}?'],
+  ['a misspelt term', `${step}A [quorum](qorum).`, 3, 'Did you mean “quorum”?'],
+  ['a link to a site', `${step}[Here](https://example.org)`, 3, 'glossary term'],
+  ['a script', `${step}<script>\nalert(1)\n</script>`, 3, 'up to line 5'],
+  ['a script after a comment', `${step}<!-- --><script>alert(1)</script><!-- -->`, 3, 'HTML'],
+  ['inline HTML', `${step}One\ntwo <img src=x onerror=alert(1)>`, 4, 'HTML'],
+  ['an image', `${step}![](https://example.org/a.png)`, 3, 'images'],
+  ['a code block', `${step}~~~js\nalert(1)\n~~~`, 3, 'code blocks'],
+  ['a long headline', `${lesson}### Step 1: ${'a'.repeat(121)}`, 2, '120 characters'],
+  ['a list in a step', `${step}- One`, 3, 'as a paragraph'],
+  ['a question at a step that has none', `${step}#### Why?`, 3, 'no question'],
+  ['a moved answer', `${lesson}### Step 4\n- [x] a\n- [ ] b\n- [ ] c\n- [ ] d`, 3, '[x] on number 2'],
+  ['a poll without a question', '## Poll\n- [x] a\n- [ ] b', 1, 'question in the heading'],
+  ['a poll with one choice', '## Poll: Why?\n- [x] a', 1, '2 to 6 choices'],
+  ['a mistyped box', '## Poll: Why?\n- [ ] a\n- [ ] b\n- (x) c', 4, '“- [x] Text”'],
+  ['two right answers', '## Poll: Why?\n- [x] a\n- [x] b', 3, 'one right answer'],
+  ['nested quotations', `${step}${'>'.repeat(100_000)} a`, 3, 'too deeply'],
+  ['nested lists', `${step}${'- '.repeat(100_000)}a`, 3, 'too deeply'],
+  ['nested brackets', `${step}${'[*a '.repeat(50_000)}`, 3, 'Shorten'],
+])('reports %s at its line, and keeps the rest', async (_, source, line, message) => {
+  const { plan, problems } = await read(`${source}\n\n## Lab: Crash Raft`);
+  expect(problems).toEqual([{ line, message: expect.stringContaining(message) }]);
+  const kept = source.startsWith(lesson) ? [{ kind: 'lesson', id: 'leader-election', wording: {} }] : [];
+  expect(plan?.items).toEqual([...kept, lab]);
+});
+
+test.each([
+  ['a huge file', lesson + 'a'.repeat(300_000), '256 KiB'],
+  ['too many lines', lesson + '\n'.repeat(3_000), '3000 lines'],
+  ['another encoding', new Uint8Array([0xb7, 0xb9, 0xbd, 0xbc]), 'UTF-8'],
+  ['an empty file', '', 'no usable item'],
+])('refuses %s', async (_, source, message) => {
+  expect(await read(source)).toEqual({
+    plan: null,
+    problems: [{ line: null, message: expect.stringContaining(message) }],
+  });
+});
+
+test('keeps only as many items, and as much wording, as a room accepts', async () => {
+  const steps = [1, 2, 3, 4, 5].map((number) => `### Step ${number}\n${'가'.repeat(600)}\n`);
+  const { plan, problems } = await read(lesson + steps.join('') + lesson.repeat(200));
+  expect(problems.map(({ line }) => line)).toEqual([11, 111]);
+  expect(plan?.items).toHaveLength(100);
+});

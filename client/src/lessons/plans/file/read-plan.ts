@@ -1,0 +1,145 @@
+import { readInEachLanguage } from '../../../ui/text/language.js';
+import { course, findLesson } from '../../curriculum.js';
+import { labs } from '../../labs/all.js';
+import type { Plan, PlanItem, PlannedPoll, PlanProblem } from '../plan.js';
+import { plansText } from '../text.js';
+import { checkNotes, checkText, findNearest, normalizeName, shorten } from './check-text.js';
+import { type ReportProblem, readBlocks, type Section, splitSections } from './markdown.js';
+import { readWording } from './read-wording.js';
+import { getStepTemplate } from './step-template.js';
+import { planFileText } from './text.js';
+
+/** The limits of a file, which are checked before it is parsed. The whole course takes less than half of each. */
+const maxKib = 256;
+const maxLines = 3_000;
+const maxItems = 100;
+/** Maximum number of a poll's choices. More would not fit on the projector. */
+const maxChoices = 6;
+
+/** `plan` is null if the file has no usable item. */
+type Result = { readonly plan: Plan | null; readonly problems: readonly PlanProblem[] };
+type Catalogue = ReturnType<typeof getCatalogue>;
+
+/** Reads a plan in any language. It leaves out each part that has a mistake, and keeps the rest. */
+export async function readPlan(file: File): Promise<Result> {
+  const text = planFileText.value;
+  const refuse = (message: string): Result => ({ plan: null, problems: [{ line: null, message }] });
+  if (file.size > maxKib * 1024) return refuse(text.tooLarge(maxKib, maxLines));
+  const source = await file.text();
+  if (source.includes('\0') || source.includes('\ufffd')) return refuse(text.notText);
+  const lines = source.split(/\r\n?|\n/);
+  if (lines.length > maxLines) return refuse(text.tooLarge(maxKib, maxLines));
+
+  const catalogues = await readInEachLanguage(getCatalogue);
+  const problems: { line: number; message: string }[] = [];
+  const report: ReportProblem = (line, message) => problems.push({ line, message });
+  const blocks = readBlocks(lines, report);
+  const title = blocks.find(({ level }) => level === 1);
+  const { intro, sections } = splitSections(
+    blocks.filter((block) => block !== title),
+    ({ level }) => level <= 2,
+  );
+  const hasTitle = title !== undefined && title.text !== '' && checkText(title, 'title', report);
+  checkNotes(intro, report);
+  const items = sections.slice(0, maxItems).flatMap((section) => readItem(section, catalogues, report) ?? []);
+  const surplus = sections[maxItems];
+  if (surplus !== undefined) report(surplus.heading.line, text.tooManyItems(maxItems));
+  problems.sort((a, b) => a.line - b.line);
+  if (items.length === 0) return { plan: null, problems: [{ line: null, message: text.empty }, ...problems] };
+  return { plan: { title: hasTitle ? title.text : shorten(file.name), items }, problems };
+}
+
+/** Returns the names and the built-in text that a plan can refer to, in the current language. */
+function getCatalogue() {
+  const lessons = course.map(({ id, lesson }) => ({
+    id,
+    isLab: false,
+    title: lesson.text.value.title,
+    steps: Object.keys(lesson.steps).map((step) => getStepTemplate(lesson, step)),
+  }));
+  const labEntries = Object.entries(labs).map(([id, lab]) => ({
+    id,
+    isLab: true,
+    title: lab.text.value.title,
+    steps: [],
+  }));
+  const keywords = [...Object.entries(plansText.value.kinds), ['lab', planFileText.value.groupLab]];
+  return { keywords: keywords as [PlanItem['kind'], string][], activities: [...lessons, ...labEntries] };
+}
+
+function readItem(
+  { heading, blocks }: Section,
+  catalogues: readonly Catalogue[],
+  report: ReportProblem,
+): PlanItem | null {
+  if (!heading.isValid) return null;
+  const text = planFileText.value;
+  const [keyword = ''] = heading.text.split(':', 1);
+  const name = heading.text.slice(keyword.length + 1).trim();
+  // A teacher may number the items, as in "2. Poll" or "Poll 2".
+  const word = normalizeName(keyword).replace(/\d/g, '');
+  const [kind] =
+    catalogues.flatMap(({ keywords }) => keywords).find(([, each]) => normalizeName(each) === word) ?? [];
+  if (kind === undefined) {
+    report(heading.line, text.unknownKind);
+    return null;
+  }
+  if (kind === 'poll') return readPoll({ heading: { ...heading, text: name }, blocks }, report);
+
+  const activities = catalogues.flatMap((catalogue) => catalogue.activities);
+  const found = activities.find(
+    ({ id, title, isLab }) =>
+      isLab === (kind === 'lab') && [id, title].map(normalizeName).includes(normalizeName(name)),
+  );
+  if (found === undefined) {
+    const nearest = findNearest(
+      name,
+      activities.map(({ title }) => title),
+    );
+    const isLab = activities.some((each) => each.title === nearest && each.isLab);
+    const suggested = plansText.value.kinds[isLab ? 'lab' : kind === 'lab' ? 'lesson' : kind];
+    report(heading.line, text.unknownName(shorten(heading.text), `${suggested}: ${nearest}`));
+    return null;
+  }
+  const { id } = found;
+  const lesson = findLesson(id)?.lesson;
+  if (kind === 'lab' || lesson === undefined) {
+    checkNotes(blocks, report);
+    return { kind: 'lab', id };
+  }
+  const builtIn = activities.filter((each) => each.id === id).map(({ steps }) => steps);
+  return { kind, id, wording: readWording(blocks, lesson, builtIn, report) };
+}
+
+/** Returns null if the question or any choice has a mistake, because the rest of the poll would be misleading. */
+function readPoll({ heading, blocks }: Section, report: ReportProblem): PlannedPoll | null {
+  const text = planFileText.value;
+  const { intro, sections } = splitSections(blocks, () => true);
+  checkNotes(
+    sections.map((section) => section.heading),
+    report,
+  );
+  for (const { kind, line } of intro) if (kind === 'nested') report(line, text.pollReply);
+  const choices = intro.filter(({ kind }) => kind === 'item');
+  const [right, second] = choices.filter(({ isTicked }) => isTicked);
+  // An item without a box may be a note or a mistyped answer, which students must not see.
+  const malformed = choices.find(
+    (choice) => choice.isValid && (choice.isTicked === undefined || choice.text === ''),
+  );
+  const checks = [
+    checkText(heading, 'poll', report),
+    ...choices.map((each) => checkText(each, 'label', report)),
+  ];
+  if (heading.text === '') report(heading.line, text.pollQuestion);
+  else if (malformed !== undefined || choices.length < 2 || choices.length > maxChoices)
+    report((malformed ?? heading).line, text.pollChoices(maxChoices));
+  else if (second !== undefined) report(second.line, text.pollAnswers);
+  else if (!checks.includes(false))
+    return {
+      kind: 'poll',
+      question: heading.text,
+      choices: choices.map((choice) => choice.text),
+      correctChoice: right === undefined ? null : choices.indexOf(right),
+    };
+  return null;
+}

@@ -1,0 +1,44 @@
+import { defineText } from '../../../ui/text/language.js';
+
+export const planFileText = defineText('planFile', {
+  exampleTitle: 'My class',
+  exampleQuestion: 'How many crashes can a Raft cluster of five nodes tolerate?',
+  instructions: `Each ## heading is a Lesson, a Group lesson, a Lab or a Poll. Reorder, copy or delete them.
+Each ### heading is the sentence that the projector shows at a step. Edit it and the text below it.
+Text that you delete or leave unchanged appears as usual, in each student's language.
+A name in braces is filled in from the run. [x] marks the right answer. Comments like this one are not shown.`,
+  groupLab: 'Group lab',
+  tooLarge: (kib: number, lines: number) =>
+    `A plan can have at most ${kib} KiB and ${lines} lines. Split it into several files.`,
+  notText: 'Save the file as plain text, with the encoding UTF-8.',
+  empty: 'The plan has no usable item. Add a heading such as “## Lesson: Leader election”.',
+  tooManyItems: (max: number) => `A plan can have at most ${max} items. Move the rest to another file.`,
+  tooDeep: 'This line is nested too deeply. Remove its indentation.',
+  tooLong: (max: number) => `Shorten this text to at most ${max} characters.`,
+  notAllowed: 'A plan cannot contain HTML, images or code blocks. Write plain text, without indentation.',
+  ignoredUntil: (line: number) => `Everything up to line ${line} is ignored.`,
+  unknownKind: 'Start this heading with “## Lesson:”, “## Group lesson:”, “## Lab:” or “## Poll:”.',
+  unknownName: (name: string, heading: string) => `“${name}” was not found. Did you mean “${heading}”?`,
+  misplaced:
+    'This is not used here. Put a step below “## Lesson: …”, and the choices of your own question below “## Poll: …”.',
+  unknownStep: (count: number) =>
+    `This lesson has steps 1 to ${count}. Write a heading such as “### Step 1: Your headline”.`,
+  repeated: 'This part of the step already appears above. Keep only one of them.',
+  notInStep: 'A step cannot show a list or a quotation. Write it as a paragraph.',
+  unknownFact: (name: string, nearest: string, all: string) =>
+    `This step has no ${name}. Did you mean ${nearest}? It has ${all}.`,
+  noFacts: (name: string) => `No placeholders are available here. Replace ${name} with words.`,
+  unknownTerm: (name: string, nearest: string) =>
+    `A link must name a glossary term, and “${name}” is not one. Did you mean “${nearest}”?`,
+  noLinks: 'Only a step’s paragraph can contain a link. Remove it.',
+  noQuestion: 'This step has no question. To ask your own, add “## Poll: …” after the lesson.',
+  fixedChoices: (count: number, right: number) =>
+    `The run decides this answer. Keep all ${count} choices in their order, with [x] on number ${right}.`,
+  tooMuchWording: 'This lesson has too much new text. Shorten some of its steps.',
+  pollQuestion: 'Write the question in the heading: “## Poll: Your question”.',
+  pollChoices: (max: number) =>
+    `A poll needs 2 to ${max} choices. Write each as “- [ ] Text”, and the right one as “- [x] Text”.`,
+  pollAnswers: 'A poll has at most one right answer. Remove this [x].',
+  pollReply:
+    'A poll’s choice cannot have a reply or choices of its own. Remove this line or its indentation.',
+});

@@ -1,0 +1,90 @@
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
+import { resumeLesson, teachLesson } from '../../../testing/lessons/teach-lesson.js';
+import { createTabStores } from '../../../testing/live/stores.js';
+import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { startGroups } from '../../../testing/simulated-room/groups.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { findCorrectChoice } from '../../features/polls/correct-choice.js';
+import type { Action } from '../../screens/actions/action.js';
+import { createRepeatAction } from '../classroom/actions.js';
+import { resolveClassLesson } from '../classroom/class-lesson.js';
+import { findLesson } from '../curriculum.js';
+import { getRoomWording } from '../player/wording.js';
+import { createNextItemAction } from './actions.js';
+import { getPosition, type PlanItem, setPlan, setPosition } from './plan.js';
+
+const id = 'leader-election';
+const wording = { 'candidate.headline': '{candidate} goes first.' };
+const lesson: PlanItem = { kind: 'lesson', id, wording };
+const poll: PlanItem = { kind: 'poll', question: 'How many?', choices: ['1', '2'], correctChoice: 1 };
+const lab: PlanItem = { kind: 'lab', id: 'crash-raft' };
+
+afterEach(() => void setPlan(null));
+
+test('the position follows its item through an edit, and applies to one room and one plan', () => {
+  setPlan({ title: 'Raft', items: [lesson, poll] });
+  setPosition('room', 1);
+  setPlan({ title: 'Raft', items: [lab, lesson, poll, lab] });
+  expect([getPosition('room'), getPosition('other')]).toEqual([2, -1]);
+  setPlan({ title: 'PBFT', items: [lesson, poll] });
+  expect(getPosition('room')).toBe(-1);
+});
+
+test('a room goes through a plan, and students receive no answer with the poll', async () => {
+  onTestFinished(stubBrowser());
+  vi.stubGlobal('history', { replaceState: () => undefined });
+  const app = new SimulatedConnection(4);
+  await app.host('Ada');
+  const stores = createTabStores(app);
+  const seen = () => app.sim.tab(2).quorate.room();
+  const press = async (action: Action | undefined = createNextItemAction(stores)): Promise<void> => {
+    expect(action?.disabledReason?.(stores) ?? null).toBeNull();
+    const settled = vi.fn();
+    const performed = Promise.resolve(action?.perform(stores, null)).finally(settled);
+    await advanceTimeUntilFound('the item has started', () => settled.mock.calls.length > 0);
+    await performed;
+    vi.advanceTimersByTime(500);
+  };
+  setPlan({ title: 'Raft', items: [lesson, poll, { kind: 'groupLesson', id, wording }, lab] });
+
+  await press();
+  await press(createRepeatAction(resolveClassLesson(seen()) ?? expect.fail('no lesson')));
+  expect(getRoomWording(seen())).toEqual(wording);
+  expect(JSON.stringify(app.sim.tab(2).room.document)).not.toContain('How many?');
+
+  await press();
+  expect(seen()).toMatchObject({ lesson: null, poll: { about: ['How many?'], run: null } });
+  expect(JSON.stringify(app.sim.tab(2).room.document)).not.toContain('correctChoice');
+  expect(findCorrectChoice({ topic: 'own', about: ['How many?'], choices: ['1', '2'] })).toBe(1);
+  expect(findCorrectChoice({ topic: 'own', about: ['Which?'], choices: ['1', '2'] })).toBeNull();
+
+  await press();
+  expect([seen().group?.number, getRoomWording(seen())]).toEqual([1, wording]);
+  expect(createNextItemAction(stores)?.disabledReason?.(stores)).toContain('End the groups’ activity');
+});
+
+test('the wording survives the teacher’s reload', async () => {
+  const sim = createSimulatedRoom(4, 1, { isFast: true });
+  await teachLesson(sim, findLesson(id) ?? expect.fail('no lesson'), sim.host, { wording });
+  sim.host.close();
+  sim.host.open();
+  await sim.waitFor(new Promise((resolve) => void sim.clock.after(2_000, resolve)));
+  const { session, resumed } = resumeLesson(sim.host);
+  await sim.waitFor(
+    resumed.then(() => session.next()),
+    300_000,
+  );
+  expect(sim.host.quorate.room().lesson).toMatchObject({ scenes: { length: 2 }, wording });
+});
+
+test('a member cannot reword a group’s lesson, and a teacher cannot send unbounded wording', async () => {
+  const sim = createSimulatedRoom(3, 1, { isFast: true });
+  const progress = { id, status: 'waiting', scenes: [] } as const;
+  const huge = { 'candidate.body': 'a'.repeat(9_000) };
+  await expect(sim.host.quorate.setLesson({ ...progress, wording: huge })).rejects.toThrow('too large');
+  await startGroups(sim, [sim.tabs.slice(1)], { kind: 'lesson', id });
+  await sim.waitFor(sim.tab(1).quorate.setLesson({ ...progress, wording }));
+  sim.advanceUntil(() => sim.tab(2).quorate.room().lesson !== null);
+  expect(getRoomWording(sim.tab(2).quorate.room())).toBeUndefined();
+});

@@ -1,0 +1,75 @@
+import { readFile } from 'node:fs/promises';
+import { expect, type Page } from '@playwright/test';
+import { test } from '../support/live.js';
+import { chooseFromTopBarMenu } from '../support/screens/controls.js';
+import { advanceTo, stepTimeout } from '../support/screens/lessons.js';
+import { getHostTab, getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
+
+async function press(page: Page, name: string | RegExp): Promise<void> {
+  await page.bringToFront();
+  await page.getByRole('button', { name, exact: true }).click();
+}
+
+function openPlan(page: Page, source: string): Promise<void> {
+  const file = { name: 'plan.md', mimeType: 'text/markdown', buffer: Buffer.from(source) };
+  return page.getByLabel('Open a plan…').setInputFiles(file);
+}
+
+test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll and lab @full', async ({
+  context,
+  server,
+}) => {
+  const parserRequests: Page[] = [];
+  context.on('request', (request) => {
+    if (request.url().includes('/read-plan-')) parserRequests.push(request.frame().page());
+  });
+  const tabs = await openRoom(context, server.url, ['Prof', 'Ada', 'Jun', 'Minji']);
+  const [{ page: teacher }, { page: student }] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
+  await press(teacher, 'Class plan…');
+  const [download] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Save as a plan')]);
+  const saved = await readFile(await download.path(), 'utf8');
+  await openPlan(teacher, saved.replace(/Step 2: .*/, 'Step 2: Vote for {candidat}!'));
+  await expect(teacher.getByRole('alert')).toContainText(/Line 16: .* Did you mean \{candidate\}\?/);
+  await openPlan(teacher, saved.replace(/Step 2: .*/, 'Step 2: Vote for {candidate}!'));
+  await expect(teacher.getByText('1 step reworded')).toBeVisible();
+  const headline = { name: /^Vote for \w+ ?!$/ };
+
+  const alone = await context.newPage();
+  await alone.goto(`${server.url}/playground/`);
+  await alone.getByRole('link', { name: '1 step reworded' }).click();
+  await press(alone, /^Next/);
+  await expect(alone).toHaveURL(/step=2/, stepTimeout);
+  await alone.reload();
+  await expect(alone.getByRole('heading', headline)).toBeVisible();
+  await alone.close();
+
+  await press(teacher, /1 step reworded/);
+  await advanceTo(teacher, 2);
+  const { page: projector } = await openTab(
+    context,
+    `${server.url}/?room=${await getHostTab(tabs).code()}&watch=1`,
+  );
+  await chooseFromTopBarMenu(teacher, 'Class plan…');
+  await openPlan(teacher, `<script>alert(1)</script>\n${'>'.repeat(200_000)}`);
+  await expect(teacher.getByRole('alert')).toContainText('plan.md was not opened.');
+  await press(teacher, 'Close');
+  for (const page of [student, projector])
+    await expect(page.locator('.scene-title')).toHaveText(headline.name);
+  await advanceTo(teacher, 7);
+
+  await press(teacher, 'Next in the plan');
+  await press(student, /^B ?2/);
+  await expect(teacher.getByText('1 of 3 answered')).toBeVisible();
+  teacher.on('dialog', (dialog) => dialog.accept());
+  await teacher.reload();
+  expect(await student.evaluate(() => window.quorate.room().poll?.correctChoice)).toBeNull();
+  await press(teacher, 'Close');
+  await expect(student.getByRole('heading', { name: 'Correct.' })).toBeVisible();
+  await expect(projector.locator('.projected-choice.correct strong')).toHaveText('1');
+  await press(teacher, 'Done');
+
+  await press(teacher, 'Start the lab');
+  await expect(student.locator('.lab-heading')).toContainText('Round 1', stepTimeout);
+  await expect(teacher.getByText('The plan has no more items.')).toBeVisible();
+  expect(parserRequests.map((page) => page === teacher)).toEqual([true]);
+});
