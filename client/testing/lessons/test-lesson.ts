@@ -195,7 +195,7 @@ function recordStep(lesson: Lesson, stage: Stage, scene: Scene): StepRecord<unkn
 function checkTemplate(lesson: Lesson, scene: Scene, nodes: readonly NodeId[]): void {
   const wording = { ...getStepTemplate(lesson, scene.step).wording };
   // Gossip's headlines depend on the outcome, and a plan gets their general form.
-  if (lesson === findLesson('gossip')?.lesson) delete wording[`${scene.step}.headline`];
+  if (lesson.text === findLesson('gossip')?.lesson.text) delete wording[`${scene.step}.headline`];
   // These names take different Korean particles.
   for (const name of ['Ada', 'Jun']) {
     const findName = (id: string) => (nodes.includes(id) ? name : undefined);

@@ -136,6 +136,11 @@ function PollResult({ question, texts }: Props) {
   );
 }
 
+/** Returns whether a poll has too much text for the projector's largest type. */
+function isDense({ ask, choices }: PollText): boolean {
+  return ask.length > (choices.length > 4 ? 35 : 70) || choices.some(({ text }) => text.length > 25);
+}
+
 /** Shows a poll in the projector view, in type that is large enough for the back row. */
 function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: PollText }) {
   const { question, texts } = props;
@@ -146,7 +151,7 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
   const counts = question.phase === 'revealed' ? question.counts : null;
   const total = Math.max(1, counts?.last.reduce((sum, count) => sum + count, 0) ?? 0);
   return (
-    <main class={showsRun ? 'projector-poll with-run' : 'projector-poll'}>
+    <main class={`projector-poll ${showsRun ? 'with-run' : isDense(texts) ? 'dense' : ''}`}>
       <header>
         <h1>
           <Sentence text={texts.ask} />

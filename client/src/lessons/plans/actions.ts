@@ -119,7 +119,10 @@ async function openPoll({ question, choices, correctChoice }: PlannedPoll, store
   const poll = { topic: 'own', about: [question], choices };
   await endLesson(stores);
   saveCorrectChoice(poll, correctChoice);
-  await requireRoom(stores.room).api.polls.open(poll);
+  const { api } = requireRoom(stores.room);
+  // Only these two screens have the poll's controls.
+  stores.navigation.show(api.status().run === null ? 'lobby' : 'cluster');
+  await api.polls.open(poll);
 }
 
 /** Ends the room's lesson, if any, together with its run. */

@@ -69,7 +69,7 @@ test('the wording survives the teacher’s reload', async () => {
   await teachLesson(sim, findLesson(id) ?? expect.fail('no lesson'), sim.host, { wording });
   sim.host.close();
   sim.host.open();
-  await sim.waitFor(new Promise((resolve) => void sim.clock.after(2_000, resolve)));
+  sim.advance(2_000);
   const { session, resumed } = resumeLesson(sim.host);
   await sim.waitFor(
     resumed.then(() => session.next()),

@@ -20,8 +20,12 @@ export type ReportProblem = (line: number, message: string) => void;
 
 /** Maximum length of a block's source. The time for parsing inline markup can grow faster than its length. */
 const maxBlockLength = 2_000;
-/** Matches a line with too much indentation or too many markers. Beyond `maxNesting`, the parser skips the rest of the file. */
-const deepNesting = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t]){17}/;
+/** Matches a line's indentation, with its list and quotation markers. */
+const containerPrefix = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t])*/;
+/** Maximum length of that prefix. Beyond `maxNesting`, the parser would skip the rest of the file. */
+const maxPrefixLength = 16;
+/** Maximum number of `>` markers in a file. The parser may scan all the remaining lines for each. */
+const maxQuoteMarkers = 200;
 
 // HTML is recognised only to be reported. Nothing is ever rendered as HTML.
 const blockParser = new MarkdownIt('commonmark', { maxNesting: 100 }).disable([
@@ -34,12 +38,7 @@ const inlineParser = new MarkdownIt('commonmark');
 /** Parses Markdown into a flat list of blocks. It drops comments and emphasis, and reports HTML, images and code blocks. */
 export function readBlocks(lines: readonly string[], report: ReportProblem): readonly Block[] {
   const text = planFileText.value;
-  const shallow = lines.map((line, i) => {
-    if (!deepNesting.test(line.trimEnd())) return line;
-    report(i + 1, text.tooDeep);
-    return '';
-  });
-  const tokens = blockParser.parse(shallow.join('\n'), {});
+  const tokens = blockParser.parse(limitNesting(lines, report).join('\n'), {});
   let listDepth = 0;
   return tokens.flatMap(({ type, tag, nesting, content, map, level }, i): Block | [] => {
     if (tag === 'li') listDepth += nesting;
@@ -60,6 +59,21 @@ export function readBlocks(lines: readonly string[], report: ReportProblem): rea
       isTicked: box === null ? undefined : box[1] !== '',
       ...readInline(content.slice(box?.[0].length), line, report),
     };
+  });
+}
+
+/** Reports and empties the lines that would make the parser slow. */
+function limitNesting(lines: readonly string[], report: ReportProblem): readonly string[] {
+  const text = planFileText.value;
+  let totalMarkers = 0;
+  return lines.map((line, i) => {
+    const prefix = containerPrefix.exec(line.trimEnd())?.[0] ?? '';
+    const isDeep = prefix.length > maxPrefixLength;
+    const markers = isDeep ? 0 : prefix.split('>').length - 1;
+    totalMarkers += markers;
+    if (!isDeep && (markers === 0 || totalMarkers <= maxQuoteMarkers)) return line;
+    report(i + 1, isDeep ? text.tooDeep : text.tooManyQuotes);
+    return '';
   });
 }
 

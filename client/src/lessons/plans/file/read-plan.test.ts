@@ -120,6 +120,7 @@ test.each([
   ['a mistyped box', '## Poll: Why?\n- [ ] a\n- [ ] b\n- (x) c', 4, '“- [x] Text”'],
   ['two right answers', '## Poll: Why?\n- [x] a\n- [x] b', 3, 'one right answer'],
   ['nested quotations', `${step}${'>'.repeat(100_000)} a`, 3, 'too deeply'],
+  ['too many quotations', '>> a\nb\n'.repeat(101), 201, 'too many quoted lines'],
   ['nested lists', `${step}${'- '.repeat(100_000)}a`, 3, 'too deeply'],
   ['nested brackets', `${step}${'[*a '.repeat(50_000)}`, 3, 'Shorten'],
 ])('reports %s at its line, and keeps the rest', async (_, source, line, message) => {

@@ -13,6 +13,7 @@ export const planFile: typeof planFileText.value = {
   empty: '쓸 수 있는 항목이 없습니다. “## 레슨: 리더 선출” 같은 제목을 추가하세요.',
   tooManyItems: (max) => `항목은 ${max}개까지 쓸 수 있습니다. 나머지는 다른 파일로 옮기세요.`,
   tooDeep: '너무 깊이 중첩된 행입니다. 들여쓰기를 없애세요.',
+  tooManyQuotes: '인용한 행이 너무 많습니다. 이 행의 “>” 기호를 지우세요.',
   tooLong: (max) => `${max}자 이내로 줄이세요.`,
   notAllowed: 'HTML, 이미지, 코드 블록은 쓸 수 없습니다. 들여쓰기 없이 일반 텍스트로 적으세요.',
   ignoredUntil: (line) => `${line}행까지는 무시됩니다.`,

@@ -14,6 +14,7 @@ A name in braces is filled in from the run. [x] marks the right answer. Comments
   empty: 'The plan has no usable item. Add a heading such as “## Lesson: Leader election”.',
   tooManyItems: (max: number) => `A plan can have at most ${max} items. Move the rest to another file.`,
   tooDeep: 'This line is nested too deeply. Remove its indentation.',
+  tooManyQuotes: 'The plan has too many quoted lines. Remove the “>” from this one.',
   tooLong: (max: number) => `Shorten this text to at most ${max} characters.`,
   notAllowed: 'A plan cannot contain HTML, images or code blocks. Write plain text, without indentation.',
   ignoredUntil: (line: number) => `Everything up to line ${line} is ignored.`,
