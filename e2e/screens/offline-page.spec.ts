@@ -80,7 +80,7 @@ test('the offline page opens from a file, and a challenge can be solved with its
     `quorate-${quorateVersion} splitVote ${moves} | ${name} | two of four |`;
   await page.getByLabel(/^Paste/).fill(`${answer('1.3.2.0', 'Zoe')} ${answer('1', 'Tom')}`);
   await expect(page.getByRole('row', { name: /Zoe/ }).getByText('solved', { exact: true })).toBeVisible();
-  await expect(page.getByRole('row', { name: /Tom/ }).getByText('Could not be verified')).toBeVisible();
+  await expect(page.getByRole('row', { name: /Tom/ }).getByText('does not match its name')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
   expect(errors).toEqual([]);
 });

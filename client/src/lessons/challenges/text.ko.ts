@@ -14,7 +14,7 @@ export const challenges: typeof challengesText.value = {
   problems: {
     damaged: '일부가 빠졌거나 손상된 줄입니다. 다시 보내 달라고 하세요.',
     mismatch:
-      '확인하지 못했습니다. 전송 중에 손상되었거나 이전 버전의 Quorate에서 만든 답일 수 있으니 다시 보내 달라고 하세요.',
+      '풀이가 이름과 맞지 않습니다. 다른 학생의 답에서 이름만 바꾸었거나, 전송 중에 손상되었을 수 있습니다.',
     error: '이 줄을 재생하다가 오류가 났습니다. 더 짧은 풀이를 보내 달라고 하세요.',
     homework: '수업 중에 만든 숙제의 답입니다. 그때 저장한 숙제 파일에서 확인하세요.',
     otherVersion: '다른 버전의 Quorate에서 만든 줄입니다. 그 버전에서 확인하세요.',
@@ -36,6 +36,8 @@ export const challenges: typeof challengesText.value = {
   copy: '복사',
   paste: '학생들이 보낸 답을 한꺼번에 붙여 넣으세요.',
   columns: ['이름', '과제', '결과', '성공한 이유'],
+  save: '결과를 CSV로 저장',
+  stillChecking: '아직 확인 중인 답이 있습니다.',
   isSolved: '성공',
   place: (unit, number, count) => `${unit} · 도전 과제 ${number}/${count}`,
 };

@@ -16,7 +16,7 @@ export const challengesText = defineText('challenges', {
   problems: {
     damaged: 'This line is incomplete or damaged. Ask for it again.',
     mismatch:
-      'Could not be verified. The line may have been damaged in transit, or come from an older copy of Quorate: ask for it again.',
+      'This solution does not match its name. It may be a renamed copy of another student’s answer, or it was damaged in transit.',
     error: 'Quorate failed to replay this line. Ask for a shorter solution.',
     homework: 'This answers homework set from a live run. Check it in the homework file that you saved.',
     otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',
@@ -39,6 +39,8 @@ export const challengesText = defineText('challenges', {
   copy: 'Copy',
   paste: 'Paste all the lines that your students sent:',
   columns: ['Name', 'Challenge', 'Result', 'Why it worked'],
+  save: 'Save results as CSV',
+  stillChecking: 'Some answers are still being checked.',
   isSolved: 'solved',
   place: (unit: string, number: number, count: number) => `${unit} · challenge ${number} of ${count}`,
 });

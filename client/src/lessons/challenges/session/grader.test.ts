@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { referenceSolutions } from '../../../../testing/challenges/solutions.js';
 import { ChallengeAttempt, challenges, createChallengeSetup, formatStudentAnswer } from '../index.js';
 import { ChallengeGrader } from './grader.js';
+import { formatSubmissions } from './submissions-csv.js';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -62,4 +63,15 @@ test("accepts an answer in which a mail program has line-wrapped and Unicode-nor
   const grader = new ChallengeGrader();
   await grader.grade(lineOf("김민지 O'Neil").replace('민', '\n> 민').replace("'", '’').normalize('NFD'));
   expect(gradesOf(grader)).toEqual(['solved']);
+});
+
+test('exports the grades as CSV without formulas, and reports that a renamed answer does not match its name', async () => {
+  const grader = new ChallengeGrader();
+  const line = lineOf('김민지').replace('two of four', '=1+1, "so"');
+  await grader.grade([line, line.replace('김민지', '@Tom'), 'quorate-1 7'].join('\n'));
+  expect(formatSubmissions(grader.table.value.rows).slice(1)).toEqual([
+    `"김민지","Split vote",1,"","'=1+1, ""so"""`,
+    expect.stringContaining(`"'@Tom","Split vote",0,"This solution does not match its name.`),
+    expect.stringMatching(/^"","",0,"This line is incomplete.*","quorate-1 7"$/),
+  ]);
 });

@@ -1,7 +1,10 @@
 import { playgroundSetupText } from '../../../features/playground/text.js';
+import { formatLocalDate, saveCsv } from '../../../features/polls/poll-results.js';
+import { Button } from '../../../ui/Button.js';
 import { CheckIcon } from '../../../ui/icons.js';
 import { challenges } from '../all.js';
 import type { GradedSubmissions, SubmissionRow } from '../session/context.js';
+import { formatSubmissions } from '../session/submissions-csv.js';
 import { challengesText } from '../text.js';
 import './challenge.css';
 
@@ -22,6 +25,7 @@ export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
           {text.omitted(omitted)}
         </p>
       )}
+      {rows.length > 0 && <SaveButton rows={rows} />}
       {rows.length > 0 && (
         <table>
           <thead>
@@ -41,6 +45,23 @@ export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
         </table>
       )}
     </main>
+  );
+}
+
+function SaveButton({ rows }: Pick<GradedSubmissions, 'rows'>) {
+  const text = challengesText.value;
+  const isChecking = rows.some((row) => 'grade' in row && row.grade === 'pending');
+  return (
+    <div class="buttons">
+      <Button
+        disabledReason={isChecking ? text.stillChecking : null}
+        onClick={() =>
+          saveCsv(`quorate-homework-${formatLocalDate(new Date())}.csv`, formatSubmissions(rows))
+        }
+      >
+        {text.save}
+      </Button>
+    </div>
   );
 }
 
