@@ -1,8 +1,7 @@
-import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { course } from '../../client/src/lessons/curriculum.js';
 import { test } from '../support/live.js';
-import { chooseFromTopBarMenu } from '../support/screens/controls.js';
+import { chooseFromTopBarMenu, readDownload } from '../support/screens/controls.js';
 import {
   advanceTo,
   chooseFromLessonMenu,
@@ -20,12 +19,6 @@ import { fullOrSweep } from '../support/tags.js';
 
 const names = ['Prof', 'Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Sora', 'Kofi'];
 const electionRestriction = requireLesson('election-restriction');
-
-/** Returns the text of the file that an action downloads. */
-async function readDownload(page: Page, action: () => Promise<void>): Promise<string> {
-  const [download] = await Promise.all([page.waitForEvent('download'), action()]);
-  return readFile(await download.path(), 'utf8');
-}
 
 // The full suite teaches the first lesson of each unit here, and plays every lesson's script in a simulated room.
 for (const entry of course)

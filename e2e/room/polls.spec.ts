@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from '../support/live.js';
 import { chooseScenario } from '../support/screens/cluster-view.js';
-import { chooseFromTopBarMenu } from '../support/screens/controls.js';
+import { chooseFromTopBarMenu, readDownload } from '../support/screens/controls.js';
 import { openParticipant } from '../support/screens/lobby.js';
 import { getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
 
@@ -121,4 +121,27 @@ test('students answer the teacher’s polls, and the projector follows a replay 
     await press(late.page, `${oldLeader} crashed`, true);
     await expect(headingOf(late.page)).toHaveText(crashed, { timeout: 500 });
   }).toPass();
+});
+
+test('a late joiner sees that participation is recorded, and the record survives the host’s reload @full', async ({
+  context,
+  server,
+}) => {
+  const host = getItemOrThrow(await openRoom(context, server.url, ['kim']), 0);
+  const { page } = host;
+  await press(page, 'Settings…');
+  await page.getByLabel('Record who takes part').click();
+  await press(page, 'Close', true);
+  await chooseFromTopBarMenu(page, 'New poll…');
+  await press(page, 'Which word is on the projector?');
+  const late = await openTab(context, `${server.url}/?room=${(await host.room()).code}&name=민지`);
+  await late.page.setViewportSize(phone);
+  await expect(late.page.getByText('The teacher records who answers')).toBeInViewport();
+  await late.page.locator('.answer-list button').first().click();
+  await expect(page.getByText('1 of 1 answered')).toBeVisible();
+  await press(page, 'Close', true);
+  await press(page, 'Done');
+  await page.reload();
+  const csv = await readDownload(page, () => chooseFromTopBarMenu(page, 'Save participation'));
+  expect(csv).toMatch(/^\uFEFFdate,room,name,.*\n.*,"민지",1,1,0,0\n$/);
 });

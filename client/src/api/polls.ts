@@ -34,6 +34,8 @@ export type PollInfo = PollInput & {
   /** The number of participants who are present or have answered. `answered` counts the latter. */
   readonly participants: number;
   readonly answered: number;
+  /** The tabs that are known to have answered. In a large room, the list may be incomplete except at the poll's owner. */
+  readonly respondents: readonly string[];
   /** The answer counts. Only the tab that opened the poll sees them until the outcome is revealed. */
   readonly counts: AnswerCounts | null;
   /** The index of the correct choice once it is revealed, or null if there is none. */

@@ -134,6 +134,11 @@ export type RoomInfo = {
    */
   readonly canControl: boolean;
   readonly studentPermissions: StudentPermissions;
+  /**
+   * Null unless the teachers' pages record who answers. `exempt` is the serial number of the poll or group activity that
+   * was under way when recording began. It is not recorded, because students may have answered before the notice.
+   */
+  readonly participation: { readonly exempt: number | null } | null;
   /** The values that students can submit with one tap, or null if the host has set none. */
   readonly presets: SuggestedCommandValues | null;
   /** Words that are redacted on every screen. */

@@ -329,6 +329,8 @@ export interface QuorateApi extends ClientApi, RunControlApi {
   setLessonView(view: LessonView): Promise<void>;
   /** Sets what students are allowed to do. Host and co-hosts only. */
   setStudentPermissions(studentPermissions: StudentPermissions): Promise<void>;
+  /** Starts or stops recording who answers, from the next poll or group activity on. Host and co-hosts only. */
+  recordParticipation(wanted: boolean): Promise<void>;
   /** Sets the preset values that anyone can submit with one click. Host and co-hosts only. */
   setPresets(presets: SuggestedCommandValues): Promise<void>;
   /** Redacts a word wherever it appears, on every screen. Host and co-hosts only. */

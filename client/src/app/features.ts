@@ -5,6 +5,7 @@ import { leases } from '../features/leases/feature.js';
 import { membership } from '../features/membership/feature.js';
 import { playground } from '../features/playground/feature.js';
 import { polls } from '../features/polls/feature.js';
+import { participation } from '../features/polls/participation-feature.js';
 import { programs } from '../features/programs/feature.js';
 import { raftExtensions } from '../features/raft-extensions/feature.js';
 import { recordings } from '../features/recordings/feature.js';
@@ -19,6 +20,7 @@ import { runScreensFeature } from '../screens/run-screens.js';
 export const allFeatures: readonly Feature[] = [
   runScreensFeature,
   polls,
+  participation,
   recordings,
   byzantine,
   scenarios,

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 
 const controls =
@@ -19,4 +20,10 @@ export async function chooseFromTopBarMenu(page: Page, name: string | RegExp): P
   const bar = page.getByRole('banner');
   await bar.locator('summary').click();
   await bar.getByRole('button', { name }).click();
+}
+
+/** Returns the text of the file that an action downloads. */
+export async function readDownload(page: Page, action: () => Promise<void>): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), action()]);
+  return readFile(await download.path(), 'utf8');
 }

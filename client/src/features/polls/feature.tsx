@@ -6,6 +6,7 @@ import { NewPollForm, newPoll } from './NewPollForm.js';
 import { PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';
 import { PollRecorder } from './PollRecorder.js';
+import { isParticipationStored } from './participation.js';
 import { describePoll } from './poll-headline.js';
 import {
   areResultsStored,
@@ -42,7 +43,7 @@ export const polls: Feature = {
 /** Warns that this browser cannot keep all poll results. */
 function StorageNotice() {
   const text = pollsText.value;
-  if (!areResultsStored.value)
+  if (!areResultsStored.value || !isParticipationStored.value)
     return (
       <p class="error notice" role="alert">
         {text.notStored}

@@ -12,7 +12,7 @@ export const polls: typeof pollsText.value = {
   haveAnswered: '응답',
   stillSending:
     '답이 아직 선생님의 탭에 전송되지 않았습니다. 탭을 열어 두면 연결이 복구되는 대로 자동으로 전송됩니다.',
-  canChange: '설문이 끝날 때까지 답을 바꿀 수 있습니다. 점수에는 반영되지 않습니다.',
+  canChange: '설문이 끝날 때까지 답을 바꿀 수 있습니다. 틀려도 감점되지 않습니다.',
   discussNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
   discuss: '토론하기',
   discussTitle: '첫 응답을 기록해 두고, 답을 바꿀 수 있게 합니다.',
@@ -38,6 +38,9 @@ export const polls: typeof pollsText.value = {
   newPoll: '설문 만들기…',
   saveResults: '설문 결과 저장',
   saveResultsTitle: '선택지별 응답 수를 이름 없이 CSV로 저장합니다.',
+  participationNotice: '선생님이 참여 여부를 기록합니다. 고른 답은 익명입니다.',
+  saveParticipation: '참여 기록 저장',
+  saveParticipationTitle: '학생별로 참여한 설문과 실습의 수를 CSV로 저장합니다.',
   nearlyFull: '보관 공간이 거의 차서 오래된 설문 결과부터 곧 지워집니다.',
   notStored:
     '이 브라우저에 설문 결과를 보관할 수 없습니다. 페이지를 새로고침하거나 닫기 전에 ⋯ 메뉴에서 저장하세요.',

@@ -40,6 +40,9 @@ export const pollsText = defineText('polls', {
   newPoll: 'New poll…',
   saveResults: 'Save poll results',
   saveResultsTitle: 'Saves the number of answers for each choice as CSV, without names.',
+  participationNotice: 'The teacher records who answers, not their choice.',
+  saveParticipation: 'Save participation',
+  saveParticipationTitle: 'Saves the number of polls and labs in which each student took part as CSV.',
   nearlyFull: 'This browser will soon discard its oldest poll results to make space for new ones.',
   notStored:
     'This browser can’t store the poll results. Save them from the ⋯ menu before you reload or close this page.',

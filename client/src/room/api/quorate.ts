@@ -252,6 +252,10 @@ export class Quorate implements QuorateApi {
     await this.#change({ kind: 'setStudentPermissions', permissions });
   }
 
+  async recordParticipation(wanted: boolean): Promise<void> {
+    await this.#change({ kind: 'recordParticipation', wanted: wanted === true });
+  }
+
   async setPresets(given: SuggestedCommandValues): Promise<void> {
     await this.#change({
       kind: 'setPresets',

@@ -144,6 +144,7 @@ function computeChangedFields(
 type SettingsChange = ChangeOf<
   | 'signalingEnabled'
   | 'setStudentPermissions'
+  | 'recordParticipation'
   | 'setPresets'
   | 'hideWord'
   | 'showWord'
@@ -164,6 +165,10 @@ function changeSettings(version: RoomDocumentVersion, change: SettingsChange): P
       return { signalingEnabled: change.wanted };
     case 'setStudentPermissions':
       return { studentPermissions: change.permissions };
+    case 'recordParticipation': {
+      const exempt = (document.groupWork?.assignment ?? document.poll)?.serial ?? null;
+      return { participation: change.wanted ? (document.participation ?? { exempt }) : null };
+    }
     case 'setPresets':
       return { presets: change.presets };
     case 'hideWord':

@@ -138,6 +138,7 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('setLab'), lab: LabProgressSchema }),
   v.object({ kind: v.literal('answer'), ...GroupAnswerSchema.entries }),
   v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),
+  v.object({ kind: v.literal('recordParticipation'), wanted: v.boolean() }),
   v.object({ kind: v.literal('setPresets'), presets: PresetValuesSchema }),
   /** Redacts a word on every screen. */
   v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),

@@ -161,6 +161,8 @@ export const RoomDocumentSchema = v.object({
   presets: v.optional(v.nullable(PresetValuesSchema), null),
   /** The room's groups and their assignment, or null if the room is one cluster. */
   groupWork: v.optional(v.nullable(GroupWorkSchema), null),
+  /** See `RoomInfo.participation`. */
+  participation: v.optional(v.nullable(v.object({ exempt: v.nullable(CounterSchema) })), null),
   /** Words that are redacted on every screen. */
   hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(maxHiddenWords)), []),
 });
@@ -198,6 +200,7 @@ export function createRoomDocument(
     lesson: null,
     presets,
     groupWork: null,
+    participation: null,
     hiddenWords: [],
   };
 }
@@ -208,6 +211,7 @@ export function getRoomSettings(
 ): Pick<
   RoomInfo,
   | 'studentPermissions'
+  | 'participation'
   | 'presets'
   | 'hiddenWords'
   | 'signalingEnabled'
@@ -217,6 +221,7 @@ export function getRoomSettings(
 > {
   return {
     studentPermissions: document?.studentPermissions ?? 'own-node',
+    participation: document?.participation ?? null,
     presets: document?.presets ?? null,
     hiddenWords: document?.hiddenWords ?? [],
     signalingEnabled: document?.signalingEnabled ?? true,

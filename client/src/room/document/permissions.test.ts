@@ -39,6 +39,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'answer',
   'setVerdict',
   'setStudentPermissions',
+  'recordParticipation',
   'setPresets',
   'hideWord',
   'showWord',

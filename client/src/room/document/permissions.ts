@@ -49,6 +49,7 @@ const requiredRole: { readonly [Kind in DocumentChangeKind]: RequiredRole } = {
   moveGroups: 'co-host',
   signalingEnabled: 'co-host',
   setStudentPermissions: 'co-host',
+  recordParticipation: 'co-host',
   setPresets: 'co-host',
   hideWord: 'co-host',
   showWord: 'co-host',

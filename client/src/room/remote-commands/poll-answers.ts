@@ -162,7 +162,11 @@ export class PollAnswers {
     if (this.#current()?.serial === serial) {
       this.#put(this.#context.self, choice);
       // The record shows that this tab has answered, without revealing its choice.
-      this.#context.presence.own.writeLazily({ answered: serial });
+      const { own } = this.#context.presence;
+      const room = this.#context.document.version?.document;
+      // The host needs the record in order to count participation in a co-host's poll.
+      if (room?.participation && room.poll?.by !== room.host) own.write({ answered: serial });
+      else own.writeLazily({ answered: serial });
     }
     if (this.#stored.serial === serial && this.#stored.pending === choice) this.#finish(null);
     else this.sendPending();
@@ -243,6 +247,7 @@ export class PollAnswers {
     const participants = eligible.filter(
       (tab) => hasAnswered(tab) || (reachability.isPresent(tab.id) && tab.extra !== true),
     );
+    const respondents = participants.filter(hasAnswered).map(({ id }) => id);
     const reported = tabs.find(({ id }) => id === poll.by && id !== this.#context.self)?.answerCount;
     const reportedCount =
       !this.hasAllAnswers && reported?.serial === poll.serial ? Math.min(reported.count, eligible.length) : 0;
@@ -251,7 +256,8 @@ export class PollAnswers {
       ownAnswer: this.ownAnswer,
       pending: this.#current()?.pending ?? null,
       participants: Math.max(participants.length, reportedCount),
-      answered: Math.max(participants.filter(hasAnswered).length, reportedCount),
+      answered: Math.max(respondents.length, reportedCount),
+      respondents,
       counts: outcome ?? (this.#group?.members.includes(this.#context.self) ? null : this.counts()),
       correctChoice: outcome?.correctChoice ?? null,
     };

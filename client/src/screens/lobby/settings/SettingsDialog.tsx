@@ -38,6 +38,7 @@ export function SettingsDialog() {
       {canManageRoom(room) && (
         <Section title={roomControlText.value.title}>
           <StudentsChoice />
+          <ParticipationChoice />
           <PresetsForm />
         </Section>
       )}
@@ -148,7 +149,7 @@ function StudentsChoice() {
   const text = roomSettingsText.value;
   const students = getRoomInfo(room)?.studentPermissions;
   return (
-    <fieldset class="student-permissions">
+    <fieldset class="settings-choices">
       <legend>{text.studentsMay}</legend>
       {choices.map((choice) => (
         <label key={choice}>
@@ -162,6 +163,26 @@ function StudentsChoice() {
         </label>
       ))}
     </fieldset>
+  );
+}
+
+function ParticipationChoice() {
+  const { room, commands } = useStores();
+  const text = roomSettingsText.value;
+  return (
+    <div class="settings-choices">
+      <label>
+        <input
+          type="checkbox"
+          checked={getRoomInfo(room)?.participation != null}
+          onChange={({ currentTarget: { checked } }) =>
+            commands.act(() => requireRoom(room).api.recordParticipation(checked))
+          }
+        />
+        <span>{text.recordParticipation}</span>
+      </label>
+      <p class="hint">{text.participationHint}</p>
+    </div>
   );
 }
 

@@ -1,0 +1,30 @@
+import { useEffect } from 'preact/hooks';
+import { ActionButton } from '../../screens/actions/action.js';
+import type { Feature } from '../../screens/feature.js';
+import { useRoom } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo, requireRoom } from '../../stores/room.js';
+import { followParticipation, hasUnsavedParticipation, saveParticipation } from './participation.js';
+import { pollsText } from './text.js';
+import './polls.css';
+
+/** The optional record of who took part in polls and labs, and the notice about it on every screen that can answer. */
+export const participation: Feature = {
+  slots: {
+    notices: ({ room, navigation }) =>
+      getRoomInfo(room)?.participation != null &&
+      !navigation.isProjector && (
+        <p class="participation-notice" role="status">
+          {pollsText.value.participationNotice}
+        </p>
+      ),
+    background: ({ room }) => canManageRoom(room) && <ParticipationRecorder />,
+    menuItems: ({ room }) => canManageRoom(room) && <ActionButton action={saveParticipation} />,
+  },
+  unsavedData: ({ room }) => (hasUnsavedParticipation(getRoomInfo(room)?.code) ? [saveParticipation] : []),
+};
+
+function ParticipationRecorder() {
+  const room = useRoom();
+  useEffect(() => followParticipation(requireRoom(room)), [room]);
+  return null;
+}

@@ -1,0 +1,122 @@
+import { signal } from '@preact/signals';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { startGroups } from '../../../testing/simulated-room/groups.js';
+import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import {
+  type Attendance,
+  followParticipation,
+  formatParticipation,
+  maxRecords,
+  maxStudents,
+  recordAttendance,
+} from './participation.js';
+
+const storage = new Map<string, string>();
+beforeEach(() => {
+  storage.clear();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => storage.get(key) ?? null,
+    setItem: (key: string, value: string) => storage.set(key, value),
+  });
+});
+afterEach(() => vi.unstubAllGlobals());
+
+/** Lets the room settle and the host record it. Returns the totals in the CSV file, by the index of the tab. */
+function record(sim: SimulatedRoom) {
+  sim.advance(3_000);
+  const info = sim.host.quorate.room();
+  followParticipation({ info: signal(info), groups: signal(sim.host.quorate.groups.list()) })();
+  const rows = formatParticipation(info.code)
+    .slice(1)
+    .map((row) => row.split(/,"|",/));
+  return Object.fromEntries(
+    rows.map(([, name, totals]) => [sim.tabs.findIndex((tab) => tab.name === name), totals]),
+  );
+}
+
+async function ask(
+  sim: SimulatedRoom,
+  respondents: readonly number[],
+  { choice = 0, owner = sim.host } = {},
+) {
+  await sim.waitFor(
+    owner.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['kimbap', 'tea'] }),
+  );
+  sim.advance(1_000);
+  for (const i of respondents) await sim.waitFor(sim.tab(i).quorate.polls.answer(choice));
+  return record(sim);
+}
+
+async function openRecordedRoom(tabs: number) {
+  const sim = createSimulatedRoom(tabs, 1);
+  await sim.waitFor(sim.host.quorate.recordParticipation(true));
+  return sim;
+}
+
+test('records only the polls that open while the students see the notice', async () => {
+  const sim = createSimulatedRoom(3, 1);
+  await ask(sim, [1, 2]);
+  await sim.waitFor(sim.host.quorate.recordParticipation(true));
+  record(sim);
+  expect(storage.size).toBe(0);
+  expect(await ask(sim, [1])).toEqual({ 1: '1,1,0,0' });
+  await sim.waitFor(sim.host.quorate.recordParticipation(false));
+  expect(await ask(sim, [1, 2])).toEqual({ 1: '1,1,0,0' });
+});
+
+test('counts each answer once across the host’s reload, and drops a removed student', async () => {
+  const sim = await openRecordedRoom(3);
+  await ask(sim, [1, 1, 2]);
+  sim.host.close();
+  sim.host.open();
+  record(sim);
+  expect(await ask(sim, [1])).toEqual({ 1: '2,2,0,0', 2: '1,2,0,0' });
+  await sim.waitFor(sim.host.quorate.members.remove([sim.tab(2).id]));
+  expect(record(sim)).toEqual({ 1: '2,2,0,0' });
+});
+
+test('stores the same bytes whatever the students chose, and in whichever order', async () => {
+  await ask(await openRecordedRoom(3), [1, 2]);
+  const first = [...storage];
+  storage.clear();
+  await ask(await openRecordedRoom(3), [2, 1], { choice: 1 });
+  expect([...storage]).toEqual(first);
+});
+
+test('the host records a co-host’s poll in a large room', async () => {
+  const sim = await openRecordedRoom(14);
+  await sim.waitFor(sim.host.quorate.members.appoint(sim.tab(1).id));
+  sim.advance(1_000);
+  expect(await ask(sim, [5, 13], { owner: sim.tab(1) })).toEqual({ 5: '1,1,0,0', 13: '1,1,0,0' });
+});
+
+test('counts a lab once for each member who made a prediction', async () => {
+  const sim = await openRecordedRoom(4);
+  await startGroups(sim, 3, { kind: 'lab', id: 'crash-raft' });
+  for (const question of ['first', 'second']) {
+    await sim.waitFor(sim.tab(2).quorate.groups.answer(question, 'yes'));
+    expect(record(sim)).toEqual({ 2: '0,0,1,1' });
+  }
+});
+
+function answeredBy(names: readonly string[], serial = 1): Attendance {
+  const members = names.map((name) => ({ id: name, name }));
+  return { roomCode: 'room', members, removed: [], activity: { kind: 'polls', serial, respondents: names } };
+}
+
+test('starts a record on each day without counting the previous day’s poll, and escapes formulas', () => {
+  recordAttendance(answeredBy(['민지']), 'Monday');
+  recordAttendance(answeredBy(['민지']), 'Friday');
+  recordAttendance(answeredBy(['=1+1'], 2), 'Friday');
+  expect(formatParticipation('room').slice(1)).toEqual([
+    'Monday,room,"민지",1,1,0,0',
+    `Friday,room,"'=1+1",1,1,0,0`,
+  ]);
+});
+
+test('limits the number of students and of records', () => {
+  recordAttendance(answeredBy(Array.from({ length: maxStudents + 1 }, (_, i) => `Student ${i}`)));
+  expect(formatParticipation('room').slice(1)).toHaveLength(maxStudents);
+  for (let day = 0; day < maxRecords; day++) recordAttendance(answeredBy(['Ada'], day + 2), `day ${day}`);
+  expect(formatParticipation('room').slice(1)).toHaveLength(maxRecords);
+});
