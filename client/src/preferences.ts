@@ -11,6 +11,11 @@ export function loadPreference(key: string): string | null {
   }
 }
 
+/** Sets a preference for this page only. */
+export function overridePreference(key: string, value: string): void {
+  memoryFallback.set(key, value);
+}
+
 /**
  * Stores a preference in `localStorage`. If that fails, it keeps the value in memory and returns false. A null value
  * deletes the preference.

@@ -116,6 +116,19 @@ async function chooseDraft(assignment: string, script: string) {
   return loadDraftProtocol(assignment, script);
 }
 
+async function showFigure(element: Element): Promise<void> {
+  try {
+    const assignment = params.get('play') ?? '';
+    const script = assignment === '' ? null : readPlaygroundScript(assignment);
+    const { startFigure } = await import('./start-figure.js');
+    await startFigure(element, script === null ? undefined : await chooseDraft(assignment, script));
+  } catch (error) {
+    // The export dialog may be waiting for an image.
+    parent.postMessage('failed', '*');
+    throw error;
+  }
+}
+
 async function startQuiz(first: QuizRoute, element: Element): Promise<void> {
   const { QuizPage } = await import('../lessons/quiz/views/QuizPage.js');
   loadFonts();
@@ -176,6 +189,7 @@ async function show(element: Element): Promise<void> {
   // In other builds, the editor is a page of its own, and the bundler removes this branch.
   if (import.meta.env.MODE === 'file' && params.has('assignment'))
     return (await import('../features/editor/mount.js')).mountEditor(element);
+  if (params.has('figure')) return showFigure(element);
   if (isIncompatibleLink(location.search, location.hash)) {
     await restoreLanguage();
     element.before(notice(branchesText.peek().otherFormat));

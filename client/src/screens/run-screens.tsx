@@ -5,6 +5,7 @@ import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
 import { builtInPanels } from './cluster/results/built-in-panels.js';
 import { type Feature, Slot } from './feature.js';
+import { ExportDialog } from './figure-export/ExportDialog.js';
 import { TopBar } from './frame/TopBar.js';
 import { RoomCodeDialog } from './lobby/invite/InvitePanel.js';
 import { Lobby } from './lobby/Lobby.js';
@@ -21,6 +22,7 @@ import { ProjectorView } from './projector/ProjectorView.js';
 
 const dialogs: { readonly [name: string]: () => JSX.Element } = {
   code: () => <RoomCodeDialog />,
+  'export-figure': () => <ExportDialog />,
   members: () => <MembersDialog />,
   network: () => <NetworkDialog />,
   'node-details': () => <NodeDetailsDialog />,

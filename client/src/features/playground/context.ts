@@ -12,6 +12,8 @@ export interface PlaygroundState {
   readonly isTooLong: ReadonlySignal<boolean>;
   /** The UI state of the displayed branch. Showing another branch replaces it. */
   readonly stores: Stores;
+  /** Returns a link to the displayed instant, or null without a run. The page's own URL can be two seconds older. */
+  formatLink(): string | null;
   /** Discards the run and its branches, and shows the setup of a cluster with this many nodes. */
   setNodeCount(count: number): void;
   /** Returns true on the first call after the page is remounted. The caller should then restore keyboard focus. */

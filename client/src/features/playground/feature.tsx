@@ -2,6 +2,7 @@ import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
 import { BranchButtons, undoLastAction } from './BranchButtons.js';
 import { BranchControls, BranchDifferenceMark } from './BranchControls.js';
+import { ExportRunButton } from './ExportRunButton.js';
 import { OwnNodeSelect } from './OwnNodeSelect.js';
 import { PastMessageButtons } from './PastMessageButtons.js';
 import { OtherPageLinks, PlaygroundSetup } from './PlaygroundSetup.js';
@@ -12,7 +13,12 @@ export const playground: Feature = {
   slots: {
     standaloneSetup: () => <PlaygroundSetup />,
     lobbyMenuItems: ({ room }) => room === null && <OtherPageLinks />,
-    menuItems: () => <ActionButton action={openShareDialog} />,
+    menuItems: () => (
+      <>
+        <ActionButton action={openShareDialog} />
+        <ExportRunButton />
+      </>
+    ),
     dialog: (_, { name }) => name === shareDialogName && <ShareDialog />,
     aboveCommandInput: () => <OwnNodeSelect />,
     timelineMarks: (_, range) => <BranchDifferenceMark {...range} />,

@@ -99,16 +99,19 @@ export function savePlaygroundToUrl({ setup, tree, past, ownNode }: PlaygroundUr
     ...each,
     branch: truncateBranch(each.branch),
   }));
-  const prefix = past === null ? '' : `${Number(past.toFixed(5))}@`;
   const [screen = ''] = location.hash.split(runSeparator);
-  const hash = `${screen || '#'}${runSeparator}${prefix}${encoded}`;
+  const hash = `${screen || '#'}${runSeparator}${formatPastPosition(past)}${encoded}`;
   const url = `${location.pathname}${addVersionParam(location.search)}${hash}`;
   history.replaceState({ encoded, shown, others, ownNode }, '', url);
 }
 
+function formatPastPosition(past: number | null): string {
+  return past === null ? '' : `${Number(past.toFixed(5))}@`;
+}
+
 /** Returns a link, relative to the standalone page, that opens a run in the playground. */
-export function formatPlaygroundLink(nodeCount: number, run: SavedRun): string {
-  return `${addVersionParam(`?tabs=${nodeCount}`)}#cluster${runSeparator}${encodeSavedRun(run)}`;
+export function formatPlaygroundLink(nodeCount: number, run: SavedRun, past: number | null = null): string {
+  return `${addVersionParam(`?tabs=${nodeCount}`)}#cluster${runSeparator}${formatPastPosition(past)}${encodeSavedRun(run)}`;
 }
 
 /**

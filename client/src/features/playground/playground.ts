@@ -14,7 +14,12 @@ import { getProtocolView } from '../../protocols/registry.js';
 import { createStores, type Stores } from '../../stores/index.js';
 import type { PlaygroundState } from './context.js';
 import { createExampleNodes } from './example-nodes.js';
-import { type PlaygroundUrlState, parsePlaygroundHash, savePlaygroundToUrl } from './playground-url.js';
+import {
+  formatPlaygroundLink,
+  type PlaygroundUrlState,
+  parsePlaygroundHash,
+  savePlaygroundToUrl,
+} from './playground-url.js';
 import { getViewedTimelinePosition, showTimelinePosition } from './viewed-position.js';
 
 /** Interval between URL updates. Browsers allow only about three history updates per second. */
@@ -73,6 +78,24 @@ export class Playground implements PlaygroundState {
     });
     setInterval(() => this.#updateUrl(), urlUpdateIntervalMs);
     return isIntact;
+  }
+
+  /** Replays the run from the URL and pauses it. Resolves to false if the URL has no valid run. */
+  async enterPaused(): Promise<boolean> {
+    const saved = parsePlaygroundHash(location.hash);
+    if (saved === null || saved === 'damaged' || !(await this.#restore(saved))) return false;
+    const { cluster } = this.#simulation;
+    const { run, paused } = cluster.readStatus();
+    if (run !== null && !paused) await cluster.control.pause();
+    return true;
+  }
+
+  formatLink(): string | null {
+    const saved = this.#simulation.save();
+    if (saved === null) return null;
+    const { cluster, viewStore } = this.stores;
+    const run = { setup: saved.setup, branch: saved.tree.shown.branch };
+    return formatPlaygroundLink(cluster.nodes.peek().length, run, getViewedTimelinePosition(viewStore));
   }
 
   setNodeCount(count: number): void {

@@ -11,6 +11,7 @@ import { type CodeReference, experimentStep, type Scene } from '../lesson.js';
 import { AssignmentLinks } from './AssignmentLinks.js';
 import type { LessonActions } from './actions.js';
 import { ExperimentView } from './ExperimentView.js';
+import { ExportStepButton } from './ExportStepButton.js';
 import { ExperimentSession } from './experiment-session.js';
 import type { LessonSession } from './lesson-session.js';
 import { SceneView } from './SceneView.js';
@@ -47,6 +48,7 @@ export function LessonPage({ session, actions }: Props) {
         <span class="brand">Quorate</span>
         <ContentsLink />
         <span class="space" />
+        <ExportStepButton {...{ session, experiment }} />
         {!isLast && (
           <span class="playground-link">
             <PlaygroundButton session={session} label={playerText.value.openInPlayground} />

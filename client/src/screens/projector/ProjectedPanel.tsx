@@ -30,7 +30,7 @@ export function sendSelectedPanel(stores: Stores): () => void {
   });
 }
 
-function describeSelectedPanel(stores: Stores): ProjectorPanel | null {
+export function describeSelectedPanel(stores: Stores): ProjectorPanel | null {
   const { room, navigation } = stores;
   const page = navigation.groupPage.value;
   if (page !== null) return { name: page.name, data: String(page.number) };
@@ -46,11 +46,12 @@ function getTracePanels(stores: Stores): readonly Panel[] {
   return getAvailablePanels(stores).filter(({ projection }) => projection === undefined);
 }
 
-/** Shows the panel that the teacher has selected, or the default panel if that one is not available. */
-export function ProjectedPanel() {
+/** Shows a panel, by default the one that the teacher has selected, or the default panel if it is not available. */
+export function ProjectedPanel({ panel }: { readonly panel?: ProjectorPanel | undefined }) {
   const stores = useStores();
   const { room } = stores;
-  const selected = room === null ? describeSelectedPanel(stores) : getRoomInfo(room)?.projectorPanel;
+  const selected =
+    panel ?? (room === null ? describeSelectedPanel(stores) : getRoomInfo(room)?.projectorPanel);
   const projection = getAllPanels().find(({ name }) => name === selected?.name)?.projection;
   return (
     <div class="panel results-pane">

@@ -1,4 +1,5 @@
 import { findGroupOf } from '../../api/seating.js';
+import type { ProjectorPanel } from '../../api/types.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { useStores } from '../../stores/index.js';
 import { getGroups, getRoomInfo } from '../../stores/room.js';
@@ -44,11 +45,11 @@ export function ProjectorView() {
 }
 
 /** The cluster diagram beside the teacher's panel. */
-export function ProjectorPanes() {
+export function ProjectorPanes({ panel }: { readonly panel?: ProjectorPanel }) {
   return (
     <div class="projector-panes" inert>
       <ClusterPanel />
-      <ProjectedPanel />
+      <ProjectedPanel panel={panel} />
       <Legend />
     </div>
   );

@@ -19,7 +19,8 @@ function copySelection(text: string): boolean {
     className: 'visually-hidden',
     readOnly: true,
   });
-  document.body.append(field);
+  // A modal dialog makes the rest of the page inert, and inert text cannot be selected.
+  (document.querySelector('dialog[open]') ?? document.body).append(field);
   field.select();
   const isCopied = document.execCommand('copy');
   field.remove();

@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import { loadPreference, savePreference } from '../../preferences.js';
+import { loadPreference, overridePreference, savePreference } from '../../preferences.js';
 
 /*
  * UI text lives beside the code that shows it, in one file per language:
@@ -82,6 +82,12 @@ export function defineText<Table extends object>(id: string, english: Table): Re
 export function setLanguage(code: LanguageCode): Promise<void> {
   savePreference(storageKey, code);
   return applyLanguage(code);
+}
+
+/** Applies a language to this page only, whatever the user's choice. An unknown code selects English. */
+export function overrideLanguage(code: string): Promise<void> {
+  overridePreference(storageKey, code);
+  return restoreLanguage();
 }
 
 /** Applies the stored language choice, or the browser's language if none is stored. */

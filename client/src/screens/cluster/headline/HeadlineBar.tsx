@@ -38,7 +38,7 @@ import './headline.css';
  * Shows the headline, a large sentence about the current state of the run, with its explanation and the
  * timeline below.
  */
-export function HeadlineBar() {
+export function HeadlineBar({ hasTimeline = true }: { readonly hasTimeline?: boolean }) {
   const stores = useStores();
   const headlineText = useHeadline();
   return (
@@ -64,8 +64,8 @@ export function HeadlineBar() {
           <TimeControls />
         </Slot>
       )}
-      <Timeline />
-      <Slot name="belowTimeline" />
+      {hasTimeline && <Timeline />}
+      {hasTimeline && <Slot name="belowTimeline" />}
     </section>
   );
 }

@@ -1,0 +1,154 @@
+import { base64 } from '@scure/base';
+import type { JSX } from 'preact';
+import { withoutControl } from '../cluster/cluster.js';
+import { Playground, type PlaygroundOptions } from '../features/playground/playground.js';
+import { type CourseEntry, findLesson } from '../lessons/curriculum.js';
+import { experimentStep, type Lesson, type Scene } from '../lessons/lesson.js';
+import { ExperimentSession } from '../lessons/player/experiment-session.js';
+import { LessonSession } from '../lessons/player/lesson-session.js';
+import { SceneView } from '../lessons/player/SceneView.js';
+import { useStepText } from '../lessons/player/StepView.js';
+import { getStepSource } from '../lessons/player/step-source.js';
+import { useSnapshot } from '../lessons/player/use-snapshot.js';
+import { parseLessonPosition, parsePlaygroundRoute } from '../lessons/routes.js';
+import { HeadlineBar } from '../screens/cluster/headline/HeadlineBar.js';
+import { features } from '../screens/feature.js';
+import { figureExportText } from '../screens/figure-export/text.js';
+import { ProjectorPanes } from '../screens/projector/ProjectorView.js';
+import { createStores, type Stores, StoresProvider, useStores } from '../stores/index.js';
+import { loadedReducers } from '../stores/view-store.js';
+import { fontFamily } from '../ui/font.js';
+import { mountPage } from '../ui/mount-page.js';
+import { overrideLanguage } from '../ui/text/language.js';
+import { stripMarkup } from '../ui/text/sentence.js';
+import { applyTheme } from '../ui/theme.js';
+import { allFeatures, reducers } from './run-screens.js';
+import './figure-page.css';
+
+/** Image pixels per CSS pixel, which gives 2560 × 1440. */
+const pngScale = 2;
+/** Number of animation frames without a change after which the layout counts as final, and the most to wait for. */
+const settling = { quietFrames: 20, maxFrames: 300 };
+
+type Replayed = { readonly stores: Stores; readonly content: JSX.Element };
+
+/**
+ * Shows the lesson step or playground state in the URL as a still figure. With `figure=png`, it also posts an image
+ * of the figure to the parent window. Rejects if the URL describes no such state.
+ */
+export async function startFigure(
+  element: Element,
+  customProtocol: PlaygroundOptions['customProtocol'],
+): Promise<void> {
+  const params = new URLSearchParams(location.search);
+  document.documentElement.classList.add('projected');
+  applyTheme(params.get('theme') === 'dark' ? 'dark' : 'light');
+  // The frame is scaled, so canvases must not use the screen's resolution.
+  Object.assign(window, { devicePixelRatio: pngScale });
+  await Promise.all([overrideLanguage(params.get('lang') ?? 'en'), import('../ui/fonts.js')]);
+  // Labels are measured only once.
+  await document.fonts.load(`1rem ${fontFamily}`);
+  loadedReducers.value = reducers;
+  features.value = allFeatures;
+  const entry = findLesson(params.get('lesson'));
+  const replayed = await (entry ? replayStep(entry, params.get('trial')) : replayRun(params, customProtocol));
+  if (replayed === null) throw new Error(figureExportText.peek().invalid);
+  replayed.stores.navigation.isProjectorMode.value = true;
+  mountPage(
+    <StoresProvider stores={replayed.stores}>
+      <main class="figure-page">{replayed.content}</main>
+    </StoresProvider>,
+    element,
+  );
+  if (params.get('figure') !== 'png') return;
+  const [{ domToBlob }, cssText] = await Promise.all([
+    import('modern-screenshot'),
+    inlineFonts(),
+    waitForLayout(element),
+  ]);
+  const image = await domToBlob(element, {
+    scale: pngScale,
+    font: { cssText },
+    features: { restoreScrollPosition: true },
+  });
+  // Another site must not receive a picture of the user's draft. A file has no origin that could be named.
+  parent.postMessage(image, location.protocol === 'file:' ? '*' : location.origin);
+}
+
+async function replayStep(entry: CourseEntry, trial: string | null): Promise<Replayed | null> {
+  const { lesson } = entry;
+  const session = new LessonSession(entry);
+  const stores = createStores({ cluster: withoutControl(session.cluster), room: null, connection: null });
+  const position = parseLessonPosition(location.search);
+  await session.replayTo(position);
+  const scene = session.scenes.peek()[position.step - 1];
+  const experiment = scene?.step === experimentStep ? new ExperimentSession(lesson, stores) : null;
+  const value = experiment?.definition.values.find((each) => String(each) === trial);
+  if (scene === undefined || (trial !== null && value === undefined)) return null;
+  const played = experiment?.choose(value);
+  experiment?.skip();
+  await played;
+  return { stores, content: <StepFigure {...{ lesson, scene, experiment }} /> };
+}
+
+function StepFigure(props: {
+  readonly lesson: Lesson;
+  readonly scene: Scene;
+  readonly experiment: ExperimentSession | null;
+}) {
+  const { lesson, scene, experiment } = props;
+  const stores = useStores();
+  const snapshot = useSnapshot(experiment?.source ?? getStepSource(stores, lesson, scene, false));
+  const { headline } = useStepText(lesson)(scene);
+  const chosen = experiment?.chosen.value;
+  const note =
+    chosen === undefined
+      ? undefined
+      : stripMarkup(`${experiment?.text?.label} → ${experiment?.formatValue(chosen)}`);
+  return <SceneView {...{ headline, snapshot, experiment, note }} />;
+}
+
+async function replayRun(
+  params: URLSearchParams,
+  customProtocol: PlaygroundOptions['customProtocol'],
+): Promise<Replayed | null> {
+  const route = parsePlaygroundRoute(location.search);
+  if (route === null || !('tabs' in route)) return null;
+  const playground = new Playground({ nodeCount: route.tabs, customProtocol, show: () => undefined });
+  if (!(await playground.enterPaused())) return null;
+  const content = (
+    <>
+      <HeadlineBar hasTimeline={false} />
+      <ProjectorPanes panel={{ name: params.get('panel') ?? '', data: params.get('data') }} />
+    </>
+  );
+  return { stores: playground.stores, content };
+}
+
+/** Resolves once the element has stopped changing. Its panels take several frames to measure and draw themselves. */
+async function waitForLayout(element: Element): Promise<void> {
+  let [html, changedAt] = ['', 0];
+  for (let frame = 0; frame < Math.min(changedAt + settling.quietFrames, settling.maxFrames); frame++) {
+    await document.fonts.ready;
+    await new Promise(requestAnimationFrame);
+    if (element.innerHTML !== html) [html, changedAt] = [element.innerHTML, frame];
+  }
+}
+
+/**
+ * Returns the page's `@font-face` rules with data URLs. The library would resolve their URLs with a `<base>`
+ * element, which the Content-Security-Policy forbids.
+ */
+async function inlineFonts(): Promise<string> {
+  const rules = [...document.styleSheets].flatMap(({ cssRules }) => [...cssRules]);
+  const inlined = rules
+    .filter((rule) => rule instanceof CSSFontFaceRule)
+    .map(async ({ cssText, parentStyleSheet }) => {
+      const url = /url\("(?!data:)(.+?)"\)/.exec(cssText)?.[1];
+      if (url === undefined) return cssText;
+      const response = await fetch(new URL(url, parentStyleSheet?.href ?? location.href));
+      const bytes = new Uint8Array(await response.arrayBuffer());
+      return cssText.replace(url, `data:font/woff2;base64,${base64.encode(bytes)}`);
+    });
+  return (await Promise.all(inlined)).join('\n');
+}

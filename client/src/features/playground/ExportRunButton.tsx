@@ -1,0 +1,42 @@
+import { openExportDialog } from '../../screens/figure-export/ExportDialog.js';
+import { figureExportText } from '../../screens/figure-export/text.js';
+import { describeSelectedPanel } from '../../screens/projector/ProjectedPanel.js';
+import { getRunProtocolText } from '../../screens/run-protocol.js';
+import { useStores } from '../../stores/index.js';
+import { Button } from '../../ui/Button.js';
+import { usePlayground } from './context.js';
+import { branchesText } from './text.js';
+
+/** The button that exports the displayed instant of the playground's run, with the selected panel. */
+export function ExportRunButton() {
+  const stores = useStores();
+  const playground = usePlayground();
+  const { cluster } = stores;
+  if (playground === null || !cluster.rewind?.branches.value.length) return null;
+  const open = async (): Promise<void> => {
+    const link = playground.formatLink();
+    if (link === null) throw new Error(branchesText.value.replaying);
+    const { protocol } = cluster.status.value;
+    const panel = describeSelectedPanel(stores);
+    const play = protocol === 'custom' && new URLSearchParams(location.search).get('play');
+    const params = {
+      ...(panel && { panel: panel.name }),
+      ...(panel?.data && { data: panel.data }),
+      ...(play && { play }),
+    };
+    openExportDialog(stores, {
+      title: getRunProtocolText(cluster).name,
+      name: protocol ?? 'run',
+      link,
+      params,
+    });
+  };
+  return (
+    <Button
+      disabledReason={playground.isTooLong.value ? branchesText.value.tooLong : null}
+      onClick={() => stores.commands.act(open)}
+    >
+      {figureExportText.value.title}…
+    </Button>
+  );
+}
