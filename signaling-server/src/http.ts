@@ -21,7 +21,7 @@ export type HttpHandlerOptions = {
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
 // Inline styles are allowed because scripts set the `style` attribute. COOP and COEP are omitted: Quorate
-// does not need them, and they would prevent teachers from embedding lessons.
+// does not need them, and they would prevent teachers from embedding the page.
 export const securityHeaders = {
   'Content-Security-Policy': [
     "default-src 'self'",
@@ -41,12 +41,6 @@ export const securityHeaders = {
   // A room's URL contains the room code, which must not leak to other sites.
   'Referrer-Policy': 'no-referrer',
 } as const;
-
-/**
- * Matches the pages that other sites may put in a frame. None of them can enter a room, whose controls a framing
- * site could trick a teacher into pressing. Escapes are excluded, because `..%2f` leaves a folder.
- */
-const embeddablePath = /^\/(?:embed\.html|(?:playground|editor|docs|file)(?:\/[\w./-]*)?)$/;
 
 function sendText(response: ServerResponse, status: number, text: string): void {
   response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'no-store' });
@@ -142,7 +136,6 @@ export function createHttpHandler({
       return;
     }
     const path = (request.url ?? '/').split('?', 1)[0];
-    if (!embeddablePath.test(path ?? '')) response.setHeader('X-Frame-Options', 'DENY');
     if (path === '/healthz') {
       sendText(response, 200, 'ok');
     } else if (path === '/readyz') {

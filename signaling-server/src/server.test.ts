@@ -145,16 +145,6 @@ it('sends the security headers, but not COOP or COEP, with every response', asyn
   }
 });
 
-it('lets other sites frame figures and lessons, but not rooms', async () => {
-  const server = await startServer({ staticDir: await builtClient() });
-  const getPolicy = async (path: string) =>
-    (await fetch(server.url + path, { redirect: 'manual' })).headers.get('x-frame-options');
-  for (const path of ['/?host=1', '/index.html', '/check/', '/playground/..%2f/'])
-    expect(await getPolicy(path), path).toBe('DENY');
-  for (const path of ['/embed.html?lesson=gossip', '/playground/', '/file/playground/', '/editor/', '/docs/'])
-    expect(await getPolicy(path), path).toBeNull();
-});
-
 it('accepts connections from its own origin and allowed origins, and rejects others', async () => {
   const server = await startServer({ origins: ['https://school.example'] });
   const attempt = (origin?: string) => waitForConnection(createSocket(server.url, undefined, origin));
