@@ -27,6 +27,11 @@ export const corpus: Corpus = {
     'treating a relayed copy as an acknowledgement': [['} else {', '} {']],
   },
   mistakes: {
+    'retransmitting only the 100 oldest copies': {
+      edits: [['pending.filter(({ to }) =>', 'pending.slice(0, 100).filter(({ to }) =>']],
+      test: 'backlog-loss',
+      report: /Missing retransmission/,
+    },
     'delivery without communication': {
       edits: [[relay, '']],
       test: 'no-faults',

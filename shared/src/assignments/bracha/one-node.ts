@@ -100,7 +100,7 @@ export function confuseBroadcasts(cluster: BrachaCluster, obligations: Obligatio
   const broadcasts = [
     own,
     { origin, id, value },
-    { origin, id: 'b1', value: other },
+    { origin, id: '9b', value: other },
     { origin, id: `a${separator}b`, value: 'c' },
     { origin, id: 'a', value: `b${separator}c` },
   ];
@@ -108,7 +108,7 @@ export function confuseBroadcasts(cluster: BrachaCluster, obligations: Obligatio
     { ...own, value: other },
     { origin, id, value: third },
     { origin: 'n99', id, value },
-    { origin: own.origin + own.id, id: '', value },
+    { origin: `${origin.slice(0, 2)}9`, id: 'b', value: other },
   ];
   if (nextBoolean(random, 0.7))
     world.deliver(

@@ -72,17 +72,24 @@ export function buildBacklog(cluster: BroadcastCluster): void {
   cluster.runFor(250);
 }
 
-/** Loses both ends of a burst. The copies for a node that stays down must not crowd out their retransmission. */
+/** Loses both ends of two bursts. The copies for a node that stays down must not crowd out their retransmission. */
 export function loseWithinBacklog(cluster: BroadcastCluster): void {
   const { random, nodes, network } = cluster;
   const running = shuffled(random, nodes).slice(1);
-  const lost = ['r1', `r${maxBroadcasts.atOnce}`];
-  scheduleBroadcasts(cluster, maxBroadcasts.atOnce, 200, running.slice(0, 1));
-  network.route = ({ message }) => (lost.includes(message.id) ? 'drop' : 'deliver');
   cluster.start(running);
-  cluster.runFor(250);
-  network.clearFaults();
-  cluster.expectProgress(deadlineMs);
+  let before = 0;
+  for (const count of [maxBroadcasts.atOnce, 40]) {
+    const lost = [`r${before + 1}`, `r${before + count}`];
+    before += count;
+    scheduleBroadcasts(cluster, count, 200, running.slice(0, 1));
+    network.route = ({ message }) => (lost.includes(message.id) ? 'drop' : 'deliver');
+    cluster.runFor(250);
+    network.clearFaults();
+    cluster.expectProgress(deadlineMs);
+  }
+  // The last node has missed more than one burst, so it gets extra time to catch up.
+  cluster.start();
+  cluster.runFor(deadlineMs);
 }
 
 /**
