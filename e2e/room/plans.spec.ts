@@ -25,6 +25,7 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   });
   const tabs = await openRoom(context, server.url, ['Prof', 'Ada', 'Jun', 'Minji']);
   const [{ page: teacher }, { page: student }] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
+  await press(teacher, 'Teach a lesson…');
   await press(teacher, 'Class plan…');
   const [download] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Save as a plan')]);
   const saved = await readFile(await download.path(), 'utf8');

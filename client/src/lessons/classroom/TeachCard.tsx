@@ -1,5 +1,4 @@
 import { ActionButton } from '../../screens/actions/action.js';
-import { showPlan } from '../plans/actions.js';
 import { chooseLesson } from './actions.js';
 import { classroomText } from './text.js';
 import '../../screens/lobby/start-card.css';
@@ -11,10 +10,7 @@ export function TeachCard() {
     <section class="panel start-card" aria-label={text.cardTitle}>
       <h2>{text.cardTitle}</h2>
       <p class="muted">{text.cardIntro}</p>
-      <div class="buttons">
-        <ActionButton action={chooseLesson} />
-        <ActionButton action={showPlan} />
-      </div>
+      <ActionButton action={chooseLesson} />
     </section>
   );
 }
