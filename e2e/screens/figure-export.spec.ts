@@ -13,6 +13,9 @@ import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 const clientDir = path.join(repositoryRoot, 'client/dist');
 const findFigure = (page: Page) => page.frameLocator('iframe').frameLocator('iframe').getByRole('main');
 
+/** Gives the frame an opaque origin, as a strict course platform does. */
+const restrict = (code: string) => code.replace(' allow-same-origin', '');
+
 /** Saves the dialog's PNG, and checks its size and that it is not blank. */
 async function expectPng(page: Page): Promise<void> {
   await page.getByRole('dialog').getByRole('img').waitFor();
@@ -42,8 +45,8 @@ test('an experiment’s outcome from a static site without CORS appears in revea
     '--site',
     path.join(folder, 'course/quorate'),
   ]);
-  for (const name of ['reveal.js', 'reveal.css'])
-    cpSync(path.join(repositoryRoot, 'node_modules/reveal.js/dist', name), path.join(folder, name));
+  const reveal = import.meta.resolve('reveal.js');
+  for (const name of ['reveal.js', 'reveal.css']) cpSync(new URL(name, reveal), path.join(folder, name));
   const web = await serveFolder(folder);
   const violations: string[] = [];
   page.on('console', (message) => {
@@ -59,7 +62,7 @@ test('an experiment’s outcome from a static site without CORS appears in revea
     writeFileSync(
       path.join(folder, 'index.html'),
       `<!doctype html><link rel="stylesheet" href="reveal.css"><div class="reveal"><div class="slides">
-      <section>First</section><section>${await copyEmbedCode(page)}</section><section>Last</section>
+      <section>First</section><section>${restrict(await copyEmbedCode(page))}</section><section>Last</section>
       </div></div><script src="reveal.js"></script><script>Reveal.initialize({ transition: 'none' })</script>`,
     );
     await page.goto(web.url);
@@ -94,7 +97,7 @@ test('a playground state is embedded with its panel, and a damaged link is expla
   await page.setContent('<textarea></textarea>');
   await page.locator('textarea').press('ControlOrMeta+v');
   await expect(page.locator('textarea')).toHaveValue(code);
-  await page.setContent(code);
+  await page.setContent(restrict(code));
   await expect(findFigure(page).locator('h1')).toHaveText(headline, { timeout: 30_000 });
   await expect(findFigure(page)).toContainText(/Election safety/i);
   expect(page.frames().at(-1)?.url()).toContain(`${server.url}/playground/`);

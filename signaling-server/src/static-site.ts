@@ -30,8 +30,8 @@ export function writeStaticSite(
   const tags = `
     <meta http-equiv="Content-Security-Policy" content="${securityHeaders['Content-Security-Policy']}" />
     <meta name="referrer" content="${securityHeaders['Referrer-Policy']}" />`;
-  for (const page of ['index.html', 'embed.html', 'playground/index.html', 'editor/index.html'])
-    edit(page, (html) =>
+  for (const folder of ['.', 'playground', 'editor'])
+    edit(`${folder}/index.html`, (html) =>
       html.replace('<html', '$& data-static-site').replace(/<meta charset[^>]*>/, `$&${tags}`),
     );
 }

@@ -1,5 +1,6 @@
 import type { FunctionComponent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { ActionButton } from '../screens/actions/action.js';
 import { HomePage, InvitationPage } from '../screens/home/HomePage.js';
 import { homeText } from '../screens/home/text.js';
 import { requireConnection } from '../stores/connection.js';
@@ -11,7 +12,16 @@ const loadContents = async () => {
   const { TableOfContents } = await import('../lessons/contents/TableOfContents.js');
   return () => <TableOfContents base="playground/" />;
 };
-const loadSaveButton = async () => (await import('../features/polls/SaveButtons.js')).SaveButtons;
+const loadSaveButton = async () => {
+  const { savePollResults } = await import('../features/polls/poll-results.js');
+  const { saveParticipation } = await import('../features/polls/participation.js');
+  return () => (
+    <>
+      <ActionButton action={savePollResults} />
+      <ActionButton action={saveParticipation} />
+    </>
+  );
+};
 
 /** The page before a tab enters a room. A student with an invitation link downloads only the join form. */
 export function Home() {

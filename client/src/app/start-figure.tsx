@@ -61,11 +61,13 @@ export async function startFigure(
     element,
   );
   if (params.get('figure') !== 'png') return;
-  const [{ domToBlob }, cssText] = await Promise.all([
+  const [{ domToBlob }, fonts] = await Promise.all([
     import('modern-screenshot'),
     inlineFonts(),
     waitForLayout(element),
   ]);
+  // In Firefox, the library omits margins of zero, so headings would get their default margins.
+  const cssText = `${fonts} * { margin: 0 }`;
   const image = await domToBlob(element, {
     scale: pngScale,
     font: { cssText },

@@ -32,7 +32,8 @@ export function formatEmbedCode(figure: ExportedFigure, standalonePage: string):
   const attributes = {
     src: formatFigureUrl(figure, 'embed', new URL('../embed.html', standalonePage).href),
     title: figure.title,
-    sandbox: 'allow-scripts',
+    // With its own origin, the figure needs no CORS headers and can use the browser's cache.
+    sandbox: 'allow-scripts allow-same-origin',
     width: '960',
     height: '540',
     tabindex: '-1',

@@ -38,11 +38,15 @@ export function SettingsDialog() {
       {canManageRoom(room) && (
         <Section title={roomControlText.value.title}>
           <StudentsChoice />
-          <ParticipationChoice />
           <PresetsForm />
         </Section>
       )}
       {room !== null && <RoomSection />}
+      {canManageRoom(room) && (
+        <Section title={text.participation}>
+          <ParticipationChoice />
+        </Section>
+      )}
     </div>
   );
 }
