@@ -98,7 +98,7 @@ export const runtimeMutants: readonly Mutant[] = [
       'Applying an entry never crashes a node, whatever a client has put into it and whether or not tracing is on.',
     edits: [
       {
-        file: 'store/chat',
+        file: 'store/entry-contents',
         find: "if (!result?.ok || result.op !== 'put' || result.index !== index) return null;",
         replace: '',
       },

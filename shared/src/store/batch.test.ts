@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { encodeValue } from '../wire/index.js';
 import { decodeBatchResults, encodeBatch, maxCommandsPerBatch } from './batch.js';
-import { extractChatMessageFromEntry } from './chat.js';
-import { describeEntry } from './command-text.js';
+import { describeEntry, extractChatMessageFromEntry } from './entry-contents.js';
 import { decodeAnswer, encodeEnvelope, getImplicitSessionId } from './envelope.js';
 import { encodeSessionExpiryClaim } from './session-operations.js';
 import { createStore } from './store.js';

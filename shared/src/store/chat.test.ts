@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../wire/index.js';
-import { encodeChatCommand, extractChatMessageFromEntry } from './chat.js';
+import { encodeChatCommand } from './chat.js';
 import { encodeCommandRejection } from './command.js';
+import { extractChatMessageFromEntry } from './entry-contents.js';
 import { encodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
 import { encodeOperation } from './parse-command.js';
 import { sessionRenewalOperation } from './session-operations.js';

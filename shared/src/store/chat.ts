@@ -1,16 +1,7 @@
 import * as v from 'valibot';
-import { type Index, type NodeId, ReceivedNodeIdSchema } from '../core/index.js';
-import { encodeValue, WireError } from '../wire/index.js';
-import {
-  type Command,
-  CommandError,
-  type CommandResult,
-  checkCommand,
-  decodeOperation,
-  decodeResult,
-  type Json,
-} from './command.js';
-import { decodeLogCommand, tryDecodeAnswer } from './envelope.js';
+import { type NodeId, ReceivedNodeIdSchema } from '../core/index.js';
+import { encodeValue } from '../wire/index.js';
+import { type Command, checkCommand, type Json } from './command.js';
 
 /**
  * The store path under which clients send chat messages. A `put` to a direct child of it is delivered to all
@@ -26,38 +17,11 @@ const needle = Uint8Array.from(chatPrefix, (letter) => letter.charCodeAt(0));
 export type ChatValueCounts = readonly (readonly [value: string, count: number])[];
 
 /**
- * A chat message sent through the replicated log. `from` cannot be forged, because each client may write only
- * to its own chat path.
- */
-export type ChatMessage = { readonly from: NodeId; readonly payload: Uint8Array };
-
-/**
  * Encodes the command with which `from` broadcasts a value. Throws a `CommandError` if the value is too
  * large.
  */
 export function encodeChatCommand(from: NodeId, value: Json): Uint8Array {
   return encodeValue(checkCommand({ op: 'put', path: chatPrefix + from, value }));
-}
-
-/**
- * Returns the chat message in an applied log entry, given the store's answer to that entry. Returns null for
- * any other entry, and for a retry of a command that was already executed.
- */
-export function extractChatMessageFromEntry(
-  index: Index,
-  command: Uint8Array,
-  answer: Uint8Array,
-): ChatMessage | null {
-  // Most entries are not broadcasts, and decoding them would cost more than applying them.
-  if (!mentionsChatPath(command)) return null;
-  // Check the answer first. The log may hold arbitrary bytes, but a command that the store executed at this
-  // index is safe to decode.
-  const result = parseResult(answer);
-  if (!result?.ok || result.op !== 'put' || result.index !== index) return null;
-  const entry = decodeLogCommand(command);
-  const found =
-    entry?.kind === 'command' ? extractChatMessageFromCommand(decodeOperation(entry.operation)) : null;
-  return found === null ? null : { from: found.from, payload: encodeValue(found.value) };
 }
 
 /** Returns the sender and value of a command that posts a chat message, or null for any other command. */
@@ -78,20 +42,6 @@ export function countEqualValues(values: readonly Json[]): ChatValueCounts {
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   return [...counts].sort(([, one], [, other]) => other - one);
-}
-
-/** Decodes the result in an answer. Returns null if the store rejected the command or could not parse it. */
-function parseResult(answer: Uint8Array): CommandResult | null {
-  const given = tryDecodeAnswer(answer);
-  if (given?.kind !== 'result') return null;
-  try {
-    return decodeResult(given.result);
-  } catch (error) {
-    // Other entries can contain the same bytes, for example inside a number, and their result need not be a
-    // command result.
-    if (error instanceof CommandError || error instanceof WireError) return null;
-    throw error;
-  }
 }
 
 /** Returns whether the bytes contain the start of a chat path anywhere. */

@@ -10,7 +10,6 @@ export { maxCachedAnswersPerSession, maxStoreSnapshotBytes } from './bounds.js';
 export {
   type ChatValueCounts,
   encodeChatCommand,
-  extractChatMessageFromEntry,
 } from './chat.js';
 export {
   type BasicStoreCommand,
@@ -30,13 +29,12 @@ export {
   type WatchKind,
 } from './command.js';
 export {
-  describeEntry,
   formatCommandForDisplay,
   formatCommandText,
-  formatLogEntryText,
   formatValueText,
   parseValueText,
 } from './command-text.js';
+export { describeEntry, extractChatMessageFromEntry, formatLogEntryText } from './entry-contents.js';
 export {
   decodeAnswer,
   decodeLogCommand,
