@@ -30,7 +30,8 @@ function findMistake(block: Block, kind: TextKind, facts: readonly string[]): st
   const link = block.links.find((target) => !terms.includes(target));
   if (link !== undefined) return text.unknownTerm(shorten(link), findNearest(link, terms));
   const names = [...block.text.matchAll(placeholderPattern)].map(([, name = '']) => name);
-  const unknown = names.find((name) => !facts.includes(name));
+  // A short name such as {A} or {n1} is a set of nodes.
+  const unknown = names.find((name) => !facts.includes(name) && !/^[a-z]?\d*$/i.test(name));
   if (unknown === undefined) return null;
   const format = (name: string): string => `{${shorten(name)}}`;
   if (facts.length === 0) return text.noFacts(format(unknown));

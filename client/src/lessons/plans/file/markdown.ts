@@ -38,7 +38,9 @@ const inlineParser = new MarkdownIt('commonmark');
 /** Parses Markdown into a flat list of blocks. It drops comments and emphasis, and reports HTML, images and code blocks. */
 export function readBlocks(lines: readonly string[], report: ReportProblem): readonly Block[] {
   const text = planFileText.value;
-  const tokens = blockParser.parse(limitNesting(lines, report).join('\n'), {});
+  // Without its space, a heading and the notes below it would join the text that students see.
+  const spaced = lines.map((line) => line.replace(/^#{2,6}(?=[^#\s])/, '$& '));
+  const tokens = blockParser.parse(limitNesting(spaced, report).join('\n'), {});
   let listDepth = 0;
   return tokens.flatMap(({ type, tag, nesting, content, map, level }, i): Block | [] => {
     if (tag === 'li') listDepth += nesting;
@@ -78,7 +80,14 @@ function limitNesting(lines: readonly string[], report: ReportProblem): readonly
 }
 
 function isComment(html: string): boolean {
-  return html.startsWith('<!--') && html.indexOf('-->') === html.length - '-->'.length;
+  return html.lastIndexOf('<!--') === 0 && html.indexOf('-->') === html.length - '-->'.length;
+}
+
+/** Keeps the asterisks in a formula such as 3*f+1 from being read as emphasis. Code spans stay as they are. */
+function escapeProducts(source: string): string {
+  return source.replace(/`[^`]*`|([\w)])\*(?=[\w(])/g, (match, factor?: string) =>
+    factor === undefined ? match : `${factor}\\*`,
+  );
 }
 
 function readInline(source: string, firstLine: number, report: ReportProblem) {
@@ -89,7 +98,8 @@ function readInline(source: string, firstLine: number, report: ReportProblem) {
     isValid = false;
   };
   if (source.length > maxBlockLength) reject(planFileText.value.tooLong(maxBlockLength));
-  for (const token of inlineParser.parseInline(source.slice(0, maxBlockLength), {})[0]?.children ?? []) {
+  for (const token of inlineParser.parseInline(escapeProducts(source.slice(0, maxBlockLength)), {})[0]
+    ?.children ?? []) {
     const { type, content } = token;
     if (type === 'text' || type === 'code_inline') text += content;
     else if (type === 'softbreak' || type === 'hardbreak') {

@@ -48,6 +48,27 @@ The answer is B.
   });
 });
 
+test.each(['##Lesson', '### Lesson'])(
+  'starts a new item at "%s", and keeps its notes private',
+  async (start) => {
+    const { plan } = await read(`${step}Hello.\n\n${start}: Gossip\nA note.`);
+    expect(plan?.items).toEqual([
+      { kind: 'lesson', id: 'leader-election', wording: { 'elected.body': 'Hello.' } },
+      { kind: 'lesson', id: 'gossip', wording: {} },
+    ]);
+  },
+);
+
+test('keeps formulas and sets', async () => {
+  const { plan } = await read('## Poll: 2*f+1 *of* 3*f+1, or `2*f`?\n- [ ] {A}\n- [ ] {n1}');
+  expect(plan?.items).toMatchObject([{ question: '2*f+1 of 3*f+1, or 2*f?', choices: ['{A}', '{n1}'] }]);
+});
+
+test('reports an unclosed comment that runs into a later one', async () => {
+  const { problems } = await read(`<!-- note\n${lesson}<!-- other -->\n## Lab: Crash Raft`);
+  expect(problems).toMatchObject([{ line: 1 }]);
+});
+
 describe.each(languageCodes)('a plan saved in "%s"', (code) => {
   test('opens in every language, and rewords nothing in any lesson', async () => {
     await setLanguage(code);

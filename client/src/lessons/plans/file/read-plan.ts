@@ -37,7 +37,7 @@ export async function readPlan(file: File): Promise<Result> {
   const title = blocks.find(({ level }) => level === 1);
   const { intro, sections } = splitSections(
     blocks.filter((block) => block !== title),
-    ({ level }) => level <= 2,
+    (heading) => heading.level <= 2 || findKind(heading.text, catalogues) !== undefined,
   );
   const hasTitle = title !== undefined && title.text !== '' && checkText(title, 'title', report);
   checkNotes(intro, report);
@@ -67,6 +67,12 @@ function getCatalogue() {
   return { keywords: keywords as [PlanItem['kind'], string][], activities: [...lessons, ...labEntries] };
 }
 
+/** Returns the kind of item that a heading starts. A teacher may number the items, as in "2. Poll" or "Poll 2". */
+function findKind(heading: string, catalogues: readonly Catalogue[]): PlanItem['kind'] | undefined {
+  const word = normalizeName(heading.split(':', 1)[0] ?? '').replace(/\d/g, '');
+  return catalogues.flatMap(({ keywords }) => keywords).find(([, each]) => normalizeName(each) === word)?.[0];
+}
+
 function readItem(
   { heading, blocks }: Section,
   catalogues: readonly Catalogue[],
@@ -74,12 +80,8 @@ function readItem(
 ): PlanItem | null {
   if (!heading.isValid) return null;
   const text = planFileText.value;
-  const [keyword = ''] = heading.text.split(':', 1);
-  const name = heading.text.slice(keyword.length + 1).trim();
-  // A teacher may number the items, as in "2. Poll" or "Poll 2".
-  const word = normalizeName(keyword).replace(/\d/g, '');
-  const [kind] =
-    catalogues.flatMap(({ keywords }) => keywords).find(([, each]) => normalizeName(each) === word) ?? [];
+  const name = heading.text.replace(/^[^:]*:?/, '').trim();
+  const kind = findKind(heading.text, catalogues);
   if (kind === undefined) {
     report(heading.line, text.unknownKind);
     return null;
