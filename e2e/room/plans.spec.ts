@@ -42,6 +42,11 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   await expect(alone).toHaveURL(/step=2/, stepTimeout);
   await alone.reload();
   await expect(alone.getByRole('heading', headline)).toBeVisible();
+  await press(alone, 'Export figure…');
+  await press(alone, 'Copy embed code');
+  await alone.setContent(await alone.getByRole('textbox', { name: 'Embed code' }).inputValue());
+  const figure = alone.frameLocator('iframe').frameLocator('iframe');
+  await expect(figure.getByRole('heading', headline)).toBeVisible(stepTimeout);
   await alone.close();
 
   await press(teacher, /1 step reworded/);

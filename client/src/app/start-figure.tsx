@@ -10,6 +10,7 @@ import { SceneView } from '../lessons/player/SceneView.js';
 import { useStepText } from '../lessons/player/StepView.js';
 import { getStepSource } from '../lessons/player/step-source.js';
 import { useSnapshot } from '../lessons/player/use-snapshot.js';
+import { RehearsedWording } from '../lessons/player/wording.js';
 import { parseLessonPosition, parsePlaygroundRoute } from '../lessons/routes.js';
 import { HeadlineBar } from '../screens/cluster/headline/HeadlineBar.js';
 import { features } from '../screens/feature.js';
@@ -51,7 +52,7 @@ export async function startFigure(
   loadedReducers.value = reducers;
   features.value = allFeatures;
   const entry = findLesson(params.get('lesson'));
-  const replayed = await (entry ? replayStep(entry, params.get('trial')) : replayRun(params, customProtocol));
+  const replayed = await (entry ? replayStep(entry, params) : replayRun(params, customProtocol));
   if (replayed === null) throw new Error(figureExportText.peek().invalid);
   replayed.stores.navigation.isProjectorMode.value = true;
   mountPage(
@@ -77,7 +78,8 @@ export async function startFigure(
   parent.postMessage(image, location.protocol === 'file:' ? '*' : location.origin);
 }
 
-async function replayStep(entry: CourseEntry, trial: string | null): Promise<Replayed | null> {
+async function replayStep(entry: CourseEntry, params: URLSearchParams): Promise<Replayed | null> {
+  const [trial, headline] = [params.get('trial'), params.get('headline')];
   const { lesson } = entry;
   const session = new LessonSession(entry);
   const stores = createStores({ cluster: withoutControl(session.cluster), room: null, connection: null });
@@ -90,7 +92,12 @@ async function replayStep(entry: CourseEntry, trial: string | null): Promise<Rep
   const played = experiment?.choose(value);
   experiment?.skip();
   await played;
-  return { stores, content: <StepFigure {...{ lesson, scene, experiment }} /> };
+  const content = (
+    <RehearsedWording.Provider value={headline === null ? {} : { [`${scene.step}.headline`]: headline }}>
+      <StepFigure {...{ lesson, scene, experiment }} />
+    </RehearsedWording.Provider>
+  );
+  return { stores, content };
 }
 
 function StepFigure(props: {
