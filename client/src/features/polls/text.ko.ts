@@ -38,7 +38,7 @@ export const polls: typeof pollsText.value = {
   newPoll: '설문 만들기…',
   saveResults: '설문 결과 저장',
   saveResultsTitle: '선택지별 응답 수를 이름 없이 CSV로 저장합니다.',
-  participationNotice: '선생님이 참여 여부를 기록합니다. 고른 답은 익명입니다.',
+  participationNotice: '선생님이 참여 여부를 기록합니다. 고른 답은 남기지 않습니다.',
   saveParticipation: '참여 기록 저장',
   saveParticipationTitle: '학생별로 참여한 설문과 실습의 수를 CSV로 저장합니다.',
   nearlyFull: '보관 공간이 거의 차서 오래된 설문 결과부터 곧 지워집니다.',

@@ -16,7 +16,7 @@ export const challengesText = defineText('challenges', {
   problems: {
     damaged: 'This line is incomplete or damaged. Ask for it again.',
     mismatch:
-      'This solution does not match its name. It may be a renamed copy of another student’s answer, or it was damaged in transit.',
+      'This solution does not match its name. It may be a renamed copy of another student’s answer, be damaged, or come from an older version of Quorate.',
     error: 'Quorate failed to replay this line. Ask for a shorter solution.',
     homework: 'This answers homework set from a live run. Check it in the homework file that you saved.',
     otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',

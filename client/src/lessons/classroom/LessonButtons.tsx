@@ -23,7 +23,10 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
   const stores = useStores();
   const text = classroomText.value;
   const isLed = lesson.group === undefined;
-  const planned = isLed && isLastStep(getShownLesson(lesson)) ? createContinueAction(stores) : undefined;
+  const planned =
+    isLed && lesson.status === 'waiting' && isLastStep(getShownLesson(lesson))
+      ? createContinueAction(stores)
+      : undefined;
   useDoublePressGuard(lesson);
   return (
     <>
