@@ -11,6 +11,8 @@ async function answerQuestion(size: number): Promise<LessonGroup> {
   const group = await LessonGroup.start(id, size);
   await group.next();
   await group.answer();
+  // The last answer needs one message delay to leave its tab.
+  await group.sleep(20);
   return group;
 }
 
