@@ -56,7 +56,7 @@ export async function resumeTeaching(stores: Stores<'room'>): Promise<void> {
 }
 
 /** Returns a reason to disable a button while the session handles an earlier press, and null otherwise. */
-function getBusyReason(): string | null {
+export function getBusyReason(): string | null {
   return latestTeachingSession.value?.state.value === 'busy' ? playerText.value.isRunning : null;
 }
 

@@ -6,7 +6,12 @@ import type { Action } from '../../screens/actions/action.js';
 import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom, getAssignment, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
-import { createStartAction, latestTeachingSession, leaveLessonAction } from '../classroom/actions.js';
+import {
+  createStartAction,
+  getBusyReason,
+  latestTeachingSession,
+  leaveLessonAction,
+} from '../classroom/actions.js';
 import { leaveLesson } from '../classroom/teaching-session.js';
 import { findLesson } from '../curriculum.js';
 import { defaultGroupSize } from '../groups/actions.js';
@@ -36,13 +41,22 @@ export function getRoomPosition({ room }: Stores<'room'>): number {
   return getPosition(getRoomInfo(room)?.code ?? '');
 }
 
+/** Says what the teacher must end before starting another item, or returns null if there is nothing. */
+export function describeUnfinishedActivity({ room }: Stores<'room'>): string | null {
+  // Ending the activity discards its results, so the teacher confirms that in its own dialog.
+  if (getAssignment(room) !== null) return plansText.value.groupsAreWorking;
+  const poll = getRoomInfo(room)?.poll;
+  const isCollecting = (poll?.phase === 'open' || poll?.phase === 'discuss') && poll.answered > 0;
+  return isCollecting ? plansText.value.pollIsOpen : null;
+}
+
 /** Returns the action that starts the plan's item at `index`, in place of the current lesson or poll. */
 export function createItemAction(item: PlanItem, index: number): Action {
   return {
     label: () => getItemTitle(item),
     disabledReason: ({ room }) => {
-      // Ending the activity discards its results, so the teacher confirms that in its own dialog.
-      if (getAssignment(room) !== null) return plansText.value.groupsAreWorking;
+      const unfinished = describeUnfinishedActivity({ room });
+      if (unfinished !== null) return unfinished;
       if (item.kind === 'lesson' || item.kind === 'poll') return null;
       const hasStudents = getTabs(room).some(
         ({ host, coHost, watching, presence }) => !host && !coHost && !watching && presence === 'here',
@@ -88,7 +102,9 @@ export function createNextItemAction(stores: Stores): Action | undefined {
 export function createContinueAction(stores: Stores): Action | undefined {
   if (getRoomPosition(stores) === -1) return undefined;
   const next = createNextItemAction(stores);
-  return next ? { ...next, label: () => plansText.value.next } : leaveLessonAction;
+  const action = next ? { ...next, label: () => plansText.value.next } : leaveLessonAction;
+  // This button replaces Next, so it would receive the second click of a double click.
+  return { ...action, disabledReason: () => getBusyReason() ?? action.disabledReason?.(stores) ?? null };
 }
 
 async function startItem(item: PlanItem, stores: Stores): Promise<unknown> {

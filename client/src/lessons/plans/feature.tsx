@@ -3,7 +3,13 @@ import type { Feature } from '../../screens/feature.js';
 import { type Stores, useStores } from '../../stores/index.js';
 import { getAssignment, getRoomInfo } from '../../stores/room.js';
 import { confirmEnd } from '../groups/actions.js';
-import { createItemAction, createNextItemAction, getRoomPosition, showPlan } from './actions.js';
+import {
+  createItemAction,
+  createNextItemAction,
+  describeUnfinishedActivity,
+  getRoomPosition,
+  showPlan,
+} from './actions.js';
 import { ItemLabel, PlanPanel } from './PlanPanel.js';
 import { currentPlan, getItemTitle, type Plan } from './plan.js';
 import { plansText } from './text.js';
@@ -53,7 +59,7 @@ function PlanDialog() {
   return (
     <div class="plan-dialog">
       <PlanPanel
-        hint={getAssignment(stores.room) === null ? text.teachHint : text.groupsAreWorking}
+        hint={describeUnfinishedActivity(stores) ?? text.teachHint}
         renderItem={(item, i) => (
           <ActionButton
             action={{ ...createItemAction(item, i), kind: () => (i === position + 1 ? 'main' : 'plain') }}

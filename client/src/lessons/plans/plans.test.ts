@@ -58,6 +58,9 @@ test('a room goes through a plan, and students receive no answer with the poll',
   expect(JSON.stringify(app.sim.tab(2).room.document)).not.toContain('correctChoice');
   expect(findCorrectChoice({ topic: 'own', about: ['How many?'], choices: ['1', '2'] })).toBe(1);
   expect(findCorrectChoice({ topic: 'own', about: ['Which?'], choices: ['1', '2'] })).toBeNull();
+  await press({ label: () => 'Answer', perform: () => app.sim.tab(2).quorate.polls.answer(0) });
+  expect(createNextItemAction(stores)?.disabledReason?.(stores)).toContain('answering a poll');
+  await press({ label: () => 'Close', perform: () => app.sim.host.quorate.polls.close() });
 
   await press();
   expect([seen().group?.number, getRoomWording(seen())]).toEqual([1, wording]);

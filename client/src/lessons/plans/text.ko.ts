@@ -21,6 +21,7 @@ export const plans: typeof plansText.value = {
   upNext: (number, count) => `다음 순서(${number}/${count}):`,
   finished: '남은 항목이 없습니다.',
   groupsAreWorking: '다른 항목을 시작하려면 먼저 그룹 활동을 끝내세요.',
+  pollIsOpen: '학생들이 설문에 답하고 있습니다. 다른 항목을 시작하려면 먼저 설문을 마감하세요.',
   opened: (file, mistakes) =>
     mistakes === 0
       ? `${file} 파일을 열었습니다.`

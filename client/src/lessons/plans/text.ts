@@ -28,6 +28,7 @@ export const plansText = defineText('plans', {
   upNext: (number: number, count: number) => `Next, ${number} of ${count}:`,
   finished: 'The plan has no more items.',
   groupsAreWorking: 'End the groups’ activity before you start another item.',
+  pollIsOpen: 'Students are answering a poll. Close it before you start another item.',
   opened: (file: string, mistakes: number) =>
     mistakes === 0
       ? `Opened ${file}.`

@@ -26,6 +26,8 @@ const containerPrefix = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t])*/;
 const maxPrefixLength = 16;
 /** Maximum number of `>` markers in a file. The parser may scan all the remaining lines for each. */
 const maxQuoteMarkers = 200;
+/** Maximum number of unclosed blocks after which a file is parsed again. */
+const maxRecoveries = 5;
 
 // HTML is recognised only to be reported. Nothing is ever rendered as HTML.
 const blockParser = new MarkdownIt('commonmark', { maxNesting: 100 }).disable([
@@ -37,17 +39,16 @@ const inlineParser = new MarkdownIt('commonmark');
 
 /** Parses Markdown into a flat list of blocks. It drops comments and emphasis, and reports HTML, images and code blocks. */
 export function readBlocks(lines: readonly string[], report: ReportProblem): readonly Block[] {
-  const text = planFileText.value;
   // Without its space, a heading and the notes below it would join the text that students see.
   const spaced = lines.map((line) => line.replace(/^#{2,6}(?=[^#\s])/, '$& '));
-  const tokens = blockParser.parse(limitNesting(spaced, report).join('\n'), {});
+  const tokens = parseBlocks(limitNesting(spaced, report), report);
   let listDepth = 0;
-  return tokens.flatMap(({ type, tag, nesting, content, map, level }, i): Block | [] => {
+  return tokens.flatMap((token, i): Block | [] => {
+    const { type, tag, nesting, content, map, level } = token;
     if (tag === 'li') listDepth += nesting;
     const [start, end] = map ?? [0, 0];
     const line = start + 1;
-    if (tag === 'code' || (type === 'html_block' && !isComment(content.trim())))
-      report(line, end > line ? `${text.notAllowed} ${text.ignoredUntil(end)}` : text.notAllowed);
+    if (isForbidden(token)) reportForbidden(line, end, report);
     if (type !== 'inline') return [];
     const parent = tokens[i - 1];
     const isHeading = parent?.type === 'heading_open';
@@ -62,6 +63,31 @@ export function readBlocks(lines: readonly string[], report: ReportProblem): rea
       ...readInline(content.slice(box?.[0].length), line, report),
     };
   });
+}
+
+type Token = ReturnType<typeof blockParser.parse>[number];
+
+/** Parses the block structure. A code or HTML block that is left open ends at the plan's next item. */
+function parseBlocks(source: readonly string[], report: ReportProblem): readonly Token[] {
+  const lines = [...source];
+  for (let recoveries = 0; ; recoveries++) {
+    const tokens = blockParser.parse(lines.join('\n'), {});
+    const open = tokens.find((token) => isForbidden(token) && /^## /m.test(token.content));
+    const start = open?.map?.[0] ?? lines.length;
+    const end = lines.findIndex((line, i) => i > start && line.startsWith('## '));
+    if (end === -1 || end >= (open?.map?.[1] ?? 0) || recoveries === maxRecoveries) return tokens;
+    reportForbidden(start + 1, end, report);
+    lines.fill('', start, end);
+  }
+}
+
+function isForbidden({ type, tag, content }: Token): boolean {
+  return tag === 'code' || (type === 'html_block' && !isComment(content.trim()));
+}
+
+function reportForbidden(firstLine: number, lastLine: number, report: ReportProblem): void {
+  const { notAllowed, ignoredUntil } = planFileText.value;
+  report(firstLine, lastLine > firstLine ? `${notAllowed} ${ignoredUntil(lastLine)}` : notAllowed);
 }
 
 /** Reports and empties the lines that would make the parser slow. */
