@@ -143,5 +143,5 @@ test('a late joiner sees that participation is recorded, and the record survives
   await press(page, 'Done');
   await page.reload();
   const csv = await readDownload(page, () => chooseFromTopBarMenu(page, 'Save participation'));
-  expect(csv).toMatch(/^\uFEFFdate,room,name,.*\n.*,"민지",1,1,0,0\n$/);
+  expect(csv).toMatch(/^\uFEFFdate,room,name,.*\n.*,"민지",1,1,0,0,false\n$/);
 });

@@ -45,6 +45,13 @@ export type GroupWork = Required<SeatingOptions> & {
 /** One member's latest answer to a prediction or a poll. */
 export type GroupAnswer = { readonly question: string; readonly node: string; readonly choice: string };
 
+/** A group's answers to one question. The lists are sorted separately, so they do not show who chose what. */
+export type AnswerTally = {
+  readonly question: string;
+  readonly respondents: readonly string[];
+  readonly choices: readonly string[];
+};
+
 /** The group that a tab works in or, for a teacher, has opened. */
 export type CurrentGroup = Group & {
   /** False if this tab has only opened the group. */
@@ -92,7 +99,7 @@ export type GroupReport = {
   readonly lesson: Pick<LessonProgress, 'status' | 'scenes' | 'isSimulated' | 'group' | 'awaited'> | null;
   /** The `question` of the poll that the members are answering, or null. */
   readonly openQuestion: string | null;
-  readonly answers: readonly GroupAnswer[];
+  readonly answers: readonly AnswerTally[];
   /** For how long each condition has held, in real ms. Null if it does not hold. */
   readonly durationsMs: {
     readonly noQuorum: number | null;

@@ -47,14 +47,13 @@ function createReport(members: readonly string[], round: number, isStuck: boolea
     lab: { ...initialProgress, round, phase: 'play', verdicts },
     lesson: null,
     openQuestion: null,
-    answers: solved.flatMap(({ text }, i) => {
+    answers: solved.map(({ text }, i) => {
       const choices = Object.keys(text().choices);
-      const question = getPredictionKey(i + 1);
-      return members.map((node, j) => ({
-        question,
-        node,
-        choice: choices[(round + j) % choices.length] ?? '',
-      }));
+      return {
+        question: getPredictionKey(i + 1),
+        respondents: members,
+        choices: members.map((_, j) => choices[(round + j) % choices.length] ?? ''),
+      };
     }),
     durationsMs: { noQuorum: isStuck ? 130_000 : null, noLeader: null, pendingRequest: null, noProgress: 0 },
   };

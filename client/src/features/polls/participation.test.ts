@@ -59,20 +59,20 @@ test('records only the polls that open while the students see the notice', async
   await sim.waitFor(sim.host.quorate.recordParticipation(true));
   record(sim);
   expect(storage.size).toBe(0);
-  expect(await ask(sim, [1])).toEqual({ 1: '1,1,0,0' });
+  expect(await ask(sim, [1])).toEqual({ 1: '1,1,0,0,false' });
   await sim.waitFor(sim.host.quorate.recordParticipation(false));
-  expect(await ask(sim, [1, 2])).toEqual({ 1: '1,1,0,0' });
+  expect(await ask(sim, [1, 2])).toEqual({ 1: '1,1,0,0,false' });
 });
 
-test('counts each answer once across the host’s reload, and drops a removed student', async () => {
+test('counts each answer once across the host’s reload, and keeps the row of a removed tab', async () => {
   const sim = await openRecordedRoom(3);
   await ask(sim, [1, 1, 2]);
   sim.host.close();
   sim.host.open();
   record(sim);
-  expect(await ask(sim, [1])).toEqual({ 1: '2,2,0,0', 2: '1,2,0,0' });
+  expect(await ask(sim, [1])).toEqual({ 1: '2,2,0,0,false', 2: '1,2,0,0,false' });
   await sim.waitFor(sim.host.quorate.members.remove([sim.tab(2).id]));
-  expect(record(sim)).toEqual({ 1: '2,2,0,0' });
+  expect(record(sim)).toEqual({ 1: '2,2,0,0,false', 2: '1,2,0,0,true' });
 });
 
 test('stores the same bytes whatever the students chose, and in whichever order', async () => {
@@ -87,7 +87,7 @@ test('the host records a co-host’s poll in a large room', async () => {
   const sim = await openRecordedRoom(14);
   await sim.waitFor(sim.host.quorate.members.appoint(sim.tab(1).id));
   sim.advance(1_000);
-  expect(await ask(sim, [5, 13], { owner: sim.tab(1) })).toEqual({ 5: '1,1,0,0', 13: '1,1,0,0' });
+  expect(await ask(sim, [5, 13], { owner: sim.tab(1) })).toEqual({ 5: '1,1,0,0,false', 13: '1,1,0,0,false' });
 });
 
 test('counts a lab once for each member who made a prediction', async () => {
@@ -95,8 +95,22 @@ test('counts a lab once for each member who made a prediction', async () => {
   await startGroups(sim, 3, { kind: 'lab', id: 'crash-raft' });
   for (const question of ['first', 'second']) {
     await sim.waitFor(sim.tab(2).quorate.groups.answer(question, 'yes'));
-    expect(record(sim)).toEqual({ 2: '0,0,1,1' });
+    expect(record(sim)).toEqual({ 2: '0,0,1,1,false' });
   }
+});
+
+test('a group’s report is the same whichever member made which prediction', async () => {
+  const sim = await openRecordedRoom(4);
+  await startGroups(sim, 3, { kind: 'lab', id: 'crash-raft' });
+  const report = async (choices: readonly string[]) => {
+    for (const [i, choice] of choices.entries())
+      await sim.waitFor(sim.tab(i + 1).quorate.groups.answer('lunch', choice));
+    sim.advance(3_000);
+    return sim.host.quorate.groups.list()[0]?.report?.answers;
+  };
+  const first = await report(['tea', 'pizza']);
+  expect(await report(['pizza', 'tea'])).toEqual(first);
+  expect(first).toMatchObject([{ choices: ['pizza', 'tea'] }]);
 });
 
 function answeredBy(names: readonly string[], serial = 1): Attendance {
@@ -109,8 +123,8 @@ test('starts a record on each day without counting the previous day’s poll, an
   recordAttendance(answeredBy(['민지']), 'Friday');
   recordAttendance(answeredBy(['=1+1'], 2), 'Friday');
   expect(formatParticipation('room').slice(1)).toEqual([
-    'Monday,room,"민지",1,1,0,0',
-    `Friday,room,"'=1+1",1,1,0,0`,
+    'Monday,room,"민지",1,1,0,0,false',
+    `Friday,room,"'=1+1",1,1,0,0,false`,
   ]);
 });
 

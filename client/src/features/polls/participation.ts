@@ -22,7 +22,15 @@ const RecordSchema = v.object({
   ...totals,
   /** The serial number of the latest poll or lab. A student's `isCounted` refers to it. */
   serial: v.nullable(v.number()),
-  students: v.array(v.object({ id: v.string(), name: v.string(), ...totals, isCounted: v.boolean() })),
+  students: v.array(
+    v.object({
+      id: v.string(),
+      name: v.string(),
+      ...totals,
+      isCounted: v.boolean(),
+      isRemoved: v.optional(v.boolean(), false),
+    }),
+  ),
   isSaved: v.boolean(),
 });
 const StoredRecordsSchema = v.pipe(v.string(), v.parseJson(), v.array(RecordSchema));
@@ -87,7 +95,7 @@ function getActivity({ groupWork, poll }: RoomInfo, groups: readonly GroupInfo[]
     return poll && { kind: 'polls', serial: poll.serial, respondents: poll.respondents };
   // A forged report can name anyone, so only the group's own members count.
   const respondents = groups.flatMap(({ members, report }) =>
-    members.filter((id) => report?.answers.some(({ node }) => node === id)),
+    members.filter((id) => report?.answers.some((tally) => tally.respondents.includes(id))),
   );
   return { kind: 'labs', serial: groupWork.assignment.serial, respondents };
 }
@@ -123,13 +131,18 @@ function updateRecord(
   }
   const students = new Map(record.students.map((student) => [student.id, student]));
   for (const { id, name } of members) {
-    const student = students.get(id) ?? { id, name, polls: 0, labs: 0, isCounted: false };
+    const student = students.get(id) ?? { id, name, polls: 0, labs: 0, isCounted: false, isRemoved: false };
     student.name = name;
+    student.isRemoved = false;
     if (student.isCounted || !activity?.respondents.includes(id)) continue;
     student[activity.kind] += 1;
     students.set(id, { ...student, isCounted: true });
   }
-  const kept = [...students.values()].filter(({ id }) => !removed.includes(id)).slice(0, maxStudents);
+  // A removed tab keeps its row, because it may be the earlier tab of a student who has joined again.
+  for (const student of students.values()) student.isRemoved ||= removed.includes(student.id);
+  const kept = [...students.values()]
+    .sort((a, b) => Number(a.isRemoved) - Number(b.isRemoved))
+    .slice(0, maxStudents);
   // Sorting hides the order in which the answers arrived.
   return { ...record, students: kept.sort((a, b) => a.name.localeCompare(b.name)) };
 }
@@ -146,11 +159,20 @@ export function hasUnsavedParticipation(roomCode: string | undefined): boolean {
 /** Returns the lines of a CSV file with one row for each student and day. */
 export function formatParticipation(roomCode: string | undefined): readonly string[] {
   const rows = getRoomRecords(roomCode).flatMap((record) =>
-    record.students.map(({ name, polls, labs }) =>
-      [record.date, record.roomCode, quoteCsvField(name), polls, record.polls, labs, record.labs].join(','),
+    record.students.map(({ name, polls, labs, isRemoved }) =>
+      [
+        record.date,
+        record.roomCode,
+        quoteCsvField(name),
+        polls,
+        record.polls,
+        labs,
+        record.labs,
+        isRemoved,
+      ].join(','),
     ),
   );
-  return ['date,room,name,polls,total_polls,labs,total_labs', ...rows];
+  return ['date,room,name,polls,total_polls,labs,total_labs,removed', ...rows];
 }
 
 /** Downloads the records of the current room or, outside a room, all records that this browser has. */

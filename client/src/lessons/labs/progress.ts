@@ -41,14 +41,9 @@ export function getPredictions(
   return Object.fromEntries(given.map(({ node, choice }) => [node, choice]));
 }
 
-/** Returns the members whose predictions the group is waiting for. */
-export function listAwaitedMembers(
-  { phase, round, attempt }: LabProgress,
-  members: readonly NodeId[],
-  answers: readonly GroupAnswer[],
-): readonly NodeId[] {
-  const predictions = getPredictions(answers, round);
-  return phase === 'predict' && attempt === 0 ? members.filter((node) => !(node in predictions)) : [];
+/** Returns the `question` of the prediction that the group is waiting for, or null if there is none. */
+export function getOpenPrediction({ phase, round, attempt }: LabProgress): string | null {
+  return phase === 'predict' && attempt === 0 ? getPredictionKey(round) : null;
 }
 
 /** Returns whether the group is at a result, or at a step that ends when every player has pressed Continue. */

@@ -5,6 +5,7 @@ import type { ObservedRuns } from '../../monitor/observed-runs.js';
 import { getRunMembership } from '../../monitor/run-membership.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import type { RunEntry } from '../document/document.js';
+import { tallyAnswers } from '../document/group-work.js';
 import { getPollQuestion } from '../document/poll.js';
 import type { Room } from '../room.js';
 
@@ -44,7 +45,7 @@ export class GroupReportBuilder {
         ...(lesson.awaited && { awaited: lesson.awaited }),
       },
       openQuestion: poll?.phase === 'open' || poll?.phase === 'discuss' ? getPollQuestion(poll) : null,
-      answers: group.answers,
+      answers: tallyAnswers(group.answers),
     };
     // Free experiments have no goal, so anything that the members do counts as progress.
     const activity = isFree && [document.version, members, run?.decided];

@@ -6,7 +6,7 @@ import { maxGroupMembers, maxGroups } from '../../api/seating.js';
 import type { GroupReport } from '../../api/types.js';
 import { RunEntrySchema } from './document.js';
 import { AuthorsSchema, GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
-import { GroupAnswersSchema } from './group-work.js';
+import { AnswerTalliesSchema, GroupAnswerSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
 import { LessonProgressSchema, NodesSchema } from './lesson.js';
 
@@ -33,8 +33,8 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
   ),
   lab: v.nullable(LabProgressSchema),
   lesson: v.nullable(v.pick(LessonProgressSchema, ['status', 'scenes', 'isSimulated', 'group', 'awaited'])),
-  openQuestion: v.nullable(GroupAnswersSchema.item.entries.question),
-  answers: GroupAnswersSchema,
+  openQuestion: v.nullable(GroupAnswerSchema.entries.question),
+  answers: AnswerTalliesSchema,
   durationsMs: v.object({
     noQuorum: v.nullable(CounterSchema),
     noLeader: v.nullable(CounterSchema),

@@ -2,6 +2,7 @@ import { CounterSchema } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
+import type { AnswerTally, GroupAnswer } from '../../api/types.js';
 import { WordingSchema } from './lesson.js';
 
 /** Maximum number of answers that a group keeps. The oldest is dropped first. */
@@ -74,3 +75,23 @@ export const GroupAnswersSchema = v.pipe(
   v.maxLength(maxGroupAnswers),
   v.readonly(),
 );
+
+export const AnswerTalliesSchema = v.pipe(
+  v.array(
+    v.object({ question: NameSchema, respondents: v.array(NodeIdSchema), choices: v.array(NameSchema) }),
+  ),
+  v.everyItem(({ respondents, choices }) => choices.length > 0 && choices.length === respondents.length),
+  v.check((tallies) => tallies.flatMap(({ choices }) => choices).length <= maxGroupAnswers),
+);
+
+/** Returns the answers in the form that the teacher receives. */
+export function tallyAnswers(answers: readonly GroupAnswer[]): readonly AnswerTally[] {
+  return [...new Set(answers.map(({ question }) => question))].map((question) => {
+    const given = answers.filter((answer) => answer.question === question);
+    return {
+      question,
+      respondents: given.map(({ node }) => node).sort(),
+      choices: given.map(({ choice }) => choice).sort(),
+    };
+  });
+}

@@ -10,7 +10,7 @@ import type {
 import { getProtocolView } from '../../../protocols/registry.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { parseTerms } from '../../glossary/terms.js';
-import { findOutcome, findStep, getRound, initialProgress, listAwaitedMembers } from '../../labs/progress.js';
+import { findOutcome, findStep, getOpenPrediction, getRound, initialProgress } from '../../labs/progress.js';
 import { markUpFacts } from '../../player/step-text.js';
 import { waitText } from '../../stage/text.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
@@ -244,12 +244,10 @@ function listPresent({ members }: GroupReport): readonly string[] {
 /** Returns the members who are present and have not answered the open question. */
 function listAwaited({ activity, report }: Context): readonly string[] {
   const { lab, answers, openQuestion } = report;
-  const present = listPresent(report);
-  if (activity.kind === 'lab') return listAwaitedMembers(lab ?? initialProgress, present, answers);
-  if (openQuestion === null) return [];
-  return present.filter(
-    (id) => !answers.some(({ question, node }) => question === openQuestion && node === id),
-  );
+  const open = activity.kind === 'lab' ? getOpenPrediction(lab ?? initialProgress) : openQuestion;
+  if (open === null) return [];
+  const tally = answers.find(({ question }) => question === open);
+  return listPresent(report).filter((id) => !tally?.respondents.includes(id));
 }
 
 /** Says which members are not up, and why. Returns an empty string if all are up. */

@@ -26,7 +26,7 @@ test('lists a lesson’s question once a group has reached it', () => {
     step,
     facts,
   }));
-  const answers = members.map((node) => ({ node, question: 'lesson/predict', choice: 'early' }));
+  const answers = [{ question: 'lesson/predict', respondents: members, choices: members.map(() => 'early') }];
   const listCorrectRows = (stepCount: number) => {
     const lesson = { status: 'waiting', scenes: scenes.slice(0, stepCount) } as const;
     const groups = createExampleGroups(1, members, 0).map(({ report, ...group }) => ({

@@ -111,10 +111,10 @@ function describeQuestion({ question = '', choices = {} }: QuestionText, answer:
 }
 
 function countAnswers({ number, report }: GroupInfo, key: string, { choices = {} }: QuestionText) {
-  const given = report?.answers.filter(({ question }) => question === key) ?? [];
+  const given = report?.answers.find(({ question }) => question === key)?.choices ?? [];
   return {
     number,
-    counts: Object.keys(choices).map((id) => given.filter(({ choice }) => choice === id).length),
+    counts: Object.keys(choices).map((id) => given.filter((choice) => choice === id).length),
   };
 }
 
