@@ -23,8 +23,8 @@ const failure: Failure = {
   omittedEventCount: 0,
   faultCount: 0,
 };
-const report = (fields: Partial<Failure>, maxEvents = 12) =>
-  formatFailedRun({ ...failure, ...fields }, maxEvents, assignmentsText.en.harness).join('\n');
+const report = (fields: Partial<Failure>, events = 12, full = false) =>
+  formatFailedRun({ ...failure, ...fields }, { events, full }, assignmentsText.en.harness).join('\n');
 
 const log = Array.from({ length: 40 }, (_, term) => ({ term }));
 const long = 'x'.repeat(300);
@@ -54,4 +54,12 @@ it('omits idle ticks, but keeps one that changes state or does not set its timer
   ];
   expect(report({ events })).toMatch(/omitted below: 78 \(--events 82.*commitIndex: 0 → 1.*n2's tick/s);
   expect(report({ events }, 82).match(/timer fires/g)).toHaveLength(82);
+});
+
+it('prints a broadcast once with its caller, and a long message in full on request', () => {
+  const send = (to: string, last: number) =>
+    ({ kind: 'send', to, message: { type: 'Long', long, last }, line: 8, callerLine: 85 }) as const;
+  const events = [{ ...tick({}), actions: [send('n2', 1), send('n3', 1), send('n4', 1), send('n5', 2)] }];
+  expect(report({ events })).toMatch(/called from 85: send\("n2".*, also to n3, n4\n.*"n5".*\n.*--full/);
+  expect(report({ events }, 12, true)).toMatch(/last: 2 }\)$/);
 });

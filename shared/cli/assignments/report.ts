@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   compareStates,
   describeEvent,
@@ -68,13 +69,23 @@ export function formatViolation(
   ];
 }
 
+/** `events` is the number of events to print. With `full`, long messages are not shortened. */
+export type ReportOptions = { readonly events: number; readonly full?: boolean };
+
 /** Returns the lines that describe the end of a failed run. */
-export function formatFailedRun(failure: Failure, maxEvents: number, text: HarnessText): string[] {
+export function formatFailedRun(
+  failure: Failure,
+  { events: maxEvents, full }: ReportOptions,
+  text: HarnessText,
+): string[] {
   const { events, omittedEventCount, stall } = failure;
   const shown = events.length <= maxEvents ? events : omitIdleTicks(events).slice(-maxEvents);
   const start = shown[0] === undefined ? 0 : events.indexOf(shown[0]);
   const hiddenCount = omittedEventCount + start;
   const idleCount = events.length - start - shown.length;
+  const formatEvents = (maxLength: number) => shown.flatMap((event) => formatEvent(event, maxLength, text));
+  const whole = formatEvents(Infinity);
+  const lines = full ? whole : formatEvents(maxValueLength);
   return [
     describeExample(failure, text),
     '',
@@ -82,7 +93,8 @@ export function formatFailedRun(failure: Failure, maxEvents: number, text: Harne
     ...(idleCount > 0
       ? [`  Idle timer events omitted below: ${idleCount} (--events ${events.length} shows them)`]
       : []),
-    ...shown.flatMap((event) => formatEvent(event, text)),
+    ...lines,
+    ...(lines.some((line, i) => line !== whole[i]) ? ['  Long messages are shortened (see --full)'] : []),
     ...(stall === null ? [] : ['', ...formatStall(stall, text)]),
   ];
 }
@@ -131,19 +143,40 @@ function formatChange({ name, before, after }: StateField): string {
   return `${truncateText(name, maxValueLength)}: ${shorten(old)} → ${shorten(current)}`;
 }
 
-function formatEvent(event: RunEvent, text: HarnessText): string[] {
+function formatEvent(event: RunEvent, maxLength: number, text: HarnessText): string[] {
   const heading = `${String(event.timeMs).padStart(6)} ms  ${describeEvent(event, text)}`;
   if (event.kind !== 'step') return [heading];
   const { input, actions } = event;
   const changes = listChanges(event);
   const details = [
-    ...(input.kind === 'message' ? [formatValue(input.message)] : []),
-    ...(input.kind === 'request' ? [formatValue(input.request)] : []),
+    ...(input.kind === 'message' ? [formatValue(input.message, maxLength)] : []),
+    ...(input.kind === 'request' ? [formatValue(input.request, maxLength)] : []),
     ...changes.slice(0, maxChanges).map(formatChange),
     ...(changes.length > maxChanges ? [`… and ${changes.length - maxChanges} more`] : []),
-    ...actions.map((action) => `line ${action.line ?? '?'}: ${formatAction(action)}`),
+    ...formatActions(actions, maxLength),
   ];
   return [heading, ...details.map((detail) => `${' '.repeat(13)}${detail}`)];
+}
+
+/** Writes a step's actions. Consecutive sends of the same message share a line. */
+function formatActions(actions: StepEvent['actions'], maxLength: number): string[] {
+  const lines: string[] = [];
+  let repeats = 0;
+  for (const [i, action] of actions.entries()) {
+    const previous = actions[i - 1];
+    if (
+      action.kind === 'send' &&
+      previous?.kind === 'send' &&
+      isDeepStrictEqual(action.message, previous.message)
+    ) {
+      lines.push(`${lines.pop()}, ${repeats++ === 0 ? 'also to ' : ''}${action.to}`);
+      continue;
+    }
+    repeats = 0;
+    const caller = action.callerLine === undefined ? '' : `, called from ${action.callerLine}`;
+    lines.push(`line ${action.line ?? '?'}${caller}: ${formatAction(action, maxLength)}`);
+  }
+  return lines;
 }
 
 function formatStall({ unanswered, nodes }: Stall, text: HarnessText): string[] {

@@ -10,12 +10,13 @@ import {
   withErrorReporting,
 } from '../assignments/load.js';
 
-type Options = { readonly language: AssignmentLanguage };
+type Options = { readonly language: AssignmentLanguage; readonly hints?: true };
 
 export const newCommand = new Command('new')
   .description("print an assignment's statement, and write its starter code to a file")
   .addArgument(assignmentArgument)
   .argument('[file]', 'the file to create')
+  .option('--hints', 'also print the hints')
   .addOption(languageOption)
   .action(withErrorReporting(createStarter));
 
@@ -31,12 +32,14 @@ async function createStarter(
     if (existsSync(file)) throw new Error(`${file} already exists. Choose another name.`);
     await writeFile(file, readStarter(assignment), { flag: 'wx' });
   }
-  console.log([`${title}: ${summary}`, ...statement].join('\n\n'));
+  const goals = stages.map((stage) => `${stage.title} (--stage ${stage.id}): ${stage.goal}`);
+  console.log([`${title}: ${summary}`, ...goals, ...statement].join('\n\n'));
   const lists = { Messages: formats.messages, Requests: formats.requests, Outputs: formats.outputs };
   for (const [heading, list] of Object.entries(lists))
     if (list.length > 0) console.log([`\n${heading}:`, ...list.map(describeFormat)].join('\n  '));
   if (formats.timers?.length) console.log(`\nTimers: ${formats.timers.join(', ')}`);
-  for (const stage of stages) console.log(`\n${stage.title} (--stage ${stage.id}): ${stage.goal}`);
+  if (options.hints)
+    for (const [i, hint] of assignment.hints.entries()) console.log(`\nHint ${i + 1}: ${hint}`);
   if (file !== undefined)
     console.log(`\nCreated ${file}. Test it with: ${parent?.name()} test ${id} ${file} --watch`);
 }

@@ -18,17 +18,23 @@ import {
   withErrorReporting,
 } from '../assignments/load.js';
 import { readProgram } from '../assignments/program-file.js';
-import { formatFailedRun, formatScore, formatViolation, print } from '../assignments/report.js';
+import {
+  formatFailedRun,
+  formatScore,
+  formatViolation,
+  print,
+  type ReportOptions,
+} from '../assignments/report.js';
 import { runsOption, seedOption, selectTests, stageOption } from '../assignments/test-options.js';
 import { showProgress } from '../output.js';
 
-type Options = Pick<Job, 'language' | 'logs' | 'runs' | 'seed'> & {
-  readonly only?: string;
-  readonly stage?: string;
-  readonly watch?: true;
-  readonly events: number;
-  readonly url: string;
-};
+type Options = Pick<Job, 'language' | 'logs' | 'runs' | 'seed'> &
+  ReportOptions & {
+    readonly only?: string;
+    readonly stage?: string;
+    readonly watch?: true;
+    readonly url: string;
+  };
 
 export const testCommand = new Command('test')
   .summary('test your own protocol against an assignment')
@@ -49,6 +55,7 @@ export const testCommand = new Command('test')
     createIntegerOptionParser(1, 100_000),
     12,
   )
+  .option('--full', 'do not shorten long messages')
   .addOption(urlOption)
   .addOption(languageOption)
   .action(withErrorReporting(testOrWatch));
@@ -88,7 +95,7 @@ async function testFile(
       'Step through this run in the browser, while the server is running:',
       link,
       '',
-      ...formatFailedRun(failure, options.events, assignmentsText[options.language].harness),
+      ...formatFailedRun(failure, options, assignmentsText[options.language].harness),
       '',
       ...formatViolation(failure.violation, file, source),
     ];

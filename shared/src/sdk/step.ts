@@ -28,7 +28,11 @@ export type NodeInput<Message = Tagged, Body extends Tagged = Tagged> =
   | { readonly kind: 'request'; readonly request: Request<Body> };
 
 /** A call that a handler made on its node. `line` is the call's source line, if lines are being recorded. */
-export type NodeAction<Message = Tagged, Output = Tagged> = { readonly line?: number | undefined } & (
+export type NodeAction<Message = Tagged, Output = Tagged> = {
+  readonly line?: number | undefined;
+  /** For a `send` in a helper function, the line that called the helper. */
+  readonly callerLine?: number | undefined;
+} & (
   | { readonly kind: 'send'; readonly to: string; readonly message: Message }
   | { readonly kind: 'setTimer'; readonly name: string; readonly delayMs: number }
   | { readonly kind: 'clearTimer'; readonly name: string }
@@ -103,7 +107,7 @@ const boundedValue = v.custom<unknown>(
 export const taggedSchema = v.pipe(boundedValue, v.looseObject({ type: name }));
 
 const anyAction = v.variant('kind', [
-  v.object({ kind: v.literal('send'), line, to: name, message: taggedSchema }),
+  v.object({ kind: v.literal('send'), line, callerLine: line, to: name, message: taggedSchema }),
   v.object({
     kind: v.literal('setTimer'),
     line,

@@ -2,7 +2,7 @@ export const bracha = {
   title: 'Bracha’s Byzantine broadcast',
   summary: 'Make all correct nodes deliver the same value or none, even if the sender equivocates.',
   statement: [
-    'Of n nodes, up to `f = Math.floor((n - 1) / 3)` are Byzantine. The tests use 4 to 13 nodes and play the Byzantine ones, which may stay silent or send any well-formed message to any node. They cannot forge `from`. An `id` or a `value` can be empty or contain any separator, so do not join the two into one key. A plain object is fine as a map.',
+    'Of n nodes, up to `f = Math.floor((n - 1) / 3)` are Byzantine. The tests use 4 to 13 nodes and play the Byzantine ones, which may stay silent or send any node any message whose fields have the listed types. They cannot forge `from`. An `id` or a `value` can be empty or contain any separator, so do not join the two into one key. A plain object is fine as a map.',
     'A node that receives a `broadcast` request is its origin. It sends `Initial` to all nodes, with its own id as `origin` and the request’s `id` and `value`. A broadcast is identified by `origin` and `id` together, and several can run at once. The reply to the client is not checked.',
     'Echo: on the first `Initial` of a broadcast that really comes from its origin, send `Echo` with the same fields to all nodes. As in Bracha’s paper, a node that has not echoed yet may also do so when it sends `Ready`.',
     'Ready: when more than (n + f) / 2 nodes have sent `Echo` for one value, or at least f + 1 nodes have sent `Ready` for it, send `Ready` with that value to all nodes. For each broadcast, a node sends `Echo` for at most one value, and `Ready` for at most one value.',

@@ -70,7 +70,7 @@ export function formatValue(value: unknown, maxLength = 200): string {
 /** Writes an action as the call that caused it, such as `setTimer("election", 150)`. */
 export function formatAction(action: NodeAction, maxLength?: number): string {
   if (action.kind === 'log') return `log: ${action.text}`;
-  const { kind, line: _line, ...args } = action;
+  const { kind, line: _line, callerLine: _callerLine, ...args } = action;
   return `${kind}(${Object.values(args)
     .map((value) => formatValue(value, maxLength))
     .join(', ')})`;

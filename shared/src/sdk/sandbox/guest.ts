@@ -82,8 +82,10 @@ export const guestSource = String.raw`(() => {
   const listCallers = () => Array.from(new Error().stack.matchAll(/${programFileName}:(\d+)/g), (match) => match[1]);
 
   function encodeAction(kind, fields) {
-    const line = recordsLines && /${programFileName}:(\d+)/.exec(new Error().stack)?.[1];
-    return '{"kind":"' + kind + '",' + fields + (line ? ',"line":' + line + '}' : '}');
+    const lines = recordsLines && listCallers();
+    const caller = lines && lines.find((line) => line !== lines[0]);
+    const position = lines && lines[0] ? ',"line":' + lines[0] + (caller ? ',"callerLine":' + caller : '') : '';
+    return '{"kind":"' + kind + '",' + fields + position + '}';
   }
 
   function act(kind, fields) {
