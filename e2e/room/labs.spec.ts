@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { findRoles, getSolution } from '../../client/testing/labs/solutions.js';
+import { findRoles, getSolution, solutions } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
 import { openLab } from '../support/screens/labs.js';
 
@@ -30,12 +30,13 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(group.pageOf(leader).getByText('This round starts a new cluster')).toBeVisible();
 });
 
-for (const id of ['crash-raft', 'get-the-message-through'])
+// Break PBFT needs four players, and has its own tests.
+for (const [id, rounds] of Object.entries(solutions).filter(([id]) => id !== 'break-pbft'))
   for (const size of [3, 6])
     test(`a group of ${size} finishes ${id} @full`, async ({ context, server }) => {
       test.slow();
       const { group } = await openLab(context, server.url, id, size);
-      for (let round = 1; round <= 5; round++)
+      for (let round = 1; round <= rounds.length; round++)
         await test.step(`round ${round}`, () => group.playRound(getSolution(id, round)));
       for (const page of group.openPages)
         await expect(page.getByRole('heading', { name: 'Lab finished' })).toBeVisible();

@@ -35,13 +35,13 @@ export abstract class VirtualPlayers implements LabPlayers {
     return new Promise((resolve) => void this.#clock.after(ms, resolve));
   }
 
-  async until<Found>(find: () => Found | false | undefined): Promise<Found> {
+  async until<Found>(find: () => Found | false | undefined, awaited = String(find)): Promise<Found> {
     for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs += pollMs) {
       const found = find();
       if (found !== false && found !== undefined) return found;
       await this.sleep(pollMs);
     }
-    throw new Error(`the lab is stuck at ${JSON.stringify(this.progress)}`, {
+    throw new Error(`waiting for ${awaited}, the lab is stuck at ${JSON.stringify(this.progress)}`, {
       cause: this.driverOf().error.value,
     });
   }
@@ -50,7 +50,7 @@ export abstract class VirtualPlayers implements LabPlayers {
     const reached = await this.until(() => {
       const { progress } = this;
       return progress.step?.name === name && progress.step.isReady && progress;
-    });
+    }, `the step "${name}"`);
     if (this.discussionMs > 0) await this.sleep(this.discussionMs);
     return reached;
   }
@@ -65,6 +65,7 @@ export abstract class VirtualPlayers implements LabPlayers {
     const move = await this.until(
       () =>
         driver.progress.revision >= revision && driver.listMoves(player).find((each) => each.name === name),
+      `the move "${name}" of ${player}`,
     );
     await driver.play(player, move);
   }

@@ -25,9 +25,12 @@ export class RunObserver {
   readonly #evidence: EvidenceLog;
   /** Each node's last applied index, and its store's digest at that index. */
   readonly #applied = new Map<NodeId, readonly [Index, string]>();
+  /** Each node's latest commands when the status was last read. As in a room, a crashed node keeps them. */
+  readonly #decided: Map<NodeId, readonly string[]>;
 
-  /** Observes the cluster's current run from the user's own node, `self`. */
-  constructor(cluster: InteractiveCluster, self: NodeId) {
+  /** Observes the cluster's current run from the user's own node, `self`. `previous` observed it from another node. */
+  constructor(cluster: InteractiveCluster, self: NodeId, previous?: RunObserver) {
+    this.#decided = new Map(previous === undefined ? [] : previous.#decided);
     const { run: id, protocol, protocolOptions: options, voters } = cluster.options;
     this.run = { id, protocol: protocol.name, options, voters };
     this.observed = new ObservedRun(id, self, (node) =>
@@ -102,7 +105,9 @@ export class RunObserver {
 
   #summaries(): ClusterStatus['nodes'] {
     const summaries = Object.entries(this.observed.nodes()).map(([node, { observation }]) => {
-      const { recentCommands = [], tally = [] } = this.#cluster.node(node).runtime?.run(this.run.id) ?? {};
+      const { recentCommands = this.#decided.get(node) ?? [], tally = [] } =
+        this.#cluster.node(node).runtime?.run(this.run.id) ?? {};
+      this.#decided.set(node, recentCommands);
       const applied = this.#applied.get(node) ?? null;
       return [node, { observation, applied, decided: recentCommands, tally } satisfies NodeSummary] as const;
     });

@@ -117,7 +117,8 @@ export class Simulation {
   setOwnNode(node: NodeId): void {
     this.#self = this.requireNode(node);
     // The status is that of the own node, so observe the run again.
-    this.#observer = null;
+    const { active } = this;
+    this.#observer = active && new RunObserver(active.cluster, this.#self, active.observer);
     this.active?.observer.addEvents(this.#run?.history.trace.all ?? []);
     this.#report(true);
   }

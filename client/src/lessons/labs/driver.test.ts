@@ -5,6 +5,7 @@ import { SoloPlayers } from '../../../testing/labs/solo-lab.js';
 import { findRoles, getSolution } from '../../../testing/labs/solutions.js';
 import { loseMessages } from '../../../testing/lesson-fuzzer/pranks.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { completeStep } from './progress.js';
 import { simulateGroupRound } from './solo.js';
 
 const solve = (round: number) => getSolution('crash-raft', round);
@@ -201,7 +202,13 @@ describe('a lab in a group', () => {
 
   it('can restart after a member has recorded a step that does not exist', () =>
     withGroup(3, async (group) => {
-      await group.driverOf().complete({ next: 'constructor' });
+      const { lab, progress, store } = group.driverOf();
+      expect(() => completeStep(lab, progress, { next: 'constructor' })).toThrow('is not one of');
+      await store.record({
+        ...progress,
+        revision: progress.revision + 1,
+        step: { name: 'constructor', isReady: true },
+      });
       await group.sleep(3_000);
       await group.driverOf().restart();
       await solve(1)(group);

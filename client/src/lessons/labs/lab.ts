@@ -47,7 +47,7 @@ export type RoundContext<RoundFacts = Facts> = {
 /** How a step ends. With neither `verdict` nor `next`, the round continues with the following step. */
 export type StepResult<RoundFacts = Facts> = {
   readonly facts?: Partial<RoundFacts>;
-  /** Ends the round. After the last step, the default is the round's first verdict. */
+  /** Ends the round. After the last step, the default is the round's first solved verdict. */
   readonly verdict?: string;
   /** The name of the step with which to continue. */
   readonly next?: string;

@@ -1,14 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { labTimeoutMs, playRoomLab, startRoomLab } from '../../../testing/labs/room-lab.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { labs } from './all.js';
 
-describe.each([
-  ['crash-raft', ['committed', 'elected', 'found', 'overwritten', 'survived']],
-  [
-    'get-the-message-through',
-    ['partial', 'relayed', expect.stringMatching(/spread|missed/), 'different', 'same'],
+/** Break PBFT needs four players, and has its own tests. */
+const ids = Object.keys(labs).filter((id) => id !== 'break-pbft');
+const expectedVerdicts: Record<string, readonly unknown[]> = {
+  'crash-raft': ['committed', 'elected', 'found', 'overwritten', 'survived'],
+  'get-the-message-through': [
+    'partial',
+    'relayed',
+    expect.stringMatching(/spread|missed/),
+    'different',
+    'same',
   ],
-])('%s in a simulated room', (id, verdicts) => {
+};
+
+describe.each(ids)('%s in a simulated room', (id) => {
+  const verdicts = expectedVerdicts[id] ?? expect.fail(`Add ${id} to expectedVerdicts.`);
+
   it.each([3, 4, 5, 6])('is finished by a group of %i that closes its tabs', async (size) => {
     const sim = createSimulatedRoom(size + 1, size);
     await sim.waitFor(sim.host.quorate.groups.split(size));

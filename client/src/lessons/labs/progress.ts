@@ -1,4 +1,4 @@
-import { getOwn, type NodeId } from '@quorate/shared/core';
+import { assert, getOwn, type NodeId } from '@quorate/shared/core';
 import type { GroupAnswer } from '../../api/groups.js';
 import { initialProgress, type LabProgress, type LabSetback, noAttempt } from '../../api/labs.js';
 import { without } from '../stage/nodes.js';
@@ -132,10 +132,13 @@ export function completeStep(lab: Lab, progress: LabProgress, result: StepResult
   const round = getRound(lab, progress);
   const names = Object.keys(round.steps);
   const name = result.next ?? names[names.indexOf(progress.step?.name ?? '') + 1];
+  const outcomes = Object.keys(round.verdicts);
+  const verdict = result.verdict ?? outcomes.find((each) => round.verdicts[each] === 'solved') ?? '';
+  assert(name === undefined || names.includes(name), `the step "${name}" is not one of ${names.join(', ')}`);
+  assert(outcomes.includes(verdict), `the verdict "${verdict}" is not one of ${outcomes.join(', ')}`);
   const updated = addFacts(progress, result.facts);
   if (result.verdict === undefined && name !== undefined)
     return { ...updated, phase: 'play', step: { name, isReady: round.steps[name]?.enter === undefined } };
-  const verdict = result.verdict ?? Object.keys(round.verdicts)[0] ?? '';
   const isLostReplay =
     round.verdicts[verdict] === 'lost' && findOutcome(lab, progress, progress.round)?.isSolved;
   const verdicts = lab.rounds.map(

@@ -1,6 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { NodeSummary } from '../../../api/types.js';
-import { textbookRaft } from '../../../protocols/raft/options.js';
 import { areConnected } from '../../common/start.js';
 import type { Facts } from '../../lesson.js';
 import { electionTimeout } from '../../raft/set-up.js';
@@ -40,15 +39,16 @@ async function startFirstElection(stage: Stage, players: readonly NodeId[]): Pro
   await hold.release();
 }
 
-/** Starts Raft on the players' nodes, and returns the leader once all of them follow it. */
-export async function startRaftRun(
+/** Starts Raft, Multi-Paxos or ZAB on the players' nodes, and returns the leader once all of them follow it. */
+export async function startWithLeader(
   stage: Stage,
   players: readonly NodeId[],
-  options: object = textbookRaft,
+  protocol: 'raft' | 'multi-paxos' | 'zab',
+  options: object,
 ): Promise<NodeId> {
   await stage.setSpeed(labSpeed);
-  await stage.start({ protocol: 'raft', voters: players, options: { ...options, ...clientOptions } });
-  if (!stage.cluster.hasSharedClock) await startFirstElection(stage, players);
+  await stage.start({ protocol, voters: players, options: { ...options, ...clientOptions } });
+  if (protocol === 'raft' && !stage.cluster.hasSharedClock) await startFirstElection(stage, players);
   return stage.until(() =>
     players.find((leader) =>
       players.every((node) => findSummary(stage, node)?.observation.leader === leader),
@@ -72,6 +72,15 @@ export function listDown(stage: Stage): readonly NodeId[] {
 /** Returns a node's latest summary, or undefined if the node is down or has sent none. */
 export function findSummary(stage: Stage, node: NodeId): NodeSummary | undefined {
   return stage.isUp(node) ? stage.status.nodes[node] : undefined;
+}
+
+/** Returns the leader with the highest term, ballot, view or epoch among the nodes that are up. */
+export function findLeader(stage: Stage, among = stage.status.voters) {
+  const leaders = among.flatMap((leader) => {
+    const state = findSummary(stage, leader)?.observation;
+    return state?.leader === leader ? { leader, term: state.epoch } : [];
+  });
+  return leaders.toSorted((a, b) => b.term - a.term)[0];
 }
 
 /** Returns the last three values that a node has committed or delivered, oldest first. */

@@ -43,6 +43,7 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (player
     const { verdict, facts } = await play(2);
     expect(verdict).toBe('elected');
     expect(facts['down']).toEqual([facts['oldLeader']]);
+    expect(facts[getValuesKey(String(facts['oldLeader']))]).toEqual(['pizza']);
     expect(facts[getValuesKey(String(facts['leader']))]).toEqual(['pizza', 'tea']);
   });
 

@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
+import { textbookRaft } from '../../../protocols/raft/options.js';
 import { electionTimeout } from '../../raft/set-up.js';
 import { without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
@@ -6,12 +7,13 @@ import { exampleValues } from '../../text.js';
 import {
   clearBreakpoints,
   fastForward,
+  findLeader,
   findSummary,
   haveAllDecided,
   listDecided,
   listDown,
   listUp,
-  startRaftRun,
+  startWithLeader,
   takeSnapshot,
 } from '../common/cluster.js';
 import { createLinksMove, createSubmitMove, isIsolated, listReconnectMoves } from '../common/moves.js';
@@ -27,7 +29,7 @@ const stragglerMs = 20_000;
 const closingMs = 1_500;
 
 async function setUp(stage: Stage, players: readonly NodeId[]) {
-  const leader = await startRaftRun(stage, players);
+  const leader = await startWithLeader(stage, players, 'raft', textbookRaft);
   const { pizza, tea, bulgogi } = exampleValues.value;
   const count = players.length;
   const majority = Math.floor(count / 2) + 1;
@@ -55,15 +57,6 @@ async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   await fastForward(stage, isCommitted);
   await stage.until(isCommitted);
   return { ...facts, leader, oldLeader: leader, oldTerm: term };
-}
-
-/** Returns the leader with the highest term among the nodes that are up. */
-function findLeader(stage: Stage, among = stage.status.voters) {
-  const leaders = among.flatMap((leader) => {
-    const state = findSummary(stage, leader)?.observation;
-    return state?.role === 'leader' ? { leader, term: state.epoch } : [];
-  });
-  return leaders.toSorted((a, b) => b.term - a.term)[0];
 }
 
 function isOldLeaderInPlace({ stage, facts }: Context): boolean {

@@ -11,7 +11,7 @@ import {
   labSpeed,
   listDecided,
   listUp,
-  startRaftRun,
+  startWithLeader,
   takeSnapshot,
 } from '../common/cluster.js';
 import { createLinksMove, createSubmitMove, isIsolated, listReconnectMoves } from '../common/moves.js';
@@ -241,7 +241,7 @@ const atomic = defineRound<BroadcastFacts>({
   answer: 'waits',
   setUp: async (stage, players) => {
     // With PreVote, the partitioned sender does not raise its term, which would distract from the deliveries.
-    await startRaftRun(stage, players, { preVote: true });
+    await startWithLeader(stage, players, 'raft', { preVote: true });
     return chooseSenders(players);
   },
   steps: {
