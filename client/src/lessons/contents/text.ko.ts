@@ -38,7 +38,7 @@ export const contents: typeof contentsText.value = {
     title: '자유 실험',
     summary: '원하는 프로토콜을 실행해 장애를 일으키고, 시간을 되돌려 다르게 해 봅니다.',
   },
-  editorSummary: 'Ping부터 Raft까지 직접 구현하고, 실패한 테스트를 한 단계씩 재현해 봅니다.',
+  editorSummary: 'Ping부터 Raft와 PBFT까지 직접 구현하고, 실패한 테스트를 한 단계씩 재현해 봅니다.',
   offline: {
     title: '오프라인 파일로 저장',
     summary: '전체 과정을 파일 하나에 담았습니다. 네트워크 없이 어느 컴퓨터에서나 열립니다.',

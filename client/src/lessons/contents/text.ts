@@ -43,7 +43,7 @@ export const contentsText = defineText('contents', {
     title: 'Playground',
     summary: 'Run any protocol, inject faults, and go back in time to try something else.',
   },
-  editorSummary: 'Programming assignments from Ping to Raft, with tests that replay every failure.',
+  editorSummary: 'Programming assignments from Ping to Raft and PBFT, with tests that replay every failure.',
   offline: {
     title: 'Save offline copy',
     summary: 'The whole course in a single file that opens on any computer, without a network.',

@@ -10,6 +10,7 @@ export const figure: typeof figureText.value = {
   count: (count, total) => `${total}표 중 ${count}표`,
   index: '인덱스',
   knownCommitted: '채운 칸: 커밋 확인됨',
+  wasKnownCommitted: '채운 칸: 커밋 확인한 적 있음',
   skipped: '건너뜀',
   now: '현재',
   tree: {

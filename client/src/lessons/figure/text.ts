@@ -10,6 +10,8 @@ export const figureText = defineText('figure', {
   count: (count: number, total: number) => `${count} of ${total}`,
   index: 'index',
   knownCommitted: 'filled: known committed',
+  /** Replaces `knownCommitted` while a crashed node has filled cells, because the commit index is volatile. */
+  wasKnownCommitted: 'filled: was known committed',
   skipped: 'skipped',
   now: 'now',
   tree: {

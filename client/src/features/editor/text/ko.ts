@@ -76,7 +76,7 @@ export const ko: EditorText = {
     '브라우저 저장소가 차단되었거나 가득 차서 저장하지 못했습니다. 페이지를 닫기 전에 파일로 내보내세요.',
   notices: {
     replaced: '코드를 바꿨습니다. 이전 버전은 파일 메뉴에서 복원할 수 있습니다.',
-    notPlayable: '구문 오류가 없고 저장된 코드만 플레이그라운드에서 실행할 수 있습니다.',
+    notPlayable: '구문 오류가 없고 저장된 코드만 자유 실험에서 실행할 수 있습니다.',
     notReplaced: '현재 버전을 보관할 저장 공간이 없어 코드를 바꾸지 않았습니다.',
     notSource: `${programLimits.sourceLength}자 이하의 JavaScript 또는 TypeScript 파일을 고르세요.`,
     otherAssignment:
@@ -88,7 +88,7 @@ export const ko: EditorText = {
   },
 
   play: '실행해 보기',
-  playTitle: '이 코드를 플레이그라운드에서 실행합니다',
+  playTitle: '이 코드를 자유 실험에서 실행합니다',
   runTests: '테스트 실행',
   runReplay: '재현하기',
   runKeys: '코드에서 Ctrl+Enter 또는 ⌘+Enter',

@@ -47,7 +47,7 @@ export const text = defineText('failureDetectionLesson', {
     }),
     conclusion: ({ crashed, slow }: Facts) => ({
       headline: `${slow} answers the suspicion and is trusted again. ${crashed} never answers.`,
-      body: 'If delays have no known limit, any timeout can be wrong. An [eventually perfect](eventuallyPerfect) detector ends up suspecting every crashed node, and eventually stops suspecting [correct nodes](correctNode). Protocols must be safe even before then.',
+      body: 'A fixed timeout can be wrong repeatedly. If delays are eventually bounded, growing timeouts make a detector [eventually perfect](eventuallyPerfect): it ends up suspecting every crashed node and no [correct node](correctNode). Protocols must be safe even before then.',
     }),
   },
   experiment: () => ({

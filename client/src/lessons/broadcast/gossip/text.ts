@@ -61,7 +61,7 @@ export const text = defineText('gossipLesson', {
         node === undefined
           ? `Anti-entropy brings ${message} to the nodes that gossip missed.`
           : `${node} is briefly unreachable and misses ${message}. Anti-entropy repairs that.`,
-      body: 'For N nodes, a fan-out of ln N + 3 makes a miss unlikely, but not impossible. So nodes also run [anti-entropy](antiEntropy): each periodically compares its messages with a random peer’s, and they exchange the missing ones.',
+      body: 'Picking ln N + 3 peers among all N nodes makes a miss unlikely, but not impossible. So nodes also run [anti-entropy](antiEntropy): each periodically compares its messages with a random peer’s, and they exchange the missing ones.',
     }),
   },
   experiment: () => ({

@@ -59,7 +59,7 @@ export function logs(spec: Logs): Panel {
     columns,
     noteWidth = 0,
     heading = figureText.value.index,
-    legend = figureText.value.knownCommitted,
+    legend = getDefaultLegend(rows),
   } = spec;
   const headings =
     typeof columns === 'number' ? Array.from({ length: columns }, (_, i) => `${i + 1}`) : columns;
@@ -96,6 +96,11 @@ export function logs(spec: Logs): Panel {
     ];
   };
   return { minSize: getSize(cellWidths.min, minRowHeight), draw };
+}
+
+function getDefaultLegend(rows: readonly LogRow[]): string {
+  const isPast = rows.some(({ isCrashed, cells }) => isCrashed && cells.some((cell) => cell.isCommitted));
+  return figureText.value[isPast ? 'wasKnownCommitted' : 'knownCommitted'];
 }
 
 function drawMarkedCell(cell: LogCell, box: Box, spec: Logs): readonly Shape[] {

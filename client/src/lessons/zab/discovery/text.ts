@@ -64,7 +64,7 @@ export const text = defineText('zabDiscoveryLesson', {
       oldEpoch,
     }: NamedFacts<'former' | 'elected' | 'follower', 'oldEpoch'>) => ({
       headline: `Even without ${elected}, ${follower} refuses to return to epoch ${oldEpoch}.`,
-      body: `A late ACK makes ${former} resend its stale NEWEPOCH, which ${follower} rejects. Any two quorums overlap, so once a quorum accepts a new epoch, no earlier epoch can commit a new proposal.`,
+      body: `In Quorate, a late ACK makes ${former} resend its stale NEWEPOCH, which ${follower} rejects. Any two quorums overlap, so once a quorum accepts a new epoch, no earlier epoch can commit a new proposal.`,
     }),
   },
   experiment: () => ({

@@ -115,7 +115,8 @@ export const zabSynchronization = defineLesson({
 /** Commits a transaction that the second node misses, and then proposes one that only the leader stores. */
 async function makeHistoriesDiffer(stage: Stage, [leader, behind, ahead]: Nodes<3>): Promise<void> {
   const { pizza, tea } = exampleValues.value;
-  await stage.hold({ event: 'send', kind: 'Propose', to: [behind] }, [leader]);
+  // ZAB's channels are FIFO, so a COMMIT must not overtake its proposal.
+  for (const kind of ['Propose', 'Commit']) await stage.hold({ event: 'send', kind, to: [behind] }, [leader]);
   await commit(stage, leader, createExamplePutCommand('lunch', pizza), [leader, ahead]);
   await stage.hold({ event: 'send', kind: 'Propose' }, [leader]);
   await propose(stage, leader, createExamplePutCommand('drink', tea), [leader]);
