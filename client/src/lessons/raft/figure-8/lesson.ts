@@ -100,10 +100,12 @@ async function startWithOldEntryOnMajority(stage: Stage, options = {}): Promise<
 
 /** Makes a leader store a command, and pauses before it is sent. The leader must crash before the run resumes. */
 async function appendUnsent(stage: Stage, leader: NodeId, command: string): Promise<void> {
-  const appends = await stage.hold({ event: 'send', kind: 'AppendEntries' }, [leader]);
+  // Heartbeats must pass, because a leader sends no entries to a follower that has stopped responding.
+  const appends = await stage.hold({ event: 'send', kind: 'AppendEntries', minEntries: 1 }, [leader]);
   await stage.resume();
   stage.beginSubmit(leader, command);
   await untilStored(stage, await untilAppended(stage, command), [leader]);
+  await stage.until(appends.hasMatched);
   await stage.pause();
   await appends.releaseOnResume();
 }
