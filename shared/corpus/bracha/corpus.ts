@@ -114,7 +114,10 @@ export const corpus: Corpus = {
     },
     'ignoring a request whose id it has seen': {
       edits: [
-        ["sendToAll(node, { type: 'Initial'", "if (!node.volatile.instances.has(node.id + '/' + id)) $&"],
+        [
+          "sendToAll(node, { type: 'Initial'",
+          'if (!node.volatile.instances.has(JSON.stringify([node.id, id]))) $&',
+        ],
       ],
       test: 'thresholds',
       report: /did not send its `Initial`/,
