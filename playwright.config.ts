@@ -14,14 +14,9 @@ if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
  */
 const onePage =
   /\/(?:cluster-view|determinism|disk|editor|editor-sandbox|errors-and-reflow|group-layout|lesson-layout|lesson-player|lobby|my-node|narration|offline-page|projector|redaction|screens|site|top-bar|views)\.spec\.ts$/;
-/**
- * The multi-tab tests that spend much of their time waiting for timeouts, or that create network namespaces. They run
- * one at a time, beside a room test or a single-page test.
- */
+/** Tests with a few tabs that spend much of their time waiting for timeouts. They run one at a time, beside another test. */
 const mostlyWaiting =
-  /\/(?:browser-api-failures|check|check-networks|https|identity|identity-live|lessons|lock|mesh|networks|partition|school-network|server-outage|start-up|static-copy|turn|upgrade)\.spec\.ts$/;
-/** The largest rooms, which need the whole machine. */
-const large = /\/(?:break-pbft|forty|overlay)\.spec\.ts$/;
+  /\/(?:browser-api-failures|check|https|identity|identity-live|lock|mesh|start-up|static-copy|upgrade)\.spec\.ts$/;
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
@@ -40,7 +35,7 @@ export default defineConfig({
     {
       name: 'room',
       workers: 1,
-      testIgnore: [...noTests, onePage, mostlyWaiting, large, screenshots],
+      testIgnore: [...noTests, onePage, mostlyWaiting, screenshots],
       outputDir: './test-results/room',
     },
     {
@@ -51,7 +46,6 @@ export default defineConfig({
       outputDir: './test-results/waiting',
     },
     { name: 'page', testMatch: onePage, testIgnore: noTests, outputDir: './test-results/page' },
-    { name: 'large', workers: 1, testMatch: large, testIgnore: noTests, outputDir: './test-results/large' },
     // `npm test` omits this project, because the pictures depend on the browser's version and the system's fonts.
     {
       name: 'screenshots',
@@ -77,8 +71,6 @@ export default defineConfig({
     headless: true,
     // Without this, a click on a missing element waits until the test times out.
     actionTimeout: 60_000,
-    // Trace only actions, console and network. Screenshots of five tabs cost more than the tabs themselves.
-    trace: { mode: isFull ? 'retain-on-failure' : 'off', screenshots: false, snapshots: false },
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),
       args: [...chromiumArgs],
