@@ -71,6 +71,8 @@ export default defineConfig({
     headless: true,
     // Without this, a click on a missing element waits until the test times out.
     actionTimeout: 60_000,
+    // A sweep's failure may be hard to repeat, so it keeps a trace. Screenshots of five tabs cost more than the tabs themselves.
+    trace: { mode: sweepSeed === null ? 'off' : 'retain-on-failure', screenshots: false, snapshots: false },
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),
       args: [...chromiumArgs],
