@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
 import type { BasicStoreCommand } from '@quorate/shared/store';
@@ -13,6 +14,12 @@ export const slowRaftOptions = {
   electionTimeoutMaxMs: 6000,
   heartbeatMs: 300,
 } as const;
+
+/**
+ * Maximum number of commands by which a tab may be ahead of the slowest. All tabs share one machine, whose
+ * processors the leader's tab would otherwise use up.
+ */
+const maxLead = 10;
 
 /**
  * A workload in which every tab reads and writes two keys sequentially, with unique values, until `end` is
@@ -50,6 +57,8 @@ export class ReadWriteWorkload {
   async #run(tab: Tab, client: number): Promise<void> {
     // After an operation with an unknown outcome, the client continues under a new process name.
     for (let [i, incarnation] = [0, 0]; !this.#isOver && incarnation < 100; i += 1) {
+      while (!this.#isOver && (this.#answered[client] ?? 0) > Math.min(...this.#answered) + maxLead)
+        await sleep(50);
       const path = `/load/${i % 2}`;
       const command: BasicStoreCommand =
         (i + client) % 3 === 0 ? { op: 'get', path } : { op: 'put', path, value: `${client}.${i}` };

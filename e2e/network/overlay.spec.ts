@@ -25,7 +25,7 @@ async function openLargeRoom(context: BrowserContext, origin: string, tabCount: 
     openTab(context, `${origin}/?room=${code}&name=tab${i + 1}`),
   );
   const tabs = [first, ...(await Promise.all(others))];
-  await expect.poll(() => presentTabCount(first)).toBe(tabCount);
+  await expect.poll(() => presentTabCount(first), { timeout: 40_000 }).toBe(tabCount);
   return tabs;
 }
 

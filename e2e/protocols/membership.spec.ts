@@ -45,10 +45,12 @@ test('a sixth tab joins as a voter and catches up from a snapshot, and the leade
   await reconfigure(tabs, six);
   await expect.poll(() => votersOf(late)).toHaveLength(6);
   await waitForStoresToAgree(six);
-  const installed = await late.page.evaluate(() =>
-    window.quorate.trace().some((event) => event.type === 'snapshot' && event.phase === 'installed'),
-  );
-  expect(installed).toBe(true);
+  // The trace can lag behind the status.
+  const hasInstalled = () =>
+    late.page.evaluate(() =>
+      window.quorate.trace().some((event) => event.type === 'snapshot' && event.phase === 'installed'),
+    );
+  await expect.poll(hasInstalled).toBe(true);
   expect(await late.submit({ op: 'get', path: '/kept/59' })).toMatchObject({ value: 59 });
 
   const leader = await waitForLeader(six);
