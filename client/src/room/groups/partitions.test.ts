@@ -77,7 +77,7 @@ describe('a member who returns alone with outdated progress', () => {
     const { teacher } = await returnAlone();
     expect(teacher.groups.list()[0]?.report).toMatchObject({
       lab: fourthRound,
-      answers: [{ choice: 'pizza' }],
+      answers: [{ choices: ['pizza'] }],
       members: [{ availability: 'up' }, { availability: 'closed' }, { availability: 'closed' }],
     });
   });
