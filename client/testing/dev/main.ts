@@ -79,7 +79,8 @@ async function raft(sim: SimulatedRoom): Promise<void> {
   const options = query.get('textbook') === '1' ? textbookRaft : {};
   await sim.waitFor(host.quorate.start({ protocol: 'raft', options, voters: voters.map(({ id }) => id) }));
   for (const leader of [sim.tab(1), host]) {
-    await sim.waitFor(Promise.all(Array.from({ length: 12 }, (_, value) => put(value))));
+    // Concurrent commands would be batched into one log entry.
+    for (let value = 0; value < 12; value++) await sim.waitFor(put(value));
     await sim.waitFor(host.quorate.transferLeadership(leader.id));
   }
   await sim.waitFor(host.quorate.speed.set(1 / number('slow', 40)));
