@@ -61,6 +61,14 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   await press(teacher, 'Close');
   for (const page of [student, projector])
     await expect(page.locator('.scene-title')).toHaveText(headline.name);
+  await teacher.locator('.lesson-buttons summary').click();
+  await press(teacher, 'Export figure…');
+  await expect(teacher.getByRole('img', { name: 'Leader election' })).toBeVisible(stepTimeout);
+  await press(teacher, 'Copy embed code');
+  await expect(teacher.getByRole('textbox', { name: 'Embed code' })).toHaveValue(
+    /\/embed\.html\?lesson=leader-election&amp;step=2&amp;headline=Vote/,
+  );
+  await press(teacher, 'Close');
   await advanceTo(teacher, 7);
 
   await press(teacher, 'Next in the plan');

@@ -6,6 +6,7 @@ import { createContinueAction } from '../plans/actions.js';
 import {
   chooseLesson,
   createBackAction,
+  createExportAction,
   createPrimaryAction,
   createRepeatAction,
   createRerunAction,
@@ -34,6 +35,7 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
         <ActionButton action={createRepeatAction(lesson)} />
         <ActionButton action={createSkipAction(lesson)} />
         <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />
+        {isLed && <ActionButton action={createExportAction(lesson)} />}
         {isLed && <ActionButton action={{ ...chooseLesson, label: () => text.chooseAnother }} />}
         {isLed && <ActionButton action={leaveLessonAction} />}
       </Menu>

@@ -5,12 +5,15 @@ import { isTabResponding } from '../../api/availability.js';
 import type { LessonReplay, LessonRequest, LessonView } from '../../api/lessons.js';
 import { LiveCluster } from '../../cluster/live-cluster.js';
 import { type Action, controlRoom, controlRun } from '../../screens/actions/action.js';
+import { openExportDialog } from '../../screens/figure-export/ExportDialog.js';
+import { figureExportText } from '../../screens/figure-export/text.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
 import { type CourseEntry, course } from '../curriculum.js';
 import { experimentStep } from '../lesson.js';
 import { nextStepShortcut, previousStepShortcut } from '../player/actions.js';
 import type { ExperimentControls } from '../player/ExperimentView.js';
+import { describeStepFigure } from '../player/exported-step.js';
 import { playerText } from '../player/text.js';
 import {
   type ClassLesson,
@@ -123,6 +126,22 @@ export function createRerunAction(
       const isSimulated = lesson.isSimulated === true && lacksTabs;
       return createStartAction(entry, label, { isSimulated, wording, ...replay }).perform(stores, key);
     },
+  };
+}
+
+/** Returns the action that exports the displayed step, with the class's choice if the step is an experiment. */
+export function createExportAction(lesson: ClassLesson): Action {
+  const { entry, scene, scenes, view, wording } = getShownLesson(lesson);
+  const index = scene?.step === experimentStep ? view?.trial?.index : undefined;
+  const trial = entry.lesson.experiment.values[index ?? -1];
+  return {
+    label: () => `${figureExportText.value.title}…`,
+    isAvailable: () => scene !== undefined,
+    perform: (stores) =>
+      openExportDialog(stores, {
+        ...describeStepFigure(entry, scenes.length, trial, wording),
+        isFromRoom: true,
+      }),
   };
 }
 

@@ -5,8 +5,8 @@ import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { DownloadIcon } from '../../ui/icons.js';
-import { formatLessonQuery } from '../routes.js';
 import type { ExperimentSession } from './experiment-session.js';
+import { describeStepFigure } from './exported-step.js';
 import type { LessonSession } from './lesson-session.js';
 import { playerText } from './text.js';
 import { RehearsedWording } from './wording.js';
@@ -18,17 +18,12 @@ export function ExportStepButton({ session, experiment }: Props) {
   const stores = useStores();
   const isNarrow = useIsNarrow();
   const label = `${figureExportText.value.title}…`;
-  const { id, lesson } = session.entry;
-  const { step } = session.position;
-  const trial = experiment?.chosen.value;
-  const headline = useContext(RehearsedWording)?.[`${Object.keys(lesson.steps)[step - 1]}.headline`];
+  const wording = useContext(RehearsedWording);
   const open = (): void =>
-    openExportDialog(stores, {
-      title: lesson.text.value.title,
-      name: [id, step, trial ?? []].flat().join('-'),
-      link: formatLessonQuery(id, { step, choices: {} }),
-      params: { ...(trial !== undefined && { trial: String(trial) }), ...(headline && { headline }) },
-    });
+    openExportDialog(
+      stores,
+      describeStepFigure(session.entry, session.position.step, experiment?.chosen.value, wording),
+    );
   const isRunning = session.isRunning.value || experiment?.isPlaying === true;
   return (
     <Button

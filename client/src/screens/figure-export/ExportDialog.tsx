@@ -29,6 +29,7 @@ export function ExportDialog() {
   return (
     <div class="figure-export">
       <h2>{figureExportText.value.title}</h2>
+      {figure.isFromRoom === true && <p class="hint">{figureExportText.value.simulated}</p>}
       <Picture figure={figure} />
       <EmbedCode figure={figure} />
     </div>
@@ -77,7 +78,7 @@ function EmbedCode({ figure }: Props) {
   const [isCopied, setCopied] = useState<boolean | null>(null);
   if (isOfflineFile) return <p class="hint">{text.needsSite}</p>;
   if ('play' in figure.params) return <p class="hint">{text.hasCode}</p>;
-  const code = formatEmbedCode(figure, location.href);
+  const code = formatEmbedCode(figure);
   return (
     <>
       <div class="buttons">

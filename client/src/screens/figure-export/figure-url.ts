@@ -13,7 +13,14 @@ export type ExportedFigure = {
   readonly link: string;
   /** What `link` omits, such as the selected panel. */
   readonly params: { readonly [name: string]: string };
+  /** Set if the figure is exported from a room. It then shows a simulation instead of the room's own run. */
+  readonly isFromRoom?: boolean;
 };
+
+/** Returns the URL of the standalone page, which draws the figure. */
+export function getStandalonePage({ isFromRoom }: ExportedFigure): string {
+  return isFromRoom === true ? new URL('playground/', location.href).href : location.href;
+}
 
 /** Returns the URL of a figure on `page`, in the current theme and language. */
 export function formatFigureUrl(
@@ -28,9 +35,9 @@ export function formatFigureUrl(
 }
 
 /** Returns the HTML that embeds a figure. The frame takes no input, so a slide show keeps its keys and gestures. */
-export function formatEmbedCode(figure: ExportedFigure, standalonePage: string): string {
+export function formatEmbedCode(figure: ExportedFigure): string {
   const attributes = {
-    src: formatFigureUrl(figure, 'embed', new URL('../embed.html', standalonePage).href),
+    src: formatFigureUrl(figure, 'embed', new URL('../embed.html', getStandalonePage(figure)).href),
     title: figure.title,
     // With its own origin, the figure needs no CORS headers and can use the browser's cache.
     sandbox: 'allow-scripts allow-same-origin',

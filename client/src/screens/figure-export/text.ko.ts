@@ -2,6 +2,7 @@ import type { figureExportText } from './text.js';
 
 export const figureExport: typeof figureExportText.value = {
   title: '그림 내보내기',
+  simulated: '이 장면을 시뮬레이션으로 그린 그림이며, 학생 이름은 나오지 않습니다.',
   drawing: '그림을 그리는 중…',
   failed: '그림을 그리지 못했습니다. 이 페이지를 새 탭에서 열고 다시 해 보세요.',
   invalid: '손상되었거나 다른 버전의 Quorate에서 만든 링크입니다. 그림을 다시 내보내세요.',

@@ -2,6 +2,7 @@ import { defineText } from '../../ui/text/language.js';
 
 export const figureExportText = defineText('figureExport', {
   title: 'Export figure',
+  simulated: 'The figure shows this step in a simulation, without your students’ names.',
   drawing: 'Drawing the figure…',
   failed: 'The figure could not be drawn. Open this page in a new tab, and try again.',
   invalid:
