@@ -3,7 +3,6 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { quorateVersion } from '@quorate/shared/core';
 import { deflate, encodeValue } from '@quorate/shared/wire';
 import {
   decodeSavedRun,
@@ -14,6 +13,7 @@ import {
   challengeNames,
   challenges,
   createChallengeSetup,
+  formatStudentAnswer,
 } from '../../client/src/lessons/challenges/index.js';
 import {
   failingAttempts,
@@ -76,9 +76,13 @@ test('the offline page opens from a file, and a challenge can be solved with its
   await expect(page.getByRole('link', { name: 'Completed' })).toHaveText('Challenge: Split vote');
 
   await page.goto(`${file}?grade`);
-  const answer = (moves: string, name: string) =>
-    `quorate-${quorateVersion} splitVote ${moves} | ${name} | two of four |`;
-  await page.getByLabel(/^Paste/).fill(`${answer('1.3.2.0', 'Zoe')} ${answer('1', 'Tom')}`);
+  const answer = formatStudentAnswer({
+    challenge: 'splitVote',
+    moves: [1, 3, 2, 0],
+    name: 'Zoe',
+    why: '2 of 4',
+  });
+  await page.getByLabel(/^Paste/).fill(`${answer} ${answer.replace('Zoe', 'Tom')}`);
   await expect(page.getByRole('row', { name: /Zoe/ }).getByText('solved', { exact: true })).toBeVisible();
   await expect(page.getByRole('row', { name: /Tom/ }).getByText('does not match its name')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
@@ -92,8 +96,8 @@ test('the Copy button falls back to copying a text selection when a sandboxed if
   const moves: readonly string[] = createChallengeSetup(challenges.splitVote, 'Zoe').challenge.moves.map(
     ({ name }) => name,
   );
-  const solved = referenceSolutions.splitVote.map((move) => moves.indexOf(move)).join('.');
-  const src = `https://quorate.test/?challenge=splitVote&name=Zoe&moves=${solved}`;
+  const solved = referenceSolutions.splitVote.map((move) => moves.indexOf(move));
+  const src = `https://quorate.test/?challenge=splitVote&name=Zoe&moves=${solved.join('.')}`;
   await page.route('https://quorate.test/**', (route) =>
     route.fulfill({ contentType: 'text/html', body: html }),
   );
@@ -103,7 +107,12 @@ test('the Copy button falls back to copying a text selection when a sandboxed if
   const frame = page.frameLocator('iframe');
   await frame.getByText('Hand in', { exact: true }).click();
   await frame.getByLabel(/^Why/).fill('two of four');
-  const line = `quorate-${quorateVersion} splitVote ${solved} | Zoe | two of four |`;
+  const line = formatStudentAnswer({
+    challenge: 'splitVote',
+    moves: solved,
+    name: 'Zoe',
+    why: 'two of four',
+  });
   await expect(frame.getByLabel('Send this line')).toHaveValue(line);
   await frame.getByRole('button', { name: 'Copy' }).click();
   await expect(frame.getByRole('button', { name: 'Copied' })).toBeFocused();
@@ -263,7 +272,7 @@ test('a solved challenge keeps its buttons and all six nodes in view on a laptop
   const moves: readonly string[] = createChallengeSetup(challenges.partialBroadcast, '').challenge.moves.map(
     ({ name }) => name,
   );
-  const solved = referenceSolutions.partialBroadcast.map((move) => moves.indexOf(move)).join('.');
+  const solved = referenceSolutions.partialBroadcast.map((move) => moves.indexOf(move));
   await page.goto(`${file}?challenge=partialBroadcast&moves=${solved}`);
   await expect(page.getByRole('link', { name: 'Next challenge' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('button', { name: 'Start over' })).toBeInViewport({ ratio: 1 });

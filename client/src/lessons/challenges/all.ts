@@ -30,20 +30,3 @@ const registry = {
 export type ChallengeName = keyof typeof registry;
 export const challenges: { readonly [Name in ChallengeName]: Challenge } = registry;
 export const challengeNames = Object.keys(challenges) as readonly ChallengeName[];
-
-/**
- * The ids that challenges had in earlier versions of Quorate, which may still appear in students' submitted
- * answers.
- */
-export const formerChallengeIds: { readonly [Name in ChallengeName]?: string } = {
-  partialBroadcast: 'halfTheClass',
-  underdogElection: 'adaWins',
-  splitVote: 'nobodyWins',
-  lostEntry: 'lostWord',
-  rescuedEntry: 'savePizza',
-  adoptedValue: 'rescueRed',
-  primaryRotation: 'lastInTurn',
-  staleRead: 'oldNews',
-  figureEight: 'threeHadIt',
-  pbftDivergence: 'twoTruths',
-};

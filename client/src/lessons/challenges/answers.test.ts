@@ -24,7 +24,9 @@ const read = (pasted: string) => parseStudentAnswers(pasted).lines;
  * parse problem.
  */
 const graded = (line: ParsedStudentAnswer) =>
-  'problem' in line ? line.problem : [line.challenge, line.moves, toStudentNameKey(line.name)];
+  'problem' in line
+    ? line.problem
+    : [line.challenge, line.moves, toStudentNameKey(line.name), line.isRenamed];
 
 test('parsing pasted text returns each distinct student answer once and ignores the surrounding text', () => {
   const mail = `Dear Ms Kim,\r\n> ${formatStudentAnswer(answer)}\r\nMinji | CS | Seoul\n${formatStudentAnswer(answer)}`;
@@ -88,15 +90,16 @@ describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])(
 );
 
 test.each([
-  [`${mark} constructor 0 | a | b |`, 'damaged'],
-  [`${mark} lostEntry 9 | a | b |`, 'damaged'],
-  [`${mark} lostEntry 0..1 | a | b |`, 'damaged'],
-  [`${mark} lostEntry ${'0.'.repeat(60)}0 | a | b |`, 'damaged'],
+  [`${mark} constructor 0/0000 | a | b |`, 'damaged'],
+  [`${mark} lostEntry 9/0000 | a | b |`, 'damaged'],
+  [`${mark} lostEntry 0..1/0000 | a | b |`, 'damaged'],
+  [`${mark} lostEntry ${'0.'.repeat(60)}0/0000 | a | b |`, 'damaged'],
+  [`${mark} lostEntry 0 | a | b |`, 'damaged'],
   [`${mark} home-1x2y-3z AQAAAXZ9 | a | b |`, 'homework'],
   ['quorate-home-1 AQAAAXZ9 | a | b |', 'homework'],
   ['quorate-1 lostEntry 0 | a | b |', 'otherVersion'],
   ['quorate-9.9.9 lostEntry 0 | a | b |', 'otherVersion'],
-  [`${mark} lostWord 0 | a | b |`, 'otherVersion'],
+  ['quorate-1.0.0 lostEntry 0 | a | b |', 'otherVersion'],
   [`${mark}1 lostEntry 0 | a | b |`, 'otherVersion'],
 ])('reports that the pasted answer %s cannot be graded, with the reason `%s`', (line, problem) => {
   expect(read(line)).toEqual([{ problem, name: 'a', excerpt: line.slice(0, 80) }]);

@@ -1,5 +1,5 @@
-import { clipText, quorateVersion } from '@quorate/shared/core';
-import { type ChallengeName, challengeNames, challenges, formerChallengeIds } from './all.js';
+import { clipText, nextUint32, quorateVersion, seedRandom } from '@quorate/shared/core';
+import { type ChallengeName, challengeNames, challenges } from './all.js';
 
 /** A student's solution to a challenge, with their explanation of why it worked. */
 export type ChallengeAnswer = {
@@ -22,7 +22,10 @@ export type UnreadableStudentAnswer = {
   readonly excerpt: string;
 };
 
-export type ParsedStudentAnswer = ChallengeAnswer | UnreadableStudentAnswer;
+/** `isRenamed` is set if the line's checksum belongs to another name. */
+export type ReadableStudentAnswer = ChallengeAnswer & { readonly isRenamed?: true };
+
+export type ParsedStudentAnswer = ReadableStudentAnswer | UnreadableStudentAnswer;
 
 /**
  * Maximum number of moves that a student can make in one attempt at a challenge. It also bounds the work of
@@ -51,17 +54,27 @@ const marker = new RegExp(
 const fillers = new RegExp(filler, 'gu');
 const separator = /[|｜¦│]/g;
 /**
- * Matches a student's submitted answer whose beginning was cut off. It looks for a digit (the last move)
+ * Matches a student's submitted answer whose beginning was cut off. It looks for a digit
  * followed by `| NAME |`.
  */
 const headless = /\d\s*\|([^|]*)\|/;
 
 /**
- * Formats a student's answer as one line of text to send to the teacher: `quorate-VERSION CHALLENGE MOVES |
- * NAME | WHY |`.
+ * Formats a student's answer as one line of text to send to the teacher: `quorate-VERSION CHALLENGE
+ * MOVES/CHECKSUM | NAME | WHY |`.
  */
 export function formatStudentAnswer({ challenge, moves, name, why }: ChallengeAnswer): string {
-  return `quorate-${quorateVersion} ${challenge} ${moves.join('.')} | ${normaliseStudentName(name)} | ${sanitise(why, maxExplanationLength)} |`;
+  const head = `quorate-${quorateVersion} ${challenge} ${moves.join('.')}/${getNameChecksum(name)}`;
+  return `${head} | ${normaliseStudentName(name)} | ${sanitise(why, maxExplanationLength)} |`;
+}
+
+/**
+ * Returns four digits that depend on the name. Replaying the moves is not enough to detect a renamed copy, because
+ * they solve about one in ten of the other students' variants too.
+ */
+function getNameChecksum(name: string): string {
+  const key = toStudentNameKey(normaliseStudentName(name));
+  return String(nextUint32(seedRandom(0, key)) % 10_000).padStart(4, '0');
 }
 
 /**
@@ -95,7 +108,8 @@ function rank(line: ParsedStudentAnswer): number {
 function readSegment(text: string): readonly ParsedStudentAnswer[] {
   const [head = '', name = '', reason, ...rest] = text.split('|');
   const why = rest.length === 0 ? firstLine(reason ?? '') : (reason ?? '');
-  const solution = reason === undefined || normaliseStudentName(name) === '' ? 'damaged' : readHead(head);
+  const solution =
+    reason === undefined || normaliseStudentName(name) === '' ? 'damaged' : readHead(head, name);
   const line =
     typeof solution === 'string'
       ? {
@@ -108,24 +122,26 @@ function readSegment(text: string): readonly ParsedStudentAnswer[] {
 }
 
 /**
- * Parses the first part of a student's submitted answer: `VERSION CHALLENGE MOVES`. Whitespace is ignored,
- * because mail programs may add or remove it.
+ * Parses the first part of a student's submitted answer: `VERSION CHALLENGE MOVES/CHECKSUM`. Whitespace is
+ * ignored, because mail programs may add or remove it.
  */
 function readHead(
   head: string,
-): Pick<ChallengeAnswer, 'challenge' | 'moves'> | UnreadableStudentAnswer['problem'] {
+  name: string,
+): Omit<ReadableStudentAnswer, 'name' | 'why'> | UnreadableStudentAnswer['problem'] {
   const compact = head.normalize('NFKC').replace(fillers, '').toLowerCase();
   if (/^[\d.]*home-/.test(compact)) return 'homework';
   // Early builds wrote `1` for their version.
   const version = /^(?:\d+\.\d+\.\d+|1(?=[a-z]))/.exec(compact)?.[0];
-  if (!compact.startsWith(quorateVersion) || (version?.length ?? 0) > quorateVersion.length)
-    return version === undefined ? 'damaged' : 'otherVersion';
-  const [, task, done = ''] = /^([a-z]+)(\d(?:\.\d)*)$/.exec(compact.slice(quorateVersion.length)) ?? [];
-  if (Object.values(formerChallengeIds).some((id) => id.toLowerCase() === task)) return 'otherVersion';
-  const challenge = challengeNames.find((name) => name.toLowerCase() === task);
+  if (version === undefined) return 'damaged';
+  if (version !== quorateVersion) return 'otherVersion';
+  const [, task, done = '', checksum] =
+    /^([a-z]+)(\d(?:\.\d)*)\/(\d{4})$/.exec(compact.slice(version.length)) ?? [];
+  const challenge = challengeNames.find((each) => each.toLowerCase() === task);
   const moves = done.split('.').map(Number);
   if (challenge === undefined || moves.length > maxMovesPerAttempt) return 'damaged';
-  return moves.every((move) => move < challenges[challenge].moves.length) ? { challenge, moves } : 'damaged';
+  if (moves.some((move) => move >= challenges[challenge].moves.length)) return 'damaged';
+  return { challenge, moves, ...(checksum !== getNameChecksum(name) && { isRenamed: true }) };
 }
 
 function headlessLines(text: string): readonly UnreadableStudentAnswer[] {

@@ -1,6 +1,5 @@
 import { nextInt, seedRandom } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { formerChallengeIds } from './all.js';
 import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
 
 const movesPerRun = 5;
@@ -9,8 +8,7 @@ const runs = 200;
 test.each(challengeNames.slice(2))('random moves solve %s in fewer than 5% of attempts', async (name) => {
   const challenge = challenges[name];
   // The sample is fixed, because a fresh one could exceed the limit by chance.
-  // Seeding with the original id keeps the sample the same when a challenge is renamed.
-  const rng = seedRandom(1, formerChallengeIds[name] ?? name);
+  const rng = seedRandom(1, name);
   /**
    * Cache of results, keyed by the sequence of moves so far, because many random attempts start with the same
    * moves.

@@ -13,8 +13,8 @@ export const challenges: typeof challengesText.value = {
   hint: '힌트',
   problems: {
     damaged: '일부가 빠졌거나 손상된 줄입니다. 다시 보내 달라고 하세요.',
-    mismatch:
-      '풀이가 이름과 맞지 않습니다. 다른 학생의 답에서 이름만 바꾸었거나, 손상되었거나, 이전 버전의 Quorate에서 만든 답일 수 있습니다.',
+    renamed: '풀이가 이름과 맞지 않습니다. 다른 이름으로 푼 뒤에 줄을 고친 답입니다.',
+    mismatch: '이 순서로는 이 이름의 도전 과제가 풀리지 않습니다. 줄을 고쳤거나 줄이 손상되었습니다.',
     error: '이 줄을 재생하다가 오류가 났습니다. 더 짧은 풀이를 보내 달라고 하세요.',
     homework: '수업 중에 만든 숙제의 답입니다. 그때 저장한 숙제 파일에서 확인하세요.',
     otherVersion: '다른 버전의 Quorate에서 만든 줄입니다. 그 버전에서 확인하세요.',

@@ -15,8 +15,9 @@ export const challengesText = defineText('challenges', {
   hint: 'Hint',
   problems: {
     damaged: 'This line is incomplete or damaged. Ask for it again.',
-    mismatch:
-      'This solution does not match its name. It may be a renamed copy of another student’s answer, be damaged, or come from an older version of Quorate.',
+    renamed:
+      'This solution does not match its name. It was made under another name, and the line was edited.',
+    mismatch: 'These actions do not solve this name’s challenge. The line was edited or damaged.',
     error: 'Quorate failed to replay this line. Ask for a shorter solution.',
     homework: 'This answers homework set from a live run. Check it in the homework file that you saved.',
     otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',

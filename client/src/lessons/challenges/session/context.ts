@@ -24,10 +24,10 @@ export type ChallengeState = {
 };
 
 /**
- * The result of grading a student's challenge solution by replaying it. `mismatch`: its moves do not solve
- * the challenge. `error`: the replay threw.
+ * The result of grading a student's challenge solution by replaying it. `renamed`: it was written under another
+ * name. `mismatch`: its moves do not solve the challenge. `error`: the replay threw.
  */
-export type SubmissionGrade = 'pending' | 'solved' | 'mismatch' | 'error';
+export type SubmissionGrade = 'pending' | 'solved' | 'renamed' | 'mismatch' | 'error';
 
 /**
  * One row of the teacher's grading table: a student's challenge solution with its grade and a link to its

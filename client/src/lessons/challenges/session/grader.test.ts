@@ -30,18 +30,27 @@ test("flags a student's answer if replaying its moves throws, and still grades t
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   vi.spyOn(ChallengeAttempt.prototype, 'makeMove').mockRejectedValueOnce(new Error('broken'));
   const grader = new ChallengeGrader();
-  const changed = formatStudentAnswer({ challenge, moves: [1], name: 'Tom', why: 'so' });
-  await grader.grade([changed.replace('Tom', 'Ann'), 'quorate-1 7', lineOf('Zoe'), changed].join('\n'));
+  const unsolved = (name: string) => formatStudentAnswer({ challenge, moves: [1], name, why: 'so' });
+  await grader.grade([unsolved('Ann'), 'quorate-1 7', lineOf('Zoe'), unsolved('Tom')].join('\n'));
   expect(gradesOf(grader)).toEqual(['error', 'damaged', 'solved', 'mismatch']);
   expect(warn).toHaveBeenCalledOnce();
 });
 
-test('accepts an answer from an older version of Quorate, which ran challenges in a simulated room', async () => {
+test('accepts moves from an older version of Quorate, which ran challenges in a simulated room', async () => {
   const grader = new ChallengeGrader();
   await grader.grade(
     formatStudentAnswer({ challenge, moves: [1, 3, 2, 0], name: 'Zoe', why: 'two of four' }),
   );
   expect(gradesOf(grader)).toEqual(['solved']);
+});
+
+test('flags a renamed answer whose moves also solve the other student’s variant', async () => {
+  const movesOf = (name: string) => /[\d.]+(?=\/)/.exec(lineOf(name))?.[0];
+  const names = Array.from({ length: 200 }, (_, i) => `Student ${i}`);
+  const twin = names.find((name) => movesOf(name) === movesOf('Zoe')) ?? '';
+  const grader = new ChallengeGrader();
+  await grader.grade([lineOf(twin), lineOf('Zoe').replace('Zoe', twin)].join('\n'));
+  expect(gradesOf(grader)).toEqual(['solved', 'renamed']);
 });
 
 test('grades the student answers with the fewest moves first', async () => {

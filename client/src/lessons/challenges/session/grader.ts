@@ -8,7 +8,7 @@ import {
   createChallengeSetup,
   parseStudentAnswers,
 } from '../index.js';
-import type { GradedSubmissions, SubmissionGrade } from './context.js';
+import type { GradedSubmissions, SubmissionGrade, SubmissionRow } from './context.js';
 
 type Parsed = ReturnType<typeof parseStudentAnswers>;
 
@@ -31,7 +31,7 @@ export class ChallengeGrader {
    */
   async grade(pasted: string): Promise<void> {
     const parsed = parseStudentAnswers(pasted);
-    const answers = parsed.lines.flatMap((line) => ('problem' in line ? [] : [line]));
+    const answers = parsed.lines.flatMap((line) => ('problem' in line || line.isRenamed ? [] : [line]));
     const links = new Set(answers.map(linkTo));
     this.#parsed = parsed;
     this.#grades = new Map([...this.#grades].filter(([link]) => links.has(link)));
@@ -64,11 +64,11 @@ export class ChallengeGrader {
   }
 
   #publish({ lines, omitted }: Parsed): void {
-    const rows = lines.map((line) =>
-      'problem' in line
-        ? line
-        : { ...line, link: linkTo(line), grade: this.#grades.get(linkTo(line)) ?? 'pending' },
-    );
+    const rows = lines.map((line): SubmissionRow => {
+      if ('problem' in line) return line;
+      const link = linkTo(line);
+      return { ...line, link, grade: line.isRenamed ? 'renamed' : (this.#grades.get(link) ?? 'pending') };
+    });
     this.table.value = { rows, omitted };
   }
 }

@@ -94,7 +94,7 @@ function Row({ row }: { readonly row: SubmissionRow }) {
             {text.isSolved}
           </strong>
         )}
-        {(grade === 'mismatch' || grade === 'error') && <p class="error">{text.problems[grade]}</p>}
+        {grade !== 'pending' && grade !== 'solved' && <p class="error">{text.problems[grade]}</p>}
       </td>
       <td class="submitted-text">{why}</td>
     </tr>
