@@ -16,7 +16,8 @@ export const labs: typeof labsText.value = {
   simulated: '시뮬레이션',
   alone: '시뮬레이션에서 혼자 모든 역할을 맡습니다. 친구와 함께 하려면 홈에서 스터디 그룹을 만드세요.',
   newCluster: '이번 라운드는 새 클러스터에서 시작합니다. 이전 상태는 이어지지 않습니다.',
-  newClusterOnRetry: '다시 도전하면 새 클러스터에서 시작하니 누가 어떤 역할인지 다시 확인하세요.',
+  newClusterOnRetry:
+    '이번 시도는 끝났으므로 클러스터가 더는 반응하지 않을 수 있습니다. 다시 도전하면 새 클러스터에서 역할도 바뀝니다.',
   setbacks: {
     absent: (names) => `${names} 님과 연결되지 않아 라운드를 시작하지 못했습니다.`,
     timeout: (names) =>
@@ -36,6 +37,7 @@ export const labs: typeof labsText.value = {
   ownNode: (name) => `내 노드: ${name}`,
   decided: { committed: '커밋:', delivered: '전달:' },
   captions: { committed: '노드별로 커밋한 명령', delivered: '노드별로 전달한 메시지' },
+  overwritten: '커밋 안 됨',
   nothing: '없음',
   crashed: '당시 다운',
   submit: (value) => `“${value}” 제출`,

@@ -17,7 +17,8 @@ export const labsText = defineText('labs', {
   simulated: 'Simulated',
   alone: 'You play every member in a simulation. To play with friends, start a study group on the home page.',
   newCluster: 'This round starts a new cluster. Nothing carries over from the last one.',
-  newClusterOnRetry: 'Trying again starts a new cluster, so check who has which role.',
+  newClusterOnRetry:
+    'This attempt is over, so its cluster may no longer react. Try again for a new cluster with new roles.',
   setbacks: {
     absent: (names: string) => `The round could not start, because the group had no connection to ${names}.`,
     timeout: (names: string) =>
@@ -38,6 +39,7 @@ export const labsText = defineText('labs', {
   ownNode: (name: string) => `You are ${name}`,
   decided: { committed: 'Committed:', delivered: 'Delivered:' },
   captions: { committed: 'What each node committed', delivered: 'What each node delivered' },
+  overwritten: 'never committed',
   nothing: 'nothing',
   crashed: 'had crashed',
   submit: (value: string) => `Submit “${value}”`,

@@ -31,7 +31,13 @@ export function DecidedValues({ players, facts, kind, roles, overwritten }: Prop
       </span>
     ));
     if (overwritten?.node === node)
-      cells.splice(1, 0, <del key="overwritten">{redact(overwritten.value)}</del>);
+      cells.splice(
+        1,
+        0,
+        <span key="overwritten" class="overwritten">
+          <del>{redact(overwritten.value)}</del> <small>{text.overwritten}</small>
+        </span>,
+      );
     return cells.length === 0 ? <i>{text.nothing}</i> : cells;
   };
   return (

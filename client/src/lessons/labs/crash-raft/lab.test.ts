@@ -5,6 +5,7 @@ import { findRoles, getSolution, type RoundScript } from '../../../../testing/la
 import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
 import { getValuesKey, listDecided } from '../common/cluster.js';
 import { crashRaft } from './lab.js';
+import { type RaftFacts, text } from './text.js';
 
 describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (playerCount) => {
   async function play(round: number, script: RoundScript<VirtualPlayers> = getSolution('crash-raft', round)) {
@@ -45,6 +46,14 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (player
     expect(facts['down']).toEqual([facts['oldLeader']]);
     expect(facts[getValuesKey(String(facts['oldLeader']))]).toEqual(['pizza']);
     expect(facts[getValuesKey(String(facts['leader']))]).toEqual(['pizza', 'tea']);
+  });
+
+  it('explains the further terms if the first election does not decide', async () => {
+    const { facts } = await play(2);
+    const explain = (term: number) =>
+      text.value.failover.verdicts.elected.explain({ ...(facts as RaftFacts), oldTerm: 1, term });
+    expect(explain(2)).not.toContain('split vote');
+    expect(explain(5)).toMatch(/rose to 5.*split vote/);
   });
 
   it('explains that closing a follower causes no election, and lets the group try again', async () => {

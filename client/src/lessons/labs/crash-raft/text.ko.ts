@@ -69,8 +69,8 @@ export const crashRaftLab: typeof text.value = {
     verdicts: {
       elected: {
         summary: '새 리더가 이어받음',
-        explain: ({ oldLeader, leader, pizza }) =>
-          `${appendKoreanParticle(oldLeader, '이/가')} 다운되자 팔로워가 타임아웃으로 [후보](candidate)가 되어 과반수의 표를 얻었습니다. 라운드가 끝날 때의 리더는 ${leader}입니다. 커밋된 ${appendKoreanParticle(pizza, '은/는')} 그대로 남았습니다. 이것이 리더 선출(leader election)입니다.`,
+        explain: ({ oldLeader, leader, pizza, term, oldTerm }) =>
+          `${appendKoreanParticle(oldLeader, '이/가')} 다운되자 팔로워가 타임아웃으로 [후보](candidate)가 되어 과반수의 표를 얻었습니다.${term > oldTerm + 1 ? ` [표가 갈리는](splitVote) 등의 이유로 타임아웃이 다시 날 때마다 선거를 새로 하므로 임기가 ${term}까지 올랐습니다.` : ''} 라운드가 끝날 때의 리더는 ${leader}입니다. 커밋된 ${appendKoreanParticle(pizza, '은/는')} 그대로 남았습니다. 이것이 리더 선출(leader election)입니다.`,
       },
       followerClosed: {
         summary: '팔로워가 다운되어 선거가 없었음',

@@ -81,8 +81,8 @@ export const text = defineText('crashRaftLab', {
     verdicts: {
       elected: {
         summary: 'A new leader took over',
-        explain: ({ oldLeader, leader, pizza }: RaftFacts) =>
-          `After ${oldLeader} crashed, a follower timed out, became a [candidate](candidate) and won a majority of the votes. The round ended with ${leader} as the leader. The committed command ${pizza} was kept. This is leader election.`,
+        explain: ({ oldLeader, leader, pizza, term, oldTerm }: RaftFacts) =>
+          `After ${oldLeader} crashed, a follower timed out, became a [candidate](candidate) and won a majority of the votes.${term > oldTerm + 1 ? ` The term rose to ${term}, because every further timeout starts another election, as after a [split vote](splitVote).` : ''} The round ended with ${leader} as the leader. The committed command ${pizza} was kept. This is leader election.`,
       },
       followerClosed: {
         summary: 'A follower crashed, so no election',
