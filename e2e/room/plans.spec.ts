@@ -77,8 +77,10 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   teacher.on('dialog', (dialog) => dialog.accept());
   await teacher.reload();
   expect(await student.evaluate(() => window.quorate.room().poll?.correctChoice)).toBeNull();
-  await press(teacher, 'Close');
+  await expect(projector.getByText('A Raft cluster has five nodes.')).toBeVisible();
+  await press(teacher, 'Close and reveal');
   await expect(student.getByRole('heading', { name: 'Correct.' })).toBeVisible();
+  for (const page of [student, projector]) await expect(page.getByText('still a majority')).toBeVisible();
   await expect(projector.locator('.projected-choice.correct strong')).toHaveText('1');
   await press(teacher, 'Done');
 

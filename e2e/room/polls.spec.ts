@@ -45,7 +45,7 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   const word = await projector.page.locator('.projector-value').innerText();
   for (const each of students) await press(each.page, word);
   await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
-  await press(host.page, 'Close', true);
+  await press(host.page, 'Close and reveal');
   await press(host.page, 'Done');
 
   const { page } = host;
@@ -70,7 +70,7 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   await press(first, /^B/);
   await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
   await first.waitForFunction(() => window.quorate.room().poll?.ownAnswer === 1);
-  await press(page, 'Close', true);
+  await press(page, 'Close and reveal');
 
   await expect(projector.page.getByText('The oldest node: 3 · Any node: 1')).toBeVisible();
   await expect(first.getByRole('definition')).toHaveText('Any node');
@@ -129,9 +129,7 @@ test('a late joiner sees that participation is recorded, and the record survives
 }) => {
   const host = getItemOrThrow(await openRoom(context, server.url, ['kim']), 0);
   const { page } = host;
-  await press(page, 'Settings…');
-  await page.getByLabel('Record who takes part').click();
-  await press(page, 'Close', true);
+  await chooseFromTopBarMenu(page, 'Record who takes part');
   await chooseFromTopBarMenu(page, 'New poll…');
   await press(page, 'Which word is on the projector?');
   const late = await openTab(context, `${server.url}/?room=${(await host.room()).code}&name=민지`);
@@ -139,7 +137,7 @@ test('a late joiner sees that participation is recorded, and the record survives
   await expect(late.page.getByText('The teacher records who answers')).toBeInViewport();
   await late.page.locator('.answer-list button').first().click();
   await expect(page.getByText('1 of 1 answered')).toBeVisible();
-  await press(page, 'Close', true);
+  await press(page, 'Close and reveal');
   await press(page, 'Done');
   await page.reload();
   const csv = await readDownload(page, () => chooseFromTopBarMenu(page, 'Save participation'));

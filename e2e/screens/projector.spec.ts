@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { selectPanel } from '../support/screens/cluster-view.js';
-import { findSmallText } from '../support/screens/legibility.js';
+import { findObscuredText, findSmallText } from '../support/screens/legibility.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -67,3 +67,37 @@ test('a projector follows the language that is selected in another tab @full', a
   await laptop.evaluate(() => localStorage.setItem('quorate.language', 'ko'));
   await expect(page.locator('.projector')).toContainText('리더');
 });
+
+const [english, korean] = ['The leader replicates the entry. ', '리더가 엔트리를 팔로워에게 복제합니다. '];
+
+for (const [screen, query, viewport, sentence] of [
+  ['the projector', 'page=lobby&watch=1', { width: 1920, height: 1080 }, english],
+  ['the projector during a run', 'watch=1&commands=0', { width: 1024, height: 768 }, korean],
+  ['the teacher’s laptop', 'page=lobby', { width: 1280, height: 720 }, english],
+  ['a phone', 'page=lobby&host=0', { width: 360, height: 640 }, korean],
+] as const)
+  test(`the longest poll that a plan allows fits on ${screen} @full`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await open(page, query);
+    const fill = (length: number): string => sentence.repeat(20).slice(0, length);
+    const poll = { topic: 'own', about: [fill(200), fill(400)], choices: Array(6).fill(fill(120)) };
+    await page.evaluate((given) => window.dev.sim.host.quorate.polls.open(given), poll);
+    await expect(page.getByText(fill(400)).first()).toBeVisible();
+    if (query === 'page=lobby') await page.getByRole('button', { name: 'Show answers' }).click();
+    const choices = page.locator('.projected-choice, .counts, .answer-list li');
+    const expectToFit = async (): Promise<void> => {
+      for (const choice of await choices.all()) {
+        if (screen === 'a phone') await choice.scrollIntoViewIfNeeded();
+        await expect(choice).toBeInViewport({ ratio: 0.99 });
+      }
+      if (query.includes('watch')) expect(await findObscuredText(page)).toEqual([]);
+    };
+    await expectToFit();
+    await page.evaluate(async (reply) => {
+      const { sim } = window.dev;
+      await sim.tab(2).quorate.polls.answer(1);
+      await sim.host.quorate.polls.reveal(0, [reply, reply]);
+    }, fill(300));
+    await expect(page.getByText(/^Correct answer$|^Done$|✓/).first()).toBeVisible();
+    await expectToFit();
+  });

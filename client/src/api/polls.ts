@@ -1,6 +1,9 @@
 /** The content of a poll that is shown to everyone in the room. */
 export type PollInput = {
-  /** `own` for the teacher's question, whose text is `about[0]`. The screens also use `warm-up` and `lesson`. */
+  /**
+   * `own` for the teacher's question, whose text is `about[0]` and whose scenario, if any, is `about[1]`.
+   * The screens also use `warm-up` and `lesson`.
+   */
   readonly topic: string;
   readonly about: readonly string[];
   /** Between 2 and 10 choices. */
@@ -40,6 +43,8 @@ export type PollInfo = PollInput & {
   readonly counts: AnswerCounts | null;
   /** The index of the correct choice once it is revealed, or null if there is none. */
   readonly correctChoice: number | null;
+  /** The feedback on each choice once it is revealed, if the teacher wrote any. */
+  readonly replies?: readonly string[];
 };
 
 /** Controls classroom polls. Only the tab that opened a poll can move it to the next phase. */
@@ -62,8 +67,8 @@ export interface PollsApi {
   discuss(): Promise<void>;
   /** Stops accepting answers and resumes the run, unless it was already paused before the poll. */
   close(): Promise<void>;
-  /** Reveals the correct choice (null if there is none) and the answer counts to everyone. */
-  reveal(correctChoice: number | null): Promise<void>;
+  /** Reveals the correct choice (null if there is none), the answer counts and any feedback on each choice. */
+  reveal(correctChoice: number | null, replies?: readonly string[]): Promise<void>;
   /** Removes the poll from every screen. Host and co-hosts only. */
   withdraw(): Promise<void>;
 }

@@ -63,7 +63,7 @@ export function NewPollForm() {
           {text.ownChoice(getChoiceLetter(i))}
           <input
             value={choice}
-            maxLength={80}
+            maxLength={120}
             onInput={(event) =>
               setChoices(choices.map((each, place) => (place === i ? event.currentTarget.value : each)))
             }

@@ -5,7 +5,7 @@ import { useStores } from '../../stores/index.js';
 import { Button, type ButtonKind } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { findCorrectChoice } from './correct-choice.js';
+import { getAnswerKey } from './answer-key.js';
 import { getPoll, isPollOwner } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
@@ -50,7 +50,10 @@ function closePoll(poll: PollInfo): Action {
   return {
     label: () => pollsText.value.close,
     kind: () => 'main',
-    perform: controlRoom(({ polls }) => polls.reveal(findCorrectChoice(poll))),
+    perform: controlRoom(({ polls }) => {
+      const { correctChoice, replies } = getAnswerKey(poll);
+      return polls.reveal(correctChoice, replies);
+    }),
   };
 }
 
@@ -78,6 +81,7 @@ function Counts({ question }: { readonly question: PollInfo }) {
     <ul class="counts">
       {choices.map(({ letter, text }, i) => (
         <li key={letter} class={question.correctChoice === i ? 'correct-choice' : ''}>
+          <strong>{letter}</strong>
           <span>{text}</span>
           <span class="count-bar" style={{ '--fraction': (last[i] ?? 0) / most }} />
           <span>
@@ -95,12 +99,14 @@ export function PollBar() {
   const { room } = useStores();
   const question = getPoll(room);
   if (question === null || !isPollOwner(room)) return null;
+  const { ask, scenario } = getPollText(question);
   return (
     <section class="poll-bar">
       <div>
         <h2>
-          <Sentence text={getPollText(question).ask} />
+          <Sentence text={ask} />
         </h2>
+        {scenario !== '' && <p class="muted">{scenario}</p>}
         <p>{pollsText.value.answered(question.answered, question.participants)}</p>
       </div>
       <PollControls question={question} />

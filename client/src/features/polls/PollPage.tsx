@@ -1,3 +1,4 @@
+import { useLayoutEffect } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
 import { ProjectorPanes } from '../../screens/projector/ProjectorView.js';
@@ -52,10 +53,11 @@ function OpenPoll({ question, texts }: Props) {
   const text = pollsText.value;
   const { chosen, isPending, isDelayed, answer } = usePollAnswer(question);
   return (
-    <main class="poll-page">
+    <main class={`poll-page ${isDense(texts) ? 'dense' : ''}`}>
       <h1>
         <Sentence text={texts.ask} />
       </h1>
+      {texts.scenario !== '' && <p>{texts.scenario}</p>}
       <ul class="answer-list">
         {texts.choices.map(({ letter, text: choice }, i) => (
           <li key={letter}>
@@ -93,10 +95,14 @@ function ClosedPoll({ question, texts }: Props) {
 function PollResult({ question, texts }: Props) {
   const text = pollsText.value;
   const { ownAnswer, correctChoice } = question;
+  // A student who scrolled down to a choice would miss the verdict.
+  useLayoutEffect(() => {
+    scrollTo(0, 0);
+  }, []);
   const chosen = ownAnswer === null ? undefined : texts.choices[ownAnswer];
   const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
   return (
-    <main class="poll-page poll-waiting">
+    <main class={`poll-page poll-waiting ${isDense(texts) ? 'dense' : ''}`}>
       <p class="poll-before">
         <Sentence text={texts.ask} />
       </p>
@@ -111,19 +117,12 @@ function PollResult({ question, texts }: Props) {
       </h1>
       <dl>
         {/* For a student who did not answer, the heading already shows the correct choice. */}
-        {correct !== undefined && chosen !== undefined && (
-          <div>
-            <dt>{text.answer}</dt>
-            <dd>{correct.text}</dd>
-          </div>
-        )}
+        {correct !== undefined && chosen !== undefined && <ChoiceEntry term={text.answer} choice={correct} />}
         {chosen !== undefined && ownAnswer !== correctChoice && (
-          <div>
-            <dt>{text.yours}</dt>
-            <dd>{chosen.text}</dd>
-          </div>
+          <ChoiceEntry term={text.yours} choice={chosen} />
         )}
       </dl>
+      {chosen === undefined && correct?.reply && <p>{correct.reply}</p>}
       <Button
         kind="main"
         onClick={() => {
@@ -136,9 +135,35 @@ function PollResult({ question, texts }: Props) {
   );
 }
 
-/** Returns whether a poll has too much text for the projector's largest type. */
-function isDense({ ask, choices }: PollText): boolean {
-  return ask.length > (choices.length > 4 ? 35 : 70) || choices.some(({ text }) => text.length > 25);
+function ChoiceEntry({
+  term,
+  choice,
+}: {
+  readonly term: string;
+  readonly choice: PollText['choices'][number];
+}) {
+  return (
+    <div>
+      <dt>{term}</dt>
+      <dd>{choice.text}</dd>
+      {choice.reply !== '' && <dd class="poll-reply">{choice.reply}</dd>}
+    </div>
+  );
+}
+
+/** Returns whether a poll has too much text for the largest type. */
+function isDense({ ask, scenario, choices }: PollText): boolean {
+  const isLongChoice = choices.some(({ text, reply }) => text.length > 25 || reply !== '');
+  return isLongChoice || (ask + scenario).length > (choices.length > 4 ? 35 : 70);
+}
+
+/** The most text that fits on the projector beside the cluster, and alone at full size, in Latin letters. */
+const projectorCapacity = { withRun: 400, alone: 850 };
+
+/** Returns the approximate width of a poll's text in Latin letters. A Korean syllable is twice as wide. */
+function measureText({ ask, choices }: PollText, note: string): number {
+  const all = [ask, note, ...choices.map(({ text }) => text)].join('');
+  return all.length + (all.match(/[\u1100-\uffff]/g)?.length ?? 0);
 }
 
 /** Shows a poll in the projector view, in type that is large enough for the back row. */
@@ -146,16 +171,25 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
   const { question, texts } = props;
   const text = pollsText.value;
   const invite = useInvite();
-  const showsRun = question.run !== null;
+  const note = texts.choices[question.correctChoice ?? -1]?.reply || texts.scenario;
+  const width = measureText(texts, note);
+  const showsRun = question.run !== null && width <= projectorCapacity.withRun;
+  const scale = Math.min(1, Math.sqrt(projectorCapacity.alone / width));
   // The poll's owner has the counts all along, and may be using the projector view.
   const counts = question.phase === 'revealed' ? question.counts : null;
   const total = Math.max(1, counts?.last.reduce((sum, count) => sum + count, 0) ?? 0);
   return (
-    <main class={`projector-poll ${showsRun ? 'with-run' : isDense(texts) ? 'dense' : ''}`}>
+    <main
+      class={`projector-poll ${showsRun ? 'with-run' : isDense(texts) ? 'dense' : ''}`}
+      style={{ '--scale': scale }}
+    >
       <header>
-        <h1>
-          <Sentence text={texts.ask} />
-        </h1>
+        <div>
+          <h1>
+            <Sentence text={texts.ask} />
+          </h1>
+          {note !== '' && <p class="poll-note">{note}</p>}
+        </div>
         <p class="count">
           <strong>{question.answered}</strong> / {question.participants}
           <small>{text.haveAnswered}</small>

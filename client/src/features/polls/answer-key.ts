@@ -1,22 +1,31 @@
+import * as v from 'valibot';
 import type { PollInput } from '../../api/types.js';
 import { loadPreference, savePreference } from '../../preferences.js';
 
-/* A prepared poll's correct choice stays in the teacher's browser until it is revealed, and survives a reload. */
+/* A prepared poll's answer key stays in the teacher's browser until it is revealed, and survives a reload. */
 
-const storageKey = 'quorate.correctChoice';
+const storageKey = 'quorate.answerKey';
 
-function formatRecord({ about, choices }: PollInput, choice: number | null): string {
-  return JSON.stringify([about, choices, choice]);
+/** The index of the correct choice, if there is one, and the feedback on each choice. */
+export const AnswerKeySchema = v.object({
+  correctChoice: v.nullable(v.number()),
+  replies: v.optional(v.array(v.string())),
+});
+type AnswerKey = v.InferOutput<typeof AnswerKeySchema>;
+const StoredSchema = v.pipe(v.string(), v.parseJson(), v.object({ poll: v.string(), key: AnswerKeySchema }));
+
+function identifyPoll({ about, choices }: PollInput): string {
+  return JSON.stringify([about, choices]);
 }
 
-/** Stores the index of the correct choice of the poll that this tab is about to open, or null if it has none. */
-export function saveCorrectChoice(poll: PollInput, choice: number | null): void {
-  savePreference(storageKey, formatRecord(poll, choice));
+/** Stores the answer key of the poll that this tab is about to open. */
+export function saveAnswerKey(poll: PollInput, key: AnswerKey): void {
+  savePreference(storageKey, JSON.stringify({ poll: identifyPoll(poll), key }));
 }
 
-/** Returns the index of the correct choice of a poll that this tab opened, or null if it has none. */
-export function findCorrectChoice(poll: PollInput): number | null {
-  if (poll.topic === 'warm-up') return poll.choices.indexOf(poll.about[0] ?? '');
-  const stored = loadPreference(storageKey);
-  return [...poll.choices.keys()].find((choice) => formatRecord(poll, choice) === stored) ?? null;
+/** Returns the answer key of a poll that this tab opened. */
+export function getAnswerKey(poll: PollInput): AnswerKey {
+  if (poll.topic === 'warm-up') return { correctChoice: poll.choices.indexOf(poll.about[0] ?? '') };
+  const { success, output } = v.safeParse(StoredSchema, loadPreference(storageKey));
+  return success && output.poll === identifyPoll(poll) ? output.key : { correctChoice: null };
 }

@@ -1,11 +1,18 @@
 import { useEffect } from 'preact/hooks';
-import { ActionButton } from '../../screens/actions/action.js';
+import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
 import { useRoom } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, requireRoom } from '../../stores/room.js';
 import { followParticipation, hasUnsavedParticipation, saveParticipation } from './participation.js';
 import { pollsText } from './text.js';
 import './polls.css';
+
+const toggleRecording: Action = {
+  label: ({ room }) =>
+    pollsText.value[getRoomInfo(room)?.participation ? 'stopParticipation' : 'recordParticipation'],
+  title: () => pollsText.value.recordParticipationTitle,
+  perform: controlRoom((api) => api.recordParticipation(api.room().participation === null)),
+};
 
 /** The optional record of who took part in polls and labs, and the notice about it on every screen that can answer. */
 export const participation: Feature = {
@@ -18,7 +25,13 @@ export const participation: Feature = {
         </p>
       ),
     background: ({ room }) => canManageRoom(room) && <ParticipationRecorder />,
-    menuItems: ({ room }) => canManageRoom(room) && <ActionButton action={saveParticipation} />,
+    menuItems: ({ room }) =>
+      canManageRoom(room) && (
+        <>
+          <ActionButton action={toggleRecording} />
+          <ActionButton action={saveParticipation} />
+        </>
+      ),
   },
   unsavedData: ({ room }) => (hasUnsavedParticipation(getRoomInfo(room)?.code) ? [saveParticipation] : []),
 };

@@ -18,12 +18,15 @@ export function isPollOwner(room: Stores['room']): boolean {
 }
 
 /**
- * Whether the poll fills the screen. On the projector, a poll about a run does so only until it closes. In a
- * student's tab it does so until the student dismisses the result.
+ * Whether the poll fills the screen. On the projector, a poll about a run does so only until it closes, unless
+ * it has a correct choice to show. In a student's tab it does so until the student dismisses the result.
  */
 export function isPollFullScreen({ room, navigation }: Stores<'room' | 'navigation'>): boolean {
   const poll = getPoll(room);
   if (poll === null) return false;
-  if (navigation.isProjector) return poll.run === null || poll.phase === 'open' || poll.phase === 'discuss';
+  if (navigation.isProjector)
+    return (
+      poll.run === null || poll.correctChoice !== null || poll.phase === 'open' || poll.phase === 'discuss'
+    );
   return !isPollOwner(room) && poll.serial !== dismissedPoll.value;
 }

@@ -1,18 +1,30 @@
-import type { PollInput } from '../../api/types.js';
+import type { PollInfo, PollInput } from '../../api/types.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { pollsText } from './text.js';
 
 /** The text of a poll in the UI's language. */
 export type PollText = {
   readonly ask: string;
-  readonly choices: readonly { readonly letter: string; readonly text: string }[];
+  /** The situation that the question is about. It may be empty, as may a choice's `reply`. */
+  readonly scenario: string;
+  readonly choices: readonly { readonly letter: string; readonly text: string; readonly reply: string }[];
 };
 
 /** Returns a poll's question and choices, without the words that the teacher has hidden. */
-export function getPollText({ topic, about, choices }: PollInput): PollText {
+export function getPollText({
+  topic,
+  about,
+  choices,
+  replies,
+}: PollInput & Pick<PollInfo, 'replies'>): PollText {
   return {
     ask: topic === 'warm-up' ? pollsText.value.warmUp : redact(about[0] ?? ''),
-    choices: choices.map((choice, i) => ({ letter: getChoiceLetter(i), text: redact(choice) })),
+    scenario: topic === 'own' ? redact(about[1] ?? '') : '',
+    choices: choices.map((choice, i) => ({
+      letter: getChoiceLetter(i),
+      text: redact(choice),
+      reply: redact(replies?.[i] ?? ''),
+    })),
   };
 }
 

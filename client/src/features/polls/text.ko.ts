@@ -16,7 +16,7 @@ export const polls: typeof pollsText.value = {
   discussNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
   discuss: '토론하기',
   discussTitle: '첫 응답을 기록해 두고, 답을 바꿀 수 있게 합니다.',
-  close: '닫기',
+  close: '마감하고 공개',
   done: '마치기',
   discardPoll: '설문 폐기…',
   discardWarning: (owner) =>
@@ -38,6 +38,10 @@ export const polls: typeof pollsText.value = {
   newPoll: '설문 만들기…',
   saveResults: '설문 결과 저장',
   saveResultsTitle: '선택지별 응답 수를 이름 없이 CSV로 저장합니다.',
+  recordParticipation: '참여 여부 기록',
+  recordParticipationTitle:
+    '다음 설문이나 실습부터 기록하며 학생 화면에도 알립니다. 무엇을 골랐는지는 남기지 않습니다.',
+  stopParticipation: '참여 여부 기록 중지',
   participationNotice: '선생님이 참여 여부를 기록합니다. 고른 답은 남기지 않습니다.',
   saveParticipation: '참여 기록 저장',
   saveParticipationTitle: '학생별로 참여한 설문과 실습의 수를 CSV로 저장합니다.',

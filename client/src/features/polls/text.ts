@@ -17,7 +17,7 @@ export const pollsText = defineText('polls', {
   discussNow: 'Convince your neighbour. You can still change your answer.',
   discuss: 'Discuss',
   discussTitle: 'Records the first answers, then lets students change theirs.',
-  close: 'Close',
+  close: 'Close and reveal',
   done: 'Done',
   discardPoll: 'Discard poll…',
   discardWarning: (owner: string) =>
@@ -40,6 +40,10 @@ export const pollsText = defineText('polls', {
   newPoll: 'New poll…',
   saveResults: 'Save poll results',
   saveResultsTitle: 'Saves the number of answers for each choice as CSV, without names.',
+  recordParticipation: 'Record who takes part',
+  recordParticipationTitle:
+    'Starts with the next poll or lab. Students see a notice, and their choices stay anonymous.',
+  stopParticipation: 'Stop recording who takes part',
   participationNotice: 'The teacher records who answers, not their choice.',
   saveParticipation: 'Save participation',
   saveParticipationTitle: 'Saves the number of polls and labs in which each student took part as CSV.',

@@ -132,6 +132,7 @@ export function ItemLabel({ item, index }: { readonly item: PlanItem; readonly i
         {text.kinds[item.kind]}
         {steps.size > 0 && ` · ${text.reworded(steps.size)}`}
         {item.kind === 'poll' && item.correctChoice === null && ` · ${text.noAnswer}`}
+        {item.kind === 'poll' && item.scenario !== undefined && ` · ${item.scenario}`}
       </small>
     </span>
   );

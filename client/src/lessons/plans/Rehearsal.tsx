@@ -38,14 +38,17 @@ export function Rehearsal({ base }: { readonly base: string }) {
 function RehearsedPoll({ poll }: { readonly poll: PlannedPoll }) {
   const text = pollsText.value;
   const [chosen, setChosen] = useState<string>();
-  const choices = Object.fromEntries(poll.choices.map((label, i) => [i, { label, reply: '' }]));
+  const choices = Object.fromEntries(
+    poll.choices.map((label, i) => [i, { label, reply: poll.replies?.[i] ?? '' }]),
+  );
   const answer = poll.correctChoice?.toString();
   return (
     <div class="plan-poll" aria-live="polite">
+      {poll.scenario !== undefined && <p>{poll.scenario}</p>}
       <StepQuestion text={{ question: poll.question, choices }} chosen={chosen} onChoose={setChosen} />
       {chosen !== undefined &&
         (answer === undefined ? (
-          <p>{text.noneIsRight}</p>
+          <p>{choices[chosen]?.reply || text.noneIsRight}</p>
         ) : (
           <ChoiceReply
             {...{ choices, chosen, answer }}

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { QuorateError } from '../../api/error.js';
 import type { GroupActivity } from '../../api/types.js';
-import { saveCorrectChoice } from '../../features/polls/correct-choice.js';
+import { saveAnswerKey } from '../../features/polls/answer-key.js';
 import type { Action } from '../../screens/actions/action.js';
 import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
 import type { Stores } from '../../stores/index.js';
@@ -131,10 +131,11 @@ async function startGroups(activity: GroupActivity, stores: Stores): Promise<voi
   await api.groups.start(activity);
 }
 
-async function openPoll({ question, choices, correctChoice }: PlannedPoll, stores: Stores): Promise<void> {
-  const poll = { topic: 'own', about: [question], choices };
+async function openPoll(item: PlannedPoll, stores: Stores): Promise<void> {
+  const { question, scenario, choices, correctChoice, replies } = item;
+  const poll = { topic: 'own', about: scenario === undefined ? [question] : [question, scenario], choices };
   await endLesson(stores);
-  saveCorrectChoice(poll, correctChoice);
+  saveAnswerKey(poll, { correctChoice, replies });
   const { api } = requireRoom(stores.room);
   // Only these two screens have the poll's controls.
   stores.navigation.show(api.status().run === null ? 'lobby' : 'cluster');

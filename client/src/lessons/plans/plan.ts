@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import * as v from 'valibot';
+import { AnswerKeySchema } from '../../features/polls/answer-key.js';
 import { loadPreference, savePreference } from '../../preferences.js';
 import { WordingSchema } from '../../room/index.js';
 import { findLesson } from '../curriculum.js';
@@ -11,8 +12,9 @@ const ItemSchema = v.variant('kind', [
   v.object({
     kind: v.literal('poll'),
     question: v.string(),
+    scenario: v.optional(v.string()),
     choices: v.array(v.string()),
-    correctChoice: v.nullable(v.number()),
+    ...AnswerKeySchema.entries,
   }),
 ]);
 const PlanSchema = v.object({

@@ -254,3 +254,13 @@ test('rejects an answer or a correct choice that is not the index of a choice', 
     expect(await sim.waitFor(errorCodeOf(polls.reveal(choice)))).toBe('bad-options');
   }
 });
+
+test('publishes the replies to the choices with the result, and rejects one that is too long', async () => {
+  const sim = createSimulatedRoom(2, 3);
+  const { polls } = sim.host.quorate;
+  await sim.waitFor(polls.open(lunch));
+  expect(await sim.waitFor(errorCodeOf(polls.reveal(0, ['a'.repeat(301)])))).toBe('bad-options');
+  await sim.waitFor(polls.reveal(0, ['Yes.', '']));
+  sim.advanceUntil(() => sim.tab(1).quorate.room().poll?.phase === 'revealed');
+  expect(sim.tab(1).quorate.room().poll?.replies).toEqual(['Yes.', '']);
+});

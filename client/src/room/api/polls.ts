@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { PollInput, PollsApi } from '../../api/polls.js';
-import { checkChoice, type Poll, PollContentSchema } from '../document/poll.js';
+import { checkChoice, type Poll, PollContentSchema, RepliesSchema } from '../document/poll.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument, promisify } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
@@ -60,12 +60,14 @@ export class RoomPollsApi implements PollsApi {
     });
   }
 
-  async reveal(correctChoice: number | null): Promise<void> {
+  async reveal(correctChoice: number | null, replies: readonly string[] = []): Promise<void> {
     const { room, poll } = this.#ownPoll();
     const refusal = correctChoice === null ? null : checkChoice(poll, correctChoice);
     if (refusal !== null) throw refusal;
+    if (!v.is(RepliesSchema, replies))
+      throw new QuorateError('bad-options', 'Pass one reply of at most 300 characters for each choice.');
     const { first, last } = room.answers.counts() ?? { first: null, last: [] };
-    const outcome = { correctChoice, first, last };
+    const outcome = { correctChoice, first, last, ...(replies.length > 0 && { replies }) };
     await changeRoomDocument(room, { kind: 'advancePoll', serial: poll.serial, phase: 'revealed', outcome });
   }
 

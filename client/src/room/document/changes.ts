@@ -108,7 +108,7 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({
     kind: v.literal('recount'),
     serial: CounterSchema,
-    ...v.omit(PollOutcomeSchema, ['correctChoice']).entries,
+    ...v.pick(PollOutcomeSchema, ['first', 'last']).entries,
   }),
   v.object({ kind: v.literal('withdraw'), serial: CounterSchema }),
   v.object({ kind: v.literal('setLesson'), lesson: v.nullable(LessonProgressSchema) }),

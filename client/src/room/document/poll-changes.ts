@@ -50,7 +50,7 @@ export function advancePoll(
 export function recountPoll(
   document: RoomDocument,
   serial: number,
-  { first, last }: Omit<PollOutcome, 'correctChoice'>,
+  { first, last }: Pick<PollOutcome, 'first' | 'last'>,
 ): Pick<Fields, 'poll'> {
   const poll = requirePoll(document, serial);
   return { poll: { ...poll, outcome: poll.outcome && { ...poll.outcome, first, last } } };

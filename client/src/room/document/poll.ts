@@ -23,16 +23,20 @@ const pollContent = {
   /** The run that is paused while answers are collected, or null if the poll is not about a run. */
   run: v.nullable(RunIdSchema),
   topic: text(32),
-  /** The teacher's question, the warm-up poll's word or the name of a lesson's step. */
-  about: v.pipe(v.array(text(200)), v.maxLength(4)),
-  choices: v.pipe(v.array(text(80)), v.minLength(2), v.maxLength(maxChoices)),
+  /** The teacher's question and its scenario, the warm-up poll's word, or the name of a lesson's step. */
+  about: v.pipe(v.array(text(400)), v.maxLength(4)),
+  choices: v.pipe(v.array(text(120)), v.minLength(2), v.maxLength(maxChoices)),
 };
 export const PollContentSchema = v.object(pollContent);
 export type PollContent = v.InferOutput<typeof PollContentSchema>;
 
+/** The feedback on each choice. It is empty for a choice that has none. */
+export const RepliesSchema = v.pipe(v.array(text(300)), v.maxLength(maxChoices));
+
 export const PollOutcomeSchema = v.object({
   /** The index of the correct choice, or null if there is none. */
   correctChoice: v.nullable(ChoiceSchema),
+  replies: v.exactOptional(RepliesSchema),
   /**
    * The number of answers for each choice before the class discussed the poll, or null if there was no
    * discussion.

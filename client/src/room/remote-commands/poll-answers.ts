@@ -260,6 +260,7 @@ export class PollAnswers {
       respondents,
       counts: outcome ?? (this.#group?.members.includes(this.#context.self) ? null : this.counts()),
       correctChoice: outcome?.correctChoice ?? null,
+      ...(outcome?.replies && { replies: outcome.replies }),
     };
   }
 

@@ -5,7 +5,17 @@ import type { Block, ReportProblem } from './markdown.js';
 import { planFileText } from './text.js';
 
 /** The maximum length of each kind of text, in characters. */
-const maxLengths = { title: 80, headline: 120, question: 120, body: 600, label: 80, reply: 300, poll: 200 };
+const maxLengths = {
+  title: 80,
+  headline: 120,
+  question: 120,
+  body: 600,
+  label: 80,
+  reply: 300,
+  poll: 200,
+  scenario: 400,
+  choice: 120,
+};
 export type TextKind = keyof typeof maxLengths;
 const maxNameLength = 60;
 

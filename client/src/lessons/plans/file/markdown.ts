@@ -175,3 +175,16 @@ export function splitSections(blocks: readonly Block[], isStart: (heading: Block
   }
   return { intro, sections };
 }
+
+/** Joins blocks into one, at the line of the first. Returns undefined if there are none. */
+export function joinBlocks(blocks: readonly Block[]): Block | undefined {
+  const [first] = blocks;
+  return (
+    first && {
+      ...first,
+      text: blocks.map(({ text }) => text).join(' '),
+      links: blocks.flatMap(({ links }) => links),
+      isValid: blocks.every(({ isValid }) => isValid),
+    }
+  );
+}

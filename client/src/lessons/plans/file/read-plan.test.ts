@@ -28,9 +28,14 @@ So 2 < 3.
 ### 4
 #### Who follows {leader}?
 ## Poll 1: Quorum: how many?
-The answer is B.
+There are five nodes.
+
+One has crashed.
 * [ ] Two
 * [X] Three
+  * It is a majority.
+
+The answer is B.
 ## Group lab: Crash Raft
 ## 그룹 레슨: 가십`;
   const wording = {
@@ -40,7 +45,14 @@ The answer is B.
   };
   const items = [
     { kind: 'lesson', id: 'leader-election', wording },
-    { kind: 'poll', question: 'Quorum: how many?', choices: ['Two', 'Three'], correctChoice: 1 },
+    {
+      kind: 'poll',
+      question: 'Quorum: how many?',
+      scenario: 'There are five nodes. One has crashed.',
+      choices: ['Two', 'Three'],
+      correctChoice: 1,
+      replies: ['', 'It is a majority.'],
+    },
     lab,
     { kind: 'groupLesson', id: 'gossip', wording: {} },
   ];
@@ -197,6 +209,8 @@ test.each([
   ['a question at a step that has none', `${step}#### Why?`, 3, 'no question'],
   ['a moved answer', `${lesson}### Step 4\n- [x] a\n- [ ] b\n- [ ] c\n- [ ] d`, 3, '[x] on number 2'],
   ['a poll without a question', '## Poll\n- [x] a\n- [ ] b', 1, 'question in the heading'],
+  ['a long scenario', `## Poll: Why?\n${'a'.repeat(401)}\n- [x] a\n- [ ] b`, 2, '400 characters'],
+  ['an indented choice', '## Poll: Why?\n- [ ] a\n- [ ] b\n  - [x] c', 4, 'indentation'],
   ['a poll with one choice', '## Poll: Why?\n- [x] a', 1, '2 to 6 choices'],
   ['a mistyped box', '## Poll: Why?\n- [ ] a\n- [ ] b\n- (x) c', 4, '“- [x] Text”'],
   ['two right answers', '## Poll: Why?\n- [x] a\n- [x] b', 3, 'one right answer'],

@@ -2,7 +2,7 @@ import { findLesson } from '../../curriculum.js';
 import type { Plan, PlanItem, PlannedPoll, PlanProblem } from '../plan.js';
 import { plansText } from '../text.js';
 import { checkNotes, checkText, findNearest, shorten } from './check-text.js';
-import { type ReportProblem, type Section, splitSections } from './markdown.js';
+import { joinBlocks, type ReportProblem, type Section, splitSections } from './markdown.js';
 import { type Catalogue, findActivityId, findKind, readOutline, removeKind } from './outline.js';
 import { readWording } from './read-wording.js';
 import { planFileText } from './text.js';
@@ -80,7 +80,7 @@ async function readItem(
   return { kind, id, wording: await readWording(blocks, entry, builtIn, report) };
 }
 
-/** Returns null if the question or any choice has a mistake, because the rest of the poll would be misleading. */
+/** Returns null if any part has a mistake, because the rest of the poll would be misleading. */
 function readPoll({ heading, blocks }: Section, report: ReportProblem): PlannedPoll | null {
   const text = planFileText.value;
   const { intro, sections } = splitSections(blocks, () => true);
@@ -88,18 +88,29 @@ function readPoll({ heading, blocks }: Section, report: ReportProblem): PlannedP
     sections.map((section) => section.heading),
     report,
   );
-  for (const { kind, line } of intro) if (kind === 'nested') report(line, text.pollReply);
   const choices = intro.filter(({ kind }) => kind === 'item');
   const [right, second] = choices.filter(({ isTicked }) => isTicked);
   // An item without a box may be a note or a mistyped answer, which students must not see.
   const malformed = choices.find(
     (choice) => choice.isValid && (choice.isTicked === undefined || choice.text === ''),
   );
+  // Paragraphs below the choices are notes, and may give the answer away.
+  const scenario = joinBlocks(
+    intro.filter(({ kind, line }) => kind === 'paragraph' && line < (choices[0]?.line ?? 0)),
+  );
+  const nested = intro.filter(({ kind }) => kind === 'nested');
+  const indented = nested.find((block) => /^\[ ?x? ?\]/i.test(block.text));
+  const replies = choices.map((choice) =>
+    joinBlocks(nested.filter((block) => choices.findLast(({ line }) => line < block.line) === choice)),
+  );
   const checks = [
     checkText(heading, 'poll', report),
-    ...choices.map((each) => checkText(each, 'label', report)),
+    scenario === undefined || checkText(scenario, 'scenario', report),
+    ...choices.map((each) => checkText(each, 'choice', report)),
+    ...replies.map((each) => each === undefined || checkText(each, 'reply', report)),
   ];
   if (heading.text === '') report(heading.line, text.pollQuestion);
+  else if (indented !== undefined) report(indented.line, text.nestedChoice);
   else if (malformed !== undefined || choices.length < 2 || choices.length > maxChoices)
     report((malformed ?? heading).line, text.pollChoices(maxChoices));
   else if (second !== undefined) report(second.line, text.pollAnswers);
@@ -109,6 +120,8 @@ function readPoll({ heading, blocks }: Section, report: ReportProblem): PlannedP
       question: heading.text,
       choices: choices.map((choice) => choice.text),
       correctChoice: right === undefined ? null : choices.indexOf(right),
+      ...(scenario && { scenario: scenario.text }),
+      ...(nested.length > 0 && { replies: replies.map((reply) => reply?.text ?? '') }),
     };
   return null;
 }

@@ -3,7 +3,7 @@ import type { LessonWording } from '../../../api/types.js';
 import { WordingSchema } from '../../../room/index.js';
 import type { CourseEntry } from '../../curriculum.js';
 import { checkNotes, checkText, findUnknownPlaceholder, type TextKind } from './check-text.js';
-import { type Block, type ReportProblem, splitSections } from './markdown.js';
+import { type Block, joinBlocks, type ReportProblem, splitSections } from './markdown.js';
 import { listStepFacts } from './step-facts.js';
 import type { StepTemplate } from './step-template.js';
 import { planFileText } from './text.js';
@@ -68,9 +68,8 @@ function readBody(
   const paragraphs = blocks.filter(
     (block) => block.kind === 'paragraph' && checkText(block, 'body', report, facts),
   );
-  const [first] = paragraphs;
-  if (first === undefined) return [];
-  return [{ kind: 'body', block: { ...first, text: paragraphs.map(({ text }) => text).join(' ') } }];
+  const block = joinBlocks(paragraphs);
+  return block === undefined ? [] : [{ kind: 'body', block }];
 }
 
 /** Reads a step's question, and matches its list to the built-in `choices` by position. */

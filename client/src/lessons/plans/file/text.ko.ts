@@ -2,11 +2,14 @@ import type { planFileText } from './text.js';
 
 export const planFile: typeof planFileText.value = {
   exampleTitle: '내 수업',
-  exampleQuestion: '노드가 5개인 Raft 클러스터는 몇 개까지 다운되어도 동작할까요?',
+  exampleQuestion: '노드가 몇 개까지 다운되어도 동작할까요?',
+  exampleScenario: '노드가 5개인 Raft 클러스터가 있습니다.',
+  exampleReply: '남은 3개가 여전히 과반수입니다.',
   instructions: `## 제목 하나가 레슨, 그룹 레슨, 실습, 설문 하나입니다. 순서를 바꾸거나 복사하거나 지워도 됩니다.
 ### 제목은 그 장면에서 프로젝터에 나오는 문장입니다. 제목과 그 아래 설명을 고치세요.
 지우거나 그대로 둔 문구는 평소처럼 학생마다 자기 언어로 나옵니다.
-중괄호 안의 이름은 실행 중의 값으로 바뀌고 조사도 맞춰집니다. [x]는 정답입니다. 이런 주석은 표시되지 않습니다.`,
+중괄호 안의 이름은 실행 중의 값으로 바뀌고 조사도 맞춰집니다. [x]는 정답입니다. 이런 주석은 표시되지 않습니다.
+설문의 선택지 위 문단은 질문과 함께, 선택지 아래 들여 쓴 해설은 정답을 공개할 때 학생에게 보입니다.`,
   groupLab: '그룹 실습',
   tooLarge: (kib, lines) => `계획은 ${kib} KiB, ${lines}행까지 쓸 수 있습니다. 파일을 나누세요.`,
   notText: '파일을 UTF-8 인코딩의 일반 텍스트로 저장하세요.',
@@ -41,5 +44,5 @@ export const planFile: typeof planFileText.value = {
   pollChoices: (max) =>
     `선택지는 2~${max}개여야 합니다. 선택지는 “- [ ] 내용”, 정답은 “- [x] 내용”으로 적으세요.`,
   pollAnswers: '정답은 하나만 표시할 수 있습니다. 이 [x]를 지우세요.',
-  pollReply: '설문의 선택지에는 해설이나 하위 항목을 달 수 없습니다. 이 행을 지우거나 들여쓰기를 없애세요.',
+  nestedChoice: '선택지 아래에 다른 선택지를 둘 수 없습니다. 이 행의 들여쓰기를 없애세요.',
 };

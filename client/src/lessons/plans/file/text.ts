@@ -2,11 +2,14 @@ import { defineText } from '../../../ui/text/language.js';
 
 export const planFileText = defineText('planFile', {
   exampleTitle: 'My class',
-  exampleQuestion: 'How many crashes can a Raft cluster of five nodes tolerate?',
+  exampleQuestion: 'How many crashes can the cluster tolerate?',
+  exampleScenario: 'A Raft cluster has five nodes.',
+  exampleReply: 'The other three are still a majority.',
   instructions: `Each ## heading is a Lesson, a Group lesson, a Lab or a Poll. Reorder, copy or delete them.
 Each ### heading is the sentence that the projector shows at a step. Edit it and the text below it.
 Text that you delete or leave unchanged appears as usual, in each student's language.
-A name in braces is filled in from the run. [x] marks the right answer. Comments like this one are not shown.`,
+A name in braces is filled in from the run. [x] marks the right answer. Comments like this one are not shown.
+Students see a poll's paragraph above its choices at once, and a choice's indented reply when you reveal the answer.`,
   groupLab: 'Group lab',
   tooLarge: (kib: number, lines: number) =>
     `A plan can have at most ${kib} KiB and ${lines} lines. Split it into several files.`,
@@ -42,6 +45,5 @@ A name in braces is filled in from the run. [x] marks the right answer. Comments
   pollChoices: (max: number) =>
     `A poll needs 2 to ${max} choices. Write each as “- [ ] Text”, and the right one as “- [x] Text”.`,
   pollAnswers: 'A poll has at most one right answer. Remove this [x].',
-  pollReply:
-    'A poll’s choice cannot have a reply or choices of its own. Remove this line or its indentation.',
+  nestedChoice: 'A choice cannot have choices of its own. Remove this line’s indentation.',
 });

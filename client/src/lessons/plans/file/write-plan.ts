@@ -15,7 +15,14 @@ export function createStartingPlan(lessons: readonly CourseEntry[]): Plan {
     title: text.exampleTitle,
     items: [
       ...lessons.map(({ id }): PlanItem => ({ kind: 'lesson', id, wording: {} })),
-      { kind: 'poll', question: text.exampleQuestion, choices: ['1', '2', '3'], correctChoice: 1 },
+      {
+        kind: 'poll',
+        question: text.exampleQuestion,
+        scenario: text.exampleScenario,
+        choices: ['1', '2', '3'],
+        correctChoice: 1,
+        replies: ['', text.exampleReply, ''],
+      },
       { kind: 'lab', id: 'crash-raft' },
     ],
   };
@@ -32,9 +39,9 @@ function writeItem(item: PlanItem): readonly string[] {
   if (item.kind === 'lab') return [heading];
   if (item.kind === 'poll') {
     const choices = item.choices.map((label, i) =>
-      writeChoice(escapeMarkdown(label), i === item.correctChoice),
+      writeChoice(escapeMarkdown(label), i === item.correctChoice, escapeMarkdown(item.replies?.[i] ?? '')),
     );
-    return [heading, choices.join('\n')];
+    return [heading, ...(item.scenario ? [escapeMarkdown(item.scenario)] : []), choices.join('\n')];
   }
   const lesson = findLesson(item.id)?.lesson;
   return [heading, ...(lesson === undefined ? [] : writeSteps(lesson, item.wording).flat())];
@@ -47,15 +54,16 @@ export function writeSteps(lesson: Lesson, wording: LessonWording): readonly (re
       escapeMarkdown(wording[key] ?? builtIn),
     );
     const blocks = [`### ${groupsText.value.step(i + 1)}: ${text.headline}`, text.body];
-    const choices = Object.entries(text.choices ?? {}).map(
-      ([id, { label, reply }]) => `${writeChoice(label, id === answer)}\n  - ${reply}`,
+    const choices = Object.entries(text.choices ?? {}).map(([id, { label, reply }]) =>
+      writeChoice(label, id === answer, reply),
     );
     return text.question === undefined ? blocks : [...blocks, `#### ${text.question}`, choices.join('\n')];
   });
 }
 
-function writeChoice(label: string, isCorrect: boolean): string {
-  return `- [${isCorrect ? 'x' : ' '}] ${label}`;
+function writeChoice(label: string, isCorrect: boolean, reply: string): string {
+  const choice = `- [${isCorrect ? 'x' : ' '}] ${label}`;
+  return reply === '' ? choice : `${choice}\n  - ${reply}`;
 }
 
 /** Escapes everything that Markdown would interpret, except links to the glossary. */

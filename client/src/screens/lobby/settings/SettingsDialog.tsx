@@ -42,11 +42,6 @@ export function SettingsDialog() {
         </Section>
       )}
       {room !== null && <RoomSection />}
-      {canManageRoom(room) && (
-        <Section title={text.participation}>
-          <ParticipationChoice />
-        </Section>
-      )}
     </div>
   );
 }
@@ -167,26 +162,6 @@ function StudentsChoice() {
         </label>
       ))}
     </fieldset>
-  );
-}
-
-function ParticipationChoice() {
-  const { room, commands } = useStores();
-  const text = roomSettingsText.value;
-  return (
-    <div class="settings-choices">
-      <label>
-        <input
-          type="checkbox"
-          checked={getRoomInfo(room)?.participation != null}
-          onChange={({ currentTarget: { checked } }) =>
-            commands.act(() => requireRoom(room).api.recordParticipation(checked))
-          }
-        />
-        <span>{text.recordParticipation}</span>
-      </label>
-      <p class="hint">{text.participationHint}</p>
-    </div>
   );
 }
 
