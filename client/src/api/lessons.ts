@@ -20,6 +20,8 @@ export type Scene<Name = string, StepFacts = Facts> = {
   readonly step: Name;
   readonly facts: StepFacts;
   readonly task?: StudentTask;
+  /** The nodes that the script has crashed and not restarted. Present only on a room's tabs, which students can reopen. */
+  readonly crashed?: readonly string[];
 };
 
 /**

@@ -24,6 +24,7 @@ export class ClassStage extends Stage {
   readonly #crashedUnexpectedly = new Set<NodeId>();
   /** The nodes that the script or a task has crashed in this run. */
   readonly #everCrashed = new Set<NodeId>();
+  readonly #crashed = new Set<NodeId>();
   /** False while the stage's observations are of an earlier run. */
   #hasStarted = false;
   /** The speed that the script set last. */
@@ -31,6 +32,11 @@ export class ClassStage extends Stage {
   #isFastForwarding = false;
   #audit: CommandAudit | null = null;
   #auditCursor = 0;
+
+  /** The nodes that the script has crashed and not restarted, even if their students have reopened their tabs. */
+  get crashed(): readonly NodeId[] {
+    return [...this.#crashed];
+  }
 
   /**
    * Updates `disturbedNodes`. If a student has reopened a tab whose node should still be down, crashes that
@@ -112,6 +118,7 @@ export class ClassStage extends Stage {
     this.#hasStarted = false;
     this.#expected.clear();
     this.#everCrashed.clear();
+    this.#crashed.clear();
     this.#crashedUnexpectedly.clear();
     this.#audit = null;
     await super.start(options);
@@ -121,13 +128,17 @@ export class ClassStage extends Stage {
 
   override async crash(...nodes: readonly NodeId[]): Promise<void> {
     this.stopSupervising(nodes);
+    for (const node of nodes) this.#crashed.add(node);
     await super.crash(...nodes);
     // The script may have restarted a node in the meantime.
     for (const node of nodes) if (this.#expected.get(node) === 'either') this.#expected.set(node, 'down');
   }
 
   override restart(...nodes: readonly NodeId[]): Promise<void> {
-    for (const node of nodes) this.#expected.delete(node);
+    for (const node of nodes) {
+      this.#expected.delete(node);
+      this.#crashed.delete(node);
+    }
     return super.restart(...nodes);
   }
 

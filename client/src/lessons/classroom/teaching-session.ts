@@ -261,7 +261,10 @@ export class TeachingSession {
       }
     }
     const kept = this.#scenes.slice(0, step - 1);
-    this.#scenes = [...kept, ...this.#runner.scenes.slice(kept.length)];
+    const crashed = this.#isSimulated ? [] : this.#stage.crashed.slice(0, maxVoters);
+    this.#scenes = [...kept, ...this.#runner.scenes.slice(kept.length)].map((scene, i) =>
+      i === step - 1 && crashed.length > 0 ? { ...scene, crashed } : scene,
+    );
     this.#isReplaying = false;
     this.#awaited = undefined;
     // The pages display the room's run until their simulations have caught up.

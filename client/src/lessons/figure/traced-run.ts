@@ -1,6 +1,7 @@
 import { getEpochAtIndex, type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { hasCrashed } from '../../api/availability.js';
+import type { Scene } from '../../api/lessons.js';
 import type { ActiveFault } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../model/narration/command-entry.js';
@@ -14,7 +15,7 @@ import { truncate } from './shapes.js';
 import { figureText } from './text.js';
 import { getClientId, listTracedMessages, type TracedMessage } from './traced-messages.js';
 
-type StepFacts = { readonly [name: string]: unknown };
+export type TracedScene = Pick<Scene, 'facts' | 'crashed'>;
 type EventOf<Type> = Extract<TraceEvent, { readonly type: Type }>;
 
 const maxNameWidth = 56;
@@ -37,12 +38,17 @@ export class TracedRun {
   readonly #names: ReadonlyMap<NodeId, string>;
   readonly #running: readonly NodeId[];
   readonly #byzantine: readonly NodeId[];
-  readonly #facts: StepFacts;
+  readonly #facts: Scene['facts'];
   #messages: readonly TracedMessage[] | undefined;
   /** The log entries, latest epoch first. Their text depends on the current language and hidden words. */
   #written: readonly { readonly at: number; readonly of: number; getText(): string }[] | undefined;
 
-  constructor(cluster: Cluster, view: ViewState, nameOf: (node: NodeId) => string, facts: StepFacts = {}) {
+  constructor(
+    cluster: Cluster,
+    view: ViewState,
+    nameOf: (node: NodeId) => string,
+    { facts, crashed = [] }: TracedScene = { facts: {} },
+  ) {
     const { run, protocol, voters } = cluster.status.value;
     this.protocol = protocol;
     this.voters = voters;
@@ -52,7 +58,10 @@ export class TracedRun {
     this.#facts = facts;
     this.nowMs = localToClusterTime(view.clock, cluster.nowMs());
     this.#names = new Map(cluster.nodes.value.map(({ id }) => [id, nameOf(id)]));
-    this.#running = cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? [] : tab.id));
+    const down = [...crashed, ...listNodesWithStaleState(view, this.events)];
+    this.#running = cluster.nodes.value.flatMap((tab) =>
+      hasCrashed(tab) || down.includes(tab.id) ? [] : tab.id,
+    );
     this.#byzantine = cluster.byzantineNodes.value.flatMap(({ node, ended }) => (ended ? [] : node));
   }
 
@@ -202,4 +211,15 @@ export class TracedRun {
     const cells = Array.from({ length: Math.min(length, maxLogLength) }, (_, i) => getCell(i + 1));
     return { name: this.nameOf(node), isCrashed: !this.isUp(node), cells };
   }
+}
+
+/** Returns the nodes that have reported no state since they crashed. A tab rejoins before its trace arrives. */
+function listNodesWithStaleState(view: ViewState, events: readonly TraceEvent[]): readonly NodeId[] {
+  const reported = new Map<NodeId, number>();
+  for (const { type, node, instance, incarnation } of events)
+    if ((type === 'state' || type === 'keyframe') && instance === serverInstanceName)
+      reported.set(node, Math.max(incarnation, reported.get(node) ?? 0));
+  return [...view.nodes.values()].flatMap(({ id, nodeState, incarnation }) =>
+    nodeState === 'crashed' || (reported.get(id) ?? incarnation) < incarnation ? id : [],
+  );
 }

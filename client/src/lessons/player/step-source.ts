@@ -17,7 +17,8 @@ export function getStepSource(
     stores,
     key: JSON.stringify(drawn),
     isRunning,
-    facts: scene.facts,
+    // A running script may restart any node.
+    scene: isRunning ? { facts: scene.facts } : scene,
     draw: (run) => getStepFigure(lesson, drawn, run),
   };
 }

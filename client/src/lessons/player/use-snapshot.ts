@@ -4,8 +4,7 @@ import type { ViewState } from '../../model/view-state/state.js';
 import type { Stores } from '../../stores/index.js';
 import { setUpSpeed } from '../common/start.js';
 import type { Figure } from '../figure/figure.js';
-import { TracedRun } from '../figure/traced-run.js';
-import type { Facts } from '../lesson.js';
+import { TracedRun, type TracedScene } from '../figure/traced-run.js';
 
 /** Minimum time between two snapshots of a source, in real ms. CSS animates the messages in between. */
 const snapshotIntervalMs = 60;
@@ -19,8 +18,8 @@ export type FigureSource = {
   readonly isRunning: boolean;
   /** The warning to display if a rule is switched off in this cluster. */
   readonly warning?: string | undefined;
-  /** The facts of the latest step. */
-  readonly facts?: Facts;
+  /** The latest step. */
+  readonly scene?: TracedScene;
   draw(run: TracedRun): Figure | null;
 };
 
@@ -69,7 +68,7 @@ function takeSnapshots(
     dueMs = performance.now() + snapshotIntervalMs;
     drawn = view;
     mayKeep = true;
-    onSnapshot({ ...source, run: new TracedRun(cluster, view, (node) => roster.nameOf(node), source.facts) });
+    onSnapshot({ ...source, run: new TracedRun(cluster, view, (node) => roster.nameOf(node), source.scene) });
   });
   return () => {
     stopWatching();

@@ -39,6 +39,7 @@ const SceneSchema = v.object({
   step: NameSchema,
   facts: FactsSchema,
   task: v.exactOptional(TaskSchema),
+  crashed: OptionalNodesSchema,
 });
 
 /**
