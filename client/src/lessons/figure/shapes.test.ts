@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { enableRedaction } from '../../ui/redaction/redact.js';
 import { minCanvases } from './figure.js';
 import { network } from './parts/network.js';
-import { estimateWidth, truncate } from './shapes.js';
+import { estimateWidth, fitName, truncate } from './shapes.js';
 
 afterEach(() => enableRedaction(() => undefined));
 
@@ -22,4 +22,14 @@ it('redacts hidden words in values, captions and message labels', () => {
 it('truncates a huge text to the longest prefix that fits, and keeps at least one letter', () => {
   expect(truncate('a'.repeat(100_000), estimateWidth('aaa…'))).toBe('aaa…');
   expect(truncate('pizza', 0)).toBe('p…');
+});
+
+it.each([
+  ['Li Wei', ['Li Na'], 'Li Wei'],
+  ['Amira Haddad', ['Amira Khan'], 'Amira H.'],
+  ['Amira Haddad', ['Amira'], 'Amira H.'],
+  ['Amira Haddad', ['Amira Hassan'], 'Amira…'],
+  ['M. Alexandrov', [], 'M. Ale…'],
+])('fits the name %s beside %j as %s', (name, others, fitted) => {
+  expect(fitName(name, others, 56)).toBe(fitted);
 });

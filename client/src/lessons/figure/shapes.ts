@@ -80,7 +80,28 @@ export function truncate(text: string, maxWidth: number): string {
     if (kept !== '' && estimateWidth(`${kept}${letter}…`) > maxWidth) break;
     kept += letter;
   }
-  return `${kept}…`;
+  return `${kept.trimEnd()}…`;
+}
+
+/**
+ * Shortens a name that is wider than `maxWidth` to its first word. If one of `others` has the same first word, adds
+ * the initial of the last word. Truncates the name if neither form fits and is unique.
+ */
+export function fitName(name: string, others: readonly string[], maxWidth: number): string {
+  const fits = (form: string): boolean => estimateWidth(form) <= maxWidth;
+  const [whole = '', ...shorter] = listNameForms(name);
+  if (fits(whole)) return whole;
+  const taken = others.flatMap(listNameForms);
+  return shorter.find((form) => fits(form) && !taken.includes(form)) ?? truncate(name, maxWidth);
+}
+
+function listNameForms(name: string): readonly string[] {
+  const whole = redact(name);
+  const [first = '', ...rest] = whole.split(' ');
+  // An initial, as in "M. Alexandrov", does not identify anyone.
+  if (rest.length === 0 || first.endsWith('.')) return [whole];
+  const [initial = ''] = splitGraphemes(rest.at(-1) ?? '');
+  return /\p{L}/u.test(initial) ? [whole, first, `${first} ${initial}.`] : [whole, first];
 }
 
 /** Returns one line of text, centred vertically on the point. It is redacted, because any label may quote a trace. */

@@ -50,3 +50,10 @@ it('does not show the state of a previous incarnation as live', async () => {
     expect([run.observe(id)?.role, run.isUp(id)]).toEqual(['leader', false]);
   expect(traceRun(cluster).isUp(id)).toBe(true);
 });
+
+it('shortens a long name to its first word if no other voter shares it', async () => {
+  const names = ['Prof', 'Amira Haddad', 'Ben Okafor', 'Chloe', 'Ben Smith'];
+  const { cluster } = await teachLesson(createSimulatedRoom(5, 1, { names, isFast: true }), entry);
+  const run = traceRun(cluster);
+  expect(run.voters.map((node) => run.nameOf(node))).toEqual(['Amira', 'Ben', 'Chloe']);
+});

@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { hasCrashed } from '../../api/availability.js';
 import type { Scene } from '../../api/lessons.js';
 import type { ActiveFault } from '../../api/types.js';
-import type { Cluster } from '../../cluster/cluster.js';
+import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../model/narration/command-entry.js';
 import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
 import type { ViewState } from '../../model/view-state/state.js';
@@ -11,7 +11,7 @@ import { redact } from '../../ui/redaction/redact.js';
 import { type ExampleValues, exampleValues } from '../text.js';
 import type { Actor } from './parts/actor.js';
 import type { LogCell, LogRow } from './parts/logs.js';
-import { truncate } from './shapes.js';
+import { fitName } from './shapes.js';
 import { figureText } from './text.js';
 import { getClientId, listTracedMessages, type TracedMessage } from './traced-messages.js';
 
@@ -36,6 +36,8 @@ export class TracedRun {
   /** The current cluster time, on the same axis as `getTimeMs` and `view`. */
   readonly nowMs: number;
   readonly #names: ReadonlyMap<NodeId, string>;
+  /** The nodes that a figure may show. Non-voters also take part in a broadcast. */
+  readonly #shown: readonly NodeId[];
   readonly #running: readonly NodeId[];
   readonly #byzantine: readonly NodeId[];
   readonly #facts: Scene['facts'];
@@ -58,6 +60,7 @@ export class TracedRun {
     this.#facts = facts;
     this.nowMs = localToClusterTime(view.clock, cluster.nowMs());
     this.#names = new Map(cluster.nodes.value.map(({ id }) => [id, nameOf(id)]));
+    this.#shown = getProtocolKind(cluster) === 'broadcast' ? [...this.#names.keys()] : voters;
     const down = [...crashed, ...listNodesWithStaleState(view, this.events)];
     this.#running = cluster.nodes.value.flatMap((tab) =>
       hasCrashed(tab) || down.includes(tab.id) ? [] : tab.id,
@@ -66,7 +69,8 @@ export class TracedRun {
   }
 
   nameOf(node: NodeId): string {
-    return truncate(this.#names.get(node) ?? '…', maxNameWidth);
+    const others = this.#shown.flatMap((id) => (id === node ? [] : (this.#names.get(id) ?? [])));
+    return fitName(this.#names.get(node) ?? '…', others, maxNameWidth);
   }
 
   isUp(node: NodeId): boolean {
