@@ -139,6 +139,8 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
     await expect(getSimulatedLabel(page)).toBeVisible();
   }
   await expect(volunteer.getByRole('switch')).toHaveCount(0);
+  await expect(volunteer.getByText('The teacher chooses.')).toBeVisible();
+  for (const page of [teacher, projector]) await expect(page.getByText('The teacher chooses.')).toBeHidden();
   await expect(figure).toContainText('soup');
   await advanceTo(teacher, 5);
   await expect(figure).not.toContainText('soup');

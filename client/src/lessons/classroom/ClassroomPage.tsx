@@ -91,6 +91,7 @@ function TabLesson({ lesson }: Props) {
   const shown = getShownLesson(lesson);
   const { entry, scenes, scene } = shown;
   const experiment = useClassExperiment(shown);
+  const controls = createExperimentControls(stores, lesson);
   const getText = useStepText(entry.lesson);
   const text = scene && getText(scene);
   const isLive = scene !== undefined && experiment === null && !isReviewing(lesson);
@@ -109,9 +110,10 @@ function TabLesson({ lesson }: Props) {
             <StepQuestion isDense text={text} chosen={undefined} onChoose={null} />
           )}
           <LessonPoll lesson={shown} />
-          {experiment !== null && (
-            <ExperimentView experiment={experiment} controls={createExperimentControls(stores, lesson)} />
+          {experiment !== null && controls === null && lesson.group === undefined && (
+            <p class="muted">{classroomText.value.teacherChooses}</p>
           )}
+          {experiment !== null && <ExperimentView {...{ experiment, controls }} />}
           {isWatching && <OwnNodeHint lesson={lesson} />}
           {isLastStep(shown) && <ConclusionFooter lesson={lesson} />}
         </StepArea>
