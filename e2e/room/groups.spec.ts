@@ -136,6 +136,7 @@ test('a student hosts a study group from a phone, and takes part like the others
   const jun = getItemOrThrow(await join(context, link, ['Jun']), 0);
   await expect(jun.getByText('Ada, Jun')).toBeVisible();
   await press(ada, 'Start: Crash Raft');
+  await expect(jun.locator('.step-choices kbd:visible')).toHaveText(['A', 'B', 'C']);
   await jun.getByText('It goes to the leader first').click();
   await expect(jun.getByText('Waiting for a prediction from Ada.')).toBeVisible();
   await ada.getByText('It goes to the leader first').click();
