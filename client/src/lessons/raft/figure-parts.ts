@@ -14,14 +14,19 @@ export function describeNode(run: TracedRun, id: NodeId): Actor {
   const { role, epoch, votes } = state;
   const granted = new Set([id, ...run.voters.filter((voter) => votes?.[voter] === 'yes')]);
   const { length } = run.voters;
+  const value = run.getAppliedCommand(id);
+  const cell = run.log(id).cells[state.appliedIndex - 1];
+  // With a rule switched off, the log may no longer contain the command in the circle.
+  const isOverwritten = value !== undefined && cell?.overwritten === value && cell.text !== value;
   return {
     ...node,
-    value: run.getAppliedCommand(id),
+    value,
     tone: epoch,
     isLeader: role === 'leader',
     details: [
       raftFigureText.value.role(role, epoch),
       votes && voteCount(granted.size, length, majority(length)),
+      isOverwritten && { text: raftFigureText.value.hadApplied(value), tone: 'fault' },
     ],
   };
 }

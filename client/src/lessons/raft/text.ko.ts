@@ -17,6 +17,7 @@ export const raftFigure: typeof raftFigureText.value = {
   },
   role: (role, term) => `${roles.get(role) ?? role}, 임기 ${term}`,
   lastEntry: (index, term) => `마지막: 인덱스 ${index}, 임기 ${term}`,
+  hadApplied: (command) => `${command} 이미 적용함`,
   granted: '찬성',
   refused: '거절',
 };

@@ -11,6 +11,7 @@ export const raftFigureText = defineText('raftFigure', {
   },
   role: (role: string, term: number) => `${role}, term ${term}`,
   lastEntry: (index: number, term: number) => `last: index ${index}, term ${term}`,
+  hadApplied: (command: string) => `had applied ${command}`,
   granted: 'vote granted',
   refused: 'vote refused',
 });

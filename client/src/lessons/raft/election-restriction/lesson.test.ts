@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { describeNode } from '../figure-parts.js';
 import { electionRestriction } from './lesson.js';
 
 testLesson('a candidate that lacks a committed entry is refused', electionRestriction, (at) => {
@@ -31,6 +32,7 @@ testExperiment(electionRestriction, ({ value, result, run }) => {
   expect(result.isViolation).toBe(isOff);
   expect(run.observe(behind)?.role).toBe(isOff ? 'leader' : 'candidate');
   expect(run.getAppliedCommand(successor)).toBe('tea');
+  expect(JSON.stringify(describeNode(run, successor).details).includes('had applied tea')).toBe(isOff);
   expect(run.log(leader).cells[1]).toMatchObject({ text: 'tea', isCommitted: true });
   expect(run.log(successor).cells[1]).toMatchObject(
     isOff ? { text: 'soup', overwritten: 'tea' } : { text: 'tea' },
