@@ -114,6 +114,15 @@ test.describe('on a small touch screen', () => {
     await expect(buttons).toBeInViewport();
   });
 
+  test('the More button leads to a lesson’s choices @full', async ({ page }) => {
+    await page.goto(`${offlineFile}?lesson=election-restriction&step=2`);
+    const more = page.getByRole('button', { name: 'More ↓' });
+    await expect(more).toBeInViewport();
+    await more.tap();
+    await expect(page.locator('.step-choices')).toBeInViewport({ ratio: 1 });
+    await expect(more).toBeHidden();
+  });
+
   test('a new log explains its entries without tooltips @full', async ({ page }) => {
     await page.goto(`${offlineFile}?tabs=3`);
     await page.getByRole('button', { name: 'Start Raft' }).tap();

@@ -18,18 +18,32 @@ export function StepArea({
   const area = useSize<HTMLDivElement>();
   const content = useSize<HTMLDivElement>();
   const [scrollTop, setScrollTop] = useState(0);
+  const [pageOverflowPx, setPageOverflowPx] = useState(0);
   const question = useRef<HTMLElement | null | undefined>(null);
   useLayoutEffect(() => {
     area.ref.current?.scrollTo({ top: 0 });
     // On a very small screen, the whole page scrolls instead.
     scrollTo({ top: 0 });
   }, [step]);
+  useLayoutEffect(() => {
+    const measure = (): void =>
+      setPageOverflowPx(document.documentElement.scrollHeight - innerHeight - scrollY);
+    measure();
+    const listening = new AbortController();
+    for (const type of ['scroll', 'resize']) addEventListener(type, measure, { signal: listening.signal });
+    return () => listening.abort();
+  }, [step, area.size]);
   // A new question takes the focus, so that Tab leads to its first choice.
   useLayoutEffect(() => {
     const asked = area.ref.current?.querySelector<HTMLElement>('.step-question:enabled');
     if (asked !== question.current) asked?.focus({ preventScroll: true });
     question.current = asked;
   });
+  const overflowsArea = content.size.height - area.size.height - scrollTop > tolerancePx;
+  const showMore = (): void =>
+    overflowsArea
+      ? area.ref.current?.scrollBy({ top: 0.75 * area.size.height })
+      : scrollBy({ top: 0.5 * innerHeight });
   return (
     <div class="step-area">
       <div
@@ -42,13 +56,8 @@ export function StepArea({
           {children}
         </div>
       </div>
-      {content.size.height - area.size.height - scrollTop > tolerancePx && (
-        <button
-          type="button"
-          class="step-more"
-          tabindex={-1}
-          onClick={() => area.ref.current?.scrollBy({ top: 0.75 * area.size.height })}
-        >
+      {(overflowsArea || pageOverflowPx > tolerancePx) && (
+        <button type="button" class="step-more" tabindex={-1} onClick={showMore}>
           {`${playerText.value.more} ↓`}
         </button>
       )}
