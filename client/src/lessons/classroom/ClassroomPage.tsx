@@ -6,6 +6,7 @@ import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js'
 import { useStores } from '../../stores/index.js';
 import { getCurrentGroup, getRoomInfo, getRoomLesson, isStudyGroup, isTeacher } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
+import { experimentStep } from '../lesson.js';
 import { ExperimentView } from '../player/ExperimentView.js';
 import { StepArea } from '../player/StepArea.js';
 import { LessonHeading, StepBody, StepQuestion, useStepText } from '../player/StepView.js';
@@ -19,6 +20,7 @@ import {
   isLastStep,
   isPollOpen,
   isReviewing,
+  isTextOutdated,
   resolveClassLesson,
 } from './class-lesson.js';
 import { LessonButtons } from './LessonButtons.js';
@@ -93,28 +95,29 @@ function TabLesson({ lesson }: Props) {
   const experiment = useClassExperiment(shown);
   const controls = createExperimentControls(stores, lesson);
   const getText = useStepText(entry.lesson);
-  const text = scene && getText(scene);
+  const isOutdated = isTextOutdated(lesson);
+  const text = scene && (isOutdated ? { body: describeTransition(lesson) } : getText(scene));
   const isLive = scene !== undefined && experiment === null && !isReviewing(lesson);
   const isWatching = isLive && !isTeacher(room) && !isPollOpen(lesson) && !isLastStep(lesson);
   return (
     <main class="lesson">
       <div class="panel lesson-text">
         <LessonHeading entry={entry} step={scenes.length} groupName={groupName} />
-        <StepArea step={scenes.length}>
+        <StepArea step={scenes.length + Number(isOutdated)}>
           <LessonNotices lesson={lesson} />
           <TaskPrompt lesson={lesson} />
           {(isTeacher(room) || lesson.group !== undefined) && <InviteBack lesson={lesson} />}
           <LessonPollResult lesson={shown} />
           {text !== undefined && <StepBody text={text} />}
-          {text !== undefined && isReviewing(lesson) && (
-            <StepQuestion isDense text={text} chosen={undefined} onChoose={null} />
+          {scene !== undefined && isReviewing(lesson) && (
+            <StepQuestion isDense text={getText(scene)} chosen={undefined} onChoose={null} />
           )}
           <LessonPoll lesson={shown} />
           {experiment !== null && controls === null && lesson.group === undefined && (
             <p class="muted">{classroomText.value.teacherChooses}</p>
           )}
           {experiment !== null && <ExperimentView {...{ experiment, controls }} />}
-          {isWatching && <OwnNodeHint lesson={lesson} />}
+          {isWatching && <OwnNodeHint lesson={isOutdated ? { ...lesson, scene: undefined } : lesson} />}
           {isLastStep(shown) && <ConclusionFooter lesson={lesson} />}
         </StepArea>
         {(isTeacher(room) || lesson.group !== undefined) && (
@@ -126,6 +129,13 @@ function TabLesson({ lesson }: Props) {
       <ClassScene lesson={lesson} experiment={experiment} />
     </main>
   );
+}
+
+/** Returns the text to show while the next step plays. */
+function describeTransition({ entry, scene }: ClassLesson): string {
+  const text = classroomText.value;
+  if (scene?.step !== experimentStep) return text.playingNext;
+  return entry.lesson.experiment.control === 'rule' ? text.afterRuleExperiment : text.afterExperiment;
 }
 
 /** The lesson in the projector view: one sentence, the figure, and a strip for the poll, a task or the experiment. */

@@ -6,7 +6,7 @@ import type { Cluster } from '../../cluster/cluster.js';
 import { getAnonymousName, recordPollResult } from '../../features/polls/poll-results.js';
 import { listAvailableTabs } from '../common/start.js';
 import { type CourseEntry, findLesson } from '../curriculum.js';
-import type { Lesson, Scene, StudentTask } from '../lesson.js';
+import { experimentStep, type Lesson, type Scene, type StudentTask } from '../lesson.js';
 import { isOpenlyByzantine } from '../player/lesson-runner.js';
 import { getStepText } from '../player/step-text.js';
 import { without } from '../stage/nodes.js';
@@ -51,6 +51,20 @@ export function getShownLesson(lesson: ClassLesson): ClassLesson {
   if (!isReviewing(lesson)) return lesson;
   const scenes = lesson.scenes.slice(0, lesson.view?.step);
   return { ...lesson, scenes, scene: scenes.at(-1), poll: null, result: null };
+}
+
+/**
+ * Returns whether the figure has moved on from the step's text, possibly to another run. The next step's text
+ * cannot replace it yet, because a step's facts are known only at its end. A question stays while its answer plays.
+ */
+export function isTextOutdated(lesson: ClassLesson): boolean {
+  const { entry, scene, scenes, status, replayTo } = lesson;
+  if (scene === undefined || status === 'waiting' || getTargetStep(lesson) <= scenes.length) return false;
+  if (scene.step === experimentStep) return true;
+  // The figure does not change during a replay, or on the way to the experiment.
+  const isPlaying = status === 'running' && replayTo === undefined;
+  const nextStep = Object.keys(entry.lesson.steps)[scenes.length];
+  return isPlaying && nextStep !== experimentStep && !hasQuestion(entry.lesson, scene);
 }
 
 /** Returns the lesson that is assigned to the group in view, if any. */

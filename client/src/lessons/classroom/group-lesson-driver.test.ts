@@ -3,6 +3,7 @@ import { LessonGroup } from '../../../testing/lessons/group-lesson.js';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { isTextOutdated } from './class-lesson.js';
 
 /** A lesson for three nodes. Step 1 asks the leader to close their tab, and step 2 has a question. */
 const id = 'election-restriction';
@@ -70,6 +71,18 @@ describe('a lesson in a group', () => {
     group.member(group.lesson.scene?.task?.nodes[0]).close();
     await group.next();
     expect([group.lesson.scene?.step, tab.quorate.status().run]).toEqual(['predict', run]);
+  });
+
+  it('keeps a question’s text while the next step plays, but not the experiment’s', async () => {
+    const group = await answerQuestion(3);
+    const outdated: boolean[] = [];
+    for (const step of [3, 4, 5]) {
+      expect(isTextOutdated(group.lesson)).toBe(false);
+      outdated.push(isTextOutdated({ ...group.lesson, status: 'running' }));
+      await group.next();
+      await group.untilStep(step);
+    }
+    expect(outdated).toEqual([false, false, true]);
   });
 
   it('runs a step again without a voter that falls asleep', async () => {
