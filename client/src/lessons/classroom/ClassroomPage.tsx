@@ -122,7 +122,7 @@ function TabLesson({ lesson }: Props) {
         </StepArea>
         {(isTeacher(room) || lesson.group !== undefined) && (
           <div class="lesson-buttons">
-            <LessonButtons lesson={lesson} />
+            <LessonButtons lesson={lesson} isTrialPlaying={experiment?.isPlaying === true} />
           </div>
         )}
       </div>

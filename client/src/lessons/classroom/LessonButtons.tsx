@@ -1,3 +1,4 @@
+import type { Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
@@ -12,15 +13,22 @@ import {
   createRerunAction,
   createSkipAction,
   hasJustAdvanced,
+  isGroupTrialPlaying,
+  isPollRecent,
   leaveLessonAction,
 } from './actions.js';
-import { type ClassLesson, getShownLesson, isLastStep } from './class-lesson.js';
+import { type ClassLesson, getShownLesson, isLastStep, isPollOpen } from './class-lesson.js';
 import { minPressIntervalMs } from './teaching-session.js';
 import { classroomText } from './text.js';
 import './classroom.css';
 
+/** Time for which a group waits for every member's answer, in ms. */
+const answerTimeMs = 30_000;
+
+type Props = { readonly lesson: ClassLesson; readonly isTrialPlaying: boolean };
+
 /** The buttons of a class's teachers, or of a group's members. */
-export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
+export function LessonButtons({ lesson, isTrialPlaying }: Props) {
   const stores = useStores();
   const text = classroomText.value;
   const isLed = lesson.group === undefined;
@@ -28,7 +36,11 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
     isLed && lesson.status === 'waiting' && isLastStep(getShownLesson(lesson))
       ? createContinueAction(stores)
       : undefined;
-  useDoublePressGuard(lesson);
+  const revision = lesson.group?.revision;
+  const firstRevision = useRef(revision);
+  useFlag(hasJustAdvanced, revision !== firstRevision.current, minPressIntervalMs, revision);
+  useFlag(isPollRecent, !isLed && isPollOpen(lesson), answerTimeMs, lesson.scene?.step);
+  useFlag(isGroupTrialPlaying, !isLed && isTrialPlaying);
   return (
     <>
       <Menu title={isLed ? '⋯' : text.menuTitle} label={text.menu}>
@@ -50,17 +62,16 @@ export function LessonButtons({ lesson }: { readonly lesson: ClassLesson }) {
   );
 }
 
-/** Sets `hasJustAdvanced` for a moment after each update of a group's lesson. */
-function useDoublePressGuard({ group }: ClassLesson): void {
-  const first = useRef(group?.revision);
+/** Sets `flag` while `isOn`, for at most `limitMs` if that is given. A new `key` restarts that time. */
+function useFlag(flag: Signal<boolean>, isOn: boolean, limitMs?: number, key?: unknown): void {
   useLayoutEffect(() => {
-    if (group?.revision === first.current) return undefined;
-    hasJustAdvanced.value = true;
+    if (!isOn) return undefined;
+    flag.value = true;
     const end = (): void => {
       clearTimeout(timer);
-      hasJustAdvanced.value = false;
+      flag.value = false;
     };
-    const timer = setTimeout(end, minPressIntervalMs);
+    const timer = limitMs === undefined ? undefined : setTimeout(end, limitMs);
     return end;
-  }, [group?.revision]);
+  }, [isOn, key]);
 }

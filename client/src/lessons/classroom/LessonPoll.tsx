@@ -1,21 +1,19 @@
 import { useEffect } from 'preact/hooks';
-import type { PollInfo, RoomInfo } from '../../api/types.js';
+import type { PollInfo } from '../../api/types.js';
 import { startDiscussion } from '../../features/polls/PollControls.js';
 import { getResultKey } from '../../features/polls/poll-results.js';
 import { getChoiceLetter } from '../../features/polls/poll-text.js';
 import { pollsText } from '../../features/polls/text.js';
 import { usePollAnswer } from '../../features/polls/use-poll-answer.js';
-import { getPollQuestion } from '../../room/index.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
 import type { StepText } from '../lesson.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../player/StepView.js';
-import { without } from '../stage/nodes.js';
 import { waitText } from '../stage/text.js';
 import { isTeaching } from './actions.js';
-import { type ClassLesson, isPollOpen, recordLessonPoll } from './class-lesson.js';
+import { type ClassLesson, isPollOpen, listUnanswered, recordLessonPoll } from './class-lesson.js';
 import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };
@@ -58,18 +56,6 @@ export function LessonPoll({ lesson }: Props) {
         <ActionButton action={startDiscussion} />
       )}
     </div>
-  );
-}
-
-/** Returns the names of a group's present members who have not answered. A class waits for nobody. */
-function listUnanswered(room: RoomInfo | null, poll: PollInfo): readonly string[] {
-  const { members = [], answers = [] } = room?.group ?? {};
-  const answered = answers.flatMap(({ node, question }) => (question === getPollQuestion(poll) ? node : []));
-  const awaited = without(members, ...answered);
-  return (
-    room?.tabs.flatMap(({ id, name, self, presence }) =>
-      awaited.includes(id) && !self && presence === 'here' ? name : [],
-    ) ?? []
   );
 }
 

@@ -15,6 +15,7 @@ import { nextStepShortcut, previousStepShortcut } from '../player/actions.js';
 import type { ExperimentControls } from '../player/ExperimentView.js';
 import { describeStepFigure } from '../player/exported-step.js';
 import { playerText } from '../player/text.js';
+import { waitText } from '../stage/text.js';
 import {
   type ClassLesson,
   countMissingTabs,
@@ -27,6 +28,7 @@ import {
   isLastStep,
   isPollOpen,
   isReviewing,
+  listUnanswered,
   resolveClassLesson,
 } from './class-lesson.js';
 import { leaveLesson, type TeachingOptions, TeachingSession } from './teaching-session.js';
@@ -37,6 +39,12 @@ export const latestTeachingSession = signal<TeachingSession | null>(null);
 
 /** True just after a group's lesson has advanced. A press of Next was then meant for the previous step. */
 export const hasJustAdvanced = signal(false);
+
+/** True while a group's members have not yet had a fair time to answer the open poll. */
+export const isPollRecent = signal(false);
+
+/** True while this page plays a group's trial. Like `isPollRecent`, it ends without any other member's help. */
+export const isGroupTrialPlaying = signal(false);
 
 /** Returns whether this tab is the teacher's that published the lesson. */
 export function isTeaching({ room }: Stores<'room'>, { by, group }: ClassLesson): boolean {
@@ -75,6 +83,11 @@ export function createRequestAction(request: LessonRequest, label: Action['label
 
 function getGroupPauseReason({ room }: Stores): string | null {
   return getRoomInfo(room)?.groupWork?.assignment?.paused === true ? playerText.value.paused : null;
+}
+
+/** Returns why a group must stay at the displayed step, or null if it need not. */
+function getGroupStayReason(stores: Stores): string | null {
+  return getGroupPauseReason(stores) ?? (isGroupTrialPlaying.value ? playerText.value.sharedTrial : null);
 }
 
 /** Opens the list of lessons. */
@@ -189,7 +202,7 @@ function createShowAction(lesson: ClassLesson, offset: -1 | 1): Action {
     disabledReason: (stores) => {
       if (step < 1) return playerText.value.isFirstStep;
       const isWaiting = lesson.status === 'waiting' && lesson.request === undefined;
-      return isWaiting ? getGroupPauseReason(stores) : playerText.value.isRunning;
+      return isWaiting ? getGroupStayReason(stores) : playerText.value.isRunning;
     },
     perform: controlRoom((api) => api.setLessonView({ step })),
   };
@@ -210,6 +223,7 @@ export function createExperimentControls(stores: Stores, lesson: ClassLesson): E
   // A group member can publish the highest valid serial number.
   const nextSerial = (serial + 1) % maxCounter;
   return {
+    isShared: lesson.group !== undefined,
     choose: (value) => publish({ index: values.indexOf(value), serial: nextSerial, isSkipped: false }),
     skip: () => publish({ index, serial, isSkipped: true }),
   };
@@ -253,15 +267,20 @@ function createNextAction(lesson: ClassLesson): Action {
   };
 }
 
-/** Returns a group's Next button. A member must answer first, but need not wait for the others. */
+/** Returns a group's Next button. A member must answer first, and give the others time to answer. */
 function createGroupNextAction(lesson: ClassLesson): Action {
   const { scene, poll, request, group } = lesson;
   const text = classroomText.value;
   const unanswered = poll !== null && isPollOpen(lesson) ? poll.participants - poll.answered : 0;
-  const mustAnswer = ({ room }: Stores): boolean =>
-    isPollOpen(lesson) && poll?.ownAnswer === null && getRoomInfo(room)?.group?.own === true;
+  const getPollReason = ({ room }: Stores): string | null => {
+    const info = getRoomInfo(room);
+    if (poll === null || !isPollOpen(lesson) || info?.group?.own !== true) return null;
+    if (poll.ownAnswer === null) return text.answerFirst;
+    const awaited = unanswered > 0 && isPollRecent.value ? listUnanswered(info, poll) : [];
+    return awaited.length > 0 ? waitText.value.waitingFor(awaited.join(', ')) : null;
+  };
   const label = (stores: Stores): string =>
-    unanswered > 0 && !mustAnswer(stores)
+    unanswered > 0 && getPollReason(stores) === null
       ? text.continueUnanswered(unanswered)
       : createNextAction(lesson).label(stores);
   return {
@@ -272,10 +291,7 @@ function createGroupNextAction(lesson: ClassLesson): Action {
       getRoomInfo(room)?.canControl === true && scene !== undefined && !isLastStep(lesson),
     disabledReason: (stores) => {
       if (request !== undefined || hasJustAdvanced.value) return playerText.value.isRunning;
-      return (
-        getGroupPauseReason(stores) ??
-        (mustAnswer(stores) ? text.answerFirst : getBlockedReason(stores, lesson))
-      );
+      return getGroupStayReason(stores) ?? getPollReason(stores) ?? getBlockedReason(stores, lesson);
     },
   };
 }

@@ -4,6 +4,7 @@ import type { LessonReplay } from '../../api/lessons.js';
 import type { LessonInfo, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { getAnonymousName, recordPollResult } from '../../features/polls/poll-results.js';
+import { getPollQuestion } from '../../room/index.js';
 import { listAvailableTabs } from '../common/start.js';
 import { type CourseEntry, findLesson } from '../curriculum.js';
 import { experimentStep, type Lesson, type Scene, type StudentTask } from '../lesson.js';
@@ -95,6 +96,18 @@ export function hasQuestion(lesson: Lesson, scene: Scene | undefined): boolean {
 /** Returns whether the current step's poll accepts answers. */
 export function isPollOpen({ poll }: ClassLesson): boolean {
   return poll?.phase === 'open' || poll?.phase === 'discuss';
+}
+
+/** Returns the names of a group's other members whose tabs respond and who have not answered. A class waits for nobody. */
+export function listUnanswered(room: RoomInfo | null, poll: PollInfo): readonly string[] {
+  const { members = [], answers = [] } = room?.group ?? {};
+  const answered = answers.flatMap(({ node, question }) => (question === getPollQuestion(poll) ? node : []));
+  const awaited = without(members, ...answered);
+  return (
+    room?.tabs.flatMap((tab) =>
+      awaited.includes(tab.id) && !tab.self && isTabResponding(tab) ? tab.name : [],
+    ) ?? []
+  );
 }
 
 export function isLastStep({ entry, scenes, replayTo }: ClassLesson): boolean {

@@ -7,7 +7,12 @@ import type { ExperimentSession } from './experiment-session.js';
 import { playerText } from './text.js';
 import './experiment.css';
 
-export type ExperimentControls = { choose(value: ExperimentValue): void; skip(): void };
+export type ExperimentControls = {
+  /** Whether a group shares the controls. A new choice must then wait for the current trial to end. */
+  readonly isShared?: boolean;
+  choose(value: ExperimentValue): void;
+  skip(): void;
+};
 
 type Props = {
   readonly experiment: ExperimentSession;
@@ -18,6 +23,7 @@ type ControlProps = {
   readonly experiment: ExperimentSession;
   readonly label: string;
   readonly value: ExperimentValue;
+  readonly disabledReason: string | null;
   readonly onChoose: (value: ExperimentValue) => void;
 };
 
@@ -34,13 +40,15 @@ export function ExperimentView({ experiment, controls }: Props) {
   const Control = controlViews[definition.control];
   const isSet = chosen !== undefined || definition.control !== 'target';
   const runLabel = chosen === undefined ? text.runTrial : text.runAgain;
+  const isShared = controls?.isShared === true;
+  const disabledReason = isShared && isPlaying ? text.sharedTrial : null;
   return (
     <div class="experiment" aria-live="off" data-playing={isPlaying}>
       <div class={`experiment-control ${experiment.isUnsafe(value) ? 'unsafe' : ''}`}>
         {controls === null ? (
           <Setting label={label} value={isSet ? experiment.formatValue(value) : ''} />
         ) : (
-          <Control {...{ experiment, label, value }} onChoose={controls.choose} />
+          <Control {...{ experiment, label, value, disabledReason }} onChoose={controls.choose} />
         )}
         {controls === null && !isSet && (
           <p>{stripMarkup(definition.values.map((each) => experiment.formatValue(each)).join(' | '))}</p>
@@ -51,7 +59,11 @@ export function ExperimentView({ experiment, controls }: Props) {
           </Button>
         )}
       </div>
-      <TrialList experiment={experiment} title={controls === null ? text.classTried : text.youTried} />
+      {isShared && <small class="muted">{disabledReason ?? text.sharedChoice}</small>}
+      <TrialList
+        experiment={experiment}
+        title={controls === null || isShared ? text.classTried : text.youTried}
+      />
     </div>
   );
 }
@@ -64,12 +76,17 @@ function Setting({ label, value }: { readonly label: string; readonly value: str
   );
 }
 
-function TargetButtons({ experiment, label, onChoose }: ControlProps) {
+function TargetButtons({ experiment, label, disabledReason, onChoose }: ControlProps) {
   return (
     <fieldset class="experiment-targets">
       <legend>{stripMarkup(label)}</legend>
       {experiment.definition.values.map((value) => (
-        <Button key={value} pressed={value === experiment.chosen.value} onClick={() => onChoose(value)}>
+        <Button
+          key={value}
+          pressed={value === experiment.chosen.value}
+          disabledReason={disabledReason}
+          onClick={() => onChoose(value)}
+        >
           {stripMarkup(experiment.formatValue(value))}
         </Button>
       ))}
@@ -78,7 +95,7 @@ function TargetButtons({ experiment, label, onChoose }: ControlProps) {
 }
 
 /** A slider whose label follows the thumb. The trial starts when the thumb is released. */
-function Slider({ experiment, label, value, onChoose }: ControlProps) {
+function Slider({ experiment, label, value, disabledReason, onChoose }: ControlProps) {
   const { values } = experiment.definition;
   const [position, setPosition] = useState(values.indexOf(value));
   useLayoutEffect(() => setPosition(values.indexOf(value)), [values, value]);
@@ -91,6 +108,7 @@ function Slider({ experiment, label, value, onChoose }: ControlProps) {
           type="range"
           max={values.length - 1}
           value={position}
+          disabled={disabledReason !== null}
           aria-label={stripMarkup(label)}
           aria-valuetext={format(position)}
           onInput={({ currentTarget }) => setPosition(currentTarget.valueAsNumber)}
@@ -103,7 +121,7 @@ function Slider({ experiment, label, value, onChoose }: ControlProps) {
   );
 }
 
-function RuleSwitch({ experiment, label, value, onChoose }: ControlProps) {
+function RuleSwitch({ experiment, label, value, disabledReason, onChoose }: ControlProps) {
   const isOn = !experiment.isUnsafe(value);
   return (
     <>
@@ -114,7 +132,8 @@ function RuleSwitch({ experiment, label, value, onChoose }: ControlProps) {
         role="switch"
         aria-label={stripMarkup(label)}
         aria-checked={isOn}
-        onClick={() => onChoose(isOn ? 'off' : 'on')}
+        aria-disabled={disabledReason !== null}
+        onClick={disabledReason === null ? () => onChoose(isOn ? 'off' : 'on') : undefined}
       >
         {experiment.formatValue(value)}
       </button>

@@ -1,4 +1,4 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createStores } from '../../stores/index.js';
@@ -7,6 +7,7 @@ import { findLesson } from '../curriculum.js';
 import { Stage } from '../stage/stage.js';
 import { startZab } from '../zab/set-up.js';
 import { ExperimentSession } from './experiment-session.js';
+import { ExperimentTrial } from './experiment-trial.js';
 
 const { lesson } = findLesson('election-restriction') ?? expect.fail('the lesson is missing');
 
@@ -39,6 +40,13 @@ it('cancels a trial at the next choice, and names the voters as the lesson does'
   expect(experiment.outcomes).toMatchObject([{ value: 'off', isViolation: true }]);
   expect(stripMarkup(experiment.outcome?.headline ?? '')).toMatch(/^Oto wins/);
   expect(experiment.source?.warning).toContain('unsafe');
+});
+
+it('stops playing if a trial fails', async () => {
+  const experiment = await createExperiment();
+  vi.spyOn(ExperimentTrial.prototype, 'play').mockRejectedValueOnce(new Error('timed out'));
+  await expect(experiment.choose('off')).rejects.toThrow('timed out');
+  expect(experiment.isPlaying).toBe(false);
 });
 
 it('lists each value once, most recent first', async () => {

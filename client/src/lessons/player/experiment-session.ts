@@ -82,6 +82,16 @@ export class ExperimentSession {
     });
     this.#latest = trial;
     this.#isSkipped = false;
+    try {
+      await this.#run(trial, value);
+    } catch (error) {
+      // A group's buttons are disabled for as long as the trial counts as playing.
+      if (trial === this.#latest) this.chosen.value = undefined;
+      throw error;
+    }
+  }
+
+  async #run(trial: ExperimentTrial, value: ExperimentValue | undefined): Promise<void> {
     await trial.setUp();
     if (trial !== this.#latest) return;
     const stores = createSimulationStores(

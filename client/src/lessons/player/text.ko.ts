@@ -25,6 +25,8 @@ export const lessonPlayer: typeof playerText.value = {
   choose: '답 고르기',
   runTrial: '실행',
   runAgain: '다시 실행',
+  sharedChoice: '내 선택이 그룹 전체 화면에서 재생됩니다.',
+  sharedTrial: '그룹 전체가 보는 중입니다. 기다리거나 건너뛰세요.',
   youTried: '시도한 결과',
   classTried: '지금까지의 결과',
   more: '더 보기',

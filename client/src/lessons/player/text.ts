@@ -26,6 +26,8 @@ export const playerText = defineText('lessonPlayer', {
   choose: 'Choose an answer',
   runTrial: 'Run',
   runAgain: 'Run again',
+  sharedChoice: 'Your choice plays for the whole group.',
+  sharedTrial: 'Playing for the whole group. Wait, or skip ahead.',
   youTried: 'You tried',
   classTried: 'Tried so far',
   more: 'More',
