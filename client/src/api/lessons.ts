@@ -40,6 +40,8 @@ export type LessonProgress = {
   readonly scenes: readonly Scene[];
   /** Ignored in a group, which uses the wording of the assigned activity. */
   readonly wording?: LessonWording;
+  /** The language code of the example commands. Every page's simulations use them, as does a page that takes over. */
+  readonly language?: string;
   /** True if every page runs the lesson in a simulated cluster, instead of showing the room's tabs. */
   readonly isSimulated?: boolean;
   /** The number of the step to which a new run is being brought. Until then, `scenes` are those of the old run. */

@@ -1,16 +1,18 @@
 import type { ComponentChildren } from 'preact';
-import { useErrorBoundary, useState } from 'preact/hooks';
+import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
 import type { LessonInfo } from '../../api/types.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
 import { useStores } from '../../stores/index.js';
 import { getCurrentGroup, getRoomInfo, getRoomLesson, isStudyGroup, isTeacher } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
+import { languageCodes } from '../../ui/text/language.js';
 import { experimentStep } from '../lesson.js';
 import { ExperimentView } from '../player/ExperimentView.js';
 import { StepArea } from '../player/StepArea.js';
 import { LessonHeading, StepBody, StepQuestion, useStepText } from '../player/StepView.js';
 import { playerText } from '../player/text.js';
+import { lessonLanguage } from '../text.js';
 import { createExperimentControls, createRequestAction, leaveLessonAction } from './actions.js';
 import { ClassScene } from './ClassScene.js';
 import {
@@ -43,6 +45,12 @@ export function ClassroomPage() {
   const lesson = resolveClassLesson(info);
   const assigned = findAssignedLesson(info);
   const Page = navigation.isProjector ? ProjectorLesson : TabLesson;
+  useLayoutEffect(() => {
+    lessonLanguage.value = languageCodes.find((code) => code === lesson?.language);
+    return () => {
+      lessonLanguage.value = undefined;
+    };
+  }, [lesson?.language]);
   if (assigned !== undefined && info?.lesson === null) return <SettingUp entry={assigned} isRunning />;
   if (lesson === null) return <UnknownLesson />;
   return (

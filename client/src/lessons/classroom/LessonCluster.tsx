@@ -41,8 +41,7 @@ export function LessonCluster({ lesson, Page }: Props) {
 }
 
 /**
- * Prefers the page's own steps, which use its language for the example commands, as its figure does. Steps that
- * ran on the room's tabs stay as the class saw them.
+ * Prefers the page's own steps, which match its figure. Steps that ran on the room's tabs stay as the class saw them.
  */
 function mergeScenes({ room }: Stores, { scenes }: ClassLesson, own: readonly Scene[]): readonly Scene[] {
   const namesTab = ({ facts }: Scene): boolean =>

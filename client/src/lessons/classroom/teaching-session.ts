@@ -19,6 +19,7 @@ import {
   watchIntervalMs,
   watchScript,
 } from '../stage/watch-script.js';
+import { exampleLanguage } from '../text.js';
 import {
   type ClassLesson,
   countMissingTabs,
@@ -389,6 +390,7 @@ export class TeachingSession {
       id: this.#entry.id,
       status,
       scenes: this.#scenes,
+      language: exampleLanguage.peek(),
       isSimulated: this.#isSimulated,
       excluded: this.#excluded,
       ...((this.#isSimulated || this.#isReplaying) && { formerVoters: this.#formerVoters }),

@@ -1,10 +1,11 @@
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createStores } from '../../stores/index.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { findLesson } from '../curriculum.js';
 import { Stage } from '../stage/stage.js';
+import { lessonLanguage } from '../text.js';
 import { startZab } from '../zab/set-up.js';
 import { ExperimentSession } from './experiment-session.js';
 import { ExperimentTrial } from './experiment-trial.js';
@@ -40,6 +41,16 @@ it('cancels a trial at the next choice, and names the voters as the lesson does'
   expect(experiment.outcomes).toMatchObject([{ value: 'off', isViolation: true }]);
   expect(stripMarkup(experiment.outcome?.headline ?? '')).toMatch(/^Oto wins/);
   expect(experiment.source?.warning).toContain('unsafe');
+});
+
+it('submits the example values of the room’s lesson', async () => {
+  lessonLanguage.value = 'ko';
+  onTestFinished(() => {
+    lessonLanguage.value = undefined;
+  });
+  const experiment = await createExperiment();
+  await chooseAndSkip(experiment, 'off');
+  expect(experiment.outcome?.headline).toContain('overwrites 녹차');
 });
 
 it('stops playing if a trial fails', async () => {

@@ -14,8 +14,8 @@ it('redacts the words that the host has hidden', () => {
   expect(getHeadline()).not.toContain('durian');
 });
 
-it('describes an experiment with this page’s example values, whatever the teacher’s language', () => {
+it('describes an experiment with the lesson’s example values, whatever this page’s language', () => {
   const { lesson } = findLesson('election-restriction') ?? expect.unreachable();
   const scene = { step: 'explore', facts: { behind: 'b', tea: '녹차' } };
-  expect(getStepText(lesson, scene, () => undefined).body).toContain('tea');
+  expect(getStepText(lesson, scene, () => undefined).body).toContain('녹차');
 });

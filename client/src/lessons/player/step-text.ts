@@ -1,8 +1,7 @@
 import type { LessonWording } from '../../api/types.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import { experimentStep, type Facts, type Lesson, type Scene, type StepText } from '../lesson.js';
-import { exampleValues } from '../text.js';
+import type { Facts, Lesson, Scene, StepText } from '../lesson.js';
 import { fillTemplate, mapStepText } from './wording.js';
 
 /** Returns the display name of a node, or undefined if the string is not a node's id. */
@@ -17,8 +16,7 @@ export function getStepText(
 ): StepText {
   const render = lesson.text.value.steps[step] as ((facts: Facts) => StepText) | undefined;
   if (render === undefined) throw new Error(`The lesson has no step "${step}".`);
-  // Each page runs the experiment with the example values of its own language, which may not be the teacher's.
-  const shown = markUpFacts(step === experimentStep ? { ...facts, ...exampleValues.value } : facts, findName);
+  const shown = markUpFacts(facts, findName);
   return mapStepText(step, render(shown), (key, builtIn) => {
     const template = wording[key];
     return template === undefined ? builtIn : fillTemplate(template, shown);

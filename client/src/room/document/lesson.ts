@@ -51,6 +51,7 @@ export const LessonProgressSchema = v.object({
   status: v.picklist(['running', 'waiting', 'interrupted']),
   scenes: v.pipe(v.array(SceneSchema), v.maxLength(maxScenes)),
   wording: v.exactOptional(WordingSchema),
+  language: v.exactOptional(NameSchema),
   isSimulated: v.exactOptional(v.boolean()),
   replayTo: v.exactOptional(StepNumberSchema),
   awaited: OptionalNodesSchema,
