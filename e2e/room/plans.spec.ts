@@ -6,7 +6,6 @@ import { advanceTo, stepTimeout } from '../support/screens/lessons.js';
 import { getHostTab, getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
 
 async function press(page: Page, name: string | RegExp): Promise<void> {
-  await page.bringToFront();
   await page.getByRole('button', { name, exact: true }).click();
 }
 

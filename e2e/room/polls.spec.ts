@@ -16,12 +16,7 @@ const expectLeaderHeadline = async (page: Page): Promise<void> =>
   expect(headingOf(page)).toHaveText(/ is the leader\.$/, { timeout: 60_000 });
 const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
 
-/**
- * Brings the page to the front and clicks a button. Clicking in a background page would be slow, because it
- * renders only once a second.
- */
 async function press(page: Page, name: string | RegExp, exact = false): Promise<void> {
-  await page.bringToFront();
   await page.getByRole('button', { name, exact }).click();
 }
 

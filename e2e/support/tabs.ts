@@ -1,4 +1,4 @@
-import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
 import type {
   ClusterStatus,
   Command,
@@ -88,8 +88,26 @@ export class Tab {
 /** Playwright wait options that poll with a timer, because hidden pages get no animation frames. */
 const timerPolling = { polling: 50 } as const;
 
+let areClicksInFront = false;
+
+/**
+ * Makes every click bring its page to the front first, as a user would. Chromium gives a page behind another tab one
+ * animation frame per second, and a click waits for two. Playwright has no hook for this, and does not export the class.
+ */
+function clickInFront(page: Page): void {
+  if (areClicksInFront) return;
+  areClicksInFront = true;
+  const prototype: Pick<Locator, 'click'> = Object.getPrototypeOf(page.locator('body'));
+  const { click } = prototype;
+  prototype.click = async function (this: Locator, options) {
+    await this.page().bringToFront();
+    await click.call(this, options);
+  };
+}
+
 /** Waits until the page has joined its room. */
 export async function waitForJoin(page: Page): Promise<Tab> {
+  clickInFront(page);
   await page.waitForFunction(
     () => {
       try {
