@@ -196,7 +196,7 @@ test('the host saves the results of a co-host’s polls @full', async ({ browser
     window.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'tea'] }),
   );
   await expect(host.page.getByText('Discard poll…')).toBeVisible();
-  await assistant.getByRole('button', { name: 'Close', exact: true }).click();
+  await assistant.getByRole('button', { name: 'Close and reveal' }).click();
   await host.page.getByRole('button', { name: 'Done' }).click();
 
   await pickLesson(assistant, electionRestriction);

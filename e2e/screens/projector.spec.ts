@@ -101,3 +101,13 @@ for (const [screen, query, viewport, sentence] of [
     await expect(page.getByText(/^Correct answer$|^Done$|✓/).first()).toBeVisible();
     await expectToFit();
   });
+
+test('a poll of moderate length fits on the projector together with the cluster @full', async ({ page }) => {
+  await open(page, 'watch=1&commands=0');
+  const fill = (length: number): string => english.repeat(5).slice(0, length);
+  const poll = { topic: 'own', about: [fill(60), fill(100)], choices: Array(6).fill(fill(40)) };
+  await page.evaluate((given) => window.dev.sim.host.quorate.polls.open(given), poll);
+  await expect(page.locator('.projector-poll .diagram')).toBeInViewport({ ratio: 0.99 });
+  for (const choice of await page.locator('.projected-choice').all())
+    await expect(choice).toBeInViewport({ ratio: 0.99 });
+});

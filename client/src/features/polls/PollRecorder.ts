@@ -12,9 +12,9 @@ export function PollRecorder() {
   const roomCode = getRoomInfo(room)?.code;
   useEffect(() => {
     if (roomCode === undefined || poll === null) return;
-    const { ask, choices } = getPollText(poll);
+    const { ask, scenario, choices } = getPollText(poll);
     recordPollResult(roomCode, poll, {
-      question: ask,
+      question: `${scenario} ${ask}`.trim(),
       choices: choices.map(({ text }) => text),
     });
   }, [getResultKey(cluster, poll)]);

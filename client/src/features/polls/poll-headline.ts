@@ -7,10 +7,15 @@ import { pollsText } from './text.js';
 /** Returns the headline during a poll: the question with the number of answers, and then with the result. */
 export function describePoll(poll: PollInfo): HeadlineText {
   const text = pollsText.value;
-  const { ask, choices } = getPollText(poll);
+  const { ask, scenario, choices } = getPollText(poll);
   const { phase, correctChoice, counts } = poll;
   if (phase !== 'revealed' || counts === null)
-    return { text: ask, why: text.answered(poll.answered, poll.participants) };
+    return {
+      text: ask,
+      why: [text.answered(poll.answered, poll.participants), scenario]
+        .filter((each) => each !== '')
+        .join(' · '),
+    };
   const { first, last } = counts;
   if (correctChoice === null)
     return { text: ask, why: choices.map((choice, i) => `${choice.text}: ${last[i] ?? 0}`).join(' · ') };

@@ -15,9 +15,9 @@ export const challengesText = defineText('challenges', {
   hint: 'Hint',
   problems: {
     damaged: 'This line is incomplete or damaged. Ask for it again.',
-    renamed:
-      'This solution does not match its name. It was made under another name, and the line was edited.',
-    mismatch: 'These actions do not solve this name’s challenge. The line was edited or damaged.',
+    renamed: 'This solution does not match its name. The name was changed, by hand or in transit.',
+    mismatch:
+      'These actions do not solve this student’s variant of the challenge. The line was edited or damaged.',
     error: 'Quorate failed to replay this line. Ask for a shorter solution.',
     homework: 'This answers homework set from a live run. Check it in the homework file that you saved.',
     otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',

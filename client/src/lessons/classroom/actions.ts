@@ -9,6 +9,7 @@ import { openExportDialog } from '../../screens/figure-export/ExportDialog.js';
 import { figureExportText } from '../../screens/figure-export/text.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
+import { language } from '../../ui/text/language.js';
 import { type CourseEntry, course } from '../curriculum.js';
 import { experimentStep } from '../lesson.js';
 import { nextStepShortcut, previousStepShortcut } from '../player/actions.js';
@@ -16,6 +17,7 @@ import type { ExperimentControls } from '../player/ExperimentView.js';
 import { describeStepFigure } from '../player/exported-step.js';
 import { playerText } from '../player/text.js';
 import { waitText } from '../stage/text.js';
+import { lessonLanguage } from '../text.js';
 import {
   type ClassLesson,
   countMissingTabs,
@@ -112,6 +114,9 @@ export function createStartAction(
       stores.commands.setScenario(null);
       stores.timeline.goToNow();
       latestTeachingSession.value?.end();
+      // A new lesson must not inherit the example commands of the one that it replaces.
+      if (lessonLanguage.peek() !== undefined && (options?.step ?? 1) === 1)
+        lessonLanguage.value = language.peek();
       // The page may be displaying a simulated cluster instead of the room's.
       latestTeachingSession.value = new TeachingSession(room, new LiveCluster(room), entry);
       return latestTeachingSession.value.start(options);

@@ -18,7 +18,7 @@ export const labsText = defineText('labs', {
   alone: 'You play every member in a simulation. To play with friends, start a study group on the home page.',
   newCluster: 'This round starts a new cluster. Nothing carries over from the last one.',
   newClusterOnRetry:
-    'This attempt is over, so its cluster may no longer react. Try again for a new cluster with new roles.',
+    'This attempt is over, so the lab may have stopped the nodes’ timers. Try again with a new cluster and new roles.',
   setbacks: {
     absent: (names: string) => `The round could not start, because the group had no connection to ${names}.`,
     timeout: (names: string) =>

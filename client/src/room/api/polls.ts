@@ -65,7 +65,10 @@ export class RoomPollsApi implements PollsApi {
     const refusal = correctChoice === null ? null : checkChoice(poll, correctChoice);
     if (refusal !== null) throw refusal;
     if (!v.is(RepliesSchema, replies))
-      throw new QuorateError('bad-options', 'Pass one reply of at most 300 characters for each choice.');
+      throw new QuorateError(
+        'bad-options',
+        'Pass the replies as a list of at most 10 strings of up to 300 characters.',
+      );
     const { first, last } = room.answers.counts() ?? { first: null, last: [] };
     const outcome = { correctChoice, first, last, ...(replies.length > 0 && { replies }) };
     await changeRoomDocument(room, { kind: 'advancePoll', serial: poll.serial, phase: 'revealed', outcome });

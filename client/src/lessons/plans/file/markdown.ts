@@ -53,8 +53,9 @@ export function readBlocks(lines: readonly string[], report: ReportProblem): rea
     const isItem = listDepth === 1 && tokens[i - 2]?.type === 'list_item_open';
     const inList = isItem ? 'item' : 'nested';
     const box = isItem ? /^\[ ?(x?) ?\](?!\()/i.exec(content) : null;
-    // Markdown joins an unindented line to the choice above it, where a note could reveal the answer.
-    const joined = box === null ? -1 : lines.slice(line, end).findIndex((each) => /^\S/.test(each));
+    // Markdown joins a line to the choice or reply above it, where it could reveal the answer or a note.
+    const isReply = listDepth > 0 && !isItem;
+    const joined = lines.slice(line, end).findIndex((each) => box !== null || (isReply && /^\S/.test(each)));
     if (joined !== -1) report(line + joined + 1, planFileText.value.joinedToChoice);
     const inline = readInline(content.slice(box?.[0].length), line, report);
     return {

@@ -204,6 +204,8 @@ test.each([
   ['a comment with smart dashes', `${step}Hello. <!— The answer is B. —>`, 3, 'two hyphens'],
   ['an unclosed comment in a paragraph', `${step}Hello. <!-- The answer is B.`, 3, 'two hyphens'],
   ['a note that touches a choice', '## Poll: Why?\n- [x] a\n- [ ] b\nMost pick b.', 4, 'blank line'],
+  ['a reply without a dash', '## Poll: Why?\n- [ ] a\n- [x] b\n  It is right.', 4, 'blank line'],
+  ['a note that touches a reply', '## Poll: Why?\n- [ ] a\n- [x] b\n  - Yes.\nAsk Jun.', 5, 'blank line'],
   ['a long headline', `${lesson}### Step 1: ${'a'.repeat(121)}`, 2, '120 characters'],
   ['a list in a step', `${step}- One`, 3, 'as a paragraph'],
   ['a question at a step that has none', `${step}#### Why?`, 3, 'no question'],

@@ -95,9 +95,7 @@ function readPoll({ heading, blocks }: Section, report: ReportProblem): PlannedP
     (choice) => choice.isValid && (choice.isTicked === undefined || choice.text === ''),
   );
   // Paragraphs below the choices are notes, and may give the answer away.
-  const scenario = joinBlocks(
-    intro.filter(({ kind, line }) => kind === 'paragraph' && line < (choices[0]?.line ?? 0)),
-  );
+  const scenario = joinBlocks(intro.filter(({ line }) => line < (choices[0]?.line ?? 0)));
   const nested = intro.filter(({ kind }) => kind === 'nested');
   const indented = nested.find((block) => /^\[ ?x? ?\]/i.test(block.text));
   const replies = choices.map((choice) =>

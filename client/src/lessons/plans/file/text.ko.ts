@@ -20,7 +20,7 @@ export const planFile: typeof planFileText.value = {
   tooLong: (max) => `${max}자 이내로 줄이세요.`,
   notAllowed: 'HTML, 이미지, 코드 블록은 쓸 수 없습니다. 들여쓰기 없이 일반 텍스트로 적으세요.',
   brokenComment: '주석은 “<!-- 메모 -->”처럼 양 끝에 하이픈을 두 개씩 적으세요.',
-  joinedToChoice: '이 행은 바로 위 선택지에 이어 붙습니다. 앞에 빈 행을 넣으세요.',
+  joinedToChoice: '이 행은 바로 위 선택지나 해설에 이어 붙습니다. 앞에 빈 행을 넣으세요.',
   ignoredUntil: (line) => `${line}행까지는 무시됩니다.`,
   unknownKind: '제목을 “## 레슨:”, “## 그룹 레슨:”, “## 실습:”, “## 설문:” 중 하나로 시작하세요.',
   unknownName: (name, heading) => `“${name}” 항목은 없습니다. 혹시 “${heading}”인가요?`,

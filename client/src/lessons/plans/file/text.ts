@@ -21,7 +21,7 @@ Students see a poll's paragraph above its choices at once, and a choice's indent
   tooLong: (max: number) => `Shorten this text to at most ${max} characters.`,
   notAllowed: 'A plan cannot contain HTML, images or code blocks. Write plain text, without indentation.',
   brokenComment: 'Write a comment as “<!-- Note -->”, with two hyphens at each end.',
-  joinedToChoice: 'This line would become part of the choice above it. Put a blank line before it.',
+  joinedToChoice: 'This line would become part of the choice or reply above it. Put a blank line before it.',
   ignoredUntil: (line: number) => `Everything up to line ${line} is ignored.`,
   unknownKind: 'Start this heading with “## Lesson:”, “## Group lesson:”, “## Lab:” or “## Poll:”.',
   unknownName: (name: string, heading: string) => `“${name}” was not found. Did you mean “${heading}”?`,
