@@ -209,6 +209,32 @@ test('dates the crash of a mostly idle node at the moment when a peer lost its c
   });
 });
 
+test('does not date a crash by a late joiner, which assumes at first that the node is up', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
+  const last = events.at(-1) ?? expect.fail('The simulation produced no events.');
+  const { node: peer, wallMs } = last;
+  const report = (node: string, up: boolean, afterMs: number): TraceEvent => ({
+    ...last,
+    type: 'peer',
+    node,
+    peer,
+    up,
+    wallMs: wallMs + afterMs,
+  });
+  recording.add(clock, events);
+  recording.add(clock, [
+    report('voter', false, 1_000),
+    report('late', true, 9_000),
+    report('late', false, 9_050),
+  ]);
+  recording.addDown(clock, wallMs + 10_000, new Set([peer]));
+  expect(recording.viewAt(clock, wallMs + 11_000).narration.events.at(-1)).toMatchObject({
+    kind: 'crashed',
+    seenMs: wallMs + 1_000,
+  });
+});
+
 test('estimates a departed node’s clock offset from message timings when its events arrive late', () => {
   const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   const endMs = events.at(-1)?.wallMs ?? 0;

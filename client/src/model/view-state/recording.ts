@@ -182,16 +182,18 @@ export class TraceRecording {
 
   /**
    * Returns when a peer first lost its connection to a node, as an estimate of when the node crashed. Returns
-   * null if no connection was lost or one was restored since.
+   * null if no connection was lost, or all have been restored since.
    */
   #missedMs(node: NodeId, sinceMs: number): number | null {
     let missedMs: number | null = null;
+    // A late joiner reports a crashed node as up at first, which says nothing about the other peers' connections.
+    const restored = new Set<NodeId>();
     for (let i = this.#items.length - 1; i >= 0; i--) {
       const { what, localMs = 0 } = this.#items[i] ?? {};
       if (what === undefined || localMs < sinceMs) break;
       if (!('event' in what) || what.event.type !== 'peer' || what.event.peer !== node) continue;
-      if (what.event.up) break;
-      missedMs = localMs;
+      if (what.event.up) restored.add(what.event.node);
+      else if (!restored.has(what.event.node)) missedMs = localMs;
     }
     return missedMs;
   }
