@@ -29,7 +29,7 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   const [download] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Save as a plan')]);
   const saved = await readFile(await download.path(), 'utf8');
   await openPlan(teacher, saved.replace(/Step 2: .*/, 'Step 2: Vote for {candidat}!'));
-  await expect(teacher.getByRole('alert')).toContainText(/Line 16: .* Did you mean \{candidate\}\?/);
+  await expect(teacher.getByRole('alert')).toContainText(/Line 17: .* Did you mean \{candidate\}\?/);
   await openPlan(teacher, saved.replace(/Step 2: .*/, 'Step 2: Vote for {candidate}!'));
   await expect(teacher.getByText('1 step reworded')).toBeVisible();
   const headline = { name: /^Vote for \w+ ?!$/ };
