@@ -1,14 +1,33 @@
 import { nextInt, seedRandom } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
+import {
+  ChallengeAttempt,
+  type ChallengeName,
+  challengeNames,
+  challenges,
+  createChallengeSetup,
+} from './index.js';
 
 const movesPerRun = 5;
 const runs = 200;
+const formerChallengeIds: { readonly [Name in ChallengeName]?: string } = {
+  partialBroadcast: 'halfTheClass',
+  underdogElection: 'adaWins',
+  splitVote: 'nobodyWins',
+  lostEntry: 'lostWord',
+  rescuedEntry: 'savePizza',
+  adoptedValue: 'rescueRed',
+  primaryRotation: 'lastInTurn',
+  staleRead: 'oldNews',
+  figureEight: 'threeHadIt',
+  pbftDivergence: 'twoTruths',
+};
 
 test.each(challengeNames.slice(2))('random moves solve %s in fewer than 5% of attempts', async (name) => {
   const challenge = challenges[name];
   // The sample is fixed, because a fresh one could exceed the limit by chance.
-  const rng = seedRandom(1, name);
+  // Seeding with the original id keeps the sample the same when a challenge is renamed.
+  const rng = seedRandom(1, formerChallengeIds[name] ?? name);
   /**
    * Cache of results, keyed by the sequence of moves so far, because many random attempts start with the same
    * moves.
