@@ -45,3 +45,11 @@ test('does not count a seed that also fails without the mutant', async () => {
   const { detection } = await detect(1, { 2: 'agreement' }, { 2: 'agreement' });
   expect(detection).toEqual({ problem: 'seed 2 also fails without the mutant: a reason' });
 });
+
+test('does not count an undefined name in the mutant’s edits as a failed assertion', async () => {
+  const reason = 'an internal assertion failed: ReferenceError: commitIndex is not defined';
+  const detection = await detectMutant({ maxSeeds: 1, foundBy: ['node-assertion'] }, 1, async function* () {
+    yield { seed: 1, violation: { invariant: 'node-assertion', reason } };
+  });
+  expect(detection).toEqual({ problem: expect.stringContaining('out of date') });
+});

@@ -24,6 +24,8 @@ export async function detectMutant(
   for await (const { seed, violation } of simulate('mutant', [...seeds])) {
     if (violation === null) continue;
     const { invariant, reason } = violation;
+    // Edits are not type-checked, and a misspelt name would otherwise count as a failed assertion.
+    if (reason.includes('ReferenceError')) return { problem: `its edits are out of date: ${reason}` };
     if (!foundBy.includes(invariant)) {
       other ||= `; seed ${seed} violated ${invariant} instead: ${reason}`;
       continue;

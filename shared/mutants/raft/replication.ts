@@ -59,7 +59,7 @@ export const replicationMutants: readonly Mutant[] = [
         file: follower,
         find: 'if (known === entries.length) return 0;',
         replace:
-          'if (known === entries.length) { const end = prevLogIndex + known; if (end >= commitIndex && end < logs.lastIndex(log)) truncateLog(step, end + 1); return 0; }',
+          'if (known === entries.length) { const end = prevLogIndex + known; if (end >= state.commitIndex && end < logs.lastIndex(log)) truncateLog(step, end + 1); return 0; }',
       },
     ],
     nodes: 3,
