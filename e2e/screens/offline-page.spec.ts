@@ -272,7 +272,7 @@ test('a solved challenge keeps its buttons and all six nodes in view on a laptop
   const moves: readonly string[] = createChallengeSetup(challenges.partialBroadcast, '').challenge.moves.map(
     ({ name }) => name,
   );
-  const solved = referenceSolutions.partialBroadcast.map((move) => moves.indexOf(move));
+  const solved = referenceSolutions.partialBroadcast.map((move) => moves.indexOf(move)).join('.');
   await page.goto(`${file}?challenge=partialBroadcast&moves=${solved}`);
   await expect(page.getByRole('link', { name: 'Next challenge' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('button', { name: 'Start over' })).toBeInViewport({ ratio: 1 });
