@@ -52,6 +52,8 @@ export class StoreClients {
   private readonly changed = new Set<string>();
   private active = true;
   private nextOp = 1;
+  /** The unfinished backlogs. A checkpoint would not save a count that only a closure refers to. */
+  private readonly backlogs = new Set<{ waiting: number }>();
   private nextValue = 1;
   private acknowledgedWrites = 0;
   private lastAcknowledgedIndex = 0;
@@ -178,9 +180,11 @@ export class StoreClients {
           this.sampleWrite(path),
         ];
       });
-      let waiting = commands.length;
+      const backlog = { waiting: commands.length };
+      this.backlogs.add(backlog);
       const done = (): void => {
-        if (--waiting > 0) return;
+        if (--backlog.waiting > 0) return;
+        this.backlogs.delete(backlog);
         this.submit(node, { op: 'get', path: pickRandom(this.random, paths) }, () => this.scheduleBacklog());
       };
       // `WatchAndEphemeralClients` checks the watches that this write fires.
