@@ -56,12 +56,14 @@ class GroupFuzzer {
   unexpectedError: RoomViolation | null = null;
   readonly #random: RandomState;
   readonly #nemesis: RoomNemesis;
+  readonly #hostId: string;
   /** The calls that have not completed, with the tab that made each. */
   readonly #pending = new Map<Action, VirtualTab>();
 
   constructor(seed: number, tabs: number) {
     this.#random = seedRandom(seed, 'groups');
     this.sim = createSimulatedRoom(tabs, seed, { maxFullMeshTabs: pickRandom(this.#random, [12, 3]) });
+    this.#hostId = this.sim.host.id;
     this.#nemesis = new RoomNemesis(this.sim, this.#random, (tab) => {
       for (const [action, by] of this.#pending) if (by === tab) this.#pending.delete(action);
     });
@@ -89,7 +91,7 @@ class GroupFuzzer {
     }
     await this.#settle();
     const groups = this.#groups;
-    if (sim.host.room.isHost) this.#nemesis.kill(sim.host);
+    if (this.#hasHost) this.#nemesis.kill(sim.host);
     for (const group of groups) await this.#checkRestart(group);
     await this.#until('requests-complete', settledWithinMs, () => {
       const [stuck] = [...this.#pending].filter(
@@ -175,15 +177,21 @@ class GroupFuzzer {
     );
   }
 
+  /** False once the host has lost its key. Its tab is then a newcomer, which nobody may be able to admit. */
+  get #hasHost(): boolean {
+    const { host } = this.sim;
+    return host.id === this.#hostId && host.room.isHost;
+  }
+
   async #settle(): Promise<void> {
     const { host, tabs } = this.sim;
     this.#nemesis.end();
     this.#nemesis.healCuts();
     this.#log('all faults are repaired');
     await this.sim.advanceWithPromises(5_000);
-    if (host.room.isHost) await this.sim.waitFor(host.quorate.groups.setPaused(false));
+    if (this.#hasHost) await this.sim.waitFor(host.quorate.groups.setPaused(false));
     const findDifference = (): string | null => {
-      if (host.room.isHost && tabs.some(({ version }) => version?.digest !== host.version?.digest))
+      if (this.#hasHost && tabs.some(({ version }) => version?.digest !== host.version?.digest))
         return 'tabs use different room documents';
       const describe = ({ room }: VirtualTab) => JSON.stringify([room.document, room.groupSync.coordinator]);
       const isWhole = (group: readonly VirtualTab[]): boolean =>
@@ -196,7 +204,7 @@ class GroupFuzzer {
     };
     await this.#until('one-document', settledWithinMs, findDifference);
     await this.#until('requests-complete', settledWithinMs, () =>
-      host.room.isHost && host.room.runInView?.paused !== true && [...this.#pending.values()].includes(host)
+      this.#hasHost && host.room.runInView?.paused !== true && [...this.#pending.values()].includes(host)
         ? 'a request by the teacher never completed'
         : null,
     );
