@@ -12,6 +12,7 @@ export const figure: typeof figureText.value = {
   knownCommitted: '채운 칸: 커밋 확인됨',
   wasKnownCommitted: '채운 칸: 커밋 확인한 적 있음',
   skipped: '건너뜀',
+  omitted: '⋯ 이전 이벤트 생략 ⋯',
   now: '현재',
   tree: {
     round: '라운드',

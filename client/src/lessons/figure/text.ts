@@ -13,6 +13,7 @@ export const figureText = defineText('figure', {
   /** Replaces `knownCommitted` while a crashed node has filled cells, because the commit index is volatile. */
   wasKnownCommitted: 'filled: was known committed',
   skipped: 'skipped',
+  omitted: '⋯ earlier events omitted ⋯',
   now: 'now',
   tree: {
     round: 'round',

@@ -27,14 +27,24 @@ export type Arrow = Pick<TracedMessage, 'id' | 'from' | 'to' | 'fate' | 'tracked
 
 /** How far along its link a message gets that does not arrive. */
 const lossFraction = 0.75;
+/** Distance from the sender to the cross on a message that was never sent. */
+const unsentDistance = 9;
 
-/** Draws a message: solid once delivered, dashed on its way, and with a cross if it will never arrive. */
+/**
+ * Draws a message: solid once delivered, and dashed on its way. A lost message ends in a cross. One that was
+ * never sent has a cross at its sender, and a faint line to its intended receiver.
+ */
 export function drawArrow({ id, fate, tone = 'muted' }: Arrow, from: Point, to: Point): readonly Shape[] {
-  if (fate === 'lost' || fate === 'unsent') {
+  if (fate === 'lost') {
     const end = interpolate(from, to, lossFraction);
     return [drawLine(from, end, 'dashed-line', tone), drawCross(end)];
   }
   const { x, y } = getDirection(from, to);
+  if (fate === 'unsent')
+    return [
+      drawLine(from, to, 'guide'),
+      drawCross({ x: from.x + unsentDistance * x, y: from.y + unsentDistance * y }),
+    ];
   const head = `M${to.x} ${to.y}l${-8 * x - 3.5 * y} ${-8 * y + 3.5 * x}l${7 * y} ${-7 * x}z`;
   if (fate === 'delivered') return [drawLine(from, to, 'line', tone), drawPath(head, 'solid', tone)];
   return [

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findFigureProblems } from '../../../../testing/lessons/check-figure.js';
 import { drawFigure, minCanvases } from '../figure.js';
-import type { Arrow } from './arrow.js';
+import { type Arrow, drawArrow } from './arrow.js';
 import { type Sequence, sequence } from './sequence.js';
 
 const actors = ['a', 'b', 'c'].map((id) => ({ id, name: id }));
@@ -33,11 +33,17 @@ it('moves long labels apart', () => {
   expect(findFigureProblems([sequence({ actors, rows: [row], rowCount: 8 })])).toEqual([]);
 });
 
-it('omits a band together with its rows', () => {
+it('omits a band together with its rows, and says so', () => {
   const bands = [1, 2, 3].map((i) => ({
     label: `phase ${i}`,
     tone: i,
     rows: [[send('a', 'b', `${i}`)], []],
   }));
-  expect(listLabels(bands)).toEqual(['phase 2', 'phase 3', '2', '3']);
+  expect(listLabels(bands)).toEqual(['phase 2', 'phase 3', '⋯ earlier events omitted ⋯', '2', '3']);
+  expect(listLabels(bands.slice(1))).toEqual(['phase 2', 'phase 3', '2', '3']);
+});
+
+it('distinguishes a lost message from one that was never sent without its label', () => {
+  const draw = (fate: Arrow['fate']) => drawArrow(send('a', 'b', '', fate), { x: 0, y: 0 }, { x: 99, y: 0 });
+  expect(draw('unsent')).not.toEqual(draw('lost'));
 });

@@ -31,7 +31,7 @@ export type Sequence = {
   readonly actors: readonly Actor[];
   /** What happened, oldest first. Empty rows are skipped. */
   readonly rows: readonly (Row | Band)[];
-  /** The number of rows to reserve. If there are more, the oldest are omitted. Eight fit the projector. */
+  /** The number of rows to reserve. If there are more, a note replaces the oldest. Eight fit the projector. */
   readonly rowCount: number;
   /** The number of caption lines to reserve, including the name. */
   readonly captionLines?: number;
@@ -63,17 +63,21 @@ const overhang = 2;
 /** Returns a sequence diagram: a vertical line for each actor, and the labelled messages in order. */
 export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth = 0 }: Sequence): Panel {
   const headerHeight = captionTop + captionLines * lineHeight;
-  const shown = rows
+  const filled = rows
     .flatMap((source) => ('rows' in source ? source.rows : [source]).map((items) => ({ items, source })))
-    .filter(({ items }) => items.length > 0)
+    .filter(({ items }) => items.length > 0);
+  const hasOmitted = filled.length > rowCount;
+  const top = headerHeight + (hasOmitted ? lineHeight : 0);
+  const shown = filled
     .slice(-rowCount)
     // A hostile node could report any number of messages.
     .map(({ items, source }) => ({ items: items.slice(0, actors.length ** 2), source }));
   const draw = (bounds: Box): readonly Shape[] => {
     const box = { ...bounds, x: bounds.x + gutterWidth, width: bounds.width - gutterWidth };
     const lanes = placeLanes(actors, box);
-    const height = Math.min(rowHeights.max, (box.height - headerHeight - overhang) / rowCount);
-    const getY = (row: number): number => box.y + headerHeight + row * height;
+    const height = Math.min(rowHeights.max, (box.height - top - overhang) / rowCount);
+    const getY = (row: number): number => box.y + top + row * height;
+    const notePlace = { x: getCentre(box).x, y: getY(0) - lineHeight / 2 + 1 };
     const drawBand = (band: Band): readonly Shape[] => {
       const count = shown.filter(({ source }) => source === band).length;
       if (count === 0) return [];
@@ -93,6 +97,7 @@ export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth
       ...rows.flatMap((row) => ('rows' in row ? drawBand(row) : [])),
       ...[...lanes.values()].map((x) => drawLine({ x, y: getY(0) + 2 }, { x, y: getY(rowCount) }, 'guide')),
       ...drawHeader(actors, captionLines, lanes, bounds),
+      ...(hasOmitted ? [drawText(figureText.value.omitted, notePlace, { tone: 'muted' })] : []),
       ...shown.flatMap(({ items }, i) => drawRow(items, lanes, { ...box, y: getY(i), height })),
     ];
   };
