@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import { findRoles, getSolution, solutions } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
@@ -13,7 +14,15 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await group.chooseFromMenu('Skip round');
   for (const page of group.openPages)
     await expect(page.getByRole('heading', { name: 'Force an election' })).toBeVisible();
-  await group.startRound();
+  for (const [i, page] of group.openPages.entries()) {
+    await expect(page.getByText('Your predictions differ')).toBeHidden();
+    await page
+      .locator('.step-question button')
+      .nth(i % 2)
+      .click();
+  }
+  await expect(group.pageOf().getByText('Your predictions differ')).toBeVisible();
+  await group.pageOf().getByRole('button', { name: 'Start round', exact: true }).click();
   const [leader, follower] = await findRoles(group, 'close', 'leader');
   await expect(group.pageOf(leader).locator('.diagram')).toBeInViewport({ ratio: 1 });
   await expect(group.pageOf(leader).getByText('To come back')).toBeInViewport();
@@ -40,6 +49,12 @@ for (const [id, rounds] of Object.entries(solutions).filter(([id]) => id !== 'br
         await test.step(`round ${round}`, () => group.playRound(getSolution(id, round)));
       for (const page of group.openPages)
         await expect(page.getByRole('heading', { name: 'Lab finished' })).toBeVisible();
+      const page = group.pageOf();
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'Save summary' }).click();
+      const summary = await readFile(await (await download).path(), 'utf8');
+      expect(summary).toContain(await page.locator('.step-body').textContent());
+      expect(summary.match(/^Answer: .+\nYou predicted/gm)).toHaveLength(rounds.length);
     });
 
 test('two remaining members each play in a simulation, and move on together @full', async ({

@@ -9,12 +9,13 @@ import { tickMs } from '../driver.js';
 import { findStep } from '../progress.js';
 import { labsText } from '../text.js';
 import { LabPicture } from './LabPicture.js';
+import { LabSummary } from './LabSummary.js';
 import { createLabView, type LabSource, type LabViewProps } from './lab-view.js';
 import { Overdue } from './Overdue.js';
 import { Play } from './Play.js';
 import { Prediction } from './Prediction.js';
 import { Proceed } from './Proceed.js';
-import { LabSummary, Result } from './Result.js';
+import { Result } from './Result.js';
 import './lab.css';
 
 /** The page of a lab: for a member, a learner who plays alone, a teacher who has opened a group, or the projector. */

@@ -22,6 +22,11 @@ export function Prediction({ view }: LabViewProps) {
   // A teacher who has just opened the group has yet to receive its answers.
   const namesAwaited = !view.isProjector && (member !== null || shared.answers.length > 0);
   const isEveryoneReady = awaited.length + absent.length === 0;
+  const isSplit =
+    isWaiting &&
+    member !== null &&
+    awaited.length === 0 &&
+    new Set(present.map((node) => predictions[node])).size > 1;
   return (
     <>
       <p class="lab-goal">{round.text().goal}</p>
@@ -36,6 +41,7 @@ export function Prediction({ view }: LabViewProps) {
         {mustPredict
           ? text.predictAlone
           : awaited.length > 0 && namesAwaited && text.awaited(view.formatNames(awaited))}{' '}
+        {isSplit && text.predictionsDiffer}{' '}
         {present.length < driver.lab.minPlayers && text.tooFew(driver.lab.minPlayers)}
       </p>
       <AbsentMembers view={view} nodes={absent} />
