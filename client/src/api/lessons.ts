@@ -15,13 +15,16 @@ export type StudentTask = { readonly nodes: readonly string[] } & (
   | { readonly action: 'becomeByzantine'; readonly strategy: ByzantineStrategy }
 );
 
+/** A node that a lesson's script has crashed. Figures ignore what it reports after `incarnation`. */
+export type CrashedNode = { readonly node: string; readonly incarnation: number };
+
 /** A step that a lesson's script has reached. It is plain data, so that it can be sent to other tabs. */
 export type Scene<Name = string, StepFacts = Facts> = {
   readonly step: Name;
   readonly facts: StepFacts;
   readonly task?: StudentTask;
   /** The nodes that the script has crashed and not restarted. Present only on a room's tabs, which students can reopen. */
-  readonly crashed?: readonly string[];
+  readonly crashed?: readonly CrashedNode[];
 };
 
 /**

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import { maxCounter, type NodeId } from '@quorate/shared/core';
 import { hasCrashed, isTabResponding } from '../../api/availability.js';
+import type { CrashedNode } from '../../api/lessons.js';
 import type { Command, StartOptions } from '../../api/types.js';
 import { setUpSpeed } from '../common/start.js';
 import { without } from '../stage/nodes.js';
@@ -25,6 +26,8 @@ export class ClassStage extends Stage {
   /** The nodes that the script or a task has crashed in this run. */
   readonly #everCrashed = new Set<NodeId>();
   readonly #crashed = new Set<NodeId>();
+  /** The incarnation that the script or a task has ended, for each node that the script has yet to restart. */
+  readonly #endedIncarnations = new Map<NodeId, number | undefined>();
   /** False while the stage's observations are of an earlier run. */
   #hasStarted = false;
   /** The speed that the script set last. */
@@ -34,8 +37,11 @@ export class ClassStage extends Stage {
   #auditCursor = 0;
 
   /** The nodes that the script has crashed and not restarted, even if their students have reopened their tabs. */
-  get crashed(): readonly NodeId[] {
-    return [...this.#crashed];
+  get crashed(): readonly CrashedNode[] {
+    return [...this.#crashed].map((node) => ({
+      node,
+      incarnation: this.#endedIncarnations.get(node) ?? maxCounter,
+    }));
   }
 
   /**
@@ -67,6 +73,7 @@ export class ClassStage extends Stage {
     for (const node of nodes) {
       this.#expected.set(node, 'either');
       this.#everCrashed.add(node);
+      if (!this.#endedIncarnations.has(node)) this.#endedIncarnations.set(node, this.findIncarnation(node));
       this.#crashedUnexpectedly.delete(node);
     }
     if (nodes.length > 0) this.disturbedNodes.value = without(this.disturbedNodes.peek(), ...nodes);
@@ -119,6 +126,7 @@ export class ClassStage extends Stage {
     this.#expected.clear();
     this.#everCrashed.clear();
     this.#crashed.clear();
+    this.#endedIncarnations.clear();
     this.#crashedUnexpectedly.clear();
     this.#audit = null;
     await super.start(options);
@@ -138,6 +146,7 @@ export class ClassStage extends Stage {
     for (const node of nodes) {
       this.#expected.delete(node);
       this.#crashed.delete(node);
+      this.#endedIncarnations.delete(node);
     }
     return super.restart(...nodes);
   }

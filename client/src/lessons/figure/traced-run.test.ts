@@ -31,6 +31,16 @@ it('shows a reopened tab’s node as crashed until the script restarts it', asyn
   expect(traceRun(cluster, undefined, getScene()).isUp(leader.id)).toBe(true);
 });
 
+it('keeps the state in which a node crashed after its student has reopened the tab', async () => {
+  const { sim, cluster, leader } = await crashLeader();
+  leader.close();
+  leader.open();
+  sim.advance(3_000);
+  const scene = leader.quorate.room().lesson?.scenes.at(-1);
+  expect(traceRun(cluster).observe(leader.id)?.role).toBe('follower');
+  expect(traceRun(cluster, undefined, scene).observe(leader.id)?.role).toBe('leader');
+});
+
 it('does not show the state of a previous incarnation as live', async () => {
   const { cluster, next, leader } = await crashLeader();
   const { id } = leader;

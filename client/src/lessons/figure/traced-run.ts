@@ -1,7 +1,7 @@
 import { getEpochAtIndex, type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { hasCrashed } from '../../api/availability.js';
-import type { Scene } from '../../api/lessons.js';
+import type { CrashedNode, Scene } from '../../api/lessons.js';
 import type { ActiveFault } from '../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../model/narration/command-entry.js';
@@ -54,14 +54,17 @@ export class TracedRun {
     const { run, protocol, voters } = cluster.status.value;
     this.protocol = protocol;
     this.voters = voters;
-    this.events = cluster.trace().filter((event) => event.run === run);
+    // A node whose student has reopened its tab runs for a moment, before the script crashes it again.
+    const isAfterCrash = (event: TraceEvent): boolean =>
+      crashed.some(({ node, incarnation }) => event.node === node && event.incarnation > incarnation);
+    this.events = cluster.trace().filter((event) => event.run === run && !isAfterCrash(event));
     this.faults = cluster.faults.value.map(({ fault }) => fault);
-    this.view = view;
+    this.view = restoreCrashedNodes(view, this.events, crashed);
     this.#facts = facts;
     this.nowMs = localToClusterTime(view.clock, cluster.nowMs());
     this.#names = new Map(cluster.nodes.value.map(({ id }) => [id, nameOf(id)]));
     this.#shown = getProtocolKind(cluster) === 'broadcast' ? [...this.#names.keys()] : voters;
-    const down = [...crashed, ...listNodesWithStaleState(view, this.events)];
+    const down = [...crashed.map(({ node }) => node), ...listNodesWithStaleState(view, this.events)];
     this.#running = cluster.nodes.value.flatMap((tab) =>
       hasCrashed(tab) || down.includes(tab.id) ? [] : tab.id,
     );
@@ -217,12 +220,31 @@ export class TracedRun {
   }
 }
 
+/** Returns the view with the last state that `events` has of each crashed node whose tab has been reopened. */
+function restoreCrashedNodes(
+  view: ViewState,
+  events: readonly TraceEvent[],
+  crashed: readonly CrashedNode[],
+): ViewState {
+  const nodes = new Map(view.nodes);
+  for (const { node, incarnation } of crashed) {
+    const current = nodes.get(node);
+    if (current === undefined || current.incarnation <= incarnation) continue;
+    const last = events.filter(isServerState).findLast((event) => event.node === node);
+    if (last !== undefined) nodes.set(node, { ...current, incarnation, observation: last.observation });
+  }
+  return { ...view, nodes };
+}
+
+function isServerState(event: TraceEvent): event is EventOf<'state' | 'keyframe'> {
+  return (event.type === 'state' || event.type === 'keyframe') && event.instance === serverInstanceName;
+}
+
 /** Returns the nodes that have reported no state since they crashed. A tab rejoins before its trace arrives. */
 function listNodesWithStaleState(view: ViewState, events: readonly TraceEvent[]): readonly NodeId[] {
   const reported = new Map<NodeId, number>();
-  for (const { type, node, instance, incarnation } of events)
-    if ((type === 'state' || type === 'keyframe') && instance === serverInstanceName)
-      reported.set(node, Math.max(incarnation, reported.get(node) ?? 0));
+  for (const { node, incarnation } of events.filter(isServerState))
+    reported.set(node, Math.max(incarnation, reported.get(node) ?? 0));
   return [...view.nodes.values()].flatMap(({ id, nodeState, incarnation }) =>
     nodeState === 'crashed' || (reported.get(id) ?? incarnation) < incarnation ? id : [],
   );

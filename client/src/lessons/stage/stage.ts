@@ -154,6 +154,12 @@ export class Stage {
     return seen?.first !== seen?.last;
   }
 
+  /** Returns the latest incarnation in which a node has reported anything during this run. */
+  findIncarnation(node: NodeId): number | undefined {
+    this.#readTrace();
+    return this.#incarnations.get(node)?.last;
+  }
+
   /** Returns the nodes that the script is most likely waiting for. That does not imply that they are at fault. */
   listAwaited(expectedDown: readonly NodeId[] = []): readonly NodeId[] {
     const voters = without(this.status.voters, ...this.excluded);

@@ -35,11 +35,12 @@ const TaskSchema = v.variant('action', [
     strategy: v.picklist(byzantineStrategies),
   }),
 ]);
+const CrashedNodeSchema = v.object({ node: NodeIdSchema, incarnation: CounterSchema });
 const SceneSchema = v.object({
   step: NameSchema,
   facts: FactsSchema,
   task: v.exactOptional(TaskSchema),
-  crashed: OptionalNodesSchema,
+  crashed: v.exactOptional(v.pipe(v.array(CrashedNodeSchema), v.maxLength(maxVoters), v.readonly())),
 });
 
 /**
