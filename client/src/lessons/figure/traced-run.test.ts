@@ -39,6 +39,12 @@ it('keeps the state in which a node crashed after its student has reopened the t
   const scene = leader.quorate.room().lesson?.scenes.at(-1);
   expect(traceRun(cluster).observe(leader.id)?.role).toBe('follower');
   expect(traceRun(cluster, undefined, scene).observe(leader.id)?.role).toBe('leader');
+  // While the next step is running, the old state lasts only as long as the node is down.
+  const running = { ...(scene ?? expect.fail('no scene')), isRunning: true };
+  expect(traceRun(cluster, undefined, running).observe(leader.id)?.role).toBe('follower');
+  await sim.waitFor(sim.host.quorate.crash(leader.id));
+  sim.advance(1_000);
+  expect(traceRun(cluster, undefined, running).observe(leader.id)?.role).toBe('leader');
 });
 
 it('does not show the state of a previous incarnation as live', async () => {

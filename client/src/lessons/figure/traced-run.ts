@@ -15,7 +15,10 @@ import { fitName } from './shapes.js';
 import { figureText } from './text.js';
 import { getClientId, listTracedMessages, type TracedMessage } from './traced-messages.js';
 
-export type TracedScene = Pick<Scene, 'facts' | 'crashed'>;
+export type TracedScene = Pick<Scene, 'facts' | 'crashed'> & {
+  /** True while the script is running to the next step. It may then restart any node. */
+  readonly isRunning?: boolean;
+};
 type EventOf<Type> = Extract<TraceEvent, { readonly type: Type }>;
 
 const maxNameWidth = 56;
@@ -49,25 +52,27 @@ export class TracedRun {
     cluster: Cluster,
     view: ViewState,
     nameOf: (node: NodeId) => string,
-    { facts, crashed = [] }: TracedScene = { facts: {} },
+    { facts, crashed = [], isRunning = false }: TracedScene = { facts: {} },
   ) {
     const { run, protocol, voters } = cluster.status.value;
     this.protocol = protocol;
     this.voters = voters;
-    // A node whose student has reopened its tab runs for a moment, before the script crashes it again.
-    const isAfterCrash = (event: TraceEvent): boolean =>
-      crashed.some(({ node, incarnation }) => event.node === node && event.incarnation > incarnation);
-    this.events = cluster.trace().filter((event) => event.run === run && !isAfterCrash(event));
+    const running = cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? [] : tab.id));
+    const stillCrashed = crashed.filter(({ node }) => !(isRunning && running.includes(node)));
+    const trace = restoreCrashedNodes(
+      view,
+      cluster.trace().filter((event) => event.run === run),
+      stillCrashed,
+    );
+    this.events = trace.events;
     this.faults = cluster.faults.value.map(({ fault }) => fault);
-    this.view = restoreCrashedNodes(view, this.events, crashed);
+    this.view = trace.view;
     this.#facts = facts;
     this.nowMs = localToClusterTime(view.clock, cluster.nowMs());
     this.#names = new Map(cluster.nodes.value.map(({ id }) => [id, nameOf(id)]));
     this.#shown = getProtocolKind(cluster) === 'broadcast' ? [...this.#names.keys()] : voters;
-    const down = [...crashed.map(({ node }) => node), ...listNodesWithStaleState(view, this.events)];
-    this.#running = cluster.nodes.value.flatMap((tab) =>
-      hasCrashed(tab) || down.includes(tab.id) ? [] : tab.id,
-    );
+    const down = [...stillCrashed.map(({ node }) => node), ...listNodesWithStaleState(view, this.events)];
+    this.#running = running.filter((node) => !down.includes(node));
     this.#byzantine = cluster.byzantineNodes.value.flatMap(({ node, ended }) => (ended ? [] : node));
   }
 
@@ -220,20 +225,30 @@ export class TracedRun {
   }
 }
 
-/** Returns the view with the last state that `events` has of each crashed node whose tab has been reopened. */
-function restoreCrashedNodes(
-  view: ViewState,
-  events: readonly TraceEvent[],
-  crashed: readonly CrashedNode[],
-): ViewState {
+/**
+ * Returns a view and a trace in which each crashed node has the state that it crashed in. If its student reopens
+ * the tab, it runs for a moment before the script crashes it again. Its messages remain, because they affect other nodes.
+ */
+function restoreCrashedNodes(view: ViewState, trace: readonly TraceEvent[], crashed: readonly CrashedNode[]) {
   const nodes = new Map(view.nodes);
+  let events = trace;
   for (const { node, incarnation } of crashed) {
     const current = nodes.get(node);
     if (current === undefined || current.incarnation <= incarnation) continue;
-    const last = events.filter(isServerState).findLast((event) => event.node === node);
-    if (last !== undefined) nodes.set(node, { ...current, incarnation, observation: last.observation });
+    const last = events
+      .filter(isServerState)
+      .findLast((event) => event.node === node && event.incarnation === incarnation);
+    if (last === undefined) continue;
+    nodes.set(node, { ...current, incarnation, observation: last.observation });
+    events = events.filter(
+      (event) =>
+        event.node !== node ||
+        event.incarnation <= incarnation ||
+        event.type === 'sent' ||
+        event.type === 'delivered',
+    );
   }
-  return { ...view, nodes };
+  return { view: { ...view, nodes }, events };
 }
 
 function isServerState(event: TraceEvent): event is EventOf<'state' | 'keyframe'> {

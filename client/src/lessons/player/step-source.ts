@@ -17,8 +17,7 @@ export function getStepSource(
     stores,
     key: JSON.stringify(drawn),
     isRunning,
-    // A running script may restart any node.
-    scene: isRunning ? { facts: scene.facts } : scene,
+    scene: { ...scene, isRunning },
     draw: (run) => getStepFigure(lesson, drawn, run),
   };
 }

@@ -154,7 +154,7 @@ export class Stage {
     return seen?.first !== seen?.last;
   }
 
-  /** Returns the latest incarnation in which a node has reported anything during this run. */
+  /** Returns the latest incarnation in which a node's server has emitted a trace event during this run. */
   findIncarnation(node: NodeId): number | undefined {
     this.#readTrace();
     return this.#incarnations.get(node)?.last;

@@ -32,7 +32,7 @@ const unsentDistance = 9;
 
 /**
  * Draws a message: solid once delivered, and dashed on its way. A lost message ends in a cross. One that was
- * never sent has a cross at its sender, and a faint line to its intended receiver.
+ * never sent has a cross at its sender, and no arrowhead.
  */
 export function drawArrow({ id, fate, tone = 'muted' }: Arrow, from: Point, to: Point): readonly Shape[] {
   if (fate === 'lost') {
@@ -42,7 +42,7 @@ export function drawArrow({ id, fate, tone = 'muted' }: Arrow, from: Point, to: 
   const { x, y } = getDirection(from, to);
   if (fate === 'unsent')
     return [
-      drawLine(from, to, 'guide'),
+      drawLine(from, to, 'dashed-line', 'muted'),
       drawCross({ x: from.x + unsentDistance * x, y: from.y + unsentDistance * y }),
     ];
   const head = `M${to.x} ${to.y}l${-8 * x - 3.5 * y} ${-8 * y + 3.5 * x}l${7 * y} ${-7 * x}z`;

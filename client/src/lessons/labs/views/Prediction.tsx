@@ -23,6 +23,7 @@ export function Prediction({ view }: LabViewProps) {
   const namesAwaited = !view.isProjector && (member !== null || shared.answers.length > 0);
   const isEveryoneReady = awaited.length + absent.length === 0;
   const isSplit =
+    findOutcome(driver.lab, progress, progress.round) === undefined &&
     isWaiting &&
     member !== null &&
     awaited.length === 0 &&
