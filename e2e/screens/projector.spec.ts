@@ -57,6 +57,21 @@ test('a projector on another machine follows the host’s panel, and survives ma
   }
 });
 
+test('the projector’s first frame already has large type @full', async ({ page }) => {
+  await open(page, 'tabs=5&fixture=leader-elected');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  const first = await page.evaluateHandle(() => ({
+    fontSize: new Promise<string>((resolve) =>
+      new MutationObserver(() => {
+        if (document.querySelector('.projector'))
+          resolve(getComputedStyle(document.documentElement).fontSize);
+      }).observe(document.body, { subtree: true, childList: true, attributes: true }),
+    ),
+  }));
+  await page.keyboard.press('w');
+  expect(Number.parseFloat(await first.evaluate(({ fontSize }) => fontSize))).toBeGreaterThan(720 / 32);
+});
+
 test('a projector follows the language that is selected in another tab @full', async ({ page, context }) => {
   await open(page, 'tabs=5&fixture=leader-elected');
   await page.locator('body[data-fixture=ready]').waitFor();

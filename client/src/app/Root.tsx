@@ -55,7 +55,8 @@ export function Root({ getActions, customPage, home }: RootProps) {
     if (!isJoining) loadFonts();
   }, [isJoining]);
   const isProjector = navigation.isProjector && isRoom;
-  useEffect(() => {
+  // The class must be set before the first paint, because diagrams are laid out for the root font size.
+  useLayoutEffect(() => {
     document.documentElement.classList.toggle('projected', isProjector);
     // A projector has no language button.
     return isProjector ? followStoredLanguage() : undefined;
