@@ -37,6 +37,16 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(group.pageOf(leader).locator('.lab-verdict')).toBeVisible();
   await group.pageOf(follower).getByRole('button', { name: 'Continue without waiting' }).click();
   await expect(group.pageOf(leader).getByText('This round starts a new cluster')).toBeVisible();
+
+  // The group has seen the answer, so its different predictions are no longer worth discussing.
+  const page = group.pageOf();
+  for (const title of ['Find the limit', 'Two leaders', 'Close every tab']) {
+    await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    await group.chooseFromMenu('Skip round');
+  }
+  await page.getByRole('button', { name: 'Play again' }).nth(1).click();
+  await expect(page.getByRole('button', { name: 'Start round', exact: true })).toBeVisible();
+  await expect(page.getByText('Your predictions differ')).toBeHidden();
 });
 
 // Break PBFT needs four players, and has its own tests.

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { findFigureProblems } from '../../../../testing/lessons/check-figure.js';
 import { drawFigure, minCanvases } from '../figure.js';
+import { drawCross } from '../shapes.js';
 import { type Arrow, drawArrow } from './arrow.js';
 import { type Sequence, sequence } from './sequence.js';
 
@@ -44,6 +45,8 @@ it('omits a band together with its rows, and says so', () => {
 });
 
 it('distinguishes a lost message from one that was never sent without its label', () => {
-  const draw = (fate: Arrow['fate']) => drawArrow(send('a', 'b', '', fate), { x: 0, y: 0 }, { x: 99, y: 0 });
-  expect(draw('unsent')).not.toEqual(draw('lost'));
+  const draw = (fate: Arrow['fate']) => drawArrow(send('a', 'b', '', fate), { x: 0, y: 0 }, { x: 100, y: 0 });
+  const [atSender, onTheWay] = [9, 75].map((x) => drawCross({ x, y: 0 }));
+  expect(draw('unsent')).toEqual([expect.anything(), atSender]);
+  expect(draw('lost')).toEqual([expect.anything(), onTheWay]);
 });
