@@ -147,6 +147,33 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   expect((await host.status()).run).toBe(run);
 });
 
+test('a volunteer who reloads instead of closing the tab is not asked again, and Back shows their node running @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, ['Prof', 'Sora', 'Kofi']);
+  const host = getHostTab(tabs);
+  await pickLesson(host.page, electionRestriction);
+  await advanceTo(host.page, 1);
+  const { run, voters } = await host.status();
+  const ids = await Promise.all(tabs.map((tab) => tab.id()));
+  const { page: volunteer } = getItemOrThrow(tabs, ids.indexOf(voters[0] ?? ''));
+  const figure = volunteer.locator('.figure');
+  await expect(volunteer.getByText('close your tab now')).toBeVisible();
+  await volunteer.reload();
+  await expect(figure).toContainText('crashed');
+  await expect(volunteer.locator('.scene')).toHaveAttribute('aria-busy', 'false');
+  await expect(volunteer.getByText('close your tab now')).toBeHidden();
+  await expect(getNextButton(host.page)).toHaveText(/^Next/);
+
+  await advanceTo(host.page, 2);
+  await host.page.keyboard.press('ArrowLeft');
+  await expect(volunteer.getByText('Simulated', { exact: true })).toBeVisible();
+  await expect(figure).toContainText('AppendEntries');
+  await expect(figure).not.toContainText('crashed');
+  expect((await host.status()).run).toBe(run);
+});
+
 test('a class with too few tabs can take a lesson on a simulated cluster @full', async ({
   context,
   server,

@@ -15,7 +15,7 @@ export type StudentTask = { readonly nodes: readonly string[] } & (
   | { readonly action: 'becomeByzantine'; readonly strategy: ByzantineStrategy }
 );
 
-/** A node that a lesson's script has crashed. Figures ignore what it reports after `incarnation`. */
+/** A node that a lesson crashes. Figures ignore what it reports after `incarnation`. */
 export type CrashedNode = { readonly node: string; readonly incarnation: number };
 
 /** A step that a lesson's script has reached. It is plain data, so that it can be sent to other tabs. */
@@ -23,7 +23,10 @@ export type Scene<Name = string, StepFacts = Facts> = {
   readonly step: Name;
   readonly facts: StepFacts;
   readonly task?: StudentTask;
-  /** The nodes that the script has crashed and not restarted. Present only on a room's tabs, which students can reopen. */
+  /**
+   * The nodes that the script has crashed and not restarted, and those of a `closeTab` task, which may still be
+   * running. Present only on a room's tabs, which students can reopen.
+   */
   readonly crashed?: readonly CrashedNode[];
 };
 

@@ -41,9 +41,11 @@ function StepScene({ lesson, scene, experiment }: Props & { readonly scene: Scen
   const isCurrent = isLive && !isPast && !isRunning && snapshot.key === live?.key;
   const isCatchingUp = isCurrent && lacksVoter(snapshot);
   // A step's text describes the nodes before its task, so a snapshot from after a student's crash does not count.
-  const isAfterTask =
-    recorded?.key === live?.key &&
-    scene.task?.nodes.some((id) => recorded?.run.isUp(id) !== snapshot?.run.isUp(id));
+  const isAfterTask = scene.task?.nodes.some((id) =>
+    scene.task?.action === 'closeTab'
+      ? snapshot?.run.isUp(id) === false
+      : recorded?.key === live?.key && recorded?.run.isUp(id) !== snapshot?.run.isUp(id),
+  );
   if (isCurrent && !isCatchingUp && isAfterTask !== true) history.set(scene.step, snapshot);
 
   const { headline, question } = useStepText(entry.lesson)(scene);

@@ -43,7 +43,7 @@ export function TaskPrompt({ lesson }: Props) {
   const task = getCurrentTask(lesson);
   if (task === undefined || lesson.isSimulated === true || isReviewing(lesson)) return null;
   // The teacher's Next button does the task for a teacher's own node.
-  const nodes = findPendingNodes(cluster, task).filter(
+  const nodes = findPendingNodes(cluster, stores.viewStore.now.value, lesson.scene).filter(
     (id) => lesson.group !== undefined || (id !== lesson.by && !roster.tab(id)?.host),
   );
   if (nodes.length === 0) return null;

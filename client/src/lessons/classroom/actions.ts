@@ -259,7 +259,8 @@ function createNextAction(lesson: ClassLesson): Action {
       if (lesson.replayTo !== undefined && lesson.status === 'waiting') return classroomText.value.resume;
       if (scene === undefined) return classroomText.value.start;
       if (move !== 'run') return classroomText.value[move];
-      const pending = task === undefined ? [] : findPendingNodes(stores.cluster, task);
+      const pending =
+        task === undefined ? [] : findPendingNodes(stores.cluster, stores.viewStore.now.value, scene);
       if (task !== undefined && pending.length > 0)
         return playerText.value.tasks[task.action](formatNodeNames(stores, pending));
       return poll === null ? playerText.value.next : playerText.value.run;

@@ -4,7 +4,9 @@ import type { LessonReplay } from '../../api/lessons.js';
 import type { LessonInfo, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { getAnonymousName, recordPollResult } from '../../features/polls/poll-results.js';
+import type { ViewState } from '../../model/view-state/state.js';
 import { getPollQuestion } from '../../room/index.js';
+import { hasRestarted } from '../common/restarted.js';
 import { listAvailableTabs } from '../common/start.js';
 import { type CourseEntry, findLesson } from '../curriculum.js';
 import { experimentStep, type Lesson, type Scene, type StudentTask } from '../lesson.js';
@@ -132,9 +134,17 @@ export function getCurrentTask(lesson: ClassLesson): StudentTask | undefined {
     : undefined;
 }
 
-/** Returns the nodes for which a task has not been done yet. */
-export function findPendingNodes(cluster: Cluster, task: StudentTask): readonly NodeId[] {
+/** Returns the nodes for which a step's task has not been done yet. A tab needs to be closed only once. */
+export function findPendingNodes(
+  cluster: Cluster,
+  view: ViewState,
+  scene: Scene | undefined,
+): readonly NodeId[] {
+  if (scene?.task === undefined) return [];
+  const { task, crashed = [] } = scene;
   return task.nodes.filter((node) => {
+    if (task.action === 'closeTab' && crashed.some((each) => each.node === node && hasRestarted(each, view)))
+      return false;
     if (task.action === 'becomeByzantine') return !isOpenlyByzantine(cluster, node, task.strategy);
     const isUp = cluster.nodes.value.some((tab) => tab.id === node && isNodeUp(tab));
     return isUp === (task.action === 'closeTab');

@@ -21,7 +21,7 @@ export class ClassStage extends Stage {
   /** The voters that the lesson's script needs, but that are unresponsive or have crashed unexpectedly. */
   readonly disturbedNodes = signal<readonly NodeId[]>([]);
   /** The state in which the script needs each node. A node that is starting has no entry. */
-  readonly #expected = new Map<NodeId, 'up' | 'down' | 'either'>();
+  readonly #expected = new Map<NodeId, 'up' | 'closing' | 'down' | 'either'>();
   readonly #crashedUnexpectedly = new Set<NodeId>();
   /** The nodes that the script or a task has crashed in this run. */
   readonly #everCrashed = new Set<NodeId>();
@@ -36,7 +36,7 @@ export class ClassStage extends Stage {
   #audit: CommandAudit | null = null;
   #auditCursor = 0;
 
-  /** The nodes that the script has crashed and not restarted, even if their students have reopened their tabs. */
+  /** The nodes that the script has crashed and not restarted, and those whose tabs a task asks to close. */
   get crashed(): readonly CrashedNode[] {
     return [...this.#crashed].map((node) => ({
       node,
@@ -57,7 +57,8 @@ export class ClassStage extends Stage {
       const tab = this.cluster.nodes.value.find((each) => each.id === id);
       if (!this.#expected.has(id) && this.observe(id) !== undefined) this.#expected.set(id, 'up');
       const expected = this.#expected.get(id);
-      if (expected === 'down' && this.isUp(id)) reopened.push(id);
+      const mustBeDown = expected === 'down' || (expected === 'closing' && this.#hasNewIncarnation(id));
+      if (mustBeDown && this.isUp(id)) reopened.push(id);
       const hasReloaded = !this.#everCrashed.has(id) && this.hasRestarted(id);
       if (expected === 'up' && (tab === undefined || hasCrashed(tab) || hasReloaded))
         this.#crashedUnexpectedly.add(id);
@@ -66,6 +67,15 @@ export class ClassStage extends Stage {
     const disturbed = [...new Set([...this.#crashedUnexpectedly, ...unresponsive])];
     if (disturbed.join() !== this.disturbedNodes.peek().join()) this.disturbedNodes.value = disturbed;
     await this.crash(...reopened);
+  }
+
+  /** Lets these nodes run until their students close their tabs, and keeps them crashed from then on. */
+  expectCrash(nodes: readonly NodeId[]): void {
+    this.stopSupervising(nodes);
+    for (const node of nodes) {
+      this.#expected.set(node, 'closing');
+      this.#crashed.add(node);
+    }
   }
 
   /** Lets these nodes crash and restart freely, until the script next crashes or restarts them. */
@@ -149,6 +159,10 @@ export class ClassStage extends Stage {
       this.#endedIncarnations.delete(node);
     }
     return super.restart(...nodes);
+  }
+
+  #hasNewIncarnation(node: NodeId): boolean {
+    return (this.findIncarnation(node) ?? 0) > (this.#endedIncarnations.get(node) ?? maxCounter);
   }
 
   #expectCommand(node: NodeId, request: Command | string): void {

@@ -4,6 +4,8 @@ import { teachWithPolls } from '../../../testing/lessons/lecture-hall.js';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { measureTraffic } from '../../../testing/simulated-room/traffic-meter.js';
+import { isNodeUp } from '../../api/availability.js';
+import type { Cluster } from '../../cluster/cluster.js';
 import { listDeliverers } from '../broadcast/set-up.js';
 import { type CourseEntry, course, findLesson } from '../curriculum.js';
 import { type ClassLesson, getCurrentTask, isLastStep, resolveClassLesson } from './class-lesson.js';
@@ -21,9 +23,9 @@ const countSteps = ({ lesson }: CourseEntry): number => Object.keys(lesson.steps
 async function teachToEnd(
   sim: SimulatedRoom,
   entry: CourseEntry,
-  beforeNext?: (lesson: ClassLesson) => void,
+  beforeNext?: (lesson: ClassLesson, cluster: Cluster) => void | Promise<void>,
 ) {
-  const { session, next } = await teachLesson(sim, entry);
+  const { session, cluster, next } = await teachLesson(sim, entry);
   const { room } = sim.host;
   const replays = new Set<number | undefined>([undefined]);
   room.onChange(() => replays.add(room.document?.lesson?.replayTo));
@@ -33,7 +35,7 @@ async function teachToEnd(
     expect(lesson.status, `after ${lesson.scene?.step}`).toBe('waiting');
     expect(session.disturbedNodes).toEqual([]);
     if (isLastStep(lesson)) return Object.fromEntries(lesson.scenes.map(({ step, facts }) => [step, facts]));
-    beforeNext?.(lesson);
+    await beforeNext?.(lesson, cluster);
     const pressedAtMs = sim.clock.now();
     await next();
     expect(sim.clock.now() - pressedAtMs, `after ${lesson.scene?.step}`).toBeLessThan(maxStepMs);
@@ -111,6 +113,20 @@ describe.each(lessonsWithCrashes)('%s', (id) => {
       });
     },
   );
+
+  it('crashes a node again whose tab is closed and reopened before the next step', async () => {
+    const sim = createSimulatedRoom(6, 1, { isFast: true });
+    await teachToEnd(sim, getEntry(id), async (lesson, cluster) => {
+      const task = getCurrentTask(lesson);
+      if (task?.action !== 'closeTab') return;
+      for (const tab of sim.tabs.filter((each) => task.nodes.includes(each.id))) {
+        tab.close();
+        tab.open();
+      }
+      await sim.advanceWithPromises(3_000);
+      expect(cluster.nodes.value.filter((tab) => task.nodes.includes(tab.id) && isNodeUp(tab))).toEqual([]);
+    });
+  });
 });
 
 describe('in a room that is not a full mesh', () => {

@@ -287,7 +287,8 @@ export class TeachingSession {
       if (this.#playback !== null) await this.#clock.advance(this.#playback.slowMotionMs - beforeMs);
     }
     const task = runner.scenes.at(-1)?.task;
-    if (task !== undefined && task.action !== 'becomeByzantine') this.#stage.stopSupervising(task.nodes);
+    if (task?.action === 'closeTab') this.#stage.expectCrash(task.nodes);
+    if (task?.action === 'reopenTab') this.#stage.stopSupervising(task.nodes);
     // The step's text may be untrue.
     if (this.disturbedNodes.length > 0 || this.#stage.auditCommands() !== null)
       throw createDisturbanceError();

@@ -4,6 +4,7 @@ import { traceRun } from '../../../testing/lessons/trace-run.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { applyEventsToViewState } from '../../model/view-state/reduce.js';
 import { getProtocolView } from '../../protocols/registry.js';
+import { findPendingNodes } from '../classroom/class-lesson.js';
 import { findLesson } from '../curriculum.js';
 import { TracedRun } from './traced-run.js';
 
@@ -45,6 +46,28 @@ it('keeps the state in which a node crashed after its student has reopened the t
   await sim.waitFor(sim.host.quorate.crash(leader.id));
   sim.advance(1_000);
   expect(traceRun(cluster, undefined, running).observe(leader.id)?.role).toBe('leader');
+});
+
+it.each([
+  { script: 'running', isCrashedAgain: true },
+  { script: 'lost', isCrashedAgain: false },
+])('counts a reload as closing the tab while the script is $script', async ({ script, isCrashedAgain }) => {
+  const sim = createSimulatedRoom(4, 1, { isFast: true });
+  const { cluster, session } = await teachLesson(sim, entry, sim.host, { step: 4 });
+  if (script === 'lost') session.end();
+  const scene = sim.host.quorate.room().lesson?.scenes.at(-1);
+  const leader = sim.tabs.find(({ id }) => scene?.task?.nodes.includes(id)) ?? expect.fail('no leader');
+  const describeLeader = () => {
+    const run = traceRun(cluster, undefined, scene);
+    const pending = findPendingNodes(cluster, traceRun(cluster).view, scene);
+    return [run.observe(leader.id)?.role, run.isUp(leader.id), pending];
+  };
+  expect(describeLeader()).toEqual(['leader', true, [leader.id]]);
+  leader.close();
+  leader.open();
+  await sim.advanceWithPromises(3_000);
+  expect(describeLeader()).toEqual(['leader', false, []]);
+  expect(traceRun(cluster).isUp(leader.id)).toBe(!isCrashedAgain);
 });
 
 it('does not show the state of a previous incarnation as live', async () => {

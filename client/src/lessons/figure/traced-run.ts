@@ -8,6 +8,7 @@ import { summarizeCommand } from '../../model/narration/command-entry.js';
 import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
 import type { ViewState } from '../../model/view-state/state.js';
 import { redact } from '../../ui/redaction/redact.js';
+import { hasRestarted } from '../common/restarted.js';
 import { type ExampleValues, exampleValues } from '../text.js';
 import type { Actor } from './parts/actor.js';
 import type { LogCell, LogRow } from './parts/logs.js';
@@ -15,7 +16,7 @@ import { fitName } from './shapes.js';
 import { figureText } from './text.js';
 import { getClientId, listTracedMessages, type TracedMessage } from './traced-messages.js';
 
-export type TracedScene = Pick<Scene, 'facts' | 'crashed'> & {
+export type TracedScene = Pick<Scene, 'facts' | 'task' | 'crashed'> & {
   /** True while the script is running to the next step. It may then restart any node. */
   readonly isRunning?: boolean;
 };
@@ -52,13 +53,16 @@ export class TracedRun {
     cluster: Cluster,
     view: ViewState,
     nameOf: (node: NodeId) => string,
-    { facts, crashed = [], isRunning = false }: TracedScene = { facts: {} },
+    { facts, task, crashed = [], isRunning = false }: TracedScene = { facts: {} },
   ) {
     const { run, protocol, voters } = cluster.status.value;
     this.protocol = protocol;
     this.voters = voters;
     const running = cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? [] : tab.id));
-    const stillCrashed = crashed.filter(({ node }) => !(isRunning && running.includes(node)));
+    const closing = task?.action === 'closeTab' ? task.nodes : [];
+    const stillCrashed = crashed
+      .filter((each) => !closing.includes(each.node) || hasRestarted(each, view))
+      .filter(({ node }) => !(isRunning && running.includes(node)));
     const trace = restoreCrashedNodes(
       view,
       cluster.trace().filter((event) => event.run === run),
