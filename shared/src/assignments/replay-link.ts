@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { programLimits } from '../sdk/index.js';
 import { decodeValue, deflate, encodeValue, inflate } from '../wire/index.js';
 import { naturalNumber } from './harness/formats.js';
-import { maxBranches } from './harness/search.js';
 import type { RunSpec } from './harness/types.js';
 
 /** Everything that is needed to repeat a failure in the editor. */
@@ -25,9 +24,6 @@ const replaySchema = v.object({
     test: v.string(),
     seed: naturalNumber,
     nodeCount: naturalNumber,
-    branches: v.optional(
-      v.pipe(v.array(v.object({ timeMs: naturalNumber, seed: naturalNumber })), v.maxLength(maxBranches)),
-    ),
     isRetry: v.optional(v.boolean()),
     only: v.nullable(v.array(v.string())),
   }),

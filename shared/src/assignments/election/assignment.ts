@@ -44,7 +44,6 @@ export function createElectionAssignment({ election: text, harness }: Assignment
       title: harness.stages[id],
       runs: 36,
       nodeCounts: [3, 4, 5],
-      isGuided: true,
       run(cluster) {
         const driver = createDriver(cluster);
         const durationMs = nextInt(cluster.random, 600, 2_400);

@@ -111,20 +111,6 @@ export class ElectionChecker implements Checker<ElectionStep> {
     return { title: text.unstable, explanation: explain(node, term), nodes: [node] };
   }
 
-  describeState(): string {
-    return this.nodes
-      .map((node) => this.describeNode(node))
-      .sort()
-      .join();
-  }
-
-  /** Describes a node's role, and how far its term is behind. */
-  describeNode(node: string): string {
-    const { term, isLeader, candidacy } = this.recordOf(node);
-    const role = isLeader ? 'L' : candidacy?.term === term ? 'C' : 'F';
-    return `${role}${Math.min(2, this.getHighestTerm(this.nodes) - term)}`;
-  }
-
   private explainNoLeader(nodes: readonly string[], nowMs: number): string {
     const { lastVictory, lastStaleReset, text } = this;
     const isRecent = ({ timeMs }: { timeMs: number }) => nowMs - timeMs < candidacyMs;

@@ -11,8 +11,6 @@ export type AssignmentTest<F extends Formats = Formats> = {
   readonly runs: number;
   /** The cluster sizes to test, smallest first. Successive runs cycle through them. */
   readonly nodeCounts: readonly [number, ...number[]];
-  /** If true, some runs branch off from an earlier run at a rare state. See `Checker.describeState`. */
-  readonly isGuided?: boolean;
   /** Schedules that have exposed rare mistakes. They run first, whatever the seeds of the other runs. */
   readonly kept?: readonly Schedule[];
   /** Drives one run. The cluster ends it by throwing as soon as a property is violated. */

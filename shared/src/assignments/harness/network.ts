@@ -17,7 +17,7 @@ const noFaults: MessageFaultRates = { drop: 0, duplicate: 0, delay: 0 };
 /** The longest extra time that a delayed message or a duplicate takes. */
 export const maxExtraDelayMs = 400;
 
-type Link = { seed: number; random: RandomState; sentCount: number; lastArrivalMs: number };
+type Link = { random: RandomState; sentCount: number; lastArrivalMs: number };
 
 type Delivery<Message> = { readonly envelope: Envelope<Message>; readonly deliver: () => void };
 
@@ -133,10 +133,11 @@ export class TestNetwork<Message extends { readonly type: string }> {
 
   /** Each link has its own generator, so that removing a fault disturbs the rest of the run little. */
   private getLink(name: string): Link {
-    const { seed } = this.recorder;
-    const old = this.links.get(name);
-    if (old?.seed === seed) return old;
-    const link = { sentCount: 0, lastArrivalMs: 0, ...old, seed, random: seedRandom(seed, name) };
+    const link = this.links.get(name) ?? {
+      sentCount: 0,
+      lastArrivalMs: 0,
+      random: seedRandom(this.recorder.spec.seed, name),
+    };
     this.links.set(name, link);
     return link;
   }

@@ -16,10 +16,6 @@ export class RunRecorder {
   readonly choices: string[] = [];
   /** The most recent events. It stays empty unless `recordsEvents` is set. */
   readonly events: RunEvent[] = [];
-  /** The time at which the run first reached each abstract state. Only a guided test records them. */
-  readonly states = new Map<string, number>();
-  /** The time of the latest optional fault or request. */
-  lastChoiceMs = 0;
   eventCount = 0;
   faultCount = 0;
   private recordedLength = 0;
@@ -33,17 +29,9 @@ export class RunRecorder {
     this.only = spec.only === null ? null : new Set(spec.only);
   }
 
-  /** The seed of the random choices that are made now. */
-  get seed(): number {
-    let { seed } = this.spec;
-    for (const branch of this.spec.branches ?? [])
-      if (branch.timeMs <= this.scheduler.nowMs) seed = branch.seed;
-    return seed;
-  }
-
   /** Returns a generator for one named choice. Its samples do not depend on the run's other choices. */
   createRandom(choice: string): RandomState {
-    return seedRandom(this.seed, `${this.spec.test}/${choice}`);
+    return seedRandom(this.spec.seed, `${this.spec.test}/${choice}`);
   }
 
   /**
@@ -53,7 +41,6 @@ export class RunRecorder {
   allows(choice: string): boolean {
     if (this.only?.has(choice) === false) return false;
     this.choices.push(choice);
-    this.lastChoiceMs = this.scheduler.nowMs;
     return true;
   }
 
@@ -64,10 +51,6 @@ export class RunRecorder {
     this.recordedLength += JSON.stringify(event).length;
     while (this.events.length > maxRecordedEvents || this.recordedLength > maxRecordedLength)
       this.recordedLength -= JSON.stringify(this.events.shift()).length;
-  }
-
-  addState(state: string): void {
-    if (!this.states.has(state)) this.states.set(state, this.scheduler.nowMs);
   }
 
   addFault(fault: Fault): void {

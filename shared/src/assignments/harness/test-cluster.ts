@@ -265,14 +265,11 @@ export class TestCluster<F extends Formats = Formats> {
     this.scheduler.schedule(afterMs, action);
   }
 
-  /**
-   * Schedules a fault or request that shrinking may remove. A correct program must also pass without it. The
-   * action receives a generator of its own, which a guided test varies.
-   */
-  scheduleOptional(afterMs: number, action: (random: RandomState) => void): void {
+  /** Schedules a fault or request that shrinking may remove. A correct program must also pass without it. */
+  scheduleOptional(afterMs: number, action: () => void): void {
     const choice = String(++this.optionalCount);
     this.schedule(afterMs, () => {
-      if (this.recorder.allows(choice)) action(this.recorder.createRandom(choice));
+      if (this.recorder.allows(choice)) action();
     });
   }
 

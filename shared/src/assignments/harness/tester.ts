@@ -1,7 +1,7 @@
 import { minimiseFailingInput } from '../../core/index.js';
 import { compileProgram, type Engine, Sandbox } from '../../sdk/index.js';
 import type { Assignment, AssignmentTest } from './assignment.js';
-import { ScheduleSearch } from './search.js';
+import { RunSequence } from './run-sequence.js';
 import { RunFailed, SituationMissed, TestCluster } from './test-cluster.js';
 import type { HarnessText } from './text.js';
 import type { Failure, Recording, RunSpec, Score } from './types.js';
@@ -83,17 +83,17 @@ export class Tester {
     const { multiplier = 1, seed, onProgress } = options;
     if (!(multiplier >= 1)) throw new RangeError('the multiplier must be at least 1');
     const runs = (test.kept?.length ?? 0) + Math.ceil(test.runs * multiplier);
-    const search = new ScheduleSearch(test, seed);
+    const sequence = new RunSequence(test, seed);
     const scores: Score[] = [];
     const bySize = new Map<number, { readonly missed: string | null; readonly spec: RunSpec }>();
     for (let run = 1; run <= runs; run++) {
       onProgress?.({ run, runs, isShrinking: false });
-      const spec = search.next();
+      const spec = sequence.next();
       // Once all retries have missed, further retries would only make the test slow.
       const retries = bySize.get(spec.nodeCount)?.missed ? 0 : maxRetries;
       let outcome = this.run(test, spec, false);
       for (let i = 0; i < retries && outcome.missed !== null; i++)
-        outcome = this.run(test, search.retry(spec), false);
+        outcome = this.run(test, sequence.retry(spec), false);
       const { cluster, failed, missed } = outcome;
       if (failed !== null) {
         onProgress?.({ run, runs, isShrinking: true });
@@ -110,7 +110,6 @@ export class Tester {
       }
       if (bySize.get(spec.nodeCount)?.missed !== null)
         bySize.set(spec.nodeCount, { missed, spec: cluster.recorder.spec });
-      search.observe(cluster.recorder);
       scores.push(...cluster.scores);
     }
     const examples = [...bySize.values()];
@@ -189,8 +188,6 @@ export class Tester {
 
 /** Drives one run. Returns why it missed the test's situation, or null if it did not. */
 function drive(test: AssignmentTest, cluster: TestCluster): string | null {
-  const { recorder, checker } = cluster;
-  if (test.isGuided) cluster.onStep(() => recorder.addState(checker.describeState?.() ?? ''));
   try {
     test.run(cluster);
     return null;

@@ -47,11 +47,6 @@ export interface Checker<S = Step> {
   findPending(nodes: readonly string[]): Violation | null;
   /** Checks a property of the whole history, such as linearizability. */
   afterRun?(): Violation | null;
-  /**
-   * Describes the cluster's state, so that a guided test can explore from rare states. Similar states must
-   * have the same description, so leave out node ids, and use ranks instead of terms and indexes.
-   */
-  describeState?(): string;
 }
 
 /**
@@ -91,15 +86,10 @@ export type RunEvent =
   | StepEvent
   | ((Fault | ({ readonly kind: 'scripted' } & Envelope)) & { readonly timeMs: number });
 
-/** From `timeMs` on, a run samples its faults and latencies from this seed. */
-export type Branch = { readonly timeMs: number; readonly seed: number };
-
 /** Determines the random choices of a run. */
 export type Schedule = {
   readonly seed: number;
   readonly nodeCount: number;
-  /** The changes of seed, earliest first. */
-  readonly branches?: readonly Branch[] | undefined;
   /** True if the run replaces one that missed the test's situation. */
   readonly isRetry?: boolean | undefined;
 };

@@ -27,7 +27,7 @@ type Test = AssignmentTest<typeof formats>;
 /** Schedules that expose mistakes in the handling of a late refusal, which no scripted test detects. */
 const keptLeaderChanges = [
   { seed: 1931838460, nodeCount: 5 },
-  { seed: 2481367665, nodeCount: 4, branches: [{ timeMs: 66, seed: 2842947944 }] },
+  { seed: 2481367665, nodeCount: 4 },
 ];
 
 export function createRaftAssignment(text: AssignmentsText): Assignment {
@@ -102,12 +102,7 @@ function createTests(text: AssignmentsText): Test[] {
     define('figure-8', 2, [5], runFigure8),
     define('second-term', 2, [5], runSecondTerm),
     define('long-log', 1, [3], runLongLog),
-    ...[
-      { ...define('leader-changes', 30, [3, 4, 5], runLeaderChanges), kept: keptLeaderChanges },
-      ...randomTests,
-    ].map((test) => ({
-      ...test,
-      isGuided: true,
-    })),
+    { ...define('leader-changes', 30, [3, 4, 5], runLeaderChanges), kept: keptLeaderChanges },
+    ...randomTests,
   ];
 }

@@ -79,12 +79,6 @@ export class RaftChecker implements Checker<RaftStep> {
     return { ...this.text.behind(node, this.getLastApplied(node), highest), nodes: [node] };
   }
 
-  describeState(): string {
-    const describe = (node: string) =>
-      `${this.elections.describeNode(node)}${this.getLastApplied(node) < this.committed.size ? '-' : ''}`;
-    return this.nodes.map(describe).sort().join();
-  }
-
   getLastApplied(node: string): number {
     return this.applied.get(node) ?? 0;
   }

@@ -12,7 +12,6 @@ import {
   type TestOptions,
 } from '../index.js';
 import { createTester } from '../test/assignment-suite.js';
-import { ScheduleSearch } from './search.js';
 import type { TestCluster } from './test-cluster.js';
 
 const violation = { title: 'Violated', explanation: '', nodes: [] };
@@ -20,7 +19,7 @@ const heartbeats = `const beat = (node) => { node.broadcast({ type: 'Beat' }); n
   export default { onStart: beat, onTimer: beat, onMessage() {} };`;
 const emptyTest: AssignmentTest = { id: 'test', title: '', runs: 1, nodeCounts: [3], run: () => undefined };
 
-/** Runs a test of an assignment that requires nothing, and whose abstract state is the time in tenths of a second. */
+/** Runs a test of an assignment that requires nothing. */
 async function runTest(parts: Partial<AssignmentTest>, options: TestOptions = {}, source = heartbeats) {
   const specs: RunSpec[] = [];
   const run = (cluster: TestCluster) => {
@@ -28,7 +27,6 @@ async function runTest(parts: Partial<AssignmentTest>, options: TestOptions = {}
     parts.run?.(cluster);
   };
   const test = { ...emptyTest, ...parts, run };
-  let state = '';
   const tester = await Tester.create({
     engine: await loadEngine(),
     source,
@@ -42,14 +40,7 @@ async function runTest(parts: Partial<AssignmentTest>, options: TestOptions = {}
       sampleRequests: [],
       formats: { messages: [defineFormat('Beat', {})], requests: [], outputs: [], timers: null },
       tests: [test],
-      createChecker: () => ({
-        afterStep({ timeMs }) {
-          state = String(Math.floor(timeMs / 100));
-          return null;
-        },
-        findPending: () => violation,
-        describeState: () => state,
-      }),
+      createChecker: () => ({ afterStep: () => null, findPending: () => violation }),
     },
   });
   return { result: await tester.runTest(test, options), specs, tester };
@@ -132,45 +123,19 @@ it('leaves every node running and every link working after the random faults', a
   expect((await runTest({ runs: 30, nodeCounts: [1, 2, 4], run })).result.verdict).toBe('passed');
 });
 
-describe('a guided test', () => {
-  it('branches at rare states that were reached before the last fault', () => {
-    const search = new ScheduleSearch(emptyTest, undefined);
-    for (let i = 1; i <= 100; i++) {
-      const states = new Map([
-        ['common', 10],
-        [`late ${i}`, 2_000],
-      ]);
-      if (i === 3) states.set('rare', 500);
-      search.observe({ spec: search.next(), states, lastChoiceMs: 1_000 });
-    }
-    expect([search.next(), search.next()].filter(({ branches }) => branches)).toMatchObject([
-      { seed: 3, branches: [{ timeMs: 501 }] },
-    ]);
-  });
-
-  it('repeats a run exactly up to a branch, and shrinks and replays a failure after it', async () => {
-    const run = (cluster: TestCluster) => {
-      runWithFaults(cluster, ['messages', 'partitions', 'crashes'], 800);
-      const { spec, faultCount } = cluster.recorder;
-      if ((spec.branches?.[0]?.timeMs ?? 0) > 200 && faultCount > 0) cluster.check(violation);
-    };
-    const {
-      result: { failure },
-      tester,
-    } = await runTest({ runs: 40, isGuided: true, run });
-    if (failure === null) throw new Error('the test passed');
-    expect(failure).toMatchObject({ kind: 'safety', spec: { only: [expect.any(String)] } });
-    const link = decodeReplayFragment(
-      encodeReplayFragment({ assignment: 'beats', source: '', spec: failure.spec }),
-    );
-    expect(link && (await tester.replay(link.spec)).failure).toEqual(failure);
-
-    const child = await tester.replay({ ...failure.spec, only: null });
-    const parent = await tester.replay({ ...failure.spec, only: null, branches: [] });
-    const isEarly = ({ timeMs }: { timeMs: number }) => timeMs < (failure.spec.branches?.[0]?.timeMs ?? 0);
-    expect(child.events.filter(isEarly)).toEqual(parent.events.filter(isEarly));
-    expect(child.events).not.toEqual(parent.events);
-  });
+it('shrinks a failure under random faults, and replays it from a link', async () => {
+  const run = (cluster: TestCluster) => {
+    runWithFaults(cluster, ['messages', 'partitions', 'crashes'], 800);
+    if (cluster.recorder.faultCount > 0) cluster.check(violation);
+  };
+  const { result, tester } = await runTest({ runs: 5, run });
+  const { failure } = result;
+  if (failure === null) throw new Error('the test passed');
+  expect(failure).toMatchObject({ kind: 'safety', spec: { only: [expect.any(String)] } });
+  const link = decodeReplayFragment(
+    encodeReplayFragment({ assignment: 'beats', source: '', spec: failure.spec }),
+  );
+  expect(link && (await tester.replay(link.spec)).failure).toEqual(failure);
 });
 
 it('stops a flood of messages in which no time passes', async () => {
